@@ -1,4 +1,4 @@
-/** How the verdicts of a provider and of the rules add up. */
+/** Tests how the ai service combines the verdicts of an AI provider and of its local rules. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/ai/ai.service.ts";

@@ -1,3 +1,4 @@
+/** Tests the ai service without a provider: proposals for service requests, and moderation. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/ai/ai.service.ts";

@@ -1,3 +1,4 @@
+/** Tests the analytics service: the event log, the counts per building, and stuck sagas. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/analytics/analytics.service.ts";

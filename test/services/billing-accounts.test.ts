@@ -1,4 +1,4 @@
-/** Payer accounts: whose they are, what credit does, and what the statement of account says. */
+/** Tests payer accounts: who owns them, how credit is used, and what the statement of account shows. */
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -10,20 +10,20 @@ import { setUpBilling } from "../support/services/billing.ts";
 const billing = await setUpBilling();
 const day = "2026-03-02";
 const cash = { way: "cash", day };
-const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+const expectRejection = (call, code) => expect(call).rejects.toMatchObject({ code });
 
-async function open() {
+async function openHouse() {
   const house = await billing.openHouse();
   const call = (action, params = {}) =>
     house.asManager(`billing.${action}`, { id: house.id, ...params });
-  const rests = (...invoices) =>
+  const loadOpenAmounts = (...invoices) =>
     Promise.all(invoices.map(async ({ id }) => (await call("getInvoice", { id })).rest));
-  return { ...house, call, rests };
+  return { ...house, call, rests: loadOpenAmounts };
 }
 
 describe("an account", () => {
   it("is not inherited by the buyer of a flat, and two of one payer can be merged", async () => {
-    const { call, addUnit } = await open();
+    const { call, addUnit } = await openHouse();
     const bea = { name: "Bea Buyer", from: "2026-02-01" };
     const units = [
       {
@@ -52,7 +52,10 @@ describe("an account", () => {
     ]);
     const [second, { id }] = (await call("listPayerAccounts", { q: "BUYER elm" })).items;
     await call("createAccountReceipt", { id: second.id, ...cash, amount: 60_000 });
-    await refused(call("mergePayerAccounts", { id, accountId: id }), "ACCOUNT_SAME");
+    await expectRejection(
+      call("mergePayerAccounts", { id, accountId: id }),
+      "ACCOUNT_SAME",
+    );
     expect(
       (await call("mergePayerAccounts", { id, accountId: second.id })).balances,
     ).toMatchObject([{ balance: 40_000, credit: 0 }]);
@@ -61,11 +64,11 @@ describe("an account", () => {
   });
 
   it("survives a change of name and address, and is found by them", async () => {
-    const { id, call, charge, asManager } = await open();
+    const { id, call, charge, asManager } = await openHouse();
     const { accountId } = await charge(100);
     const change = (fields) => call("updatePayerAccount", { id: accountId, ...fields });
-    await refused(change({ ibans: ["DE00"] }), "IBAN_INVALID");
-    await refused(change({ payerId: newId() }), "PAYER_UNKNOWN");
+    await expectRejection(change({ ibans: ["DE00"] }), "IBAN_INVALID");
+    await expectRejection(change({ payerId: newId() }), "PAYER_UNKNOWN");
     const buyer = { name: "Ida Größe", address: "2 Oak Street" };
     await change({ ...buyer, ibans: [ANN] });
     const lines = [{ text: "Fee", unitPrice: 100 }];
@@ -94,58 +97,72 @@ describe("an account", () => {
 
 describe("credit", () => {
   it("comes of a credit note, pays other invoices, can be moved, and is paid back", async () => {
-    const { call, charge, rests, balances } = await open();
-    const [one, two, three] = [await charge(1_000), await charge(300), await charge(400)];
-    const id = one.accountId;
-    await call("createReceipt", { id: one.id, ...cash });
-    await call("creditInvoice", { id: one.id, amount: 300, reason: "Too much." });
-    expect(await rests(one, two, three)).toEqual([0, 0, 400]);
-    const [allocation] = (await call("listAllocations", { id, invoiceId: two.id })).items;
+    const { call, charge, rests: loadOpenAmounts, balances } = await openHouse();
+    const [first, second, third] = [
+      await charge(1_000),
+      await charge(300),
+      await charge(400),
+    ];
+    const id = first.accountId;
+    await call("createReceipt", { id: first.id, ...cash });
+    await call("creditInvoice", { id: first.id, amount: 300, reason: "Too much." });
+    expect(await loadOpenAmounts(first, second, third)).toEqual([0, 0, 400]);
+    const [allocation] = (await call("listAllocations", { id, invoiceId: second.id }))
+      .items;
     await call("undoAllocation", { id: allocation.id });
     expect((await call("listDebtors")).totals).toMatchObject([
       { balance: 400, open: 700, credit: 300, prepaid: 0 },
     ]);
     const allocate = (amount) =>
-      call("allocateCredit", { id, invoiceId: three.id, amount });
-    await refused(allocate(301), "ABOVE_CREDIT");
+      call("allocateCredit", { id, invoiceId: third.id, amount });
+    await expectRejection(allocate(301), "ABOVE_CREDIT");
     await allocate(100);
-    expect(await rests(one, two, three)).toEqual([0, 300, 300]);
-    await refused(call("createRepayment", { id, ...cash, amount: 201 }), "ABOVE_CREDIT");
-    const all = await Promise.allSettled(
+    expect(await loadOpenAmounts(first, second, third)).toEqual([0, 300, 300]);
+    await expectRejection(
+      call("createRepayment", { id, ...cash, amount: 201 }),
+      "ABOVE_CREDIT",
+    );
+    const results = await Promise.allSettled(
       [1, 2, 3].map(() => call("createRepayment", { id, ...cash })),
     );
-    expect(all.map(({ reason }) => reason?.status ?? 201).sort()).toEqual([
+    expect(results.map(({ reason }) => reason?.status ?? 201).sort()).toEqual([
       201, 409, 409,
     ]);
     expect(await balances()).toEqual({ cash: 800, receivable: 600, revenue: -1_400 });
   });
 
   it("comes of a transfer that a manager matches, which can't be matched twice", async () => {
-    const { call, charge, rests, upload } = await open();
-    const [one, two] = [await charge(1_000), await charge(1_000, "Otto Other")];
+    const { call, charge, rests: loadOpenAmounts, upload } = await openHouse();
+    const [first, second] = [await charge(1_000), await charge(1_000, "Otto Other")];
     await upload([{ amount: "77.00", text: "from a stranger" }]);
     const [{ id, status }] = (await call("listTransfers")).items;
     expect(status).toBe("open");
-    await call("matchTransfer", { id, invoiceId: one.id });
-    await refused(call("matchTransfer", { id, invoiceId: two.id }), "TRANSFER_SETTLED");
-    expect(await rests(one, two)).toEqual([0, 1_000]);
+    await call("matchTransfer", { id, invoiceId: first.id });
+    await expectRejection(
+      call("matchTransfer", { id, invoiceId: second.id }),
+      "TRANSFER_SETTLED",
+    );
+    expect(await loadOpenAmounts(first, second)).toEqual([0, 1_000]);
   });
 });
 
 describe("an opening balance", () => {
   it("is no revenue, is paid first, and is on the statement with its own day", async () => {
-    const { call, charge, rests, balances } = await open();
-    await refused(call("createPayerAccount"), "ACCOUNT_NAME_MISSING");
+    const { call, charge, rests: loadOpenAmounts, balances } = await openHouse();
+    await expectRejection(call("createPayerAccount"), "ACCOUNT_NAME_MISSING");
     const { id } = await call("createPayerAccount", { name: "Ida Test" });
     const enter = (amount, day = "2025-12-31") =>
       call("createOpeningBalance", { id, amount, day });
-    await refused(enter(0), "OPENING_BALANCE_ZERO");
-    await refused(enter(1, "2199-01-01"), "DAY_AHEAD");
+    await expectRejection(enter(0), "OPENING_BALANCE_ZERO");
+    await expectRejection(enter(1, "2199-01-01"), "DAY_AHEAD");
     await enter(4_000);
-    await refused(enter(1), "OPENING_BALANCE_EXISTS");
+    await expectRejection(enter(1), "OPENING_BALANCE_EXISTS");
     const invoice = await charge(2_500);
     await call("createAccountReceipt", { id, ...cash, amount: 5_000 });
-    expect([invoice.previousBalance, await rests(invoice)]).toEqual([4_000, [1_500]]);
+    expect([invoice.previousBalance, await loadOpenAmounts(invoice)]).toEqual([
+      4_000,
+      [1_500],
+    ]);
     expect(await balances()).toEqual({
       cash: 5_000,
       opening: -4_000,
@@ -171,14 +188,14 @@ describe("an opening balance", () => {
   });
 
   it("that was entered wrongly is reversed, which reopens what it has paid", async () => {
-    const { call, charge, rests } = await open();
+    const { call, charge, rests: loadOpenAmounts } = await openHouse();
     const invoice = await charge(500);
     const enter = (amount) =>
       call("createOpeningBalance", { id: invoice.accountId, amount, day });
     const wrong = { id: (await enter(-800)).id, reason: "The wrong sign." };
-    expect(await rests(invoice)).toEqual([0]);
+    expect(await loadOpenAmounts(invoice)).toEqual([0]);
     await call("reverseAccountItem", wrong);
-    await refused(call("reverseAccountItem", wrong), "RECEIPT_REVERSED");
+    await expectRejection(call("reverseAccountItem", wrong), "RECEIPT_REVERSED");
     await enter(800);
     expect(
       (await call("getPayerAccount", { id: invoice.accountId })).balances,
@@ -187,17 +204,17 @@ describe("an opening balance", () => {
 });
 
 it("the checker of the fault runs finds a lost posting, a lost allocation and a transfer that was never booked", async () => {
-  const { call, charge } = await open();
+  const { call, charge } = await openHouse();
   await call("createOpeningBalance", {
     id: (await charge(500)).accountId,
     amount: -800,
     day,
   });
-  const all = await readAccounts(billing.db);
-  const faults = (changed) => accountFaults({ ...all, ...changed }).join();
-  const postings = all.postings.filter(({ cause }) => !cause.startsWith("opening."));
+  const books = await readAccounts(billing.db);
+  const faults = (changed) => accountFaults({ ...books, ...changed }).join();
+  const postings = books.postings.filter(({ cause }) => !cause.startsWith("opening."));
   expect(faults({ postings })).toMatch(/more than the account/);
-  expect(faults({ allocations: all.allocations.slice(1) })).toMatch(
+  expect(faults({ allocations: books.allocations.slice(1) })).toMatch(
     /allocations of .* are off/,
   );
   const transfers = [{ buildingId: "b", currency: "EUR", amount: 5, status: "open" }];

@@ -1,4 +1,7 @@
-/** What an import books, what the next one recognises, and what the entries do to payer accounts and to the ledger. */
+/**
+ * Tests bank statement imports: what is booked, how duplicates are recognised, and the effect on payer accounts and the
+ * ledger.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import {
@@ -19,8 +22,8 @@ const billing = await setUpBilling();
 const { db, clock } = billing;
 const call = billing.as(newActor("admin"));
 const day = "2026-03-02";
-const refusal = (asked) => asked.catch(({ code }) => code);
-const rests = (...invoices) =>
+const getErrorCode = (request) => request.catch(({ code }) => code);
+const loadOpenAmounts = (...invoices) =>
   Promise.all(
     invoices.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
@@ -42,7 +45,7 @@ async function openHouse() {
     ...house,
     send,
     list,
-    /** @returns the file's new transfers, in its order with the credits first */
+    /** Imports the entries, and returns the new transfers in the file's order, with the credits first. */
     async upload(...entries) {
       const statement = await send(message(53, entries));
       return (await list())
@@ -87,7 +90,7 @@ describe("an import", () => {
         balanced: null,
       },
     });
-    expect(await rests(invoice)).toEqual([600]);
+    expect(await loadOpenAmounts(invoice)).toEqual([600]);
     expect(await list("open")).toMatchObject([{ amount: 200, held: "reversal" }]);
     expect(await list("returned")).toMatchObject([{ amount: 300, held: "reversed" }]);
   });
@@ -110,7 +113,7 @@ describe("an import", () => {
         payment({ amount: 3, iban: BOB }),
       ];
       const single = { day, iban: ANN, text: "House fee for March" };
-      const told = {
+      const entriesByFormat = {
         52: [
           entry(5, { day, reference: "B" }),
           entry(7, { ...single, text: "House fee" }),
@@ -125,7 +128,7 @@ describe("an import", () => {
           entry(7, { ...single, reference: "S" }),
         ],
       };
-      for (const kind of order) await send(message(kind, told[kind]));
+      for (const kind of order) await send(message(kind, entriesByFormat[kind]));
       expect((await balances()).bank).toBe(1_900);
     },
   );
@@ -175,12 +178,12 @@ describe("a dry run", () => {
     expect((await send(file, { columns })).table.columns[0]).not.toHaveProperty(
       "samples",
     );
-    expect(await rests(invoice)).toEqual([0]);
+    expect(await loadOpenAmounts(invoice)).toEqual([0]);
     expect(await send(`${file}\n03.05.2025;Key;5,00`)).toMatchObject({
       transfers: 2,
       fresh: 1,
     });
-    expect(await refusal(send("Datum;Betrag\n03.05.2025;5,00"))).toBe(
+    expect(await getErrorCode(send("Datum;Betrag\n03.05.2025;5,00"))).toBe(
       "STATEMENT_OTHER_FORM",
     );
   });
@@ -189,14 +192,14 @@ describe("a dry run", () => {
     const { send } = await openHouse();
     const credits = Array.from({ length: 21 }, (_, index) => entry(index + 1));
     const file = message(53, [...credits, entry(-9, { text: "Gas" })]);
-    const tried = await send(file, { dryRun: true });
-    expect(tried).toMatchObject({ fresh: 21, freshDebits: 1 });
-    expect(tried.preview.slice(19)).toMatchObject([
+    const dryRun = await send(file, { dryRun: true });
+    expect(dryRun).toMatchObject({ fresh: 21, freshDebits: 1 });
+    expect(dryRun.preview.slice(19)).toMatchObject([
       { amount: 2_000 },
       { amount: -900, text: "Gas" },
     ]);
     expect((await send(file)).fresh).toBe(21);
-    expect(await refusal(send(`Datum;Text;Betrag\n${day};Fee;7,00`))).toBe(
+    expect(await getErrorCode(send(`Datum;Text;Betrag\n${day};Fee;7,00`))).toBe(
       "STATEMENT_OTHER_FORM",
     );
   });
@@ -213,7 +216,7 @@ describe("a credit", () => {
       { status: "matched", invoiceId: second.id },
     ]);
     await upload(order("2026-03-02"));
-    expect(await rests(first, second)).toEqual([0, 0]);
+    expect(await loadOpenAmounts(first, second)).toEqual([0, 0]);
     expect(await charge(30_000)).toMatchObject({
       status: "partly_paid",
       rest: 5_000,
@@ -233,7 +236,7 @@ describe("a credit", () => {
     await upload(
       entry(12, { text: `${one.reference}, Rechnung ${two.number.toLowerCase()}` }),
     );
-    expect(await rests(old, one, two)).toEqual([900, 0, 0]);
+    expect(await loadOpenAmounts(old, one, two)).toEqual([900, 0, 0]);
     await upload(entry(9, { text: cancelled.reference }));
     expect(await call("billing.getInvoice", { id: cancelled.id })).toMatchObject({
       status: "void",
@@ -244,14 +247,16 @@ describe("a credit", () => {
 
   it("from a known IBAN pays the oldest invoice, until the match that taught it is released", async () => {
     const { charge, upload } = await openHouse();
-    const [old, young] = [await charge(500), await charge(700)];
-    const taught = await upload(entry(1, { iban: ANN, text: young.reference }));
-    const guessed = await upload(entry(8, { iban: ANN }));
-    expect(await rests(old, young)).toEqual([0, 300]);
-    for (const { id } of [...taught, ...guessed])
+    const [old, newer] = [await charge(500), await charge(700)];
+    const matchedByReference = await upload(
+      entry(1, { iban: ANN, text: newer.reference }),
+    );
+    const matchedByIban = await upload(entry(8, { iban: ANN }));
+    expect(await loadOpenAmounts(old, newer)).toEqual([0, 300]);
+    for (const { id } of [...matchedByReference, ...matchedByIban])
       await call("billing.releaseTransfer", { id });
     expect(await upload(entry(2, { iban: ANN }))).toMatchObject([{ status: "open" }]);
-    expect(await rests(old, young)).toEqual([500, 700]);
+    expect(await loadOpenAmounts(old, newer)).toEqual([500, 700]);
   });
 
   it("for two payers is divided if it fits exactly; else it waits, with suggestions", async () => {
@@ -276,12 +281,12 @@ describe("a credit", () => {
       },
     ]);
     await upload(entry(12, { text }));
-    expect(await rests(ida, otto)).toEqual([0, 0]);
+    expect(await loadOpenAmounts(ida, otto)).toEqual([0, 0]);
     const assign = (parts) => call("billing.assignTransfer", { id: waiting.id, parts });
     const parts = (amount: number) =>
       [ida, otto].map(({ accountId }) => ({ accountId, amount }));
-    expect(await refusal(assign(parts(501)))).toBe("TRANSFER_AMOUNT");
-    expect(await refusal(assign([{ accountId: newId() }]))).toBe("NOT_FOUND");
+    expect(await getErrorCode(assign(parts(501)))).toBe("TRANSFER_AMOUNT");
+    expect(await getErrorCode(assign([{ accountId: newId() }]))).toBe("NOT_FOUND");
     await assign(parts(500));
     expect(
       (await call("billing.getPayerAccount", { id: otto.accountId })).balances[0],
@@ -338,7 +343,7 @@ describe("money that a manager has recorded", () => {
     const recordedIds = recorded.map(({ id }) => id);
     const confirm = (recordedIds) =>
       call("billing.confirmTransfer", { id: transfer.id, recordedIds });
-    expect(await refusal(confirm(recordedIds.slice(1)))).toBe("TRANSFER_AMOUNT");
+    expect(await getErrorCode(confirm(recordedIds.slice(1)))).toBe("TRANSFER_AMOUNT");
     await confirm(recordedIds);
     expect(await balances()).toEqual({ bank: 1_200, revenue: -1_200 });
   });
@@ -349,9 +354,9 @@ describe("money that a manager has recorded", () => {
     await upload(entry(5, { text: invoice.reference }));
     const record = (more = {}) =>
       call("billing.createReceipt", { id: invoice.id, ...receipt, ...more });
-    expect(await refusal(record())).toBe("RECEIPT_IN_STATEMENT");
+    expect(await getErrorCode(record())).toBe("RECEIPT_IN_STATEMENT");
     await record({ separate: true });
-    expect(await rests(invoice)).toEqual([0]);
+    expect(await loadOpenAmounts(invoice)).toEqual([0]);
   });
 
   it("as a repayment, or as a payout run, leaves the bank account once", async () => {
@@ -422,7 +427,7 @@ describe("a debit", () => {
       else
         for (const file of order === "in order" ? both : both.reverse())
           await upload(file);
-      expect(await rests(one, two)).toEqual([500, 700]);
+      expect(await loadOpenAmounts(one, two)).toEqual([500, 700]);
       expect(await balances()).toEqual({ receivable: 1_200, revenue: -1_200 });
       expect((await call("billing.listTransfers", { id })).items).toMatchObject([
         { status: "returned" },
@@ -443,7 +448,9 @@ describe("a debit", () => {
       (await call("billing.suggestForTransfer", { id: debit.id })).credits,
     ).toMatchObject([{ id: credit.id }]);
     expect(
-      await refusal(call("billing.returnTransfer", { id: debit.id, creditId: debit.id })),
+      await getErrorCode(
+        call("billing.returnTransfer", { id: debit.id, creditId: debit.id }),
+      ),
     ).toBe("TRANSFER_AMOUNT");
     await call("billing.returnTransfer", { id: debit.id, creditId: credit.id });
     expect(await debtors()).toEqual(["Ida Test 800"]);

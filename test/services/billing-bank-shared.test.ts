@@ -1,4 +1,4 @@
-/** Two buildings on one bank account, and a day's files in any order. */
+/** Tests two buildings that share one bank account, and the import of a day's statement files in any order. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { ANN, BOB, balance, entry, message, REVERSED } from "../support/bank-files.ts";
@@ -9,13 +9,13 @@ import { setUpBilling } from "../support/services/billing.ts";
 const billing = await setUpBilling();
 const call = billing.as(newActor("admin"));
 const reason = "The wrong file.";
-const sum = (amounts) => amounts.reduce((all, one) => all + one, 0);
+const sum = (amounts) => amounts.reduce((total, amount) => total + amount, 0);
 
-async function openHouse(shared?) {
+async function openHouse(sharedIban?) {
   const house = await billing.openHouse();
   const { id } = house;
-  const iban = shared ?? house.iban;
-  if (shared) await call("billing.updateBillingSettings", { id, iban });
+  const iban = sharedIban ?? house.iban;
+  if (sharedIban) await call("billing.updateBillingSettings", { id, iban });
   const files = new Map();
   const list = async () =>
     (await call("billing.listTransfers", { id, limit: 100 })).items.reverse();
@@ -24,20 +24,20 @@ async function openHouse(shared?) {
     iban,
     list,
     statuses: async () => (await list()).map(({ status }) => status),
-    /** Imports a file, and then those that the statements ask for again. */
+    /** Imports a file, and then imports again every earlier file whose statement is marked `uploadAgain`. */
     async send(...elements) {
       const file = message(53, elements).replace(IBAN, iban);
       const statement = await house.upload(file);
       files.set(statement.id, file);
-      for (const one of (await call("billing.listStatements", { id })).items)
-        if (one.uploadAgain) await house.upload(files.get(one.id));
+      for (const earlier of (await call("billing.listStatements", { id })).items)
+        if (earlier.uploadAgain) await house.upload(files.get(earlier.id));
       return statement;
     },
   };
 }
 
-/** Stan has an invoice with the same number in each building, and pays from one IBAN. */
-async function openAccount(oakFee = 300, isKnownInOak = true) {
+/** Opens two buildings on one bank account. Stan has an invoice with the same number in each, and pays from one IBAN. */
+async function openSharedAccount(oakFee = 300, isKnownInOak = true) {
   const elm = await openHouse();
   const oak = await openHouse(elm.iban);
   const stan = [
@@ -48,18 +48,18 @@ async function openAccount(oakFee = 300, isKnownInOak = true) {
     await call("billing.updatePayerAccount", { id, ibans: [ANN] });
   return { elm, oak, stan };
 }
-const byStan = (amount, text, more = {}) =>
+const stansEntry = (amount, text, more = {}) =>
   entry(amount, { name: "Stan Order", iban: ANN, text, ...more });
-const rests = (invoices) =>
+const loadOpenAmounts = (invoices) =>
   Promise.all(
     invoices.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
 
 describe("an entry of a shared account", () => {
   it("goes to the building whose invoice it fits, and waits in no other", async () => {
-    const { elm, oak, stan } = await openAccount();
+    const { elm, oak, stan } = await openSharedAccount();
     expect(stan[0].number).toBe(stan[1].number);
-    const file = [byStan(250, "Fee"), byStan(300, stan[1].number)];
+    const file = [stansEntry(250, "Fee"), stansEntry(300, stan[1].number)];
     await elm.send(...file);
     expect(await elm.list()).toMatchObject([
       { status: "matched" },
@@ -70,11 +70,11 @@ describe("an entry of a shared account", () => {
       ["matched", "ignored"],
       ["ignored", "matched"],
     ]);
-    expect(await rests(stan)).toEqual([0, 0]);
+    expect(await loadOpenAmounts(stan)).toEqual([0, 0]);
   });
 
   it("says so if its sender has the name of a payer in the other building only", async () => {
-    const { elm, oak } = await openAccount();
+    const { elm, oak } = await openSharedAccount();
     await oak.charge(31_000, "Lena Holz");
     for (const house of [elm, oak])
       await house.send(entry(310, { name: "Lena Holz", iban: BOB, text: "Fee" }));
@@ -85,12 +85,14 @@ describe("an entry of a shared account", () => {
   });
 
   it("is booked once from two forms of file, until it is released or withdrawn", async () => {
-    const { elm, oak, stan } = await openAccount();
-    const statement = await elm.send(byStan(250, "Fee for März", { reference: "B1" }));
+    const { elm, oak, stan } = await openSharedAccount();
+    const statement = await elm.send(
+      stansEntry(250, "Fee for März", { reference: "B1" }),
+    );
     await oak.upload(
       "Datum;Name;Text;Betrag\n02.03.2026;ORDER, STAN;FEE FOR MAERZ;250,00",
     );
-    const [[own], [{ id }]] = [await elm.list(), await oak.list()];
+    const [[elmTransfer], [{ id }]] = [await elm.list(), await oak.list()];
     const refusal = { code: "TRANSFER_BOOKED_ELSEWHERE" };
     await expect(
       call("billing.matchTransfer", { id, invoiceId: stan[1].id }),
@@ -99,11 +101,11 @@ describe("an entry of a shared account", () => {
       refusal,
     );
     await call("billing.ignoreTransfer", { id });
-    await call("billing.releaseTransfer", { id: own.id });
+    await call("billing.releaseTransfer", { id: elmTransfer.id });
     expect(await oak.statuses()).toEqual(["open"]);
     const both = await Promise.allSettled(
-      [own.id, id].map((one, at) =>
-        call("billing.matchTransfer", { id: one, invoiceId: stan[at].id }),
+      [elmTransfer.id, id].map((transferId, index) =>
+        call("billing.matchTransfer", { id: transferId, invoiceId: stan[index].id }),
       ),
     );
     expect(both.map(({ status }) => status).sort()).toEqual(["fulfilled", "rejected"]);
@@ -114,9 +116,9 @@ describe("an entry of a shared account", () => {
   });
 
   it("is divided if it pays in both", async () => {
-    const { elm, oak, stan } = await openAccount();
+    const { elm, oak, stan } = await openSharedAccount();
     for (const house of [elm, oak])
-      await house.send(byStan(550, `${stan[0].reference} ${stan[1].reference}`));
+      await house.send(stansEntry(550, `${stan[0].reference} ${stan[1].reference}`));
     const [[first], [second]] = [await elm.list(), await oak.list()];
     await call("billing.assignTransfer", {
       id: first.id,
@@ -129,22 +131,25 @@ describe("an entry of a shared account", () => {
     expect(
       await call("billing.matchTransfer", { id: second.id, invoiceId: stan[1].id }),
     ).toMatchObject({ parts: [{ amount: 30_000 }] });
-    expect(await rests(stan)).toEqual([0, 0]);
+    expect(await loadOpenAmounts(stan)).toEqual([0, 0]);
   });
 
   it("that is returned reopens one invoice, and waits nowhere", async () => {
-    const { elm, oak, stan } = await openAccount();
-    for (const file of [byStan(250, "Fee"), byStan(-250, "Fee", { more: REVERSED })])
+    const { elm, oak, stan } = await openSharedAccount();
+    for (const file of [
+      stansEntry(250, "Fee"),
+      stansEntry(-250, "Fee", { more: REVERSED }),
+    ])
       for (const house of [elm, oak]) await house.send(file);
     expect([await elm.statuses(), await oak.statuses()]).toEqual([
       ["returned"],
       ["returned"],
     ]);
-    expect(await rests(stan)).toEqual([25_000, 30_000]);
+    expect(await loadOpenAmounts(stan)).toEqual([25_000, 30_000]);
   });
 });
 
-/** Divides a day's payments into files that follow each other. */
+/** Builds consecutive statement files of one day, one for each group of payments, with running balances. */
 function writeFiles(groups) {
   let closing = 0;
   return groups.map((payments) => {
@@ -166,10 +171,10 @@ it.each([[[0, 2, 1]], [[2, 0, 1]], [[0, 2, 3, 1]], [[3, 0, 2, 1]]])(
       { amount: 100, text: "Garage" },
     ];
     const files = writeFiles([[ida], [bob], [ida]]);
-    // A fourth file has the whole day.
+    // A fourth file contains all payments of the day.
     files.push(...writeFiles([[ida, bob, ida]]));
     const ids = [];
-    for (const at of order) ids[at] = (await send(...files[at])).id;
+    for (const index of order) ids[index] = (await send(...files[index])).id;
     expect((await balances()).bank).toBe(60_000);
     for (const id of [ids[3], ids[0]].filter(Boolean))
       await call("billing.withdrawStatement", { id, reason });
@@ -177,15 +182,15 @@ it.each([[[0, 2, 1]], [[2, 0, 1]], [[0, 2, 3, 1]], [[3, 0, 2, 1]]])(
   },
 );
 
-const story = fc.record({
+const scenario = fc.record({
   oakFee: fc.constantFrom(300, 250),
   isKnownInOak: fc.boolean(),
-  /** For each file, which of the possible payments it has. */
+  /** For each file, the indexes of the possible payments that it contains. */
   groups: fc.array(fc.array(fc.nat(4), { minLength: 1, maxLength: 3 }), {
     minLength: 3,
     maxLength: 3,
   }),
-  /** A file and a building. */
+  /** The order of the imports, as pairs of a file's index and a building's index. */
   imports: fc.shuffledSubarray(
     [0, 1, 2].flatMap((file) => [
       [file, 0],
@@ -200,51 +205,55 @@ const story = fc.record({
 });
 
 async function play({ oakFee, isKnownInOak, groups, imports, steps }) {
-  const { elm, oak, stan } = await openAccount(oakFee, isKnownInOak);
+  const { elm, oak, stan } = await openSharedAccount(oakFee, isKnownInOak);
   const houses = [elm, oak];
   const bob = await oak.charge(18_000, "Bob Baker");
-  const standing = { name: "Stan Order", iban: ANN };
-  const possible = [
-    { ...standing, amount: 250, text: "Fee A", to: stan[0] },
-    { ...standing, amount: oakFee, text: "Fee B", to: stan[1] },
-    { ...standing, amount: 40, text: stan[1].reference, to: stan[1] },
+  const standingOrder = { name: "Stan Order", iban: ANN };
+  const possiblePayments = [
+    { ...standingOrder, amount: 250, text: "Fee A", to: stan[0] },
+    { ...standingOrder, amount: oakFee, text: "Fee B", to: stan[1] },
+    { ...standingOrder, amount: 40, text: stan[1].reference, to: stan[1] },
     { name: "Bob Baker", iban: BOB, amount: 180, text: bob.reference, to: bob },
     { amount: 7, text: "Key", to: stan[0] },
   ];
-  const payments = groups.map((some) => some.map((at) => possible[at]));
-  const findPayee = ({ text }) => possible.find((one) => one.text === text).to;
+  const payments = groups.map((group) => group.map((index) => possiblePayments[index]));
+  const findPayee = ({ text }) =>
+    possiblePayments.find((payment) => payment.text === text).to;
   const assign = ({ id }, { accountId }) =>
     call("billing.assignTransfer", { id, parts: [{ accountId }] });
   const STEPS = {
     wait: async () => {},
-    /** The manager knows whose money it is. */
+    /** The manager assigns each open transfer that belongs to a payer of this building. */
     async decide(house) {
-      for (const one of await house.list())
-        if (one.status === "open" && findPayee(one).buildingId === house.id)
-          await assign(one, findPayee(one));
+      for (const transfer of await house.list())
+        if (transfer.status === "open" && findPayee(transfer).buildingId === house.id)
+          await assign(transfer, findPayee(transfer));
     },
-    /** The manager tries to book what the other building has, and releases it there. */
-    async slip(house, at) {
+    /**
+     * The manager tries to book a transfer that the other building has booked, which fails. Then a matched transfer is
+     * released in the other building.
+     */
+    async slip(house, houseIndex) {
       const taken = (await house.list()).find(({ status }) => status === "ignored");
       if (!taken) return;
-      await expect(assign(taken, stan[at])).rejects.toMatchObject({
+      await expect(assign(taken, stan[houseIndex])).rejects.toMatchObject({
         code: "TRANSFER_BOOKED_ELSEWHERE",
       });
-      const { id } = (await houses[1 - at].list()).find(
+      const { id } = (await houses[1 - houseIndex].list()).find(
         ({ status }) => status === "matched",
       );
       await call("billing.releaseTransfer", { id });
     },
   };
   const files = writeFiles(payments);
-  for (const [index, [file, at]] of imports.entries()) {
-    await houses[at].send(...files[file]);
-    await STEPS[steps[index]](houses[at], at);
+  for (const [index, [file, houseIndex]] of imports.entries()) {
+    await houses[houseIndex].send(...files[file]);
+    await STEPS[steps[index]](houses[houseIndex], houseIndex);
   }
   for (const house of houses) await STEPS.decide(house);
 
-  const all = [...(await elm.list()), ...(await oak.list())];
-  const booked = all.filter(({ status }) => status === "matched");
+  const transfers = [...(await elm.list()), ...(await oak.list())];
+  const booked = transfers.filter(({ status }) => status === "matched");
   expect(
     booked.map(({ parts, amount }) => `${parts[0].accountId} ${amount}`).sort(),
   ).toEqual(
@@ -253,13 +262,13 @@ async function play({ oakFee, isKnownInOak, groups, imports, steps }) {
       .map(({ to, amount }) => `${to.accountId} ${amount * 100}`)
       .sort(),
   );
-  expect(all.filter(({ status }) => status === "open")).toEqual([]);
+  expect(transfers.filter(({ status }) => status === "open")).toEqual([]);
   const closing = 100 * sum(payments.flat().map(({ amount }) => amount));
   for (const { balances } of houses) expect((await balances()).bank).toBe(closing);
 }
 
 it("books each payment once and for its payer, whichever building imports which file first", () =>
-  fc.assert(fc.asyncProperty(story, play), {
+  fc.assert(fc.asyncProperty(scenario, play), {
     numRuns: Number(process.env.MODEL_RUNS ?? 5),
     endOnFailure: true,
   }));

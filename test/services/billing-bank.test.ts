@@ -1,4 +1,7 @@
-/** Wrong and overlapping statements, returns with a fee, and the proof of the bank account before a close. */
+/**
+ * Tests withdrawn and overlapping bank statements, returned payments with a fee, and the bank reconciliation before a
+ * period is closed.
+ */
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
 import { invoices } from "../../services/billing/invoices/repository.ts";
@@ -15,9 +18,9 @@ const call = billing.as(newActor("admin"));
 const day = "2026-03-02";
 const reason = "The wrong file.";
 const withdraw = (id: string) => call("billing.withdrawStatement", { id, reason });
-const rests = (...some: { id: string }[]): Promise<number[]> =>
+const loadOpenAmounts = (...invoiceList: { id: string }[]): Promise<number[]> =>
   Promise.all(
-    some.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
+    invoiceList.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
 
 async function openHouse() {
@@ -27,7 +30,7 @@ async function openHouse() {
     ...house,
     buildingId: id,
     send: (lines: string[], dryRun = false) => house.upload(lines.join("\n"), { dryRun }),
-    /** @returns the statement's transfers, the credits first */
+    /** Imports the entries, and returns the statement's transfers with the credits first. */
     async upload(...entries: string[]): Promise<Body[]> {
       const statement = await house.upload(message(53, entries).replace(IBAN, iban));
       const { items } = await call("billing.listTransfers", {
@@ -40,12 +43,12 @@ async function openHouse() {
   };
 }
 
-/** By how much each account has moved on each day. */
+/** Returns the net change of each ledger account on each day, without the zero sums. */
 async function sumByDay(buildingId: string): Promise<Record<string, number>> {
   const sums = new Map<string, number>();
-  for await (const one of db.collection<PostingDoc>(POSTINGS).find({ buildingId })) {
-    const key = `${one.day} ${one.account.split(":")[0]}`;
-    sums.set(key, (sums.get(key) ?? 0) + one.amount);
+  for await (const posting of db.collection<PostingDoc>(POSTINGS).find({ buildingId })) {
+    const key = `${posting.day} ${posting.account.split(":")[0]}`;
+    sums.set(key, (sums.get(key) ?? 0) + posting.amount);
   }
   return Object.fromEntries([...sums].filter(([, amount]) => amount !== 0));
 }
@@ -72,7 +75,7 @@ describe("a withdrawn statement", () => {
     });
     expect(await published("statement.withdrawn", { statementId })).toHaveLength(1);
     expect(await sumByDay(buildingId)).toEqual(before);
-    expect(await rests(ida, otto)).toEqual([25_000, 0]);
+    expect(await loadOpenAmounts(ida, otto)).toEqual([25_000, 0]);
     expect((await call("billing.getPayerAccount", { id: ida.accountId })).ibans).toEqual(
       [],
     );
@@ -80,7 +83,7 @@ describe("a withdrawn statement", () => {
       call("billing.withdrawStatement", { id: statementId, reason }),
     ).rejects.toMatchObject({ code: "STATEMENT_WITHDRAWN" });
     await send(["Datum;Text;Betrag", `${day};${ida.reference};250,00`]);
-    expect(await rests(ida)).toEqual([0]);
+    expect(await loadOpenAmounts(ida)).toEqual([0]);
   });
 
   it("is reversed on the first open day after a close, and can be imported again", async () => {
@@ -127,20 +130,21 @@ describe("a withdrawn statement", () => {
 });
 
 describe("a return with the bank's fee", () => {
-  async function bounce(amount: number) {
+  async function returnPayment(amount: number) {
     const home = await openHouse();
     const [older, invoice] = [await home.charge(700), await home.charge(25_000)];
-    const told = { iban: ANN, text: invoice.reference };
-    const [credit] = await home.upload(entry(250, told));
+    const sender = { iban: ANN, text: invoice.reference };
+    const [credit] = await home.upload(entry(250, sender));
     const paid = await sumByDay(home.buildingId);
     const [debit] = await home.upload(
-      entry(-amount, { ...told, day: "2026-03-05", more: REVERSED }),
+      entry(-amount, { ...sender, day: "2026-03-05", more: REVERSED }),
     );
-    return { ...home, older, invoice, told, credit, debit, paid };
+    return { ...home, older, invoice, told: sender, credit, debit, paid };
   }
 
   it("reopens the invoice, which is paid again if the return is withdrawn", async () => {
-    const { buildingId, older, invoice, debit, balances, paid } = await bounce(253);
+    const { buildingId, older, invoice, debit, balances, paid } =
+      await returnPayment(253);
     expect(debit).toMatchObject({ status: "matched", fee: 300 });
     expect(await balances()).toEqual({
       bank: -300,
@@ -149,12 +153,19 @@ describe("a return with the bank's fee", () => {
       revenue: -25_700,
     });
     await withdraw(debit.statementId);
-    expect(await rests(older, invoice)).toEqual([700, 0]);
+    expect(await loadOpenAmounts(older, invoice)).toEqual([700, 0]);
     expect(await sumByDay(buildingId)).toEqual(paid);
   });
 
   it("gives the same days after it is released and decided again, or its credit comes again", async () => {
-    const { buildingId, invoice, told, credit, debit, upload } = await bounce(253);
+    const {
+      buildingId,
+      invoice,
+      told: sender,
+      credit,
+      debit,
+      upload,
+    } = await returnPayment(253);
     const before = await sumByDay(buildingId);
     await call("billing.releaseTransfer", { id: debit.id });
     await call("billing.matchTransfer", { id: credit.id, invoiceId: invoice.id });
@@ -164,12 +175,12 @@ describe("a return with the bank's fee", () => {
     await call("billing.returnTransfer", { id: debit.id, creditId: credit.id });
     expect(await sumByDay(buildingId)).toEqual(before);
     await withdraw(credit.statementId);
-    await upload(entry(250, told));
+    await upload(entry(250, sender));
     expect(await sumByDay(buildingId)).toEqual(before);
   });
 
   it("is not assumed where the difference is too large for a fee", async () => {
-    const { credit, debit } = await bounce(500);
+    const { credit, debit } = await returnPayment(500);
     expect(debit.status).toBe("open");
     await expect(
       call("billing.returnTransfer", { id: debit.id, creditId: credit.id }),
@@ -320,8 +331,11 @@ describe("money from before a payer's opening balance", () => {
 });
 
 describe("the check before a close", () => {
-  /** Two debits of 10.00 on a day of March. @param from euros before them */
-  const spend = (date: number, from: number): string[] => [
+  /**
+   * Returns CSV rows with two debits of 10.00 on a day of March.
+   * @param from the balance in euros before the debits
+   */
+  const buildDebitRows = (date: number, from: number): string[] => [
     "Buchungstag;Verwendungszweck;Betrag;Saldo",
     ...[10, 20].map((spent) => `2026-03-${date};Gas;-10,00;${from - spent},00`),
   ];
@@ -334,9 +348,9 @@ describe("the check before a close", () => {
     const { buildingId, charge, send } = await openHouse();
     const opening = { kind: "opening", from: null, to: "2026-03-10", amount: 50_000 };
     const gap = { kind: "gap", from: "2026-03-10", to: "2026-03-20", amount: -2_000 };
-    expect((await send(spend(10, 500))).warnings).toEqual([opening]);
+    expect((await send(buildDebitRows(10, 500))).warnings).toEqual([opening]);
     for (const dryRun of [true, false])
-      expect((await send(spend(20, 460), dryRun)).warnings).toEqual([gap]);
+      expect((await send(buildDebitRows(20, 460), dryRun)).warnings).toEqual([gap]);
     const receipt = await call("billing.createReceipt", {
       id: (await charge(700)).id,
       way: "transfer",
@@ -359,7 +373,7 @@ describe("the check before a close", () => {
       { firstDay: "2026-03-10", openingBalance: 50_000 },
     );
     await open(buildingId, 10, 50_000);
-    expect(await send(spend(15, 480))).not.toHaveProperty("warnings");
+    expect(await send(buildDebitRows(15, 480))).not.toHaveProperty("warnings");
     await call("billing.reverseReceipt", { id: receipt.id, reason });
     expect((await check(buildingId, 21)).warnings).toEqual(["bank_unproven"]);
     expect(
@@ -372,7 +386,7 @@ describe("the check before a close", () => {
 
   it("leaves out what is in the opening balance, which can be corrected after a close", async () => {
     const { buildingId, send, balances } = await openHouse();
-    const file = [...spend(10, 500), ...spend(15, 480).slice(1)];
+    const file = [...buildDebitRows(10, 500), ...buildDebitRows(15, 480).slice(1)];
     await open(buildingId, 12, 48_000);
     expect(await send(file)).toMatchObject({ freshDebits: 2, beforeFirstDay: 2 });
     await expect(open(buildingId, 16, 46_000)).rejects.toMatchObject({

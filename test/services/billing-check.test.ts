@@ -1,4 +1,7 @@
-/** The check of what successful payments have bought, on payments as earlier releases stored them. */
+/**
+ * Tests the periodic check that each successful payment has bought something or was refunded. The payments are stored
+ * as earlier releases stored them.
+ */
 import { expect, it } from "@jest/globals";
 import { MINUTE_MS, newId, UnavailableError } from "#backbone/basics";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
@@ -6,14 +9,16 @@ import { payments, refunds } from "../../services/billing/card-payments/reposito
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
 
-/** What booking answers, by payment. Default: it has bought a booking that is over. */
+/**
+ * The booking service's mocked response for each payment id. By default, the payment has bought a booking that is over.
+ */
 const uses = new Map<string, object>();
-const asked: string[] = [];
+const queriedPaymentIds: string[] = [];
 const billing = await setUpBilling({
   answers: {
     "booking.listPaymentUses": ({ payments: some }) => ({
       uses: some.map(({ paymentId }) => {
-        asked.push(paymentId);
+        queriedPaymentIds.push(paymentId);
         return { paymentId, bought: "yes", isFinal: true, ...uses.get(paymentId) };
       }),
     }),
@@ -21,9 +26,9 @@ const billing = await setUpBilling({
       Promise.reject(new UnavailableError("marketplace is down.")),
   },
 });
-const operate = billing.as(newActor("admin"));
+const asOperator = billing.as(newActor("admin"));
 
-async function store(use = {}, fields = {}, count = 1) {
+async function storePayments(use = {}, fields = {}, count = 1) {
   const docs = Array.from({ length: count }, () => {
     const subject = { type: "booking" as const, id: newId() };
     const charge = {
@@ -44,23 +49,23 @@ async function store(use = {}, fields = {}, count = 1) {
   await payments(billing.db).insertMany(docs);
   return docs[0]._id;
 }
-async function findReason(id) {
+async function findStuckReason(id) {
   for (const minutes of [1, 3]) await billing.clock.advance(minutes * MINUTE_MS);
-  const { items } = await operate("billing.listStuckPayments", {});
+  const { items } = await asOperator("billing.listStuckPayments", {});
   return items.find(({ payment }) => payment.id === id)?.reason;
 }
 
 it("finds one kept payment among many that are in order, refunds nothing, and does not ask about the others again", async () => {
-  const id = await store({ bought: "no" });
-  await store({}, {}, 600);
-  expect(await findReason(id)).toBe(
+  const id = await storePayments({ bought: "no" });
+  await storePayments({}, {}, 600);
+  expect(await findStuckReason(id)).toBe(
     "The booking did not come about, and €12.00 has not been refunded.",
   );
-  expect((await operate("billing.billingState", {})).stuck).toBe(1);
+  expect((await asOperator("billing.billingState", {})).stuck).toBe(1);
   expect(await refunds(billing.db).countDocuments()).toBe(0);
-  asked.length = 0;
+  queriedPaymentIds.length = 0;
   await billing.clock.advance(MINUTE_MS);
-  expect(new Set(asked)).toEqual(new Set([id]));
+  expect(new Set(queriedPaymentIds)).toEqual(new Set([id]));
 });
 
 it.each([
@@ -78,14 +83,14 @@ it.each([
   ["a service that is down", {}, { subject: { type: "quote", id: newId() } }],
   ["an invoice", { bought: "no" }, { subject: { type: "invoice", id: newId() } }],
 ])("lists nothing for %s", async (_, use, fields) => {
-  expect(await findReason(await store(use, fields))).toBeUndefined();
+  expect(await findStuckReason(await storePayments(use, fields))).toBeUndefined();
 });
 
 it("follows a booking until it has ended, and its refund until the provider has it", async () => {
-  const paymentId = await store({ isFinal: false });
-  expect(await findReason(paymentId)).toBeUndefined();
+  const paymentId = await storePayments({ isFinal: false });
+  expect(await findStuckReason(paymentId)).toBeUndefined();
   uses.set(paymentId, { refundAmount: 600 });
-  expect(await findReason(paymentId)).toBe(
+  expect(await findStuckReason(paymentId)).toBe(
     "The booking was cancelled, and €6.00 has not been refunded.",
   );
   await payments(billing.db).updateOne(
@@ -99,9 +104,9 @@ it("follows a booking until it has ended, and its refund until the provider has 
     status: "pending",
     ref: null,
   });
-  expect(await findReason(paymentId)).toContain("has not reached the provider");
+  expect(await findStuckReason(paymentId)).toContain("has not reached the provider");
   await refunds(billing.db).updateOne({ paymentId }, { $set: { ref: "re_1" } });
-  expect(await findReason(paymentId)).toBeUndefined();
+  expect(await findStuckReason(paymentId)).toBeUndefined();
 });
 
 it.each([
@@ -112,7 +117,7 @@ it.each([
 ])(
   "after a refund of %i for %s by the %s, lists and sends €%s of the €6 that are due",
   async (amount, reason, by, missing) => {
-    const id = await store({ refundAmount: 600 }, { refundedAmount: amount });
+    const id = await storePayments({ refundAmount: 600 }, { refundedAmount: amount });
     await refunds(billing.db).insertOne({
       _id: newId(),
       paymentId: id,
@@ -121,8 +126,8 @@ it.each([
       amount,
       reason,
     });
-    expect(await findReason(id)).toContain(`€${missing} has not`);
-    const after = await operate("billing.resolvePayment", {
+    expect(await findStuckReason(id)).toContain(`€${missing} has not`);
+    const after = await asOperator("billing.resolvePayment", {
       id,
       outcome: "refunded",
       reason: "Lost.",
@@ -133,25 +138,25 @@ it.each([
 
 it("stops listing money that an operator keeps, and lets nobody refund a payment that is in order", async () => {
   const resolve = (id, outcome) =>
-    operate("billing.resolvePayment", { id, outcome, reason: "Paid back in cash." });
-  const id = await store({ bought: "no" });
-  expect(await findReason(id)).toBeDefined();
+    asOperator("billing.resolvePayment", { id, outcome, reason: "Paid back in cash." });
+  const id = await storePayments({ bought: "no" });
+  expect(await findStuckReason(id)).toBeDefined();
   await resolve(id, "kept");
-  expect(await findReason(id)).toBeUndefined();
+  expect(await findStuckReason(id)).toBeUndefined();
   expect(await billing.published("intervention.made", { paymentId: id })).toMatchObject([
     { outcome: "kept", reason: "Paid back in cash." },
   ]);
-  await expect(resolve(await store(), "refunded")).rejects.toMatchObject({
+  await expect(resolve(await storePayments(), "refunded")).rejects.toMatchObject({
     code: "NO_REFUND_DUE",
   });
 });
 
 it("asks which refund is due until the service answers", async () => {
   const subject = { type: "quote" as const, id: newId() };
-  const paymentId = await store({}, { subject });
+  const paymentId = await storePayments({}, { subject });
   const findJob = () => billing.db.collection("jobs").findOne({ kind: "refund-due" });
-  const told = { subject, buildingId: null, reason: "Overdue.", actorId: "operator" };
-  await billing.deliver("saga.resumed", told);
+  const payload = { subject, buildingId: null, reason: "Overdue.", actorId: "operator" };
+  await billing.deliver("saga.resumed", payload);
   expect(await findJob()).toMatchObject({ data: { paymentId } });
   billing.answers["marketplace.listPaymentUses"] = {
     uses: [{ paymentId, bought: "yes", isFinal: true }],
@@ -160,9 +165,12 @@ it("asks which refund is due until the service answers", async () => {
   expect(await findJob()).toBeNull();
 });
 
-/** A paid booking of €12 whose cancellation promises €6. Its service knows the time only if `hasTime` is set. */
+/**
+ * Stores a paid booking of €12 whose cancellation promises a refund of €6. The booking service reports the time of the
+ * cancellation only if `hasTime` is set.
+ */
 async function bookForCancelling(hasTime = true) {
-  const id = await store({ isFinal: false });
+  const id = await storePayments({ isFinal: false });
   const { subject, buildingId, payerId } = await payments(billing.db).findOne({
     _id: id,
   });
@@ -171,7 +179,7 @@ async function bookForCancelling(hasTime = true) {
   return {
     id,
     async refund(amount, reason) {
-      await operate("billing.createRefund", { id, amount, reason });
+      await asOperator("billing.createRefund", { id, amount, reason });
       await tick();
     },
     async cancel() {
@@ -200,8 +208,8 @@ async function bookForCancelling(hasTime = true) {
         },
       }),
     resolve: (outcome) =>
-      operate("billing.resolvePayment", { id, outcome, reason: "Lost." }),
-    preview: () => operate("billing.previewRefund", { id }),
+      asOperator("billing.resolvePayment", { id, outcome, reason: "Lost." }),
+    preview: () => asOperator("billing.previewRefund", { id }),
     refunded: async () =>
       (await payments(billing.db).findOne({ _id: id })).refundedAmount,
   };
@@ -269,12 +277,12 @@ it("an operator can take a job whose completion is lost for good off the list", 
       isFinal: true,
     })),
   });
-  const id = await store({}, { subject: { type: "quote", id: newId() } });
-  expect(await findReason(id)).toContain("its provider will not be paid");
-  await operate("billing.resolvePayment", {
+  const id = await storePayments({}, { subject: { type: "quote", id: newId() } });
+  expect(await findStuckReason(id)).toContain("its provider will not be paid");
+  await asOperator("billing.resolvePayment", {
     id,
     outcome: "kept",
     reason: "Paid by bank.",
   });
-  expect(await findReason(id)).toBeUndefined();
+  expect(await findStuckReason(id)).toBeUndefined();
 });

@@ -1,3 +1,4 @@
+/** Tests how a manager corrects the books: reversals, write-offs, and redrafted, discarded or credited fee runs. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { findDailyFaults } from "../../proof/world/daily-books.ts";
@@ -19,7 +20,7 @@ const FEE = {
   from: "2026-01-01",
 } as const;
 
-const refused = (call: Promise<unknown>, code: string) =>
+const expectRejection = (call: Promise<unknown>, code: string) =>
   expect(call).rejects.toMatchObject({ code });
 const readAudit = async (buildingId: string): Promise<string[]> =>
   (await billing.published("books.corrected", { buildingId }))
@@ -177,14 +178,14 @@ describe("a write-off", () => {
 
   it("is refused beyond the payer's debts of that day", async () => {
     const { writeOff, charge, pay } = await openWithDebt();
-    await refused(writeOff({ amount: 25_001 }), "WRITE_OFF_ABOVE_DEBT");
-    await refused(writeOff({ day: day(-1) }), "WRITE_OFF_ABOVE_DEBT");
-    await refused(
+    await expectRejection(writeOff({ amount: 25_001 }), "WRITE_OFF_ABOVE_DEBT");
+    await expectRejection(writeOff({ day: day(-1) }), "WRITE_OFF_ABOVE_DEBT");
+    await expectRejection(
       writeOff({ invoiceId: (await charge(1, "Bob Baker")).id }),
       "NOT_FOUND",
     );
     await pay(25_000);
-    await refused(writeOff(), "INVOICE_PAID");
+    await expectRejection(writeOff(), "INVOICE_PAID");
   });
 });
 
@@ -223,7 +224,7 @@ describe("a run", () => {
       outdated: 2,
       missing: [{ amount: 25_000 }, { amount: 25_000 }],
     });
-    await refused(issue(), "RUN_OUTDATED");
+    await expectRejection(issue(), "RUN_OUTDATED");
     expect(await draft()).toMatchObject({ drafts: 2, draftTotal: 50_000 });
     await issue();
     expect(await balances()).toEqual({ receivable: 50_000, revenue: -50_000 });
@@ -232,10 +233,10 @@ describe("a run", () => {
   it("is redrafted after a payer or the plan's days have changed", async () => {
     const { asManager, run, occupancy, change, issue, list } = await openWithDrafts();
     await change({ to: "2026-02-28" });
-    await refused(issue(), "RUN_OUTDATED");
+    await expectRejection(issue(), "RUN_OUTDATED");
     await change({ to: null, name: "House fee" });
     Object.assign(occupancy.people[0] ?? {}, { name: "Cy Elm" });
-    await refused(issue(), "RUN_OUTDATED");
+    await expectRejection(issue(), "RUN_OUTDATED");
     await asManager("billing.redraftRun", run);
     await issue();
     expect(
@@ -298,8 +299,8 @@ describe("a run", () => {
     await change({ amount: 300, amountFrom: "2026-04" });
     expect(await readTotals()).toEqual([500_000, 600, 600]);
     expect(await preview()).toMatchObject({ outdated: 0 });
-    await refused(change({ amountFrom: "2026-04" }), "PLAN_AMOUNT_MISSING");
-    await refused(change({ amount: 1, amountFrom: "2026-Q2" }), "PERIOD_UNKNOWN");
+    await expectRejection(change({ amountFrom: "2026-04" }), "PLAN_AMOUNT_MISSING");
+    await expectRejection(change({ amount: 1, amountFrom: "2026-Q2" }), "PERIOD_UNKNOWN");
   });
 
   it("is discarded as a whole, apart from what is issued", async () => {
@@ -309,7 +310,7 @@ describe("a run", () => {
     expect(await draft()).toMatchObject({ status: "draft", drafts: 2 });
     await asManager("billing.issueInvoice", { id: (await list("draft"))[0]?.id ?? "" });
     expect(await discard()).toMatchObject({ status: "issued", drafts: 0, issued: 1 });
-    await refused(discard(), "RUN_ISSUED");
+    await expectRejection(discard(), "RUN_ISSUED");
   });
 
   it("is credited as a whole, and what was paid pays the right invoice", async () => {
@@ -346,8 +347,8 @@ describe("a run", () => {
     await billing.db
       .collection<RunDoc>(RUNS)
       .updateOne({ _id: run.id }, { $set: { status: "crediting" } });
-    await refused(draft(), "RUN_BUSY");
-    await refused(asManager("billing.redraftRun", run), "RUN_BUSY");
+    await expectRejection(draft(), "RUN_BUSY");
+    await expectRejection(asManager("billing.redraftRun", run), "RUN_BUSY");
   });
 });
 
@@ -356,31 +357,32 @@ it("refuses implausible days, but not a long ownership", async () => {
     await openWithDebt();
   const unitId = addUnit("A1", { name: "Ann Oak" });
   const plan = await asManager("billing.createPlan", { id, ...FEE });
-  const own = (from: string) =>
+  const setOwnerFrom = (from: string) =>
     asManager("billing.putFeeUnits", {
       id,
       units: [{ unitId, holders: [{ name: "Ann Oak", from, to: "2999-12-31" }] }],
     });
   const [past, future] = ["0226-03-01", day(3_653)];
-  const slips = [
+  const implausibleCalls = [
     () => pay(1, past),
     () => writeOff({ day: past }),
     () =>
       asManager("billing.createOpeningBalance", { id: accountId, day: past, amount: 1 }),
     () => asManager("billing.closePeriod", { id, until: past }),
     ...[past, future].flatMap((from) => [
-      () => own(from),
+      () => setOwnerFrom(from),
       () => charge(1, "Ida Test", { period: { from, to: from } }),
       () => asManager("billing.createPlan", { id, ...FEE, from }),
       () => asManager("billing.createRun", { id: plan.id, period: from.slice(0, 7) }),
     ]),
   ];
-  for (const slip of slips) await refused(slip(), "DAY_IMPLAUSIBLE");
+  for (const implausibleCall of implausibleCalls)
+    await expectRejection(implausibleCall(), "DAY_IMPLAUSIBLE");
   const rows = [{ unit: "A1", text: "Key", amount: 1, due: future }];
   expect(
     await asManager("billing.importCharges", { id, rows, dryRun: true }),
   ).toMatchObject({ rejected: [{ path: "line 1, column due" }] });
-  expect(await own("1961-05-01")).toEqual({ changed: 1 });
+  expect(await setOwnerFrom("1961-05-01")).toEqual({ changed: 1 });
 });
 
 it("cancels the reminder fees of a mistaken invoice, and books goodwill on its own day", async () => {

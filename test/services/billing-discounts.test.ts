@@ -1,27 +1,37 @@
-/** A payer owes the price of their days, less the part of each credit note that the manager has named as a discount. */
+/**
+ * Tests discounts in fee corrections: a payer owes the price of their days, less the part of each credit note that the
+ * manager has marked as a discount.
+ */
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
 
 const { billing, records, bill, openHouse } = await setUpBillingWithResidency();
 
-/** Corrects until nothing is left, and answers from `discounts`. @returns the ids of the notes that it was asked about */
+/**
+ * Applies fee corrections until none is left. When a correction asks how much of a credit note is a discount, the
+ * answer comes from `discounts`.
+ * @returns the ids of the credit notes that the corrections asked about
+ */
 async function correctAll(house, discounts, more = {}) {
-  const asked = [];
+  const askedNoteIds = [];
   for (let round = 0; round < 5; round++) {
     const corrections = await house.corrections(more);
-    if (corrections.length === 0) return asked;
+    if (corrections.length === 0) return askedNoteIds;
     const ids = corrections.flatMap(({ notes = [] }) => notes.map(({ id }) => id));
     await house.correct({
       ...more,
       discounts: ids.map((id) => `${id}:${discounts.get(id)}`),
     });
-    asked.push(...ids);
+    askedNoteIds.push(...ids);
   }
   throw new Error("The corrections do not end.");
 }
 
-/** Amounts are euros. A note is `amount/discount`, on Ann's newest invoice. `=` is what Ann then owes. */
+/**
+ * Each row has the fee in euros and a list of steps. `note 30/20` adds a credit note of €30, of which €20 is a
+ * discount, to Ann's newest invoice. `leaves 20` makes the 20th her last day. `= 170` asserts that she owes €170.
+ */
 it.each([
   [310, "note 30/30, leaves 20, = 170, leaves 15, = 120"],
   [310, "note 110/0, leaves 20, = 200, leaves 25, = 250"],
@@ -38,8 +48,8 @@ it.each([
   const house = await openHouse({ payer: "tenant", amount: amount * 100 });
   const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
   const { id: runId } = await house.charge("2025-03");
-  const said = new Map();
-  const correct = (more = {}) => correctAll(house, said, more);
+  const discounts = new Map();
+  const correct = (more = {}) => correctAll(house, discounts, more);
   const change = (fields) =>
     records("updateContact", { id, ...fields }).then(() => correct());
   const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
@@ -51,12 +61,12 @@ it.each([
         id: (await findNewest()).id,
         ...note,
       });
-      said.set(id, discount * 100);
+      discounts.set(id, discount * 100);
     },
     async writeOff(amount) {
       const { id: invoiceId, accountId: id } = await findNewest();
-      const asked = { id, invoiceId, amount: amount * 100, reason: "Hopeless" };
-      await bill("createWriteOff", { ...asked, day: billing.day() });
+      const params = { id, invoiceId, amount: amount * 100, reason: "Hopeless" };
+      await bill("createWriteOff", { ...params, day: billing.day() });
     },
     leaves: (day) => change({ to: toDate(day) }),
     sells: (day) => change({ name: "Bert", from: toDate(day + 1) }),
@@ -127,7 +137,7 @@ const anyStep = fc.oneof(
   step("share", { day, share: fc.integer({ min: 10, max: 90 }) }),
   step("draft"),
 );
-/** `DISCOUNT_SEED` and `DISCOUNT_RUNS` search further. */
+/** Random sequences of steps. Set `DISCOUNT_SEED` and `DISCOUNT_RUNS` to try more. */
 const histories = fc.sample(
   fc.tuple(
     fc.constantFrom("unit", "share"),
@@ -141,7 +151,10 @@ const histories = fc.sample(
   },
 );
 
-/** Prices March day by day from the facts alone, in cents. Bob lives in the other flat all month. */
+/**
+ * Computes what Ann and Bob should owe for March, in cents, day by day and without the service. Bob lives in the other
+ * flat all month.
+ */
 function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
   const shares = Array.from({ length: 31 }, (_, index) =>
     shareFrom.slice(0, index + 2).findLast(Boolean),
@@ -150,7 +163,8 @@ function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
     (share) => (basis === "unit" ? amount : (amount * share) / (share + 50)) / 31,
   );
   const sum = (amounts) => amounts.reduce((total, part) => total + part, 0);
-  // A note counts in full until its invoice is replaced.
+  // A credit note reduces the debt by its full amount until a correction replaces its invoice. After that, only its
+  // discount counts.
   const reduction = sum(
     notes.map((note) => (note.wasAsked ? note.discount : note.amount)),
   );
@@ -187,7 +201,7 @@ it.each(histories)(
         note.wasAsked = true;
       }
     }
-    const take = {
+    const stepActions = {
       async note({ size, discount }) {
         const invoice = (await house.invoices()).findLast(
           (invoice) => invoice.unitId === unitId && invoice.number,
@@ -223,14 +237,14 @@ it.each(histories)(
       draft: () => house.draft("2025-03"),
     };
     for (const [{ kind, ...fields }, isCorrected] of [[first, false], ...steps]) {
-      await take[kind](fields);
+      await stepActions[kind](fields);
       if (isCorrected) await correct();
     }
     await correct();
     await house.charge("2025-03");
     await correct();
     const owed = (await house.balances()).map((line) => Number(line.split(" ")[1]));
-    // Each part of the month is rounded separately.
+    // The comparison has a tolerance, because the service rounds each part of the month separately.
     const expected = computeDebts(facts).map((debt) => expect.closeTo(debt, -1));
     expect(owed).toEqual(expected);
   },

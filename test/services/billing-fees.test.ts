@@ -1,4 +1,4 @@
-/** House fees: plan, preview, run and issue, by hand and by themselves. */
+/** Tests house fees: plans, previews, runs and issuing, both manual and automatic. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import {
@@ -19,9 +19,9 @@ const FEE = {
   from: "2020-01-01",
 };
 const period = "2025-03";
-const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+const expectRejection = (call, code) => expect(call).rejects.toMatchObject({ code });
 
-async function open(fee = {}) {
+async function openWithPlan(fee = {}) {
   const house = await billing.openHouse();
   const call = (action, params = {}) =>
     house.asManager(`billing.${action}`, { id: house.id, ...params });
@@ -45,7 +45,7 @@ async function open(fee = {}) {
 }
 
 it("are previewed, drafted, issued and shown to their payer", async () => {
-  const { id, call, addUnit, preview, draft } = await open({ payer: "tenant" });
+  const { id, call, addUnit, preview, draft } = await openWithPlan({ payer: "tenant" });
   const ann = newResident(id);
   billing.users.set(ann.userId, { displayName: "Ann", email: null });
   addUnit("A1", { userId: ann.userId, relation: "tenant" });
@@ -70,7 +70,7 @@ it("are previewed, drafted, issued and shown to their payer", async () => {
 });
 
 it("can be set up for a building that is older than billing", async () => {
-  const { id: _id, call } = await open();
+  const { id: _id, call } = await openWithPlan();
   await billing.db.collection("settings").deleteOne({ _id });
   expect(await call("getBillingSettings")).toMatchObject({
     prefix: "INV",
@@ -82,24 +82,24 @@ it("can be set up for a building that is older than billing", async () => {
 });
 
 it("refuse shares that are not 100 %, a foreign unit, two payers of one day", async () => {
-  const { call, addUnit, draft } = await open({ basis: "share" });
+  const { call, addUnit, draft } = await openWithPlan({ basis: "share" });
   const unitId = addUnit("A1", { name: "Ann" });
   const put = (unit) => call("putFeeUnits", { units: [{ unitId, ...unit }] });
   await put({ share: 9_000 });
-  await refused(draft(), "SHARES_NOT_WHOLE");
+  await expectRejection(draft(), "SHARES_NOT_WHOLE");
   await put({ share: 10_000 });
   await draft();
-  await refused(put({ unitId: newId() }), "FEE_UNIT_UNKNOWN");
-  await refused(
+  await expectRejection(put({ unitId: newId() }), "FEE_UNIT_UNKNOWN");
+  await expectRejection(
     put({ holders: [{ name: "A" }, { name: "B", from: "2026-12-01" }] }),
     "HOLDERS_OVERLAP",
   );
-  await refused(draft("2026"), "PERIOD_UNKNOWN");
+  await expectRejection(draft("2026"), "PERIOD_UNKNOWN");
 });
 
 describe("a run", () => {
   it("drafts what its preview misses: after a late entry, a discard and a full credit", async () => {
-    const { call, addUnit, occupancy, preview, draft, invoices } = await open({
+    const { call, addUnit, occupancy, preview, draft, invoices } = await openWithPlan({
       payer: "tenant",
     });
     const charged = async () =>
@@ -117,32 +117,36 @@ describe("a run", () => {
       expect(await charged()).toEqual([...before, ...expected].sort());
       return run;
     }
-    const [olds, news] = ["Old 2025-03-01 10000", "New 2025-03-21 11000"];
+    const [oldTenantCharge, newTenantCharge] = [
+      "Old 2025-03-01 10000",
+      "New 2025-03-21 11000",
+    ];
     addUnit("A1", { name: "Old", relation: "tenant", to: "2025-03-10" });
-    expect((await repeat(olds)).open).toMatchObject([{ days: 21 }]);
+    expect((await repeat(oldTenantCharge)).open).toMatchObject([{ days: 21 }]);
     occupancy.people.push({
       ...occupancy.people[0],
       name: "New",
       from: "2025-03-21",
       to: null,
     });
-    expect((await repeat(news)).open).toMatchObject([{ days: 10 }]);
+    expect((await repeat(newTenantCharge)).open).toMatchObject([{ days: 10 }]);
     await call("discardInvoice", { id: (await invoices())[0].id });
-    await call("issueRun", { id: (await repeat(olds)).id });
+    await call("issueRun", { id: (await repeat(oldTenantCharge)).id });
     const [{ id }] = await invoices();
     await call("creditInvoice", { id, reason: "Goodwill", amount: 1 });
     await repeat();
     await call("creditInvoice", { id, reason: "An error" });
-    expect(await repeat(news)).toMatchObject({ status: "draft", drafts: 1 });
+    expect(await repeat(newTenantCharge)).toMatchObject({ status: "draft", drafts: 1 });
   });
 
   it("is issued by two managers at once, through a crash, without a gap and none twice", async () => {
-    const { id: buildingId, call, addUnit, draft, invoices } = await open();
+    const { id: buildingId, call, addUnit, draft, invoices } = await openWithPlan();
     const count = BATCH_SIZE + 2;
-    for (let at = 0; at < count; at++) addUnit(`A${at}`, { name: `Owner ${at}` });
-    const [{ id }, twin] = await Promise.all([draft(), draft()]);
-    expect(twin).toMatchObject({ id, drafts: count });
-    // A process issues one batch, and dies within the next.
+    for (let index = 0; index < count; index++)
+      addUnit(`A${index}`, { name: `Owner ${index}` });
+    const [{ id }, concurrentRun] = await Promise.all([draft(), draft()]);
+    expect(concurrentRun).toMatchObject({ id, drafts: count });
+    // Simulates a process that issues one batch and crashes during the next.
     const store = billing.broker.backbone.store("billing", {});
     await store.inTransaction((tx) => issueBatch(tx, { runId: id, buildingId }));
     const killed = store.inTransaction(async (tx) => {
@@ -158,12 +162,12 @@ describe("a run", () => {
     const numbers = (await invoices()).map(({ number }) =>
       Number(number.split("-").at(-1)),
     );
-    expect(numbers.sort((a, b) => a - b)).toEqual(numbers.map((_, at) => at + 1));
+    expect(numbers.sort((a, b) => a - b)).toEqual(numbers.map((_, index) => index + 1));
   });
 });
 
 it("are charged by themselves if their manager wants that, who is told once what stands in the way", async () => {
-  const { id: buildingId, call, addUnit, occupancy } = await open();
+  const { id: buildingId, call, addUnit, occupancy } = await openWithPlan();
   addUnit("A1", { name: "Ann" });
   const plan = (name, more) => call("createPlan", { ...FEE, name, ...more });
   await plan("Water", { automatic: "issue" });
@@ -175,15 +179,18 @@ it("are charged by themselves if their manager wants that, who is told once what
   });
   const travelTo = (day) =>
     billing.clock.advance(Date.parse(`${day}T12:00Z`) - billing.clock().getTime());
-  const told = async (type) =>
+  const listPlanEvents = async (type) =>
     (await billing.published(`charge_plan.${type}`, { buildingId }))
-      .map((one) => `${one.name} ${one.period} ${one.code ?? one.isIssued}`)
+      .map((event) => `${event.name} ${event.period} ${event.code ?? event.isIssued}`)
       .sort();
   const first = getNextPeriodStart("month", billing.day());
   const month = first.slice(0, 7);
 
   await travelTo(first);
-  expect(await told("charged")).toEqual([`Heat ${month} false`, `Water ${month} true`]);
+  expect(await listPlanEvents("charged")).toEqual([
+    `Heat ${month} false`,
+    `Water ${month} true`,
+  ]);
   expect((await call("listRuns")).items.map(({ status }) => status).sort()).toEqual([
     "draft",
     "issued",
@@ -191,8 +198,8 @@ it("are charged by themselves if their manager wants that, who is told once what
   await travelTo(dayAfter(first));
   occupancy.units[0].share = 100;
   await travelTo(dayAfter(dayAfter(first)));
-  expect(await told("blocked")).toEqual([`Lift ${month} SHARE_MISSING`]);
-  expect(await told("charged")).toContain(`Lift ${month} false`);
+  expect(await listPlanEvents("blocked")).toEqual([`Lift ${month} SHARE_MISSING`]);
+  expect(await listPlanEvents("charged")).toContain(`Lift ${month} false`);
   await travelTo(getNextPeriodStart("month", first));
   expect((await call("listRuns")).items).toHaveLength(6);
 });

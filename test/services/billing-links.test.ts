@@ -1,4 +1,7 @@
-/** A tenant has the account of the owner whose name he has typed, and a manager takes it away. */
+/**
+ * Tests how a manager unlinks a user from a payer account. In the scenario, a tenant got the owner's account by typing
+ * the owner's name.
+ */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { accounts } from "../../services/billing/payers/repository.ts";
@@ -32,7 +35,7 @@ async function openLinked() {
   });
   const link = () => asManager("billing.updatePayerAccount", { id, payerId });
   await link();
-  // As release 1.0.0 has stored it.
+  // Release 1.0.0 stored links without `isConfirmed`.
   await accounts(billing.db).updateOne({ _id: id }, { $unset: { isConfirmed: 1 } });
   const amounts = async (accountId) =>
     (await asManager("billing.getAccountStatement", { id: accountId })).lines

@@ -1,4 +1,7 @@
-/** Whose money a transfer is, what an account learns from it, and what the journal says that it has paid. */
+/**
+ * Tests how bank transfers are matched to payers, which IBANs an account learns, and which invoices the journal names
+ * for a payment.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { ANN, BOB } from "../support/bank-files.ts";
@@ -24,7 +27,7 @@ async function openHouse() {
     release: ({ id }: { id: string }) => asManager("billing.releaseTransfer", { id }),
     readIbans: async ({ accountId }: { accountId?: string | null }) =>
       (await asManager("billing.getPayerAccount", { id: accountId ?? "" })).ibans,
-    /** The document of each line of the day, after what happened. */
+    /** Returns the day's distinct journal lines, each as its type followed by its document numbers. */
     async readJournal(): Promise<string[]> {
       const { csv } = await asManager("billing.exportJournal", {
         id,

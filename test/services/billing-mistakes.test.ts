@@ -1,4 +1,7 @@
-/** Two buildings have the same history, but in one a manager makes mistakes and undoes them. MISTAKE_RUNS tries more. */
+/**
+ * Tests that undoing a bookkeeping mistake restores the books. Two buildings get the same history, but in one a manager
+ * also makes mistakes and undoes them. Set MISTAKE_RUNS to try more histories.
+ */
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS } from "#backbone/basics";
@@ -13,8 +16,8 @@ const { day } = billing;
 const RUNS = Number(process.env.MISTAKE_RUNS ?? 2);
 const reason = "A mistake";
 
-/** Whatever happens, Ann stays in debt and Bob in credit. */
-async function openWorld() {
+/** Opens a building in which Ann's debt and Bob's credit are so large that no step uses them up. */
+async function openBuilding() {
   const house = await billing.openHouse();
   const { id, asManager } = house;
   const invoice = await house.charge(9_000_000, "Ann Able");
@@ -32,8 +35,8 @@ async function openWorld() {
     { amount: "0.30", day: day(-8), name: "A firm", direction: "DBIT" },
   ]);
   const { items } = await asManager("billing.listTransfers", { id, direction: "both" });
-  const find = (wanted: string): string =>
-    items.find(({ status }) => status === wanted)?.id ?? "";
+  const find = (wantedStatus: string): string =>
+    items.find(({ status }) => status === wantedStatus)?.id ?? "";
   return {
     ...house,
     invoice,
@@ -43,52 +46,52 @@ async function openWorld() {
     spent: find("outgoing"),
   };
 }
-type World = Awaited<ReturnType<typeof openWorld>>;
+type Building = Awaited<ReturnType<typeof openBuilding>>;
 type Undo = () => Promise<unknown>;
 
-interface Deed {
-  /** A payer account. */
+interface StepInput {
+  /** The id of a payer account. */
   id: string;
   day: string;
   amount: number;
 }
 
 const reverse =
-  ({ asManager }: World, { id }: { id: string }): Undo =>
+  ({ asManager }: Building, { id }: { id: string }): Undo =>
   () =>
     asManager("billing.reverseAccountItem", { id, reason });
 
-/** Each does something, and returns how it is undone. */
+/** Each step books something, and returns a function that undoes it. */
 const STEPS = {
-  cash: async (world, deed) =>
+  cash: async (building, input) =>
     reverse(
-      world,
-      await world.asManager("billing.createAccountReceipt", { ...deed, way: "cash" }),
+      building,
+      await building.asManager("billing.createAccountReceipt", { ...input, way: "cash" }),
     ),
-  repayment: async (world, deed) =>
+  repayment: async (building, input) =>
     reverse(
-      world,
-      await world.asManager("billing.createRepayment", {
-        ...deed,
-        id: world.bob,
+      building,
+      await building.asManager("billing.createRepayment", {
+        ...input,
+        id: building.bob,
         way: "cash",
       }),
     ),
-  opening: async (world, deed) =>
-    reverse(world, await world.asManager("billing.createOpeningBalance", deed)),
-  writeOff: async (world, { amount }) =>
+  opening: async (building, input) =>
+    reverse(building, await building.asManager("billing.createOpeningBalance", input)),
+  writeOff: async (building, { amount }) =>
     reverse(
-      world,
-      await world.asManager("billing.createWriteOff", {
-        id: world.ann,
+      building,
+      await building.asManager("billing.createWriteOff", {
+        id: building.ann,
         day: day(),
         amount,
         reason,
       }),
     ),
-  async receipt({ asManager, invoice }, deed) {
+  async receipt({ asManager, invoice }, input) {
     const { id } = await asManager("billing.createReceipt", {
-      ...deed,
+      ...input,
       id: invoice.id,
       way: "cash",
     });
@@ -115,8 +118,8 @@ const STEPS = {
     await asManager("billing.issueRun", { id });
     return () => asManager("billing.creditRun", { id, reason });
   },
-  async statement({ asManager, upload, invoice }, deed) {
-    const entry: Entry = { amount: (deed.amount / 100).toFixed(2), day: deed.day };
+  async statement({ asManager, upload, invoice }, input) {
+    const entry: Entry = { amount: (input.amount / 100).toFixed(2), day: input.day };
     const { id } = await upload([
       { ...entry, name: "Ann Able", text: invoice.reference ?? "" },
       { ...entry, name: "Water works", direction: "DBIT" },
@@ -134,73 +137,78 @@ const STEPS = {
       await asManager("billing.ignoreTransfer", { id });
     };
   },
-} satisfies Record<string, (world: World, deed: Deed) => Promise<Undo>>;
+} satisfies Record<string, (building: Building, input: StepInput) => Promise<Undo>>;
 const KINDS = Object.keys(STEPS) as (keyof typeof STEPS)[];
 
-const findPostings = ({ id: buildingId }: World): Promise<PostingDoc[]> =>
+const findPostings = ({ id: buildingId }: Building): Promise<PostingDoc[]> =>
   billing.db
     .collection<PostingDoc>(POSTINGS)
     .find({ buildingId })
     .sort({ _id: 1 })
     .toArray();
 
-/** Every account's balance on the first open day and its change on each later one, and what the payers owe. */
-async function readBooks(world: World, firstOpenDay: string) {
-  const { id } = world;
+/**
+ * Returns each ledger account's balance on the first open day, its change on each later day, and the total that the
+ * payers owe.
+ */
+async function readBooks(building: Building, firstOpenDay: string) {
+  const { id } = building;
   const payers = await accounts(billing.db).find({ buildingId: id }).toArray();
-  const names = new Map(payers.map((one) => [getReceivableAccount(one), one.name]));
+  const names = new Map(payers.map((payer) => [getReceivableAccount(payer), payer.name]));
   const sums = new Map<string, number>();
-  for (const { account, day: on = "", amount } of await findPostings(world)) {
+  for (const { account, day: on = "", amount } of await findPostings(building)) {
     const key = `${on < firstOpenDay ? firstOpenDay : on} ${names.get(account) ?? account.replace(id, "")}`;
     sums.set(key, (sums.get(key) ?? 0) + amount);
   }
-  const { totals } = await world.asManager("billing.listDebtors", { id });
+  const { totals } = await building.asManager("billing.listDebtors", { id });
   return {
     days: Object.fromEntries([...sums].filter(([, sum]) => sum !== 0)),
     owed: totals.map(({ open, credit, prepaid }) => ({ open, credit, prepaid })),
   };
 }
 
-const deeds = fc.record({
+const stepInputs = fc.record({
   payer: fc.constantFrom("ann", "bob"),
   daysAgo: fc.nat(30),
   amount: fc.integer({ min: 1, max: 2_000 }),
 });
 const rounds = fc.record({
-  wrong: deeds,
-  right: deeds,
+  wrong: stepInputs,
+  right: stepInputs,
   meanwhile: fc.constantFrom("cash", "repayment", "receipt", "invoice", "statement"),
   daysUntilNoticed: fc.integer({ min: 1, max: 20 }),
   closes: fc.constantFrom(false, false, false, true),
 });
-const each = { minLength: KINDS.length, maxLength: KINDS.length };
+const onePerKind = { minLength: KINDS.length, maxLength: KINDS.length };
 
 it(
   "leaves every open day as if a mistake and its undo had not happened, and every closed day as it was",
   async () => {
     const property = fc.asyncProperty(
-      fc.shuffledSubarray(KINDS, each),
-      fc.array(rounds, each),
+      fc.shuffledSubarray(KINDS, onePerKind),
+      fc.array(rounds, onePerKind),
       async (kinds, history) => {
-        const [careless, careful] = [await openWorld(), await openWorld()];
+        const [careless, careful] = [await openBuilding(), await openBuilding()];
         let firstOpenDay = "";
         const readClosed = async () =>
-          (await findPostings(careless)).filter((one) => (one.day ?? "") < firstOpenDay);
+          (await findPostings(careless)).filter(
+            (posting) => (posting.day ?? "") < firstOpenDay,
+          );
         for (const [index, { wrong, right, ...round }] of history.entries()) {
           const kind = kinds[index] ?? "cash";
-          // The cents differ, so that no two deeds are taken for the same money.
-          const toDeed = (world: World, deed: typeof wrong): Deed => ({
-            id: world[deed.payer],
-            day: day(-deed.daysAgo),
-            amount: deed.amount * 100 + 2 * index + Number(deed === wrong),
+          // The cents differ, so that the service does not treat two steps as the same payment.
+          const toInput = (building: Building, input: typeof wrong): StepInput => ({
+            id: building[input.payer],
+            day: day(-input.daysAgo),
+            amount: input.amount * 100 + 2 * index + Number(input === wrong),
           });
-          const undo = await STEPS[kind](careless, toDeed(careless, wrong));
+          const undo = await STEPS[kind](careless, toInput(careless, wrong));
           await billing.clock.advance(round.daysUntilNoticed * DAY_MS);
-          for (const world of [careless, careful]) {
-            await STEPS[round.meanwhile](world, toDeed(world, right));
+          for (const building of [careless, careful]) {
+            await STEPS[round.meanwhile](building, toInput(building, right));
             if (!round.closes) continue;
-            await world.asManager("billing.closePeriod", {
-              id: world.id,
+            await building.asManager("billing.closePeriod", {
+              id: building.id,
               until: day(-5),
             });
             firstOpenDay = day(-4);

@@ -1,4 +1,7 @@
-/** Three stories that have every kind of fact between them. test/system/any-order.test.ts plays more. */
+/**
+ * Tests house fees against a model, with three generated scenarios that together contain every kind of change.
+ * test/system/any-order.test.ts runs more scenarios.
+ */
 import { it } from "@jest/globals";
 import fc from "fast-check";
 import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
@@ -8,5 +11,5 @@ const world = await setUpBillingWithResidency();
 
 it.each(fc.sample(feeStory, { seed: 1046, numRuns: 3 }))(
   "fees follow the dated facts, whenever those are entered: %j",
-  (told) => playFees(world, told),
+  (story) => playFees(world, story),
 );

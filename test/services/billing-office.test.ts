@@ -1,4 +1,7 @@
-/** A manager's everyday steps: own amounts, postal addresses, reminders, notes, and the search for invoices. */
+/**
+ * Tests a manager's everyday billing tasks: per-unit amounts, postal addresses, reminders, notes and the invoice
+ * search.
+ */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { newResident } from "../support/services/actors.ts";
@@ -7,7 +10,7 @@ import { setUpBilling } from "../support/services/billing.ts";
 const billing = await setUpBilling();
 const { day } = billing;
 const period = "2026-03";
-const refused = (call: Promise<unknown>, code: string) =>
+const expectRejection = (call: Promise<unknown>, code: string) =>
   expect(call).rejects.toMatchObject({ code });
 const readAudit = async (buildingId: string) =>
   (await billing.published("books.corrected", { buildingId })).map(({ step }) => step);
@@ -24,18 +27,18 @@ async function openWithPlan(basis = "unit") {
     interval: "month",
     from: `${period}-01`,
   });
-  const asked = { id: plan.id, period };
+  const planPeriod = { id: plan.id, period };
   return {
     ...house,
     flat,
     plan,
     check: (until = "2026-03-31") => asManager("billing.checkPeriod", { id, until }),
-    preview: () => asManager("billing.previewPlan", asked),
+    preview: () => asManager("billing.previewPlan", planPeriod),
     setAmount: (unitId, amount) =>
-      asManager("billing.putUnitAmounts", { ...asked, units: [{ unitId, amount }] }),
+      asManager("billing.putUnitAmounts", { ...planPeriod, units: [{ unitId, amount }] }),
     async draft(of = period) {
       const { id: runId } = await asManager("billing.createRun", {
-        ...asked,
+        ...planPeriod,
         period: of,
       });
       return (await asManager("billing.listInvoices", { runId, status: "draft" }))
@@ -63,8 +66,8 @@ it.each([
     await setAmount(unitId, 40);
     expect((await preview()).charges).toMatchObject([{ amount: 300 }, { amount: 40 }]);
     await setAmount(unitId, null);
-    await refused(preview(), code);
-    await refused(setAmount(newId(), 1), "FEE_UNIT_UNKNOWN");
+    await expectRejection(preview(), code);
+    await expectRejection(setAmount(newId(), 1), "FEE_UNIT_UNKNOWN");
     expect(await readAudit(id)).toEqual(["unit_amounts_set", "unit_amounts_set"]);
   },
 );
@@ -123,7 +126,7 @@ it("issues a single draft only as its plan has it", async () => {
   const { flat, draft, issue, setAmount } = await openWithPlan();
   const outdated = await draft();
   await setAmount(flat, 30);
-  await refused(issue(outdated), "RUN_OUTDATED");
+  await expectRejection(issue(outdated), "RUN_OUTDATED");
   expect(await issue(await draft())).toMatchObject({ total: 30 });
 });
 
@@ -146,12 +149,12 @@ it("reminds one debtor, once a day and without a fee", async () => {
   const { id: invoiceId, accountId: id } = await charge(200);
   await charge(300, "Bob Baker");
   const remind = () => asManager("billing.remindPayer", { id });
-  await refused(remind(), "NOTHING_TO_REMIND");
+  await expectRejection(remind(), "NOTHING_TO_REMIND");
   await billing.clock.advance(40 * DAY_MS);
-  await refused(remind(), "PAYER_UNREACHABLE");
+  await expectRejection(remind(), "PAYER_UNREACHABLE");
   await asManager("billing.updatePayerAccount", { id, email: "ida@example.com" });
   expect(await remind()).toEqual({ invoiceIds: [invoiceId], itemIds: [] });
-  await refused(remind(), "REMINDED_TODAY");
+  await expectRejection(remind(), "REMINDED_TODAY");
   expect(await billing.published("invoice.overdue", { buildingId })).toMatchObject([
     { invoiceId, fee: 0 },
   ]);
@@ -169,15 +172,15 @@ it("shows a manager's notes to managers only", async () => {
     day: day(),
   });
   await asManager("billing.reverseReceipt", { id: receipt.id, reason: "Forged" });
-  for (const [action, asked] of [
+  for (const [action, targetId] of [
     ["billing.listReceipts", id],
     ["billing.listAccountItems", accountId],
     ["billing.getAccountStatement", accountId],
   ]) {
-    expect(JSON.stringify(await asManager(action, { id: asked }))).toContain("Forged");
-    expect(JSON.stringify(await billing.as(payer)(action, { id: asked }))).not.toContain(
-      "Forged",
-    );
+    expect(JSON.stringify(await asManager(action, { id: targetId }))).toContain("Forged");
+    expect(
+      JSON.stringify(await billing.as(payer)(action, { id: targetId })),
+    ).not.toContain("Forged");
   }
 });
 

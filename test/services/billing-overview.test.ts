@@ -1,3 +1,4 @@
+/** Tests the billing overview of a building: arrears by age, monthly totals and uncharged fees. */
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
@@ -54,7 +55,7 @@ it("agrees with the debtors and with its own rows, and takes no write-off for a 
 
   const [{ arrears, months }] = (await overview(id)).currencies;
   expect(arrears.map(({ open }) => open)).toEqual([400, 0, 18_000, 0, 900]);
-  expect(months.filter((one) => one.charged > 0)).toEqual([
+  expect(months.filter((monthTotals) => monthTotals.charged > 0)).toEqual([
     { month: charged, charged: 33_000, received: 10_000 },
     { month: month(), charged: 400, received: 0 },
   ]);
@@ -77,27 +78,27 @@ it("agrees with the debtors and with its own rows, and takes no write-off for a 
 it("names a month until its fees are issued, and again when they are taken back", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   addUnit("A1", { name: "Ida Test" });
-  const both = [month(-1), month()];
+  const periods = [month(-1), month()];
   const plan = await asManager("billing.createPlan", {
     id,
     name: "Fee",
     basis: "unit",
     amount: 20_000,
     interval: "month",
-    from: `${both[0]}-01`,
+    from: `${periods[0]}-01`,
   });
   const uncharged = async () =>
     (await overview(id)).uncharged.map(({ period }) => period);
-  expect(await uncharged()).toEqual(both);
-  const run = await asManager("billing.createRun", { id: plan.id, period: both[0] });
-  expect(await uncharged()).toEqual(both);
+  expect(await uncharged()).toEqual(periods);
+  const run = await asManager("billing.createRun", { id: plan.id, period: periods[0] });
+  expect(await uncharged()).toEqual(periods);
   expect((await overview(id)).currencies).toEqual([]);
   await asManager("billing.issueRun", { id: run.id });
   expect(await uncharged()).toEqual([month()]);
   expect((await overview(id)).currencies[0].months.at(-2)).toMatchObject({
-    month: both[0],
+    month: periods[0],
     charged: 20_000,
   });
   await asManager("billing.creditRun", { id: run.id, reason });
-  expect(await uncharged()).toEqual(both);
+  expect(await uncharged()).toEqual(periods);
 });

@@ -1,4 +1,7 @@
-/** Only a sale or a move changes who pays, and a correction is what should have been charged, less what was. */
+/**
+ * Tests who pays a flat's fees. Only a sale or a move changes the payer, and a correction is the right charge less what
+ * was already charged.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
 
@@ -17,10 +20,11 @@ const HEATING = {
 };
 
 const rename = (id, name) => records("updateContact", { id, name });
-const line = ({ name, from, to, amount }) => `${name} ${from} ${to} ${amount}`;
-const owing = async (house, period) =>
+const formatCharge = ({ name, from, to, amount }) => `${name} ${from} ${to} ${amount}`;
+const previewCharges = async (house, period) =>
   (await house.preview(period)).charges.map(({ name, amount }) => `${name} ${amount}`);
-const splitIn = async ({ id }) => (await bill("listPayerLinks", { id })).splitAccounts;
+const listSplitAccounts = async ({ id }) =>
+  (await bill("listPayerLinks", { id })).splitAccounts;
 
 async function openCharged(person = { name: "Anna Meier" }, fee = {}) {
   const house = await openHouse(fee);
@@ -29,8 +33,8 @@ async function openCharged(person = { name: "Anna Meier" }, fee = {}) {
   return { ...house, ...flat, runId: run.id };
 }
 
-/** Leaves a building's invoices and accounts as release 1.2.0 has stored them. */
-async function forgetRecords({ id: buildingId }) {
+/** Removes the contact record ids from a building's invoices and accounts, because release 1.2.0 did not store them. */
+async function removeRecordIds({ id: buildingId }) {
   for (const name of ["invoices", "payer_accounts"])
     await billing.db
       .collection(name)
@@ -42,7 +46,7 @@ describe("a corrected name", () => {
     "keeps the account and the address of a fee issued %s",
     async (when) => {
       const house = await openCharged({ name: "Anna Meier", email: "anna@example.com" });
-      if (when !== "today") await forgetRecords(house);
+      if (when !== "today") await removeRecordIds(house);
       const [{ id, accountId }] = await house.invoices();
       await bill("createAccountReceipt", {
         id: accountId,
@@ -53,7 +57,10 @@ describe("a corrected name", () => {
       await rename(house.contactId, "Anna Maier");
       await rename(house.contactId, "Anna Mayer");
       expect(await house.balances()).toEqual(["Anna Mayer -31000"]);
-      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+      expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([
+        [],
+        [],
+      ]);
       expect(
         (await billing.call("billing.invoiceAddressee", { id })).addressee?.email,
       ).toBe("anna@example.com");
@@ -67,7 +74,7 @@ describe("a corrected name", () => {
   it("may come with an imported list, and outdates a draft", async () => {
     const email = "anna@example.com";
     const house = await openCharged({ name: "Anna Meier", email });
-    await forgetRecords(house);
+    await removeRecordIds(house);
     const { id } = await house.draft(APRIL);
     await records("importHouse", {
       id: house.id,
@@ -101,7 +108,7 @@ describe("a corrected name", () => {
       bill("putFeeUnits", { id: house.id, units: [{ unitId, holders: [holder] }] });
     await enter({ name: "Anna Meier" });
     await house.charge(MARCH);
-    await forgetRecords(house);
+    await removeRecordIds(house);
     const [holder] = (await bill("listFeeUnits", { id: house.id })).items[0].holders;
     await enter({ ...holder, name: "Anna Mayer" });
     await enter({ name: "Anna Mayer" });
@@ -174,22 +181,22 @@ describe("the payer", () => {
     await house.list(house.unitId, { name: "Bert Buyer", from: "2025-03-11" });
     await house.correct();
     expect(await house.balances()).toEqual(["Anna Meier 10000", "Bert Buyer 21000"]);
-    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+    expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
   });
 });
 
 describe("another name with a first day", () => {
   const bert = { name: "Bert Buyer", email: "bert@example.com", from: "2025-04-01" };
-  const APART = ["Anna Meier 31000", "Bert Buyer 31000"];
+  const SEPARATE_BALANCES = ["Anna Meier 31000", "Bert Buyer 31000"];
 
   it("after days that were charged is a sale, whose buyer gets nothing of the seller's", async () => {
     const house = await openCharged();
     const [{ id }] = await house.invoices();
     await records("updateContact", { id: house.contactId, ...bert });
-    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
-    expect(await owing(house, "2025-02")).toEqual(["Anna Meier 31000"]);
+    expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
+    expect(await previewCharges(house, "2025-02")).toEqual(["Anna Meier 31000"]);
     await house.charge(APRIL);
-    expect(await house.balances()).toEqual(APART);
+    expect(await house.balances()).toEqual(SEPARATE_BALANCES);
     const { addressee } = await billing.call("billing.invoiceAddressee", { id });
     expect(addressee?.email).toBeUndefined();
     const { userId } = await join(house.unitId, "Bert", { email: bert.email });
@@ -197,7 +204,7 @@ describe("another name with a first day", () => {
       { payerId: null },
       { payerId: userId },
     ]);
-    expect(await owing(house, MARCH)).toEqual(["Anna Meier 31000"]);
+    expect(await previewCharges(house, MARCH)).toEqual(["Anna Meier 31000"]);
   });
 
   it("is a sale in an imported list, and among the payers of a fee unit", async () => {
@@ -213,7 +220,10 @@ describe("another name with a first day", () => {
     await enter({ ...holder, ...bert });
     for (const house of [listed, entered]) {
       await house.charge(APRIL);
-      expect([await house.balances(), await house.corrections()]).toEqual([APART, []]);
+      expect([await house.balances(), await house.corrections()]).toEqual([
+        SEPARATE_BALANCES,
+        [],
+      ]);
     }
   });
 
@@ -225,13 +235,16 @@ describe("another name with a first day", () => {
     const ottos = await join(unitId, "Otto");
     await house.charge(MARCH);
     await records("updateContact", { id: otto.id, name: "Otto Oak", from: "2015-05-01" });
-    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000"]);
-    for (const one of [residency, ottos])
-      await records("endResidency", { id: one.id, on: "2025-03-31" });
+    expect(await previewCharges(house, APRIL)).toEqual(["Anna Meier 31000"]);
+    for (const stay of [residency, ottos])
+      await records("endResidency", { id: stay.id, on: "2025-03-31" });
     await records("deleteContact", { id: otto.id });
     await records("updateContact", { id, name: bert.name, from: bert.from });
     await house.charge(APRIL);
-    expect([await house.balances(), await house.corrections()]).toEqual([APART, []]);
+    expect([await house.balances(), await house.corrections()]).toEqual([
+      SEPARATE_BALANCES,
+      [],
+    ]);
   });
 
   describe.each(["contact", "import", "fee unit"])("by %s", (way) => {
@@ -253,17 +266,22 @@ describe("another name with a first day", () => {
       const anna = { name: "Anna Meier", email: "anna@example.com" };
       const { id, unitId, contactId, ...house } = await openCharged(anna);
       const change = { ...anna, name: "Anna Mayer", from };
-      const said = isSamePerson === undefined ? {} : { isSamePerson };
+      const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
       const enter = (holder) =>
         bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
       const { warnings } = await {
-        contact: () => records("updateContact", { id: contactId, ...change, ...said }),
+        contact: () =>
+          records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
         import: () =>
-          records("importHouse", { id, rows: [{ unit: "A1", ...change }], ...said }),
+          records("importHouse", {
+            id,
+            rows: [{ unit: "A1", ...change }],
+            ...samePersonAnswer,
+          }),
         async "fee unit"() {
           await enter(anna);
           const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
-          return enter({ ...holder, ...change, ...said });
+          return enter({ ...holder, ...change, ...samePersonAnswer });
         },
       }[way]();
       await house.correct();
@@ -297,11 +315,11 @@ describe("another name with a first day", () => {
     [{}, true],
   ])("with %o keeps the address and the phone: %s", async (answer, isKept) => {
     const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
-    const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
-    await records("updateContact", { id, ...reach });
+    const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
+    await records("updateContact", { id, ...contactDetails });
     const change = { id, name: "Bert", from: "2025-03-11", ...answer };
     expect(await records("updateContact", change)).toMatchObject(
-      isKept ? reach : { email: null, phone: null },
+      isKept ? contactDetails : { email: null, phone: null },
     );
   });
 
@@ -313,15 +331,15 @@ describe("another name with a first day", () => {
     "with %o gives the seller her address back when it is undone with %o",
     async (buyer, seller) => {
       const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
-      const reach = { email: `${id}@example.com`, phone: "+4915123456789" };
-      const { name } = await records("updateContact", { id, ...reach });
+      const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
+      const { name } = await records("updateContact", { id, ...contactDetails });
       const sale = { id, name: "Bert", from: "2025-03-11", isSamePerson: false };
       await records("updateContact", { ...sale, ...buyer });
       expect(await records("updateContact", { id, name: "Berta" })).toMatchObject({
         email: buyer.email ?? null,
       });
       expect(await records("updateContact", { id, name, ...seller })).toMatchObject({
-        ...reach,
+        ...contactDetails,
         ...seller,
       });
     },
@@ -334,7 +352,7 @@ describe("another name with a first day", () => {
     await bill("importOpeningBalances", { id: house.id, day: "2025-01-01", rows });
     await records("updateContact", { id, ...bert });
     await house.charge(APRIL);
-    expect(await house.balances()).toEqual(APART);
+    expect(await house.balances()).toEqual(SEPARATE_BALANCES);
   });
 
   it("before all days that were charged corrects the same person", async () => {
@@ -362,14 +380,14 @@ describe("of joint owners", () => {
 
   it("whoever was charged pays until their last day, whatever first days they get", async () => {
     const house = await openJoint();
-    expect(await owing(house, APRIL)).toEqual(["Jan 31000"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Jan 31000"]);
     await records("updateContact", { id: house.contactId, from: "2018-01-01" });
-    expect([await owing(house, APRIL), await house.corrections()]).toEqual([
+    expect([await previewCharges(house, APRIL), await house.corrections()]).toEqual([
       ["Jan 31000"],
       [],
     ]);
     await records("updateContact", { id: house.contactId, to: "2025-04-15" });
-    expect(await owing(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
   });
 
   it("the first keeps their days after the second was charged, and no merge is offered", async () => {
@@ -383,15 +401,18 @@ describe("of joint owners", () => {
     await house.charge(APRIL);
     for (const to of [null, "2025-05-31"]) {
       await leave(jana, to);
-      expect(await owing(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
-      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+      expect(await previewCharges(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
+      expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([
+        [],
+        [],
+      ]);
     }
-    // It was she who left, not he.
+    // Corrects the mistake: Jana left, and Jan stayed.
     await leave(jan, null);
     await leave(jana, "2025-04-15");
     await house.correct();
     expect(await house.balances()).toEqual(["Jan 62000", "Jana 0"]);
-    expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+    expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
   });
 
   it("none is assumed if a seller's wrong last day has cancelled all their fees", async () => {
@@ -408,7 +429,7 @@ describe("of joint owners", () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1", { name: "Jan" });
     await house.list(unitId, { name: "Jana", from: "2015-05-01" });
-    expect(await owing(house, APRIL)).toEqual(["Jana 31000"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Jana 31000"]);
   });
 
   it("none is assumed if a seller is entered after the buyer was charged", async () => {
@@ -486,7 +507,7 @@ describe("a payer who is entered for a fee unit", () => {
     await bill("putFeeUnits", { id: house.id, units: [{ unitId, holders: [OLGA] }] });
     await house.charge(MARCH);
     await bill("createPlan", { id: house.id, ...HEATING, payer: "owner" });
-    expect([await owing(house, APRIL), await house.corrections()]).toEqual([
+    expect([await previewCharges(house, APRIL), await house.corrections()]).toEqual([
       ["Olga 31000"],
       [],
     ]);
@@ -531,16 +552,21 @@ describe("one payer's account", () => {
       { _id: accountId },
       { $set: { name: "Ann", names, marks, recordIds } },
     );
-    expect(await splitIn(house)).toMatchObject([{ accountId, intoId, name: "Ann" }]);
+    expect(await listSplitAccounts(house)).toMatchObject([
+      { accountId, intoId, name: "Ann" },
+    ]);
     await bill("mergePayerAccounts", { id: intoId, accountId });
-    expect([await house.balances(), await splitIn(house)]).toEqual([["Ann 31500"], []]);
+    expect([await house.balances(), await listSplitAccounts(house)]).toEqual([
+      ["Ann 31500"],
+      [],
+    ]);
   });
 });
 
 describe("accounts that release 1.2.0 has split", () => {
   async function openSplit() {
     const house = await openCharged();
-    await forgetRecords(house);
+    await removeRecordIds(house);
     await residency.db
       .collection("contacts")
       .updateOne({ id: house.contactId }, { $set: { name: "Anna Mayer" } });
@@ -551,14 +577,17 @@ describe("accounts that release 1.2.0 has split", () => {
     "are listed until they are merged; its advice was followed: %s",
     async (isFollowed) => {
       const house = await openSplit();
-      expect(await splitIn(house)).toMatchObject([
+      expect(await listSplitAccounts(house)).toMatchObject([
         { accountName: "Anna Meier", unitName: "A1", name: "Anna Mayer", intoId: null },
       ]);
       if (isFollowed) await house.correct();
       await house.charge(APRIL);
-      const [{ accountId, intoId }] = await splitIn(house);
+      const [{ accountId, intoId }] = await listSplitAccounts(house);
       await bill("mergePayerAccounts", { id: intoId, accountId });
-      expect([await house.corrections(), await splitIn(house)]).toEqual([[], []]);
+      expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([
+        [],
+        [],
+      ]);
       await house.charge(MAY);
       expect(await house.balances()).toEqual(["Anna Mayer 93000"]);
     },
@@ -566,9 +595,9 @@ describe("accounts that release 1.2.0 has split", () => {
 
   it("can be kept separate", async () => {
     const house = await openSplit();
-    const [{ accountId: id }] = await splitIn(house);
+    const [{ accountId: id }] = await listSplitAccounts(house);
     await bill("updatePayerAccount", { id, isSeparate: true });
-    expect(await splitIn(house)).toEqual([]);
+    expect(await listSplitAccounts(house)).toEqual([]);
   });
 });
 
@@ -585,8 +614,8 @@ describe("a removed flat", () => {
       affected: { residents: 1, codes: 1 },
       lastDay,
     });
-    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000", "Ben 31000"]);
-    expect(await owing(house, `${nextYear}-01`)).toEqual([
+    expect(await previewCharges(house, APRIL)).toEqual(["Anna Meier 31000", "Ben 31000"]);
+    expect(await previewCharges(house, `${nextYear}-01`)).toEqual([
       "Anna Meier 10000",
       "Ben 10000",
     ]);
@@ -659,9 +688,9 @@ describe("a removed flat", () => {
 });
 
 describe("a month's fees", () => {
-  const listed = async ({ id }, month) =>
+  const listPreviews = async ({ id }, month) =>
     (await bill("listFees", { buildingIds: [id], month, preview: true })).items.map(
-      (one) => one.preview,
+      (item) => item.preview,
     );
 
   it("leave out a plan that is not in force", async () => {
@@ -673,7 +702,7 @@ describe("a month's fees", () => {
     await house.addFlat("A1", { name: "Ann" });
     const months = ["2025-09", "2025-10", "2025-11", "2025-12"];
     const counts = await Promise.all(
-      months.map(async (one) => (await listed(house, one)).length),
+      months.map(async (month) => (await listPreviews(house, month)).length),
     );
     expect(counts).toEqual([0, 1, 1, 0]);
   });
@@ -681,10 +710,10 @@ describe("a month's fees", () => {
   it("end with their building, whose past is still owed", async () => {
     const house = await openCharged();
     await records("retireBuilding", { id: house.id, affected: { contacts: 1 } });
-    expect(await listed(house, `${nextYear}-06`)).toEqual([
+    expect(await listPreviews(house, `${nextYear}-06`)).toEqual([
       { invoices: 0, total: 0, open: [] },
     ]);
-    expect(await owing(house, APRIL)).toEqual(["Anna Meier 31000"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Anna Meier 31000"]);
   });
 });
 
@@ -734,14 +763,14 @@ describe("a sale that is recorded late", () => {
     ).toHaveLength(1);
     expect(await house.preview(MARCH)).toMatchObject({ missing: [], wrong: 1 });
     const corrections = await house.corrections();
-    expect(corrections.flatMap(({ recharges }) => recharges.map(line))).toEqual([
+    expect(corrections.flatMap(({ recharges }) => recharges.map(formatCharge))).toEqual([
       "Sam 2025-03-01 2025-03-10 10000",
       "Bea 2025-03-11 2025-03-31 21000",
       "Bea 2025-04-01 2025-04-30 31000",
       "Bea 2025-05-01 2025-05-31 31000",
     ]);
     const answers = await Promise.all([house.correct(), house.correct()]);
-    expect(answers.flatMap((one) => one.corrections)).toEqual(corrections);
+    expect(answers.flatMap((answer) => answer.corrections)).toEqual(corrections);
     expect(
       (await house.invoices()).filter(({ number }) => number === null),
     ).toMatchObject([{ period: { from: "2025-05-01" } }]);
@@ -797,7 +826,9 @@ it("keeps the earlier areas when one is dated back", async () => {
       ...(from && { from }),
       units: [{ unitId, area }],
     });
-  const totals = [MARCH, APRIL, MAY].map(async (one) => (await house.preview(one)).total);
+  const totals = [MARCH, APRIL, MAY].map(
+    async (period) => (await house.preview(period)).total,
+  );
   expect(await Promise.all(totals)).toEqual([30_000, 60_000, 30_000]);
 });
 

@@ -1,4 +1,4 @@
-/** A firm's work across its buildings. */
+/** Tests billing across all buildings of a management firm. */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -27,7 +27,7 @@ async function openHouse(owner: string) {
   });
   return { ...house, planId: plan.id };
 }
-const [elm, oak, foreign] = [
+const [elm, oak, otherFirmsHouse] = [
   await openHouse("Ida Dörfler"),
   await openHouse("Otto Oak"),
   await openHouse("Udo Dörfler"),
@@ -44,7 +44,7 @@ async function issue({ asManager, planId }) {
 }
 
 it("previews the fees that are left, and prints the letters of several runs", async () => {
-  const [runId, foreignRun] = [await issue(elm), await issue(foreign)];
+  const [runId, otherFirmsRun] = [await issue(elm), await issue(otherFirmsHouse)];
   const { items } = await asFirm("billing.listFees", { month, preview: true });
   expect(items).toHaveLength(2);
   expect(items.find(({ buildingId }) => buildingId === elm.id)).toMatchObject({
@@ -62,7 +62,7 @@ it("previews the fees that are left, and prints the letters of several runs", as
   );
   expect(text).toMatch(/Ida Dörfler.*Otto Oak/s);
   await expect(
-    asFirm("billing.printRuns", { runIds: [runId, foreignRun] }),
+    asFirm("billing.printRuns", { runIds: [runId, otherFirmsRun] }),
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
@@ -84,7 +84,7 @@ it("prints no letters and says so in the list of debtors while a run is at work"
   }
   await setStatus("draft");
   await asManager("billing.issueRun", { id });
-  // The last batch is committed, and the job has not ended yet.
+  // The run's last batch is committed, but its job has not ended yet. Printing is allowed then.
   await setStatus("issuing");
   expect(
     await textOfPdf(await buffer(await asManager("billing.printRun", { id }))),
@@ -95,10 +95,13 @@ it("prints no letters and says so in the list of debtors while a run is at work"
 it("lists and finds the payers of the caller's buildings, and no others", async () => {
   await oak.charge(500, "Otto Oak");
   const { items, count, totals } = await asFirm("billing.listAllDebtors", { limit: 1 });
-  const own = await Promise.all(
+  const debtorLists = await Promise.all(
     [elm, oak].map(({ asManager, id }) => asManager("billing.listDebtors", { id })),
   );
-  expect([items.length, count]).toEqual([1, own.flatMap((one) => one.items).length]);
+  expect([items.length, count]).toEqual([
+    1,
+    debtorLists.flatMap((list) => list.items).length,
+  ]);
   expect(totals).toMatchObject([{ currency: "EUR", open: 20_500 }]);
   expect((await asFirm("billing.listAllDebtors", { date: "2020-01-01" })).count).toBe(0);
   for (const q of ["doerfler", "Frau Dr. Dörfler, Elm Street 1"])
@@ -107,7 +110,7 @@ it("lists and finds the payers of the caller's buildings, and no others", async 
     ]);
   expect((await asFirm("billing.findPayers", { q: "Elm Street" })).items).toEqual([]);
   await expect(
-    asFirm("billing.listAllDebtors", { buildingIds: [foreign.id] }),
+    asFirm("billing.listAllDebtors", { buildingIds: [otherFirmsHouse.id] }),
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
@@ -120,26 +123,26 @@ it("finds the buildings of a file's accounts among the caller's, and lists what 
         { stream: Readable.from([Buffer.from(text)]) },
       )
     ).accounts;
-  const statementOf = (iban: string): string =>
+  const buildStatementXml = (iban: string): string =>
     /<Stmt>.*<\/Stmt>/s.exec(camt([], iban))?.[0] ?? "";
   const file = camt([]).replace(
-    statementOf(IBAN),
-    [oak.iban, foreign.iban].map(statementOf).join(""),
+    buildStatementXml(IBAN),
+    [oak.iban, otherFirmsHouse.iban].map(buildStatementXml).join(""),
   );
   expect(await locate(file)).toEqual([
     { account: oak.iban, buildingIds: [oak.id] },
-    { account: foreign.iban, buildingIds: [] },
+    { account: otherFirmsHouse.iban, buildingIds: [] },
   ]);
   const table = `day;name;text;amount\n${month}-01;Ida;Fee;10,00`;
   expect(await locate(table)).toEqual([]);
   expect(await locate(`IBAN;${elm.iban}\n\n${table}`)).toMatchObject([
     { buildingIds: [elm.id] },
   ]);
-  const own = (day) =>
+  const buildCsv = (day) =>
     `Referenzkonto;${IBAN}\nIBAN;${oak.iban}\n\nWann;Wieviel\n${day};-1.000`;
-  await oak.upload(own("1.3.26"), { columns: "day:Wann,amount:Wieviel" });
-  expect(await locate(own("2.3.26"))).toMatchObject([{ buildingIds: [oak.id] }]);
-  for (const { upload } of [elm, oak, foreign])
+  await oak.upload(buildCsv("1.3.26"), { columns: "day:Wann,amount:Wieviel" });
+  expect(await locate(buildCsv("2.3.26"))).toMatchObject([{ buildingIds: [oak.id] }]);
+  for (const { upload } of [elm, oak, otherFirmsHouse])
     await upload([{ amount: "7.00", day: `${month}-01`, name: "Nobody" }]);
   const { items } = await asFirm("billing.listAllTransfers", { status: "open" });
   expect(items.map(({ buildingId }) => buildingId)).toEqual([oak.id, elm.id]);
@@ -170,7 +173,8 @@ it("keeps the lines of an address", async () => {
 it("lists many payers with as many queries as few", async () => {
   const { id, asManager, charge } = await billing.openHouse();
   for (const name of ["Ann", "Bob", "Cem", "Dan"]) await charge(100, name);
-  // As after an upgrade, some accounts name postings of their own.
+  // As after an upgrade, some accounts list in `earlier` the invoices that an earlier release posted to another ledger
+  // account.
   await billing.db
     .collection("payer_accounts")
     .updateMany(
@@ -206,7 +210,7 @@ it("shows where an open bill is to be paid", async () => {
     .collection("job_bills")
     .insertMany(["open", "ordered"].map((status) => ({ _id: newId(), status, ...bill })));
   const { items } = await elm.asManager("billing.listJobBills", { id: elm.id });
-  expect(items.map((one) => [one.status, one.payee])).toEqual([
+  expect(items.map((item) => [item.status, item.payee])).toEqual([
     ["ordered", undefined],
     ["open", payee],
   ]);

@@ -1,4 +1,4 @@
-/** Reminders of a whole account, and what is revised when money turns up. */
+/** Tests payment reminders, and how reminder fees and write-offs are revised when a payment is found later. */
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
@@ -11,13 +11,14 @@ import { startAtNoon } from "../support/services/billing-days.ts";
 const billing = await setUpBilling();
 const today = () => toLocalDay(billing.clock(), "Europe/Berlin");
 const day = (days = 0) => addDays(today(), days);
-const wait = (days) => billing.clock.advance(days * DAY_MS);
-const refused = (call, code) => expect(call).rejects.toMatchObject({ code });
+const advanceDays = (days) => billing.clock.advance(days * DAY_MS);
+const expectRejection = (call, code) => expect(call).rejects.toMatchObject({ code });
 const reason = "A mistake.";
 
-/** Ida has a login, and an invoice of 250 that is due in four days. */
-async function open(settings = {}) {
-  // Reminders go out in the morning, so the tests must not depend on the hour at which they run.
+/** Opens a building in which Ida has a user account, and an invoice of €250 that is due in four days. */
+async function openWithInvoice(settings = {}) {
+  // Reminders are sent in the morning. The clock starts at noon, so that the tests don't depend on the real time of
+  // day.
   await startAtNoon(billing.clock);
   const house = await billing.openHouse();
   const { id, asManager } = house;
@@ -41,97 +42,98 @@ async function open(settings = {}) {
         { amount: "1.00", direction: "DBIT", day: on, text: "Water", name: "Waterworks" },
       ]),
     reminders: () => billing.published("payer_account.reminded", { buildingId: id }),
-    /** Level and fee of each reminder of the invoice. */
+    /** Returns the level and the fee of each reminder of the invoice. */
     levels: async () =>
       (await billing.published("invoice.overdue", { invoiceId: invoice.id })).map(
         ({ level, fee }) => `${level} ${fee}`,
       ),
     list: () => asManager("billing.listReminders", { id }),
     owed: async (on) => (await house.balances(on)).receivable ?? 0,
-    /** So that its timer does not run in later tests. */
+    /** Turns reminders off, so that this building's timer does not run in later tests. */
     end: () => asManager("billing.updateBillingSettings", { id, reminderDays: [] }),
   };
 }
 
 describe("a planned reminder", () => {
   it("waits until the bank is booked past the due day, and its transfers are decided", async () => {
-    const { asManager, id, upload, bookBank, reminders, list, end } = await open();
+    const { asManager, id, upload, bookBank, reminders, list, end } =
+      await openWithInvoice();
     const [issuedOn, dueOn] = [day(), day(4)];
     await bookBank(day(-1));
-    await wait(13);
+    await advanceDays(13);
     expect(await list()).toMatchObject({
       bankBookedUntil: addDays(issuedOn, -1),
       items: [{ overdue: 25_000, waitsFor: "statement", waitingDueOn: dueOn }],
     });
     await upload([{ amount: "7.77", day: dueOn, text: "?", name: "Nobody" }]);
     await bookBank(day(-1));
-    await wait(1.1);
+    await advanceDays(1.1);
     expect((await list()).items).toMatchObject([{ waitsFor: "transfers" }]);
     expect(await reminders()).toEqual([]);
     const { items } = await asManager("billing.listTransfers", { id });
     await asManager("billing.ignoreTransfer", { id: items[0].id });
-    await wait(1.1);
+    await advanceDays(1.1);
     expect(await reminders()).toMatchObject([{ level: 1, fee: 500, way: "invoice" }]);
     await end();
   });
 
   it("after the first waits until the bank is booked past that one, and later money is decided", async () => {
-    const { upload, bookBank, reminders, list, end } = await open({
+    const { upload, bookBank, reminders, list, end } = await openWithInvoice({
       reminderDays: [3, 10],
     });
-    await wait(6);
+    await advanceDays(6);
     await bookBank(day());
-    await wait(1);
+    await advanceDays(1);
     const remindedOn = day();
     expect((await list()).items).toMatchObject([{ level: 1, waitsFor: null }]);
-    await wait(9);
+    await advanceDays(9);
     expect((await list()).items).toMatchObject([
       { level: 1, waitsFor: "statement", waitingDueOn: remindedOn },
     ]);
     await upload([{ amount: "7.77", day: addDays(remindedOn, 1), name: "Nobody" }]);
-    await wait(1);
+    await advanceDays(1);
     expect((await list()).items).toMatchObject([{ waitsFor: "transfers" }]);
     expect(await reminders()).toHaveLength(1);
     await end();
   });
 
   it("reaches an invoice that was overdue before reminders were switched on, one at a time", async () => {
-    const { id, asManager, levels, end } = await open({
+    const { id, asManager, levels, end } = await openWithInvoice({
       reminderDays: [],
       reminderFees: [],
     });
-    await wait(60);
+    await advanceDays(60);
     await asManager("billing.updateBillingSettings", {
       id,
       reminderDays: [3, 10],
       reminderFees: [0, 250],
     });
-    await wait(5);
+    await advanceDays(5);
     expect(await levels()).toEqual(["1 0"]);
-    await wait(3);
+    await advanceDays(3);
     expect(await levels()).toEqual(["1 0", "2 250"]);
     await end();
   });
 
   it("reaches a reopened invoice, and repeats the last one without a second fee", async () => {
-    const { asManager, invoice, levels, end } = await open();
+    const { asManager, invoice, levels, end } = await openWithInvoice();
     const cash = { id: invoice.id, way: "cash", day: day() };
     const pay = () => asManager("billing.createReceipt", cash);
     const reverse = ({ id }) => asManager("billing.reverseReceipt", { id, reason });
     const receipt = await pay();
-    await wait(30);
+    await advanceDays(30);
     await reverse(receipt);
-    await wait(2);
+    await advanceDays(2);
     expect(await levels()).toEqual(["1 500"]);
     await reverse(await pay());
-    await wait(2);
-    await wait(30);
+    await advanceDays(2);
+    await advanceDays(30);
     expect(await levels()).toEqual(["1 500", "1 0"]);
     await end();
   });
 
   it("waits while a payment is processing", async () => {
-    const { invoice, levels, end } = await open();
+    const { invoice, levels, end } = await openWithInvoice();
     const payments = billing.db.collection("payments");
     const payment = {
       _id: newId(),
@@ -139,25 +141,32 @@ describe("a planned reminder", () => {
       status: "processing",
     };
     await payments.insertOne(payment);
-    await wait(20);
+    await advanceDays(20);
     expect(await levels()).toEqual([]);
     await payments.deleteOne(payment);
-    await wait(2);
+    await advanceDays(2);
     expect(await levels()).toEqual(["1 500"]);
     await end();
   });
 
   it("names all debts of the account, old ones too, and costs one fee", async () => {
-    const { asManager, accountId: id, charge, reminders, owed, end } = await open();
+    const {
+      asManager,
+      accountId: id,
+      charge,
+      reminders,
+      owed,
+      end,
+    } = await openWithInvoice();
     await charge(1_000);
-    await wait(6);
+    await advanceDays(6);
     await asManager("billing.createOpeningBalance", {
       id,
       day: day(-90),
       amount: 30_000,
     });
-    await wait(8);
-    await wait(30);
+    await advanceDays(8);
+    await advanceDays(30);
     expect(await reminders()).toMatchObject([
       { overdue: 56_000, fee: 500, way: "account" },
     ]);
@@ -195,9 +204,9 @@ describe("a planned reminder", () => {
     expect(await list()).toMatchObject([
       { level: 0, isReachable: false, isLetterDue: false },
     ]);
-    await wait(8);
+    await advanceDays(8);
     expect(await list()).toMatchObject([{ level: 1, isLetterDue: true }]);
-    await refused(asManager("billing.remindPayer", { id }), "PAYER_UNREACHABLE");
+    await expectRejection(asManager("billing.remindPayer", { id }), "PAYER_UNREACHABLE");
     expect(
       (await asManager("billing.remindPayer", { id, way: "letter" })).itemIds,
     ).toHaveLength(1);
@@ -206,7 +215,7 @@ describe("a planned reminder", () => {
 });
 
 it("an invoice that an earlier release made due at noon is overdue only when that day has ended", async () => {
-  const { id: buildingId, asManager, invoice, end } = await open();
+  const { id: buildingId, asManager, invoice, end } = await openWithInvoice();
   await end();
   const { id, dueAt } = invoice;
   const noon = new Date(Date.parse(dueAt) - DAY_MS / 2);
@@ -223,12 +232,12 @@ it("an invoice that an earlier release made due at noon is overdue only when tha
         dueAt: noon,
       }),
     );
-  await wait((noon - billing.clock()) / DAY_MS + 0.1);
+  await advanceDays((noon - billing.clock()) / DAY_MS + 0.1);
   expect(await asManager("billing.getInvoice", { id })).toMatchObject({
     status: "issued",
     dueAt,
   });
-  await wait(0.5);
+  await advanceDays(0.5);
   expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
 });
 
@@ -240,15 +249,15 @@ it("filters invoices by flat, payer, number, dates and statuses, within what one
     addUnit,
     invoice: first,
     end,
-  } = await open();
+  } = await openWithInvoice();
   await end();
   await billing.clock.advance(1_000);
   const { payerId } = first;
-  const draft = (whose) =>
+  const draft = (payer) =>
     asManager("billing.createInvoice", {
       buildingId,
       lines: [{ text: "Key", unitPrice: 100 }],
-      ...whose,
+      ...payer,
     });
   const { id } = await draft({ buyer: { name: "Cem", address: "1 Elm Street" } });
   const [second, third] = [
@@ -256,10 +265,10 @@ it("filters invoices by flat, payer, number, dates and statuses, within what one
     await draft({ payerId }),
   ];
   const unitId = addUnit("1", { name: "Cem" });
-  // As a run of house fees sets it.
+  // Sets `unitId` directly, as a run of house fees would.
   await billing.db.collection("invoices").updateOne({ _id: id }, { $set: { unitId } });
   const find = async (query, actor = manager) =>
-    (await billing.as(actor)("billing.listInvoices", query)).items.map((one) => one.id);
+    (await billing.as(actor)("billing.listInvoices", query)).items.map((item) => item.id);
   for (const [query, invoices] of [
     [{ status: "draft" }, [third]],
     [{ status: ["draft", "issued"] }, [third, second, first]],
@@ -273,7 +282,7 @@ it("filters invoices by flat, payer, number, dates and statuses, within what one
     [{ dueFrom: first.dueAt }, [second, first]],
     [{ dueTo: first.dueAt }, []],
   ])
-    expect([query, await find(query)]).toEqual([query, invoices.map((one) => one.id)]);
+    expect([query, await find(query)]).toEqual([query, invoices.map((item) => item.id)]);
   const neighbour = newResident(buildingId);
   expect(await find({ payerId }, { ...neighbour, userId: payerId })).toEqual([first.id]);
   for (const stranger of [neighbour, newActor("manager", newId())])
@@ -282,12 +291,12 @@ it("filters invoices by flat, payer, number, dates and statuses, within what one
 
 describe("a reminder's fee", () => {
   it("is credited on its day when a statement disproves it, and is back when that is withdrawn", async () => {
-    const { asManager, payByBank, owed, end } = await open();
+    const { asManager, payByBank, owed, end } = await openWithInvoice();
     const paidOn = day();
-    await wait(13);
+    await advanceDays(13);
     const chargedOn = day();
     await end();
-    await wait(10);
+    await advanceDays(10);
     expect(await owed(chargedOn)).toBe(25_500);
     const { id } = await payByBank(paidOn);
     expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
@@ -298,28 +307,29 @@ describe("a reminder's fee", () => {
   });
 
   it("of an earlier release is revised with the payer's next invoice", async () => {
-    const { accountId, payByBank, charge, owed, end } = await open();
+    const { accountId, payByBank, charge, owed, end } = await openWithInvoice();
     const paidOn = day();
-    await wait(13);
+    await advanceDays(13);
     await end();
-    // Hidden from the revision, it stays as that release has left it.
+    // Hides the fee while the payment is imported, so that it stays uncancelled, as an earlier release would have left
+    // it.
     const invoices = billing.db.collection("invoices");
     const fee = await invoices.findOne({ accountId, feeOf: { $exists: true } });
     await invoices.updateOne({ _id: fee._id }, { $unset: { feeOf: "", source: "" } });
     await payByBank(paidOn);
     await invoices.updateOne({ _id: fee._id }, { $set: { source: fee.source } });
-    await wait(10);
+    await advanceDays(10);
     expect(await owed()).toBe(500);
     await charge(100);
     expect(await owed()).toBe(100);
   });
 
   it("stays for a part, and for money that came after the reminder", async () => {
-    const { payByBank, owed, end } = await open();
+    const { payByBank, owed, end } = await openWithInvoice();
     const issuedOn = day();
-    await wait(13);
+    await advanceDays(13);
     await end();
-    await wait(2);
+    await advanceDays(2);
     await payByBank(issuedOn, 24_000);
     await payByBank(day(), 1_000);
     expect(await owed()).toBe(500);
@@ -327,9 +337,9 @@ describe("a reminder's fee", () => {
 });
 
 it("a write-off shrinks by money that turns up, and grows back when that is reversed", async () => {
-  const { asManager, accountId: id, balances, end } = await open();
+  const { asManager, accountId: id, balances, end } = await openWithInvoice();
   await end();
-  await wait(3);
+  await advanceDays(3);
   const writtenOffOn = day(-1);
   const writeOff = await asManager("billing.createWriteOff", {
     id,
@@ -358,15 +368,15 @@ it("a write-off shrinks by money that turns up, and grows back when that is reve
 });
 
 it("asks before the same cash is recorded twice, but only on request", async () => {
-  const { asManager, accountId: id, invoice, charge, end } = await open();
+  const { asManager, accountId: id, invoice, charge, end } = await openWithInvoice();
   await end();
   const cash = { way: "cash", day: day(), amount: 100, checkRecorded: true };
   await asManager("billing.createReceipt", { id: invoice.id, ...cash });
-  await refused(
+  await expectRejection(
     asManager("billing.createReceipt", { id: invoice.id, ...cash }),
     "RECEIPT_RECORDED",
   );
-  await refused(
+  await expectRejection(
     asManager("billing.createAccountReceipt", { id, ...cash, day: day(-1) }),
     "RECEIPT_RECORDED",
   );
@@ -377,7 +387,7 @@ it("asks before the same cash is recorded twice, but only on request", async () 
   await asManager("billing.createAccountReceipt", { id, ...instalment, amount: 99_000 });
   for (const separate of [undefined, false])
     await asManager("billing.createRepayment", { id, ...instalment, separate });
-  await refused(
+  await expectRejection(
     asManager("billing.createRepayment", { id, ...cash }),
     "RECEIPT_RECORDED",
   );

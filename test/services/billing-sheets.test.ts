@@ -1,4 +1,4 @@
-/** Opening balances and units' own amounts from spreadsheets. */
+/** Tests the import of opening balances, per-unit amounts and lists of charges from spreadsheets. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -14,7 +14,7 @@ const FEE = {
   from: "2026-01-01",
 } as const;
 
-/** Sam has sold flat 1 to Ann. Bob has a login, flat 2 and the garage. */
+/** Opens a building in which Sam has sold flat 1 to Ann. Bob has a user account, and owns flat 2 and the garage. */
 async function openHouse() {
   const house = await billing.openHouse();
   const { id, asManager, addUnit, occupancy } = house;
@@ -204,11 +204,11 @@ describe("a table with several columns of money", () => {
   it("is refused until the sender has chosen, with the columns named", async () => {
     const { sendBalances, plan, asManager } = await openHouse();
     const csv = "Nr;Wohnung;Soll;Ist;Differenz\n7;1;3000;2750;250";
-    const refusal = await sendBalances(csv).catch(({ data }) => data);
-    expect(refusal.errors).toMatchObject([
+    const errorData = await sendBalances(csv).catch(({ data }) => data);
+    expect(errorData.errors).toMatchObject([
       { code: "COLUMN_UNDECIDED", values: { columns: "D (Ist), E (Differenz)" } },
     ]);
-    expect(refusal.table.columns.map(({ readAs }) => readAs)).toEqual([
+    expect(errorData.table.columns.map(({ readAs }) => readAs)).toEqual([
       null,
       "unit",
       null,
@@ -255,9 +255,9 @@ describe("a table with several columns of money", () => {
   it("has no column read as money in a refusal for another reason", async () => {
     const { sendBalances } = await openHouse();
     const csv = "Was;Soll;Ist;Differenz\n1;3000;2750;250";
-    const refusal = await sendBalances(csv).catch(({ data }) => data);
-    expect(refusal.errors).toMatchObject([{ code: "COLUMN_MISSING" }]);
-    expect(refusal.table.columns[1]).toMatchObject({
+    const errorData = await sendBalances(csv).catch(({ data }) => data);
+    expect(errorData.errors).toMatchObject([{ code: "COLUMN_MISSING" }]);
+    expect(errorData.table.columns[1]).toMatchObject({
       readAs: null,
       code: "COLUMN_UNCHOSEN",
     });
@@ -280,8 +280,13 @@ it("keeps the opening balances of two accounts that were merged", async () => {
   for (const unit of ["3", "4"]) addUnit(unit, { name: "Ida Test" });
   const csv = "unit,amount\n3,100\n4,200";
   await sendBalances(csv);
-  const [one, other] = (await asManager("billing.listPayerAccounts", { id })).items;
-  await asManager("billing.mergePayerAccounts", { id: one.id, accountId: other.id });
+  const [firstAccount, secondAccount] = (
+    await asManager("billing.listPayerAccounts", { id })
+  ).items;
+  await asManager("billing.mergePayerAccounts", {
+    id: firstAccount.id,
+    accountId: secondAccount.id,
+  });
   for (const file of [csv, "unit,amount\n4,200"])
     expect((await sendBalances(file)).changes).toEqual([]);
   const { changes } = await sendBalances("unit,amount\n3,100\n4,250", { replace: true });
@@ -354,7 +359,7 @@ it("dates a debtor by an opening balance until that is paid", async () => {
         await asManager("billing.listDebtors", { id, ...when }),
         await asManager("billing.listAllDebtors", { buildingIds: [id], ...when }),
       );
-    return lists.map(({ items: [one] }) => [one.oldestDueAt, one.invoices]);
+    return lists.map(({ items: [debtor] }) => [debtor.oldestDueAt, debtor.invoices]);
   }
   expect(await listDue()).toEqual(Array(4).fill([expect.stringMatching(`^${day}T2`), 1]));
   await asManager("billing.createAccountReceipt", {
@@ -423,15 +428,15 @@ describe("a list of charges", () => {
       "Summe;;1.264,50;;",
     ].join("\r\n");
     const file = Buffer.from(csv.replace(" €", ""), "latin1").toString("base64");
-    const dry = await send({ file, dryRun: true });
-    expect(dry).toMatchObject({
+    const dryRun = await send({ file, dryRun: true });
+    expect(dryRun).toMatchObject({
       runId: null,
       added: 3,
       total: 126_450,
       rejected: [],
       leftOutCount: 3,
     });
-    expect(dry.charges).toMatchObject([
+    expect(dryRun.charges).toMatchObject([
       {
         line: 3,
         name: "Sam",
@@ -442,7 +447,7 @@ describe("a list of charges", () => {
       { name: "Bea" },
       { name: "Bea" },
     ]);
-    expect(dry.table.columns.map(({ readAs }) => readAs)).toEqual([
+    expect(dryRun.table.columns.map(({ readAs }) => readAs)).toEqual([
       "unit",
       "text",
       "amount",
@@ -451,10 +456,10 @@ describe("a list of charges", () => {
     ]);
     expect(await listInvoices()).toEqual([]);
 
-    const both = await Promise.all([send({ csv }), send({ csv })]);
-    const [again, first] = both.toSorted((a, b) => a.added - b.added);
-    expect(first.charges).toEqual(dry.charges);
-    expect(again).toMatchObject({ runId: null, added: 0, unchanged: 3 });
+    const results = await Promise.all([send({ csv }), send({ csv })]);
+    const [repeated, first] = results.toSorted((a, b) => a.added - b.added);
+    expect(first.charges).toEqual(dryRun.charges);
+    expect(repeated).toMatchObject({ runId: null, added: 0, unchanged: 3 });
     const rows = [{ unit: "A1", text: "Schlüssel", amount: 1_500, due: `${year}-04-15` }];
     expect(await send({ rows })).toMatchObject({ added: 0, unchanged: 1 });
     await asManager("billing.issueRun", { id: first.runId });
@@ -524,12 +529,12 @@ it("imports a table whose signs are in doubt with a warning, and remembers the a
       ...options,
       csv: `unit,balance,status\n1,150.00,${first}\n2,40.00,${second}`,
     });
-  const warned = {
+  const expectedWarning = {
     credit: 0,
     warnings: [{ message: expect.stringContaining('"In credit"') }],
   };
-  expect(await send("In arrears", "In credit")).toMatchObject(warned);
-  expect(await send("In arrears", "In credit")).toMatchObject(warned);
+  expect(await send("In arrears", "In credit")).toMatchObject(expectedWarning);
+  expect(await send("In arrears", "In credit")).toMatchObject(expectedWarning);
   const answer = {
     columns: "direction:C",
     debtWord: "In arrears",

@@ -1,4 +1,7 @@
-/** Corrections that meet each other: back-dated steps, withdrawals, merges, and files that share a day. */
+/**
+ * Tests corrections that affect each other: backdated entries, withdrawn statements, merged accounts, and bank files
+ * that share a day.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
@@ -17,9 +20,9 @@ const payCash = (id, amount, on = day()) =>
   call("billing.createAccountReceipt", { id, way: "cash", day: on, amount });
 const readStatement = (id, more = {}) =>
   call("billing.getAccountStatement", { id, ...more });
-const readRests = (...some) =>
+const loadOpenAmounts = (...invoiceList) =>
   Promise.all(
-    some.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
+    invoiceList.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
 function addLogin(): string {
   const userId = newId();
@@ -32,14 +35,14 @@ it("writes off no more than the payer has owed on every day since", async () => 
   const { accountId: id } = await charge(25_000);
   await payCash(id, 25_000, day(-10));
   await call("billing.createOpeningBalance", { id, day: day(-30), amount: 125_000 });
-  const asked = { id, day: day(-20), reason };
+  const params = { id, day: day(-20), reason };
   await expect(
-    call("billing.createWriteOff", { ...asked, amount: 125_000 }),
+    call("billing.createWriteOff", { ...params, amount: 125_000 }),
   ).rejects.toMatchObject({
     code: "WRITE_OFF_ABOVE_DEBT",
     data: { conflicts: [{ amount: 100_000 }] },
   });
-  expect(await call("billing.createWriteOff", asked)).toMatchObject({ amount: 100_000 });
+  expect(await call("billing.createWriteOff", params)).toMatchObject({ amount: 100_000 });
   expect(await balances(day(-10))).not.toHaveProperty("receivable");
 });
 
@@ -59,7 +62,7 @@ it.each(["statement", "cash"])(
     if (mistake === "cash")
       await call("billing.reverseAccountItem", { id: wrong.id, reason });
     else await withdraw(wrong);
-    expect(await readRests(old, later, chosen)).toEqual([100, 250, 0]);
+    expect(await loadOpenAmounts(old, later, chosen)).toEqual([100, 250, 0]);
     expect((await readStatement(old.accountId)).lines).toContainEqual(
       expect.objectContaining({ kind: "correction", corrects: "payment", note: reason }),
     );
@@ -103,15 +106,15 @@ describe("accounts that are joined and separated", () => {
     await call("billing.createOpeningBalance", { id: owner, day: day(-10), amount: 500 });
     const key = await charge(200, "Tom Tenant", { payerId });
     await upload([{ amount: "2.00", day: day(-20), text: key.reference }]);
-    const apart = await balances();
+    const balancesBeforeLink = await balances();
     expect((await link()).balances).toMatchObject([{ balance: 700 }]);
     const movable = (await call("billing.previewUnlink", { id: owner })).items;
     expect(movable.map(({ kind }) => kind)).toEqual(["invoice", "receipt"]);
     expect(
       (await unlink({ moveIds: movable.map(({ id }) => id) })).balances,
     ).toMatchObject([{ balance: 500 }]);
-    expect(await balances()).toEqual(apart);
-    expect(await readRests(key)).toEqual([0]);
+    expect(await balances()).toEqual(balancesBeforeLink);
+    expect(await loadOpenAmounts(key)).toEqual([0]);
   });
 
   it("leave the refund for an invoice of an early release to the login that has paid", async () => {
@@ -157,8 +160,12 @@ describe("accounts that are joined and separated", () => {
 
 describe("bank files that share a day", () => {
   const FEE = entry(5, { iban: ANN, name: "Ida Müller", text: "Fee for March" });
-  const SHOUTED = entry(5, { iban: ANN, name: "IDA MUELLER", text: "FEE FOR MARCH" });
-  const write = (iban, opening, ...entries) =>
+  const UPPERCASE_FEE = entry(5, {
+    iban: ANN,
+    name: "IDA MUELLER",
+    text: "FEE FOR MARCH",
+  });
+  const buildFile = (iban, opening, ...entries) =>
     message(53, [
       balance("OPBD", opening),
       balance("CLBD", opening + 5 * entries.length),
@@ -168,9 +175,9 @@ describe("bank files that share a day", () => {
   it("have one payment in two spellings, also within an archive", async () => {
     const { iban, upload } = await billing.openHouse();
     const files = {
-      "a.xml": write(iban, 0, FEE),
-      "b.xml": write(iban, 0, SHOUTED),
-      "c.xml": write(iban, 0, SHOUTED, SHOUTED),
+      "a.xml": buildFile(iban, 0, FEE),
+      "b.xml": buildFile(iban, 0, UPPERCASE_FEE),
+      "c.xml": buildFile(iban, 0, UPPERCASE_FEE, UPPERCASE_FEE),
     };
     expect(await upload(zip(files))).toMatchObject({
       fresh: 2,
@@ -189,10 +196,10 @@ describe("bank files that share a day", () => {
     async (...openings) => {
       const { iban, upload, balances } = await billing.openHouse();
       for (const opening of openings)
-        await upload(write(iban, opening, opening === 10 ? SHOUTED : FEE));
+        await upload(buildFile(iban, opening, opening === 10 ? UPPERCASE_FEE : FEE));
       expect((await balances()).bank).toBe(1_500);
-      await upload(`${write(iban, 5, FEE)}\n`);
-      await upload(write(iban, 0, FEE, FEE, FEE));
+      await upload(`${buildFile(iban, 5, FEE)}\n`);
+      await upload(buildFile(iban, 0, FEE, FEE, FEE));
       expect((await balances()).bank).toBe(1_500);
     },
   );

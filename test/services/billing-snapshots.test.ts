@@ -1,4 +1,4 @@
-/** A report shows the books at one moment, also while money is being booked. */
+/** Tests that a report shows the books at a single moment, even while payments are being booked. */
 import { expect, it } from "@jest/globals";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
 import {
@@ -14,11 +14,14 @@ const billing = await setUpBilling();
 const day = billing.day();
 const ROUNDS = 12;
 
-/** Unlike `billing.as`, it does not wait until the service is idle. */
-const ask = (action: string, params = {}, actor = newActor("admin")) =>
+/** Calls a billing action. Unlike `billing.as`, this does not wait until the service is idle. */
+const callWithoutWaiting = (action: string, params = {}, actor = newActor("admin")) =>
   billing.broker.call(`billing.${action}`, params, { meta: { actor } });
 
-/** Repeats the reads while `write` runs for some rounds. @returns the different answers of each */
+/**
+ * Repeats each of the `reads` while `write` runs `ROUNDS` times.
+ * @returns the distinct results of each read, by its name
+ */
 async function readWhile(write, reads) {
   let isWriting = true;
   const writing = (async () => {
@@ -54,31 +57,35 @@ it("hides a later entry from every kind of read, also from parallel ones", async
       postings.countDocuments({ buildingId }),
     ]);
   };
-  const own = billing.broker.backbone.database("billing");
-  const [before, after] = await readSnapshot(own, async (db) => {
+  const billingDb = billing.broker.backbone.database("billing");
+  const [before, after] = await readSnapshot(billingDb, async (db) => {
     const first = await read(db);
     await pay(100);
     return [first, await read(db)];
   });
   expect(after).toEqual(before);
-  expect([before[3], (await readSnapshot(own, read))[3]]).toEqual([2, 4]);
+  expect([before[3], (await readSnapshot(billingDb, read))[3]]).toEqual([2, 4]);
 });
 
 it("takes no arriving payment for money paid in advance", async () => {
   const { id, accountId, manager, pay } = await openHouse();
   const prepaid = await readWhile(pay, {
-    debtors: async () => (await ask("listDebtors", { id }, manager)).totals[0].prepaid,
+    debtors: async () =>
+      (await callWithoutWaiting("listDebtors", { id }, manager)).totals[0].prepaid,
     account: async () =>
-      (await ask("getPayerAccount", { id: accountId }, manager)).balances[0].prepaid,
+      (await callWithoutWaiting("getPayerAccount", { id: accountId }, manager))
+        .balances[0].prepaid,
     accounts: async () =>
-      (await ask("listPayerAccounts", { id }, manager)).items[0].balances[0].prepaid,
+      (await callWithoutWaiting("listPayerAccounts", { id }, manager)).items[0]
+        .balances[0].prepaid,
   });
   expect(prepaid).toEqual({ debtors: [0], account: [0], accounts: [0] });
 });
 
 it("never sees one side of an entry without the other", async () => {
   const { id, manager, pay } = await openHouse();
-  // MongoDB renews the view of a long read. Many empty balances between the two sides make it a long one.
+  // Without a snapshot, a long MongoDB read can see writes that commit while it runs. Many empty balances between an
+  // entry's two accounts make the read long enough for that.
   const empty = {
     buildingId: id,
     account: "receivable",
@@ -99,10 +106,10 @@ it("never sees one side of an entry without the other", async () => {
     .collection(BALANCES)
     .insertMany(Array.from({ length: 10_000 }, () => ({ ...empty })));
   const seen = await readWhile(pay, {
-    balanced: async () => (await ask("trialBalance")).balanced,
-    imbalances: async () => (await ask("billingState")).imbalance.length,
+    balanced: async () => (await callWithoutWaiting("trialBalance")).balanced,
+    imbalances: async () => (await callWithoutWaiting("billingState")).imbalance.length,
     sum: async () =>
-      (await ask("buildingBalances", { id }, manager)).lines.reduce(
+      (await callWithoutWaiting("buildingBalances", { id }, manager)).lines.reduce(
         (sum, { balance }) => sum + balance,
         0,
       ),

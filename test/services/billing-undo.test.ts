@@ -1,4 +1,7 @@
-/** A mistake and its undo leave nothing behind, and a correction keeps what a manager has granted. */
+/**
+ * Tests that undoing a flat's removal restores everything, and that a fee correction keeps the credit notes and
+ * write-offs that a manager has granted.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { setUpBillingWithResidency } from "../support/services/fee-houses.ts";
 
@@ -6,9 +9,9 @@ const { billing, residency, records, bill, openHouse, join, travelTo } =
   await setUpBillingWithResidency();
 const [MARCH, APRIL] = ["2025-03", "2025-04"];
 
-const owing = async (house, period) =>
+const previewCharges = async (house, period) =>
   (await house.preview(period)).charges.map(({ name, amount }) => `${name} ${amount}`);
-const peopleOf = async ({ id }) =>
+const listPeople = async ({ id }) =>
   (await records("listHouseholds", { id })).items.flatMap(({ people }) => people);
 async function remove(id, more = {}) {
   const { affected } = await records("previewUnitRetirement", { id });
@@ -30,12 +33,12 @@ describe("a removal that is undone", () => {
     await house.list(house.unitId, { name: "Kid", relation: "family" });
     await join(house.unitId, "Tim", { relation: "tenant" });
     const describePeople = async () =>
-      (await peopleOf(house)).map(({ name, email, status }) => [name, email, status]);
+      (await listPeople(house)).map(({ name, email, status }) => [name, email, status]);
     const before = await describePeople();
     await remove(house.unitId);
     await records("restoreUnit", { id: house.unitId });
     expect(await describePeople()).toEqual(before);
-    expect(await owing(house, billing.day().slice(0, 7))).toEqual(["Ann 31000"]);
+    expect(await previewCharges(house, billing.day().slice(0, 7))).toEqual(["Ann 31000"]);
     await house.charge(APRIL);
     expect(await house.balances()).toEqual(["Ann 62000"]);
   });
@@ -51,7 +54,7 @@ describe("a removal that is undone", () => {
       ...ann,
     });
     await records("addResident", { id: house.unitId, userId, relation: "tenant" });
-    expect(await peopleOf(house)).toHaveLength(2);
+    expect(await listPeople(house)).toHaveLength(2);
     await expect(house.list(house.unitId, ann)).rejects.toMatchObject({
       code: "CONTACT_EXISTS",
     });
@@ -65,7 +68,7 @@ describe("a removal that is undone", () => {
     await remove(unitId, { lastDay: "2025-03-10" });
     await records("restoreUnit", { id: unitId });
     expect(await house.corrections()).toEqual([]);
-    expect(await owing(house, billing.day().slice(0, 7))).toEqual(["Lou 31000"]);
+    expect(await previewCharges(house, billing.day().slice(0, 7))).toEqual(["Lou 31000"]);
   });
 
   it("brings back no login or address that was erased meanwhile", async () => {
@@ -77,7 +80,7 @@ describe("a removal that is undone", () => {
       account: { userId, displayName: "Tim" },
     });
     await records("restoreUnit", { id: house.unitId });
-    expect(await peopleOf(house)).toMatchObject([{ name: "Ann", email: null }]);
+    expect(await listPeople(house)).toMatchObject([{ name: "Ann", email: null }]);
   });
 
   it("offers the corrections back, for the flat and for those that shared its part", async () => {
@@ -102,16 +105,16 @@ describe("a removal that is undone", () => {
     await remove(house.unitId, { lastDay: "2025-03-31" });
     await records("restoreUnit", { id: house.unitId });
     await remove(house.unitId, { lastDay: "2025-04-30" });
-    expect(await owing(house, APRIL)).toEqual(["Ann 31000"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Ann 31000"]);
   });
 
   it("is a break, without people, if the flat comes back from a later day", async () => {
     const house = await openCharged();
     await remove(house.unitId, { lastDay: "2025-03-31" });
     await records("restoreUnit", { id: house.unitId, firstDay: "2025-04-16" });
-    expect(await peopleOf(house)).toEqual([]);
+    expect(await listPeople(house)).toEqual([]);
     await house.list(house.unitId, { name: "Ann" });
-    expect(await owing(house, APRIL)).toEqual(["Ann 15500"]);
+    expect(await previewCharges(house, APRIL)).toEqual(["Ann 15500"]);
   });
 });
 
@@ -177,10 +180,10 @@ describe("until its last day", () => {
       { unitName: "A2", lastDay: null },
     ]);
     await travelTo(`${year}-01-11`);
-    expect(await peopleOf(house)).toMatchObject([{ name: "Ben" }]);
-    expect(await owing(house, `${year}-01`)).toEqual(["Ann 10000", "Ben 31000"]);
+    expect(await listPeople(house)).toMatchObject([{ name: "Ben" }]);
+    expect(await previewCharges(house, `${year}-01`)).toEqual(["Ann 10000", "Ben 31000"]);
     await records("restoreUnit", { id: house.unitId });
-    expect(await peopleOf(house)).toHaveLength(3);
+    expect(await listPeople(house)).toHaveLength(3);
   });
 });
 
@@ -220,20 +223,25 @@ describe("a correction", () => {
       await credit(house, mistake, true);
       const answers = { usedNoteIds: [] };
       if (goodwill) await credit(house, goodwill);
-      for (const [at, to] of ["2025-03-20", "2025-03-10", "2025-03-05", null].entries()) {
+      for (const [index, to] of [
+        "2025-03-20",
+        "2025-03-10",
+        "2025-03-05",
+        null,
+      ].entries()) {
         await house.change({ to });
-        if (at === 0) answers.usedNoteIds = [await findNoteId(house)];
-        expect((await house.corrections(answers))[0].setOff).toBe(setOffs[at]);
+        if (index === 0) answers.usedNoteIds = [await findNoteId(house)];
+        expect((await house.corrections(answers))[0].setOff).toBe(setOffs[index]);
         await house.correct(answers);
         expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
-          [`Ann ${owed[at]}`],
+          [`Ann ${owed[index]}`],
           [],
         ]);
       }
     },
   );
 
-  /** March costs 930.00, and the days after the 20th 330.00. */
+  /** Opens a rented flat whose fee for March is €930. The days after the 20th cost €330 of that. */
   const openRented = () =>
     openCharged({ name: "Ann" }, { payer: "tenant", amount: 93_000 });
 
@@ -386,7 +394,7 @@ describe("a correction", () => {
 
   it("shows what the new payer was invoiced by hand, unless it is for other days", async () => {
     const house = await openCharged();
-    async function write(name, text, period) {
+    async function issueManualInvoice(name, text, period) {
       const buyer = { name, address: "1 Elm Street" };
       const lines = [{ text, unitPrice: 21_000 }];
       const { id } = await bill("createInvoice", {
@@ -397,9 +405,9 @@ describe("a correction", () => {
       });
       await bill("issueInvoice", { id });
     }
-    await write("Bert", "Rest of March");
-    await write("Bert", "May", { from: "2025-05-01", to: "2025-05-31" });
-    await write("Ann", "Lost key");
+    await issueManualInvoice("Bert", "Rest of March");
+    await issueManualInvoice("Bert", "May", { from: "2025-05-01", to: "2025-05-31" });
+    await issueManualInvoice("Ann", "Lost key");
     await house.change({ name: "Bert", from: "2025-03-11" });
     expect(await house.corrections()).toMatchObject([
       { byHand: [{ name: "Bert", text: "Rest of March", amount: 21_000 }] },

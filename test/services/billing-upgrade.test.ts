@@ -1,4 +1,6 @@
-/** Today's code on the fees and transfers that releases 1.2.0 and 1.3.0 have stored (test/support/stored-formats). */
+/**
+ * Tests the current code on fees and transfers that releases 1.2.0 and 1.3.0 stored (see test/support/stored-formats).
+ */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
@@ -23,7 +25,7 @@ const readBalances = async (id) =>
     .sort();
 
 describe("flats that release 1.2.0 has removed", () => {
-  const RIGHT = [
+  const EXPECTED_BALANCES = [
     "Nick Next 75000",
     "Olga Owner 75000",
     "Rita Owner 75000",
@@ -39,7 +41,7 @@ describe("flats that release 1.2.0 has removed", () => {
       expect(run.open).toEqual([]);
       await bill("issueRun", { id: run.id });
     }
-    expect(await readBalances(id)).toEqual(RIGHT);
+    expect(await readBalances(id)).toEqual(EXPECTED_BALANCES);
   });
 
   it("show what entering their owners in release 1.3.0 has done, and correct it", async () => {
@@ -59,7 +61,7 @@ describe("flats that release 1.2.0 has removed", () => {
       ["2080-01-01", "Rita Owner", "Theo Renter"],
       ["2080-01-01", "Olga Owner"],
     ]);
-    expect(await readBalances(id)).toEqual(RIGHT);
+    expect(await readBalances(id)).toEqual(EXPECTED_BALANCES);
     expect((await bill("listFeeCorrections", { id })).corrections).toEqual([]);
     expect((await bill("listPayerLinks", { id })).splitAccounts).toEqual([]);
   });
@@ -78,51 +80,59 @@ describe("flats that release 1.2.0 has removed", () => {
   });
 });
 
-const [one, three] = [await findBuilding("Linden 1"), await findBuilding("Linden 3")];
+const [linden1, linden3] = [
+  await findBuilding("Linden 1"),
+  await findBuilding("Linden 3"),
+];
 
 // The tests are the steps of one upgrade, in order.
 describe("a bank account that two buildings have shared in release 1.2.0", () => {
   const migrate = (db = billing.db) => settleSharedEntries(db, { info() {} });
   const list = async (id, filter) =>
     (await bill("listTransfers", { id, ...filter })).items.toReversed();
-  const waiting = async (id) =>
+  const listOpenTexts = async (id) =>
     (await list(id, { status: "open" })).map(({ text }) => text);
-  const doubts = async (id) =>
+  const listDoubts = async (id) =>
     (await list(id, { doubtful: true })).map(
       ({ text, doubt }) => `${text}: ${doubt.reason} ${doubt.buildingName}`,
     );
-  const find = async (id, text) => (await list(id)).find((some) => some.text === text).id;
+  const find = async (id, text) =>
+    (await list(id)).find((transfer) => transfer.text === text).id;
   const dump = (name) => billing.db.collection(name).find().toArray();
   const hasDoubtful = async (id) =>
     (await bill("listAllTransfers", { buildingIds: [id], status: "open" })).hasDoubtful;
 
   it("stops waiting for what is booked next door, also after an interruption, and posts nothing", async () => {
     const postings = await dump("postings");
-    expect(await waiting(three)).toHaveLength(4);
-    expect(await hasDoubtful(three)).toBe(false);
-    const refuse = (validator) => billing.db.command({ collMod: "transfers", validator });
-    await refuse({ entryKey: { $exists: false } });
-    await expect(migrate().finally(() => refuse({}))).rejects.toThrow("validation");
-    expect(await waiting(three)).toHaveLength(2);
+    expect(await listOpenTexts(linden3)).toHaveLength(4);
+    expect(await hasDoubtful(linden3)).toBe(false);
+    const setValidator = (validator) =>
+      billing.db.command({ collMod: "transfers", validator });
+    await setValidator({ entryKey: { $exists: false } });
+    await expect(migrate().finally(() => setValidator({}))).rejects.toThrow("validation");
+    expect(await listOpenTexts(linden3)).toHaveLength(2);
     await migrate();
-    expect([await waiting(one), await waiting(three)]).toEqual([["Gift"], ["Gift"]]);
+    expect([await listOpenTexts(linden1), await listOpenTexts(linden3)]).toEqual([
+      ["Gift"],
+      ["Gift"],
+    ]);
     expect(await dump("postings")).toEqual(postings);
-    const once = await dump("transfers");
+    const afterFirstRun = await dump("transfers");
     await migrate();
-    expect(await dump("transfers")).toEqual(once);
+    expect(await dump("transfers")).toEqual(afterFirstRun);
   });
 
   it("lists what fits the other building or is booked twice, and nothing else", async () => {
-    expect([await doubts(one), await doubts(three)]).toEqual([
+    expect([await listDoubts(linden1), await listDoubts(linden3)]).toEqual([
       ["Fee Linden 3: fits_other Linden 3", "Fee: booked_twice Linden 3"],
       ["Fee: booked_twice Linden 1"],
     ]);
-    expect(await hasDoubtful(three)).toBe(true);
+    expect(await hasDoubtful(linden3)).toBe(true);
   });
 
   it("names the building that has the money", async () => {
     await expect(
-      bill("bookTransferAsCash", { id: await find(three, "Fee Linden 3") }),
+      bill("bookTransferAsCash", { id: await find(linden3, "Fee Linden 3") }),
     ).rejects.toMatchObject({
       code: "TRANSFER_BOOKED_ELSEWHERE",
       message: expect.stringContaining("Linden 1"),
@@ -131,23 +141,23 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
   });
 
   it("has money that is booked twice released in one building, where it does not wait", async () => {
-    const id = await find(three, "Fee");
+    const id = await find(linden3, "Fee");
     await expect(bill("keepTransfer", { id })).rejects.toMatchObject({
       code: "TRANSFER_BOOKED_ELSEWHERE",
     });
     expect(await bill("releaseTransfer", { id })).toMatchObject({ status: "ignored" });
-    expect([await doubts(three), await doubts(one)]).toEqual([
+    expect([await listDoubts(linden3), await listDoubts(linden1)]).toEqual([
       [],
       ["Fee Linden 3: fits_other Linden 3"],
     ]);
   });
 
   it("does not ask again about what a manager has kept, who may still release it", async () => {
-    const id = await find(one, "Fee Linden 3");
+    const id = await find(linden1, "Fee Linden 3");
     await bill("keepTransfer", { id });
     await migrate();
-    expect(await doubts(one)).toEqual([]);
+    expect(await listDoubts(linden1)).toEqual([]);
     await bill("releaseTransfer", { id });
-    expect(await waiting(three)).toEqual(["Fee Linden 3", "Gift"]);
+    expect(await listOpenTexts(linden3)).toEqual(["Fee Linden 3", "Gift"]);
   });
 });

@@ -1,3 +1,7 @@
+/**
+ * Tests the basics of the billing service: issuing, numbering and paying invoices, house fees, and payments for
+ * bookings.
+ */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { workTime } from "../../proof/world/market.ts";

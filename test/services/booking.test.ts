@@ -1,3 +1,4 @@
+/** Tests the booking service: booking, paying, check-in, finishing early, lists and usage figures. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, HOUR_MS, newId } from "#backbone/basics";
 import schema from "../../services/booking/booking.service.ts";
@@ -30,7 +31,7 @@ const booking = await setUpService(schema, {
 });
 const asAnn = booking.as(ann);
 
-/** @returns an hour in a new room */
+/** Creates a room, and returns the parameters that book it for one hour at noon in three days. */
 async function openRoom(name: string, price: number, rules = {}) {
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const { id } = await booking.as(manager)("booking.createResource", {
@@ -115,7 +116,8 @@ it.each([
     const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
     const hour = await openRoom(`Spa ${end.status}`, 1_200, { checkIn });
     const { id } = await asAnn("booking.create", hour);
-    // During a pause, the hold's timer waits for the payment's event.
+    // Deletes the timer that would expire the hold. This simulates a pause, during which that timer waits for the
+    // payment's event.
     await booking.db.collection("jobs").deleteOne({ "data.bookingId": id });
     await booking.clock.advance(
       Date.parse(hour.from) + minutes * 60_000 - booking.clock().getTime(),
@@ -196,10 +198,10 @@ describe("a booking that is finished early", () => {
   it("must be running, and one that runs to its end stays as it was booked", async () => {
     const hour = await openRoom("Cellar", 0);
     const { id } = await asAnn("booking.create", hour);
-    const refusal = { code: "BOOKING_NOT_RUNNING" };
-    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(refusal);
+    const notRunning = { code: "BOOKING_NOT_RUNNING" };
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(notRunning);
     await goTo(shift(hour.to, 1));
-    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(refusal);
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(notRunning);
     expect(await asAnn("booking.get", { id })).toMatchObject({
       status: "completed",
       to: hour.to,
@@ -222,13 +224,13 @@ describe("bookings that are coming", () => {
     const ids: string[] = [];
     for (const hours of [2, 0, 5, 2])
       ids.push((await asDora("booking.create", postpone(hour, hours))).id);
-    const asked = { upcoming: true, limit: 2 };
-    const first = await asDora("booking.list", asked);
-    const second = await asDora("booking.list", { ...asked, cursor: first.nextCursor });
-    const places = (items) => items.map(({ id }) => ids.indexOf(id));
-    expect(places([...first.items, ...second.items])).toEqual([1, 0, 3, 2]);
+    const params = { upcoming: true, limit: 2 };
+    const first = await asDora("booking.list", params);
+    const second = await asDora("booking.list", { ...params, cursor: first.nextCursor });
+    const toIndexes = (items) => items.map(({ id }) => ids.indexOf(id));
+    expect(toIndexes([...first.items, ...second.items])).toEqual([1, 0, 3, 2]);
     expect(second.nextCursor).toBeNull();
-    expect(places((await asDora("booking.list", {})).items)).toEqual([3, 2, 1, 0]);
+    expect(toIndexes((await asDora("booking.list", {})).items)).toEqual([3, 2, 1, 0]);
 
     await asDora("booking.cancel", { id: ids[1] });
     await asDora("booking.create", await openRoom("Unpaid", 500));

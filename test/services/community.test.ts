@@ -1,3 +1,4 @@
+/** Tests the community service: posts, private messages, photos and moderation. */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
@@ -42,7 +43,7 @@ it("shows a post to the neighbours only, and publishes it", async () => {
   ]);
 });
 
-const suspectOfSpam = (subject, revision) =>
+const flagAsSpam = (subject, revision) =>
   community.deliver("ai.moderation_result", {
     subject,
     revision,
@@ -56,7 +57,7 @@ const suspectOfSpam = (subject, revision) =>
 
 it("hides a flagged post until a moderator decides", async () => {
   const { id, revision } = await post("Cheap watches");
-  await suspectOfSpam({ type: "post", id }, revision);
+  await flagAsSpam({ type: "post", id }, revision);
   await expect(community.as(ben)("community.getPost", { id })).rejects.toMatchObject({
     code: "NOT_FOUND",
   });
@@ -120,12 +121,12 @@ it("counts an unread message only while it can be read", async () => {
       messages,
     );
   }
-  const [seen, slip, suspect] = [
+  const [seen, mistaken, suspect] = [
     await send("One"),
     await send("Two"),
     await send("Three"),
   ];
-  await remove(slip);
+  await remove(mistaken);
   await expectUnread(2);
   expect((await asBen("community.readConversation", { id, upTo: seen.id })).unread).toBe(
     1,
@@ -133,7 +134,7 @@ it("counts an unread message only while it can be read", async () => {
   await remove(seen);
   await expectUnread(1);
 
-  await suspectOfSpam({ type: "message", id: suspect.id }, 1);
+  await flagAsSpam({ type: "message", id: suspect.id }, 1);
   await expectUnread(0);
   const asManager = community.as(newActor("manager", buildingId));
   const [{ id: caseId }] = (await asManager("community.listCases", { buildingId })).items;
@@ -159,10 +160,10 @@ it("shows a post's first picture to those who can read the post, and to its mode
   });
   const readCover = async (as) =>
     (await as("community.listPosts", { buildingId, covers: "small" })).items.find(
-      (one) => one.id === id,
+      (item) => item.id === id,
     )?.coverUrl ?? null;
   expect(await readCover(community.as(ben))).toContain(first.id);
-  await suspectOfSpam({ type: "post", id }, revision);
+  await flagAsSpam({ type: "post", id }, revision);
   expect(await readCover(community.as(ben))).toBeNull();
   expect(await readCover(asManager)).toContain(first.id);
   const [{ content }] = (await asManager("community.listCases", { buildingId })).items;
@@ -178,8 +179,8 @@ it("lists a conversation with its newest message that is not deleted", async () 
     participantIds: [ben.userId],
   });
   await asAnn("community.sendMessage", { id, body: "Your parcel is here." });
-  const slip = await asAnn("community.sendMessage", { id, body: "Wrong chat." });
-  await asAnn("community.deleteMessage", { id: slip.id });
+  const mistaken = await asAnn("community.sendMessage", { id, body: "Wrong chat." });
+  await asAnn("community.deleteMessage", { id: mistaken.id });
   expect((await asBen("community.listConversations", {})).items[0].lastMessage).toEqual({
     senderId: ann.userId,
     senderName: "Ann Oak",
@@ -256,34 +257,37 @@ describe("a message with a photo", () => {
     ["deleteMessage", "approved", { body: null, status: "removed" }],
     ["deleteMessage", "rejected", { body: null, status: "removed" }],
     ["deleteFile", "approved", { body: "Look.", status: "visible" }],
-  ])("stays with moderators after %s, until it is %s", async (step, decision, left) => {
-    const sent = await send({ isReported: true });
-    await sent[step]();
-    expect(await sent.seesPhoto(asBen)).toBe(false);
-    expect(await sent.seesPhoto(asManager)).toBe(true);
-    const kept = await sent.findCase();
-    expect(kept).toMatchObject({
-      status: "pending",
-      content: { body: "Look.", files: [{ name: "a.png" }] },
-    });
-    await asManager("community.decideCase", { id: kept.id, decision });
-    expect(await sent.seesPhoto(asManager)).toBe(false);
-    expect(await sent.read()).toMatchObject({ ...left, files: [] });
-    expect((await sent.findCase()).content).toMatchObject({
-      body: left.body ?? "",
-      files: [],
-    });
-    if (step === "deleteFile") expect(await sent.isStored()).toBe(false);
-  });
+  ])(
+    "stays with moderators after %s, until it is %s",
+    async (step, decision, expected) => {
+      const sent = await send({ isReported: true });
+      await sent[step]();
+      expect(await sent.seesPhoto(asBen)).toBe(false);
+      expect(await sent.seesPhoto(asManager)).toBe(true);
+      const moderationCase = await sent.findCase();
+      expect(moderationCase).toMatchObject({
+        status: "pending",
+        content: { body: "Look.", files: [{ name: "a.png" }] },
+      });
+      await asManager("community.decideCase", { id: moderationCase.id, decision });
+      expect(await sent.seesPhoto(asManager)).toBe(false);
+      expect(await sent.read()).toMatchObject({ ...expected, files: [] });
+      expect((await sent.findCase()).content).toMatchObject({
+        body: expected.body ?? "",
+        files: [],
+      });
+      if (step === "deleteFile") expect(await sent.isStored()).toBe(false);
+    },
+  );
 
   it.each([
     ["deleteMessage", { status: "removed", decidedBy: null, content: { body: "" } }],
     ["deleteFile", { status: "pending", content: { files: [] } }],
-  ])("is erased with its sender after %s", async (step, left) => {
+  ])("is erased with its sender after %s", async (step, expected) => {
     const sent = await send({ isReported: true });
     await sent[step]();
     await community.deliver("user.deleted", { userId: sent.userId, version: 2 });
-    expect(await sent.findCase()).toMatchObject(left);
+    expect(await sent.findCase()).toMatchObject(expected);
     expect(await sent.isStored()).toBe(false);
   });
 

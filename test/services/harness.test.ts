@@ -1,3 +1,4 @@
+/** Tests `setUpService`, the harness that runs one service with mocked responses from the other services. */
 import { expect, it } from "@jest/globals";
 import { InvalidInputError } from "#backbone/basics";
 import schema from "../../services/stream/stream.service.ts";
@@ -8,7 +9,7 @@ import { setUpService } from "../support/services/service.ts";
 const stream = await setUpService(schema, {
   answers: { "community.countUnread": { messages: 0, conversations: 0 } },
 });
-const ask = () => stream.as(newUser())("stream.unread", {});
+const countUnread = () => stream.as(newUser())("stream.unread", {});
 
 it("names a call that the test does not answer, even if the service swallows the error", async () => {
   await expect(stream.as(newUser())("stream.start", {})).rejects.toThrow(
@@ -18,7 +19,7 @@ it("names a call that the test does not answer, even if the service swallows the
 
 it("refuses an answer that the real service could not give", async () => {
   stream.answers["notifications.countUnread"] = { notifications: "many" };
-  await expect(ask()).rejects.toThrow(
+  await expect(countUnread()).rejects.toThrow(
     "answer to notifications.countUnread breaks its contract: /notifications",
   );
 });

@@ -1,3 +1,7 @@
+/**
+ * Tests the iam service: registration, tokens, memberships, the first administrator, and an operator's account
+ * commands.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { makeAdmin, resetLogin } from "../../services/iam/accounts/admin-commands.ts";
@@ -102,13 +106,13 @@ describe("the first administrator", () => {
 
 describe("the operator", () => {
   const store = iam.broker.backbone.store("iam", { actorId: "repl:test" });
-  const given = "a password from the operator";
-  const loginFor = async (email: string) => ({
+  const operatorPassword = "a password from the operator";
+  const buildLogin = async (email: string) => ({
     email,
-    passwordHash: await hashPassword(given),
+    passwordHash: await hashPassword(operatorPassword),
   });
   const promote = async (email: string) => {
-    const login = await loginFor(email);
+    const login = await buildLogin(email);
     return store.inTransaction((tx) => makeAdmin(tx, login, "repl:test"));
   };
   const logIn = async (email: string, password: string) => {
@@ -128,7 +132,9 @@ describe("the operator", () => {
       "created",
       "unchanged",
     ]);
-    expect((await logIn(email, given)).roles).toMatchObject([{ role: "admin" }]);
+    expect((await logIn(email, operatorPassword)).roles).toMatchObject([
+      { role: "admin" },
+    ]);
   });
 
   it("promotes a verified account, which keeps its password", async () => {
@@ -157,9 +163,9 @@ describe("the operator", () => {
       })),
       { writeConcern: { w: "majority" } },
     );
-    const login = await loginFor(email);
+    const login = await buildLogin(email);
     await store.inTransaction((tx) => resetLogin(tx, login));
-    expect((await logIn(email, given)).roles).toEqual([]);
+    expect((await logIn(email, operatorPassword)).roles).toEqual([]);
     await expect(iam.call("iam.authenticate", { token, isFresh: true })).rejects.toThrow(
       /session/i,
     );

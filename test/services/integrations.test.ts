@@ -1,3 +1,4 @@
+/** Tests the integrations service: API keys and webhooks. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import schema from "../../services/integrations/integrations.service.ts";

@@ -1,4 +1,4 @@
-/** Requests to a firm's own tradespeople, who have no listing. */
+/** Tests direct quote requests to a firm's own tradespeople, who have no public listing. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -21,7 +21,7 @@ const market = await setUpService(schema, {
   },
 });
 const asManager = market.as(newActor("manager", buildingId));
-const ask = ({ userId }: Actor, more = {}) =>
+const requestQuote = ({ userId }: Actor, more = {}) =>
   asManager("marketplace.createDirectQuote", {
     id: buildingId,
     userId,
@@ -33,15 +33,15 @@ const ask = ({ userId }: Actor, more = {}) =>
 it("gives a tradesperson one profile, and leads to a job on account", async () => {
   const pat = newActor("provider", buildingId);
   const [{ id, providerId, listingId, requestId }, second] = await Promise.all([
-    ask(pat),
-    ask(pat),
+    requestQuote(pat),
+    requestQuote(pat),
   ]);
   expect(second).toMatchObject({
     providerId,
     providerName: "Pipe & Son",
     title: "A leak",
   });
-  await expect(ask(pat, { requestId })).rejects.toMatchObject({ status: 409 });
+  await expect(requestQuote(pat, { requestId })).rejects.toMatchObject({ status: 409 });
   expect(await market.as(pat)("marketplace.getListing", { id: listingId })).toMatchObject(
     { status: "closed" },
   );
@@ -68,7 +68,10 @@ it("admits a profile that they have begun to this building only", async () => {
     categories: ["cleaning"],
     buildingIds: [newId()],
   });
-  expect(await ask(pat)).toMatchObject({ providerId: id, providerName: "Bright" });
+  expect(await requestQuote(pat)).toMatchObject({
+    providerId: id,
+    providerName: "Bright",
+  });
   expect(await market.as(pat)("marketplace.getProvider", { id })).toMatchObject({
     status: "verified",
     admittedIds: [buildingId],
@@ -77,13 +80,15 @@ it("admits a profile that they have begun to this building only", async () => {
 
 it("refuses somebody who was not invited, or is suspended", async () => {
   for (const person of [stranger, admin])
-    await expect(ask(person)).rejects.toMatchObject({ code: "PROVIDER_NOT_ADMITTED" });
+    await expect(requestQuote(person)).rejects.toMatchObject({
+      code: "PROVIDER_NOT_ADMITTED",
+    });
   const pat = newActor("provider", buildingId);
   await asManager("marketplace.suspendProvider", {
-    id: (await ask(pat)).providerId,
+    id: (await requestQuote(pat)).providerId,
     reason: "No insurance.",
   });
-  await expect(ask(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
+  await expect(requestQuote(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
 });
 
 it("takes a request while billing is down, in the currency that the building has used", async () => {
@@ -98,7 +103,7 @@ it("takes a request while billing is down, in the currency that the building has
       description: "In the cellar.",
     });
   const down = () => Promise.reject(new UnavailableError("billing is down."));
-  const usual = market.answers["billing.currenciesOf"];
+  const originalAnswer = market.answers["billing.currenciesOf"];
 
   market.answers["billing.currenciesOf"] = down;
   await expect(request()).rejects.toMatchObject({ code: "UNAVAILABLE" });
@@ -108,5 +113,5 @@ it("takes a request while billing is down, in the currency that the building has
   await request();
   market.answers["billing.currenciesOf"] = down;
   expect(await request()).toMatchObject({ currency: "UAH" });
-  market.answers["billing.currenciesOf"] = usual;
+  market.answers["billing.currenciesOf"] = originalAnswer;
 });

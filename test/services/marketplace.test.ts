@@ -1,3 +1,4 @@
+/** Tests the marketplace service: accepted offers, their payments, and listings. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import { line, WINDOWS, workTime } from "../../proof/world/market.ts";
@@ -80,7 +81,7 @@ it("books the job with the first payment, and refuses a second", async () => {
 });
 
 it("takes listings while billing is down, in the currency that the building has used", async () => {
-  const usual = market.answers["billing.currenciesOf"];
+  const originalAnswer = market.answers["billing.currenciesOf"];
   market.answers["billing.currenciesOf"] = () =>
     Promise.reject(new UnavailableError("billing is down."));
   const list = (more = {}) => asPat("marketplace.createListing", { ...WINDOWS, ...more });
@@ -88,5 +89,5 @@ it("takes listings while billing is down, in the currency that the building has 
   await expect(list({ currency: "UAH" })).rejects.toMatchObject({
     code: "CURRENCY_OF_ANOTHER_BUILDING",
   });
-  market.answers["billing.currenciesOf"] = usual;
+  market.answers["billing.currenciesOf"] = originalAnswer;
 });

@@ -1,4 +1,4 @@
-/** A domain's `store.inTransaction` is the library's way into a transaction. */
+/** Tests that nested calls of a domain's `store.inTransaction` share one transaction. */
 import { expect, it } from "@jest/globals";
 import Type from "typebox";
 import { action, defineContract } from "#shared/contract";

@@ -1,3 +1,4 @@
+/** Tests the notifications service: who is notified of what, unread counts, and withdrawn notifications. */
 import { expect, it } from "@jest/globals";
 import { NotFoundError, newId, UnavailableError } from "#backbone/basics";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -68,9 +69,15 @@ it("tells those in charge of a merge, and only the reporter of a copied comment"
   for (const { userId } of people)
     await notifications.deliver("user.created", userCreated(userId));
   const [ticketId, mainId, actorId] = [newId(), newId(), newId()];
-  const about = { ticketId, number: 7, buildingId: newId(), reporterId, assigneeId };
+  const ticketFields = {
+    ticketId,
+    number: 7,
+    buildingId: newId(),
+    reporterId,
+    assigneeId,
+  };
   await notifications.deliver("ticket.merged", {
-    ...about,
+    ...ticketFields,
     mainId,
     into: 5,
     formerAssigneeId,
@@ -78,16 +85,16 @@ it("tells those in charge of a merge, and only the reporter of a copied comment"
     version: 2,
   });
   await notifications.deliver("ticket_comment.created", {
-    ...about,
+    ...ticketFields,
     commentId: newId(),
     copyOf: newId(),
     authorId: actorId,
   });
-  const listTold = async (person) =>
+  const listTicketNotifications = async (person) =>
     (await notifications.as(person)("notifications.list", {})).items
       .filter(({ type }) => type === "tickets")
       .map(({ template, subject }) => [template, subject.id]);
-  expect(await Promise.all(people.map(listTold))).toEqual([
+  expect(await Promise.all(people.map(listTicketNotifications))).toEqual([
     [
       ["ticket_commented", ticketId],
       ["ticket_merged", ticketId],
@@ -162,7 +169,7 @@ it("counts the notification of a comment only while the comment can be read", as
   const asAnn = notifications.as(ann);
   await notifications.deliver("user.created", userCreated(ann.userId));
   await asAnn("notifications.readAll", {});
-  const about = {
+  const commentFields = {
     commentId: newId(),
     postId: newId(),
     buildingId: newId(),
@@ -170,7 +177,7 @@ it("counts the notification of a comment only while the comment can be read", as
   };
   const change = (from, to, version) =>
     notifications.deliver("comment.status_changed", {
-      ...about,
+      ...commentFields,
       from,
       to,
       version,
@@ -179,7 +186,7 @@ it("counts the notification of a comment only while the comment can be read", as
     });
   const count = async () => (await asAnn("notifications.countUnread", {})).notifications;
   await notifications.deliver("comment.created", {
-    ...about,
+    ...commentFields,
     postAuthorId: ann.userId,
     postTitle: "Bikes",
     body: "Mine.",
@@ -208,13 +215,17 @@ it("withdraws what somebody may no longer read, also while billing is down", asy
     "tickets.get": fail(new NotFoundError("The ticket")),
   });
   const stored = notifications.db.collection("notifications");
-  const about = (type) => ({
+  const buildNotification = (type) => ({
     _id: newId(),
     key: newId(),
     userId: ann.userId,
     subject: { type, id: newId() },
   });
-  await stored.insertMany([about("invoice"), about("ticket"), about("invoice")]);
+  await stored.insertMany([
+    buildNotification("invoice"),
+    buildNotification("ticket"),
+    buildNotification("invoice"),
+  ]);
   const listWithdrawn = () =>
     stored.distinct("subject.type", { userId: ann.userId, blank: true });
 

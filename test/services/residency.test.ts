@@ -1,3 +1,4 @@
+/** Tests the residency service: claims, residencies, document texts, and the search for households. */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { beforeAll, describe, expect, it } from "@jest/globals";
@@ -59,7 +60,7 @@ it("reads documents again whose text was stored line by line", async () => {
   const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
     sheet.addPage().font("regular").text(rule);
   });
-  const about = {
+  const upload = {
     id: buildingId,
     kind: "house_rules",
     name: "rules.pdf",
@@ -68,7 +69,7 @@ it("reads documents again whose text was stored line by line", async () => {
   for (const title of ["Old", "Older"])
     await asAdmin(
       "residency.createDocument",
-      { ...about, title },
+      { ...upload, title },
       { stream: Readable.from([pdf]) },
     );
   await documents(residency.db).updateMany(
@@ -104,18 +105,19 @@ it("does not begin a stay that is over before its late timer runs", async () => 
     });
     return asAdmin("residency.verifyResidency", { id, from: inDays(3), to });
   }
-  const [over, lasting] = [await plan("A3", inDays(9)), await plan("A4", null)];
+  const [expired, openEnded] = [await plan("A3", inDays(9)), await plan("A4", null)];
   await residency.clock.advance(35 * DAY_MS);
-  const admissions = ({ userId }) => residency.published("resident.verified", { userId });
-  expect(await admissions(over)).toEqual([]);
-  expect(await admissions(lasting)).toHaveLength(1);
-  expect(await asAdmin("residency.getResidency", { id: over.id })).toMatchObject({
+  const listVerifiedEvents = ({ userId }) =>
+    residency.published("resident.verified", { userId });
+  expect(await listVerifiedEvents(expired)).toEqual([]);
+  expect(await listVerifiedEvents(openEnded)).toHaveLength(1);
+  expect(await asAdmin("residency.getResidency", { id: expired.id })).toMatchObject({
     status: "ended",
   });
 });
 
 describe("a caller's words", () => {
-  const build = async (name, address, people) => {
+  const createBuilding = async (name, address, people) => {
     const { id } = await asAdmin("residency.createBuilding", {
       name,
       address,
@@ -131,12 +133,12 @@ describe("a caller's words", () => {
     }
   };
   beforeAll(async () => {
-    await build("Lindenhof", "Lindenstraße 12, 10115 Berlin", {
+    await createBuilding("Lindenhof", "Lindenstraße 12, 10115 Berlin", {
       "W 03": "Ingrid Dörfler",
       "W 12": "Jan Weber",
       "W 13": "Eva Weber",
     });
-    await build("Birch House", "2 Mühlen Road, Leeds", {
+    await createBuilding("Birch House", "2 Mühlen Road, Leeds", {
       7: "Udo Dörfler",
       B2: "Pia Linde",
     });

@@ -1,3 +1,4 @@
+/** Tests the search service with tickets: access by building, typos and prefixes. */
 import { expect, it } from "@jest/globals";
 import schema from "../../services/search/search.service.ts";
 import { newActor } from "../support/services/actors.ts";
@@ -32,10 +33,13 @@ it("finds it by a mistyped word, and not by an unrelated one", async () => {
 
 it("finds the beginning of a word in each of the manager's buildings", async () => {
   const [first, second] = [await indexTicket(), await indexTicket(), await indexTicket()];
-  const [one, other] = [first, second].map(({ buildingId }) =>
+  const [firstManager, secondManager] = [first, second].map(({ buildingId }) =>
     newActor("manager", buildingId),
   );
-  const asFirm = search.as({ ...one, roles: [...one.roles, ...other.roles] });
+  const asFirm = search.as({
+    ...firstManager,
+    roles: [...firstManager.roles, ...secondManager.roles],
+  });
   const { items } = await asFirm("search.query", { q: "kit" });
   expect(items.map(({ id }) => id).sort()).toEqual(
     [first.ticketId, second.ticketId].sort(),

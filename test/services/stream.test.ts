@@ -1,3 +1,4 @@
+/** Tests the stream service: missed events, unread counts, and the manager's overview. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import schema from "../../services/stream/stream.service.ts";

@@ -1,4 +1,4 @@
-/** The mark for a resident's last message, the visit time, and resolving in one step. */
+/** Tests the conversation on a ticket: the `awaitsReply` flag, visit times, and resolving in one step. */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
@@ -20,8 +20,8 @@ const stored = tickets.db.collection("tickets");
 const GAS = "It smells strongly of gas.";
 const inDays = (days: number) => later(tickets.clock(), days * DAY_MS).toISOString();
 
-/** A new building, in which each ticket has its own reporter. */
-function openDesk() {
+/** Sets up a new building, in which each ticket has its own reporter. */
+function openBuilding() {
   const [buildingId, unitId] = [newId(), newId()];
   tickets.answers["residency.membership"] = {
     verified: true,
@@ -81,7 +81,10 @@ const STEPS = {
 };
 
 describe("the mark for a resident's last message", () => {
-  /** Checks the mark as it was written, and as the migration derives it from a missing or a wrong mark. */
+  /**
+   * Checks `awaitsReply` as the service stored it. Then removes or falsifies the flag, and checks that the migration
+   * restores it.
+   */
   async function expectMark({ buildingId, list }, id: string, isMarked: boolean) {
     const check = async () => {
       expect((await list()).find((ticket) => ticket.id === id).awaitsReply).toBe(
@@ -116,29 +119,29 @@ describe("the mark for a resident's last message", () => {
     ["reportsGas", true],
     ["reportsGas answers withdraws", true],
   ])("after the steps “%s” is %s, also on a migrated ticket", async (steps, isMarked) => {
-    const desk = openDesk();
-    const ticket = await desk.report();
+    const building = openBuilding();
+    const ticket = await building.report();
     for (const step of steps.split(" ")) {
       await tickets.clock.advance(1_000);
       await STEPS[step](ticket);
     }
-    await expectMark(desk, ticket.id, isMarked);
+    await expectMark(building, ticket.id, isMarked);
   });
 
   it("is on the main ticket from a duplicate's comment until staff answer", async () => {
-    const desk = openDesk();
-    const [main, duplicate] = [await desk.report(), await desk.report()];
+    const building = openBuilding();
+    const [main, duplicate] = [await building.report(), await building.report()];
     await STEPS.asks(duplicate);
     await main.staff.merge(duplicate);
-    await expectMark(desk, main.id, true);
+    await expectMark(building, main.id, true);
     await STEPS.answers(main);
-    await expectMark(desk, main.id, false);
+    await expectMark(building, main.id, false);
     await STEPS.asks(duplicate);
-    await expectMark(desk, main.id, true);
+    await expectMark(building, main.id, true);
   });
 
   it("leaves the ticket's version as it is when a resident comments", async () => {
-    const ticket = await openDesk().report();
+    const ticket = await openBuilding().report();
     await STEPS.asks(ticket);
     expect(await ticket.staff.get()).toMatchObject({ version: 1 });
   });
@@ -151,7 +154,7 @@ describe("a visit time", () => {
     );
 
   it("is announced when staff set, change or remove it, but not when they repeat it", async () => {
-    const ticket = await openDesk().report();
+    const ticket = await openBuilding().report();
     const [first, second] = [inDays(1), inDays(2)];
     for (const visitAt of [first, first, second]) await ticket.staff.setVisit(visitAt);
     expect((await ticket.resident.get()).visitAt).toBe(second);
@@ -164,7 +167,7 @@ describe("a visit time", () => {
   });
 
   it("is rejected from a resident, in the past and on a resolved ticket", async () => {
-    const { resident, staff } = await openDesk().report();
+    const { resident, staff } = await openBuilding().report();
     await expect(resident.setVisit(inDays(1))).rejects.toMatchObject({
       code: "STAFF_ONLY",
     });
@@ -178,13 +181,13 @@ describe("a visit time", () => {
   });
 
   it("does not come back when a resolved ticket is reopened", async () => {
-    const ticket = await openDesk().report();
+    const ticket = await openBuilding().report();
     for (const step of ["setsVisit", "resolves", "reopens"]) await STEPS[step](ticket);
     expect((await ticket.resident.get()).visitAt).toBeNull();
   });
 
   it("is shared by merged tickets until a duplicate is separated", async () => {
-    const { report } = openDesk();
+    const { report } = openBuilding();
     const [main, duplicate] = [await report(), await report()];
     const [first, second] = [inDays(1), inDays(2)];
     await duplicate.staff.setVisit(first);
@@ -199,7 +202,7 @@ describe("a visit time", () => {
   });
 
   it("is hidden from a reporter who has moved out", async () => {
-    const { id, resident, staff } = await openDesk().report();
+    const { id, resident, staff } = await openBuilding().report();
     await stored.updateOne({ _id: id }, { $set: { reporterLeft: true } });
     const visitAt = inDays(1);
     expect(await staff.setVisit(visitAt)).toMatchObject({ visitAt });
@@ -211,7 +214,7 @@ describe("a visit time", () => {
 });
 
 it("resolves an open or deferred ticket only for staff who send skipStart", async () => {
-  const { report } = openDesk();
+  const { report } = openBuilding();
   const [open, deferred] = [await report(), await report()];
   const illegal = { code: "ILLEGAL_TRANSITION" };
   await STEPS.defers(deferred);
@@ -235,7 +238,7 @@ it.each([
 ])(
   "alerts staff when a gas leak's duplicate “%s” gets the emergency “%s”; with keepMerged %s, it stays merged: %s",
   async (description, body, keepMerged, staysMerged) => {
-    const { report } = openDesk();
+    const { report } = openBuilding();
     const [main, duplicate] = [await report(GAS), await report(description)];
     await main.staff.merge(duplicate);
     const countAlarms = async () =>
@@ -255,7 +258,7 @@ it.each([
 );
 
 it("says of a reopened gas leak that staff were not alerted again, until somebody alerts them", async () => {
-  const ticket = await openDesk().report(GAS);
+  const ticket = await openBuilding().report(GAS);
   await STEPS.resolves(ticket);
   expect((await STEPS.reopens(ticket)).danger.isReopenedWithoutAlarm).toBe(true);
   await ticket.resident.say(GAS, { isEmergency: true });
@@ -265,11 +268,13 @@ it("says of a reopened gas leak that staff were not alerted again, until somebod
 });
 
 it("gives the system's reasons in a ticket's history in the reader's language", async () => {
-  const { buildingId, report } = openDesk();
+  const { buildingId, report } = openBuilding();
   const [main, duplicate] = [await report(), await report()];
   await main.staff.merge(duplicate);
-  const german = tickets.as({ ...newActor("staff", buildingId), locale: "de" });
-  expect((await german("tickets.listHistory", { id: main.id })).items).toMatchObject([
+  const asGermanStaff = tickets.as({ ...newActor("staff", buildingId), locale: "de" });
+  expect(
+    (await asGermanStaff("tickets.listHistory", { id: main.id })).items,
+  ).toMatchObject([
     { reason: "Merged duplicates: 2.", reasonText: "Zusammengeführte Meldungen: 2." },
   ]);
 });

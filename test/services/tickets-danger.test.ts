@@ -1,4 +1,7 @@
-/** Whatever has alerted staff is an open, urgent ticket on their desk, until they lower or end it. */
+/**
+ * Tests that a ticket that has alerted staff to a danger stays open and urgent until staff lower its priority or end
+ * it.
+ */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
@@ -19,8 +22,8 @@ const [TAP, GAS, SMOKE] = [
   "There is thick smoke coming from the boiler room.",
 ];
 
-/** A building that is always served, in which each ticket has a reporter of its own. */
-function openDesk() {
+/** Sets up a building with business hours around the clock, in which each ticket has its own reporter. */
+function openBuilding() {
   const [buildingId, unitId] = [newId(), newId()];
   tickets.answers["residency.membership"] = {
     verified: true,
@@ -61,8 +64,8 @@ function openDesk() {
       },
     };
   }
-  const list = async (asked = {}) =>
-    (await staff("tickets.list", { buildingId, ...asked })).items;
+  const list = async (filter = {}) =>
+    (await staff("tickets.list", { buildingId, ...filter })).items;
   const listAlarms = async () =>
     [
       ...(await tickets.published("ticket.danger_reported", { buildingId })),
@@ -75,7 +78,7 @@ describe("a comment", () => {
   it.each(["resolve", "defer", "merge"])(
     "about a new danger brings a ticket back after a %s, with an urgent deadline",
     async (step) => {
-      const { report, list } = openDesk();
+      const { report, list } = openBuilding();
       const ticket = await report(TAP);
       await (step === "merge" ? (await report(TAP)).merge(ticket) : ticket[step]());
       await ticket.say("When do you come?");
@@ -99,7 +102,7 @@ describe("a comment", () => {
   ])(
     "on a duplicate of a gas leak alarms. After %j, it stays merged: %s",
     async (text, staysMerged) => {
-      const { report, listAlarms } = openDesk();
+      const { report, listAlarms } = openBuilding();
       const [main, duplicate] = [await report(GAS), await report(TAP)];
       await main.merge(duplicate);
       await duplicate.say(text);
@@ -110,7 +113,7 @@ describe("a comment", () => {
 
   describe("that has reopened a ticket lets the app go on", () => {
     async function reopenByComment() {
-      const ticket = await openDesk().report(TAP);
+      const ticket = await openBuilding().report(TAP);
       await ticket.resolve();
       await ticket.say(GAS);
       return ticket;
@@ -154,26 +157,26 @@ describe("a comment", () => {
   });
 
   it("about a finished danger alarms only on a duplicate that has not reported it", async () => {
-    const { report, listAlarms } = openDesk();
-    const [main, known, other] = [
+    const { report, listAlarms } = openBuilding();
+    const [main, gasDuplicate, tapDuplicate] = [
       await report(GAS),
       await report(GAS),
       await report(TAP),
     ];
-    for (const duplicate of [known, other]) await main.merge(duplicate);
+    for (const duplicate of [gasDuplicate, tapDuplicate]) await main.merge(duplicate);
     await main.resolve();
-    for (const ticket of [main, known]) {
+    for (const ticket of [main, gasDuplicate]) {
       await ticket.say(GAS);
       expect((await ticket.get()).status).toBe("resolved");
     }
     expect(await listAlarms()).toHaveLength(2);
-    await other.say(GAS);
+    await tapDuplicate.say(GAS);
     expect(await listAlarms()).toHaveLength(3);
-    expect((await other.get()).status).toBe("open");
+    expect((await tapDuplicate.get()).status).toBe("open");
   });
 
   it("on a resolved main ticket alarms, and lets the neighbours rate and close theirs", async () => {
-    const { report, listAlarms } = openDesk();
+    const { report, listAlarms } = openBuilding();
     const [main, duplicate] = [await report(TAP), await report(TAP)];
     await main.merge(duplicate);
     await main.resolve();
@@ -188,7 +191,7 @@ describe("a comment", () => {
   });
 
   it("that repeats an alarm keeps the time of the first, and so does a merge", async () => {
-    const { report, listAlarms } = openDesk();
+    const { report, listAlarms } = openBuilding();
     const [main, ticket] = [await report(TAP), await report(GAS)];
     const { reportedAt } = (await ticket.get()).danger;
     await tickets.clock.advance(HOUR_MS);
@@ -199,7 +202,7 @@ describe("a comment", () => {
 });
 
 it("a danger that staff write into a ticket raises it only while it is not resolved", async () => {
-  const { report, staff, list } = openDesk();
+  const { report, staff, list } = openBuilding();
   const [open, resolved] = [await report(TAP), await report(TAP)];
   await resolved.resolve();
   for (const { id } of [open, resolved])
@@ -209,10 +212,14 @@ it("a danger that staff write into a ticket raises it only while it is not resol
 
 describe("a withdrawal", () => {
   async function mergeThree() {
-    const desk = openDesk();
-    const all = [await desk.report(TAP), await desk.report(GAS), await desk.report(TAP)];
+    const building = openBuilding();
+    const all = [
+      await building.report(TAP),
+      await building.report(GAS),
+      await building.report(TAP),
+    ];
     for (const duplicate of all.slice(1)) await all[0].merge(duplicate);
-    return { ...desk, all, main: all[0] };
+    return { ...building, all, main: all[0] };
   }
 
   it("leaves the neighbours' reports open, with running clocks and without its reason", async () => {
@@ -237,19 +244,19 @@ describe("a withdrawal", () => {
   it("differs from a cancellation by staff, which ends all reports", async () => {
     const { main, all } = await mergeThree();
     await main.cancel();
-    for (const one of all) expect((await one.get()).status).toBe("cancelled");
+    for (const ticket of all) expect((await ticket.get()).status).toBe("cancelled");
   });
 
   it("without keepDangerOpen cancels the own danger, but not a neighbour's", async () => {
-    const { report, list } = openDesk();
-    const [own, neighbours] = [await report(GAS), await report(GAS)];
-    await own.merge(neighbours);
-    expect((await own.withdrawOutright()).status).toBe("cancelled");
+    const { report, list } = openBuilding();
+    const [ownTicket, neighbours] = [await report(GAS), await report(GAS)];
+    await ownTicket.merge(neighbours);
+    expect((await ownTicket.withdrawOutright()).status).toBe("cancelled");
     expect(await list({ danger: true })).toMatchObject([{ id: neighbours.id }]);
   });
 
   it("of the own danger reaches staff as a comment, and ends the ticket once they have lowered it", async () => {
-    const { report, staff } = openDesk();
+    const { report, staff } = openBuilding();
     const ticket = await report(GAS);
     const { id } = ticket;
     expect(await ticket.withdraw()).toMatchObject({ status: "open", priority: "urgent" });
@@ -269,7 +276,7 @@ it.each([
   [GAS, newId(), "resolved"],
   [TAP, "system:marketplace", "resolved"],
 ])("“%s” with a job that is completed (%#)", async (text, actorId, status) => {
-  const { report, buildingId } = openDesk();
+  const { report, buildingId } = openBuilding();
   const ticket = await report(text);
   const now = tickets.clock().toISOString();
   const job = {
@@ -300,7 +307,7 @@ it.each([
 });
 
 it("lists the dangers of earlier releases, and no ticket that is only urgent", async () => {
-  const { report, list, staff } = openDesk();
+  const { report, list, staff } = openBuilding();
   const [old, urgent] = [await report(GAS), await report(TAP)];
   await staff("tickets.update", { id: urgent.id, priority: "urgent" });
   await tickets.db
@@ -310,7 +317,7 @@ it("lists the dangers of earlier releases, and no ticket that is only urgent", a
   expect(await list({ danger: false })).toMatchObject([{ id: urgent.id }]);
 });
 
-/** `DANGER_SEED` and `DANGER_RUNS` repeat or extend the search. */
+/** Set `DANGER_SEED` and `DANGER_RUNS` to repeat a run or to try more sequences. */
 it("holds after each step of random sequences", async () => {
   const BY_STAFF = ["lower", "defer", "resolve", "cancel"];
   const weights = { report: 2, say: 5, merge: 4, withdraw: 3, reopen: 2, resolve: 2 };
@@ -329,9 +336,9 @@ it("holds after each step of random sequences", async () => {
   );
 
   async function play([first, sequence]) {
-    const { report, list, listAlarms } = openDesk();
-    const all = [];
-    for (const text of first) all.push(await report(text));
+    const { report, list, listAlarms } = openBuilding();
+    const allTickets = [];
+    for (const text of first) allTickets.push(await report(text));
     const [seen, alerted] = [new Set<string>(), new Set<string>()];
     async function noteAlarms() {
       for (const { ticketId, key } of await listAlarms())
@@ -340,15 +347,15 @@ it("holds after each step of random sequences", async () => {
           alerted.add(ticketId);
         }
     }
-    const loadAll = () => Promise.all(all.map((one) => one.get()));
+    const loadAll = () => Promise.all(allTickets.map((ticket) => ticket.get()));
     await noteAlarms();
     let before = await loadAll();
     for (const { name, at, other, text, answer } of sequence) {
-      const ticket = all[at % all.length];
+      const ticket = allTickets[at % allTickets.length];
       const special = {
-        report: async () => all.push(await report(text)),
-        merge: () => ticket.merge(all[other % all.length]),
-        // As in the portal, which offers it only for a resolved ticket.
+        report: async () => allTickets.push(await report(text)),
+        merge: () => ticket.merge(allTickets[other % allTickets.length]),
+        // Closes the ticket only if it is resolved, because the portal offers closing only then.
         accept: async () => (await ticket.get()).status === "resolved" && ticket.accept(),
         findLater: () =>
           tickets.deliver("ai.danger_found", {
@@ -370,15 +377,18 @@ it("holds after each step of random sequences", async () => {
       await noteAlarms();
 
       const after = await loadAll();
-      // The exception: the rules alone reopen no resolved ticket that has duplicates.
+      // There is one exception: a resolved ticket with duplicates is not reopened when only the text rules find a
+      // danger, without the reporter declaring an emergency.
       const isResolvedMain = before.some(
         ({ status, mergedInto }) => status === "resolved" && mergedInto?.id === ticket.id,
       );
       if (isResolvedMain && ["say", "edit"].includes(name) && !(name === "say" && answer))
         alerted.delete(ticket.id);
-      const desk = await list({ danger: true });
+      const dangerList = await list({ danger: true });
       for (const { id, mergedInto } of after.filter(({ id }) => alerted.has(id)))
-        expect(desk.find((one) => one.id === (mergedInto?.id ?? id))).toMatchObject({
+        expect(
+          dangerList.find((item) => item.id === (mergedInto?.id ?? id)),
+        ).toMatchObject({
           status: expect.stringMatching(/^(open|in_progress)$/),
           priority: "urgent",
           danger: { advice: expect.any(String) },

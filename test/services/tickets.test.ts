@@ -1,3 +1,4 @@
+/** Tests the tickets service: reporting, reopening, merging, exports, and the detection of emergencies. */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
@@ -81,7 +82,7 @@ it.each([
 it.each([
   ["reporter", null],
   ["manager", "The key is under the mat."],
-])("shows a %s's reason on the duplicates as %s", async (who, shown) => {
+])("shows a %s's reason on the duplicates as %s", async (who, expectedReason) => {
   const [{ id }, duplicate] = [await report(), await report()];
   const asManager = tickets.as(newActor("manager", buildingId));
   await asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
@@ -91,7 +92,7 @@ it.each([
   await as("tickets.transition", { id, to: "open", reason: "The key is under the mat." });
   expect(await asManager("tickets.get", { id: duplicate.id })).toMatchObject({
     status: "open",
-    reason: shown,
+    reason: expectedReason,
   });
 });
 
@@ -155,7 +156,11 @@ it("says that a visit is unknown while the marketplace is down", async () => {
   });
 });
 
-const findLater = (ticketId: string, writtenAt: string, danger: "medical" | "fire") =>
+const deliverDangerFound = (
+  ticketId: string,
+  writtenAt: string,
+  danger: "medical" | "fire",
+) =>
   tickets.deliver("ai.danger_found", {
     ticketId,
     writtenAt,
@@ -166,8 +171,8 @@ const findLater = (ticketId: string, writtenAt: string, danger: "medical" | "fir
 
 it("raises a ticket for a danger that is found later, with one alarm", async () => {
   const { id, createdAt } = await report();
-  await findLater(id, createdAt, "medical");
-  await findLater(id, createdAt, "fire");
+  await deliverDangerFound(id, createdAt, "medical");
+  await deliverDangerFound(id, createdAt, "fire");
   expect(await tickets.as(ann)("tickets.get", { id })).toMatchObject({
     priority: "urgent",
     danger: { kind: "medical" },
@@ -184,10 +189,10 @@ it("keeps the priority that staff have chosen since the text was written", async
     id,
     priority: "low",
   });
-  await findLater(id, createdAt, "fire");
+  await deliverDangerFound(id, createdAt, "fire");
   expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("low");
   await tickets.clock.advance(1_000);
-  await findLater(id, tickets.clock().toISOString(), "fire");
+  await deliverDangerFound(id, tickets.clock().toISOString(), "fire");
   expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("urgent");
 });
 
@@ -196,7 +201,7 @@ it("gives the general advice for a guessed danger, until a later text is clear",
   const asAnn = tickets.as(ann);
   const open = (description: string) =>
     asAnn("tickets.create", { unitId, category: "other", title: "Come", description });
-  const kindAfter = async (id: string, body: string) => {
+  const commentAndReadDanger = async (id: string, body: string) => {
     await asAnn("tickets.createComment", { id, body });
     return (await asAnn("tickets.get", { id })).danger?.kind;
   };
@@ -205,8 +210,10 @@ it("gives the general advice for a guessed danger, until a later text is clear",
   expect(
     await tickets.published("ticket.emergency_reported", { ticketId: id }),
   ).toMatchObject([{ danger: "other" }]);
-  expect(await kindAfter(id, "There is a fire")).toBe("fire");
-  expect(await kindAfter((await open("There is a fire")).id, guessed)).toBe("fire");
+  expect(await commentAndReadDanger(id, "There is a fire")).toBe("fire");
+  expect(await commentAndReadDanger((await open("There is a fire")).id, guessed)).toBe(
+    "fire",
+  );
 });
 
 it("lists a ticket by its exact number, and by words also those that begin with it", async () => {
@@ -217,8 +224,8 @@ it("lists a ticket by its exact number, and by words also those that begin with 
     title: "Room 1",
     description: "Dark.",
   });
-  const listNumbers = async (asked) =>
-    (await asManager("tickets.list", asked)).items.map(({ number }) => number);
+  const listNumbers = async (params) =>
+    (await asManager("tickets.list", params)).items.map(({ number }) => number);
   expect(await listNumbers({ number: 1 })).toEqual([1]);
   expect(await listNumbers({ text: "1" })).toContain(later.number);
 });
@@ -249,12 +256,12 @@ describe("a merge", () => {
     expect(await asManager("tickets.get", { id: urgent.id })).toMatchObject({
       assigneeId,
     });
-    const ofOlder = { ticketId: older.id };
-    expect(await tickets.published("ticket.danger_reported", ofOlder)).toEqual([]);
+    const olderFilter = { ticketId: older.id };
+    expect(await tickets.published("ticket.danger_reported", olderFilter)).toEqual([]);
     await tickets.clock.advance(
       Date.parse(urgent.dueAt) - tickets.clock().getTime() + 1_000,
     );
-    expect(await tickets.published("ticket.sla_breached", ofOlder)).toMatchObject([
+    expect(await tickets.published("ticket.sla_breached", olderFilter)).toMatchObject([
       { clock: "solution", dueAt: urgent.dueAt },
     ]);
   });
@@ -267,13 +274,15 @@ describe("a merge", () => {
       to: "resolved",
       resolution: "Done.",
     });
-    const alike = await report();
-    expect((await merge(main, alike)).status).toBe("resolved");
+    const ordinaryDuplicate = await report();
+    expect((await merge(main, ordinaryDuplicate)).status).toBe("resolved");
     expect(await merge(main, await reportGas())).toMatchObject({
       status: "open",
       priority: "urgent",
     });
-    expect((await asManager("tickets.get", { id: alike.id })).status).toBe("open");
+    expect((await asManager("tickets.get", { id: ordinaryDuplicate.id })).status).toBe(
+      "open",
+    );
   });
 
   it("gives every reporter the office's comments, and none of a neighbour's", async () => {
@@ -384,8 +393,8 @@ describe("a merge", () => {
       { id: photo.id },
     ]);
     expect((await tickets.call("tickets.listPhotos", { id })).items).toHaveLength(1);
-    const asked = { duplicates: true, covers: "tiny", limit: 1 };
-    const readCover = async (as) => (await as("tickets.list", asked)).items[0].coverUrl;
+    const params = { duplicates: true, covers: "tiny", limit: 1 };
+    const readCover = async (as) => (await as("tickets.list", params)).items[0].coverUrl;
     expect(await readCover(asManager)).toContain(photo.id);
     expect(await readCover(tickets.as(bob))).toContain(photo.id);
     expect(await readCover(tickets.as(ann))).toBeNull();
@@ -403,18 +412,18 @@ describe("a merge", () => {
 it("says how many tickets are beyond the limit of an export", async () => {
   const exportCsv = (buildingId) =>
     tickets.as(newActor("manager", buildingId))("tickets.exportCsv", { buildingId });
-  const all = tickets.db.collection("tickets");
-  const original = await all.findOne({ _id: (await report()).id });
-  const tower = newId();
-  await all.insertMany(
+  const collection = tickets.db.collection("tickets");
+  const original = await collection.findOne({ _id: (await report()).id });
+  const largeBuildingId = newId();
+  await collection.insertMany(
     Array.from({ length: MAX_ROWS + 2 }, (_, number) => ({
       ...original,
       _id: newId(),
-      buildingId: tower,
+      buildingId: largeBuildingId,
       number,
     })),
   );
-  expect((await exportCsv(tower)).omitted).toBe(2);
+  expect((await exportCsv(largeBuildingId)).omitted).toBe(2);
   expect(await exportCsv(buildingId)).not.toHaveProperty("omitted");
 });
 
@@ -488,7 +497,7 @@ describe("the author's answer", () => {
   it("yes: alerts whatever the words, also after staff have lowered the ticket", async () => {
     const { open, say, edit } = newAuthor();
     const ticket = await open(TAP, YES);
-    await findLater(ticket.id, ticket.createdAt, "medical");
+    await deliverDangerFound(ticket.id, ticket.createdAt, "medical");
     await staff.edit(ticket, { priority: "low" });
     expect((await edit(ticket, YES)).priority).toBe("urgent");
     await say(ticket, TAP, YES);
@@ -498,17 +507,18 @@ describe("the author's answer", () => {
 
   it("yes: alerts three times a day, which holds back no report, advice or recognised danger", async () => {
     const { open, say, get } = newAuthor();
-    const all = await Promise.all([1, 2, 3, 4, 5].map(() => open(TAP, YES)));
-    expect((await Promise.all(all.map(listAlarms))).flat()).toHaveLength(3);
-    const [first, second] = all.filter(({ danger }) => danger.isAlarmWithheld);
+    const allTickets = await Promise.all([1, 2, 3, 4, 5].map(() => open(TAP, YES)));
+    expect((await Promise.all(allTickets.map(listAlarms))).flat()).toHaveLength(3);
+    const [first, second] = allTickets.filter(({ danger }) => danger.isAlarmWithheld);
     expect(first).toMatchObject({ priority: "urgent", danger: { kind: "other" } });
-    // With this field, notifications would leave the ticket to an alert that never comes.
+    // If `emergency` were set, the notifications service would skip its normal notification and rely on an alert that
+    // is never sent.
     const [created] = await tickets.published("ticket.created", { ticketId: first.id });
     expect(created.emergency).toBeUndefined();
 
     await say(first, GAS, YES);
     expect((await get(first)).danger.isAlarmWithheld).toBeUndefined();
-    await findLater(second.id, second.createdAt, "medical");
+    await deliverDangerFound(second.id, second.createdAt, "medical");
     const others = [
       first,
       second,
