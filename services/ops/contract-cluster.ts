@@ -22,28 +22,33 @@ const perSecond = Type.Number({ minimum: 0 });
 const Minute = Type.Object({
   at: Time,
   seconds: Type.Integer({
-    description: "Number of seconds counted so far; less than 60 in the current minute.",
+    description:
+      "The number of seconds that this entry covers. It is less than 60 for the current minute.",
   }),
   eventsPerSecond: perSecond,
   relayLagSeconds: Type.Number({
-    description: "Maximum age of the oldest unpublished event.",
+    description:
+      "The highest age that the oldest unpublished event reached in this minute.",
   }),
   queued: Type.Integer({
-    description: "Maximum number of messages waiting for their consumers.",
+    description:
+      "The highest number of messages that waited for their consumers in this minute.",
   }),
   retries: count,
   deadLetters: count,
   requestsPerSecond: Type.Number({
     minimum: 0,
-    description: "Requests from people and apps, not from operators.",
+    description:
+      "The rate of requests from people and apps. Operators' requests are not counted.",
   }),
   failures: Type.Integer({
     minimum: 0,
-    description: "Requests answered with 5xx.",
+    description: "The number of requests that got a 5xx response.",
   }),
   p99Seconds: nullable(
     Type.Number({
-      description: "99 % of requests took less. null: there were none.",
+      description:
+        "The duration that 99 % of the requests stayed below, or null if there were no requests.",
     }),
   ),
 });
@@ -52,7 +57,7 @@ const Node = Type.Object({
   id: Type.String(),
   state: described(
     oneOf("up", "silent", "gone"),
-    "silent: it sends heartbeats but does not answer. gone: it has left the cluster within the last minutes.",
+    "`silent` means that the node sends heartbeats but does not respond to calls. `gone` means that it has left the cluster in the last few minutes.",
   ),
   version: nullable(Type.String({ description: "Version of this product." })),
   runtime: nullable(Type.String({ description: "The version of Node.js." })),
@@ -69,7 +74,9 @@ const Node = Type.Object({
 
 const Problem = Type.Object({
   code: Type.String(),
-  subject: Type.String({ description: "The queue, service or server." }),
+  subject: Type.String({
+    description: "The queue, service or server that has the problem.",
+  }),
   message: Type.String(),
   remedy: Type.String(),
 });
@@ -77,18 +84,24 @@ const Problem = Type.Object({
 const JobOwner = Type.String({
   minLength: 1,
   maxLength: 60,
-  description: "The service whose job it is",
+  description: "The service that the job belongs to.",
 });
 
 const JobsOfKind = Type.Object({
   service: Type.String(),
   kind: Type.String(),
-  later: Type.Integer({ description: "Timers that are not due yet." }),
-  due: Type.Integer({ description: "Due jobs that wait for a free worker." }),
+  later: Type.Integer({ description: "The number of jobs that are not due yet." }),
+  due: Type.Integer({
+    description: "The number of due jobs that wait for a free worker.",
+  }),
   running: count,
-  failed: Type.Integer({ description: "Given up, and waiting for an operator" }),
+  failed: Type.Integer({
+    description:
+      "The number of jobs that have failed permanently, and wait for an operator.",
+  }),
   failing: Type.Integer({
-    description: "Jobs that have failed before, whatever their state.",
+    description:
+      "The number of jobs that have failed at least once, whatever their current state.",
   }),
   nextAt: nullable(Time),
   lastError: nullable(

@@ -10,7 +10,9 @@ import { action } from "#shared/contract";
 import { nullable } from "#shared/fields";
 
 const Names = Type.Array(Type.String());
-const perMinute = Type.Number({ description: "Events in the last minute." });
+const perMinute = Type.Number({
+  description: "The number of events in the last minute.",
+});
 
 const Queue = Type.Object({
   service: Type.String(),
@@ -19,11 +21,17 @@ const Queue = Type.Object({
   consumers: Type.Integer(),
   pause: nullable(Type.Pick(PauseSchema, ["reason", "pausedBy", "pausedAt"])),
   waiting: Type.Integer(),
-  retrying: Type.Integer({ description: "Events in its retry queues." }),
+  retrying: Type.Integer({
+    description: "The number of events in the service's retry queues.",
+  }),
   perMinute,
   failuresPerMinute: Type.Number(),
-  handlingMs: nullable(Type.Number({ description: "Mean time of a transaction." })),
-  deadLetters: Type.Integer({ description: "Open ones." }),
+  handlingMs: nullable(
+    Type.Number({
+      description: "The mean duration of a handler's transaction, in milliseconds.",
+    }),
+  ),
+  deadLetters: Type.Integer({ description: "The number of open dead letters." }),
 });
 
 const PauseEffect = Type.Object({
@@ -72,7 +80,11 @@ export const flowActions = {
     result: Type.Object({
       ...PauseSchema.properties,
       unableNodes: Names,
-      warning: nullable(Type.String({ description: "Why some work still goes on." })),
+      warning: nullable(
+        Type.String({
+          description: "Explains why some work continues despite the pause.",
+        }),
+      ),
     }),
     rest: { method: "POST", path: "/ops/pauses" },
   }),

@@ -7,8 +7,12 @@ import { action } from "#shared/contract";
 import { described, nullable, Time } from "#shared/fields";
 
 const Fault = Type.Object({
-  code: Type.String({ description: "Such as `disk_low` or `backup_failed`." }),
-  subject: Type.String({ description: "A folder, service or queue; may be empty." }),
+  code: Type.String({
+    description: "The type of the fault, such as `disk_low` or `backup_failed`.",
+  }),
+  subject: Type.String({
+    description: "The folder, service or queue that has the fault. It may be empty.",
+  }),
   since: Time,
   message: Type.String(),
   remedy: Type.String(),
@@ -28,7 +32,12 @@ export const selfCheckActions = {
       ),
     },
     result: Type.Object({
-      checkedAt: nullable(described(Time, "null: this installation has no self-check")),
+      checkedAt: nullable(
+        described(
+          Time,
+          "When the self-check last ran, or null if this installation has no self-check.",
+        ),
+      ),
       items: Type.Array(Fault),
     }),
     rest: { method: "GET", path: "/ops/self-check" },

@@ -268,15 +268,19 @@ const actions = {
         Type.String({
           minLength: 1,
           maxLength: 60,
-          description: "Only events of this service",
+          description: "If set, only the events of this service are published again.",
         }),
       ),
     },
     result: Type.Object({
       ...withUnavailable(listOf(RepublishedSchema)).properties,
-      to: described(Time, "End of the period: as requested, or the time of the request"),
+      to: described(
+        Time,
+        "The end of the period. It is the requested `to`, or else the time of the request.",
+      ),
       remaining: Type.Integer({
-        description: "Events not sent yet: repeat the request with this end",
+        description:
+          "The number of events that were not sent yet. To send them, repeat the request with the returned `to`.",
       }),
     }),
     rest: post("/ops/outbox/republish"),

@@ -32,9 +32,9 @@ export const FindResultSchema = Type.Object({
   texts: hitGroup(Hit.properties),
   exact: Type.Array(Id, {
     description:
-      "The flats, payers, invoices and tickets that a whole name or number fits. The other hits only resemble it.",
+      "The ids of the flats, payers, invoices and tickets that match a whole name or number in the query. All other hits match only in part.",
   }),
   incomplete: Type.Boolean({
-    description: "A service was unavailable, so its part is empty.",
+    description: "True if a service was unavailable, so that its hits are missing.",
   }),
 });

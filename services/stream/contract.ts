@@ -58,7 +58,7 @@ export const StreamEventSchema = Type.Object({
   type: oneOf(...STREAMED_EVENTS),
   topic: TopicSchema,
   subject: Type.Object(ObjectRef.properties, {
-    description: "The changed object; read it again.",
+    description: "The object that has changed. Read it again to get its new state.",
   }),
   parent: nullable(
     Type.Object(ObjectRef.properties, {
@@ -109,7 +109,7 @@ export const stream = defineContract({
           Type.Array(TopicSchema, {
             minItems: 1,
             maxItems: 4,
-            description: "Only these.",
+            description: "If set, only events of these topics are sent.",
           }),
         ),
         after: Type.Optional(Position),
@@ -120,7 +120,8 @@ export const stream = defineContract({
           description: "Everything up to this position is included.",
         }),
         isGap: Type.Boolean({
-          description: "Some entries after `after` were already deleted.",
+          description:
+            "True if some entries after the position `after` have already been deleted.",
         }),
       }),
       rest: { method: "GET", path: "/stream", eventStream: "changes", perMinute: 120 },
@@ -150,7 +151,7 @@ export const stream = defineContract({
         timeZone: Type.Optional(
           described(
             TimeZone,
-            "With it, the answer has the `activity` of the last eight weeks, which begin on Monday in this zone.",
+            "If set, the response includes the `activity` of the last eight weeks. Each week begins on Monday in this time zone.",
           ),
         ),
       },

@@ -40,12 +40,14 @@ const personal = {
 const isForCaller = Type.Optional(
   Type.Boolean({
     description:
-      "The reporter has recorded it for a caller, and reads it only as a member of staff.",
+      "True if a member of staff has recorded the ticket for a caller. That person is the `reporterId`, but can read the ticket only while they belong to the staff.",
   }),
 );
 
 const isDangerDenied = Type.Optional(
-  Type.Boolean({ description: "The text's author has said that nobody is in danger." }),
+  Type.Boolean({
+    description: "True if the text's author has said that nobody is in danger.",
+  }),
 );
 
 /** Version 1 of `ticket.created`, which earlier releases published. It has no `dueAt`. */
@@ -70,14 +72,24 @@ const TicketCreatedV2 = {
       description: "Available members of the team responsible for the category.",
     }),
   ),
-  teamId: Type.Optional(nullable(described(Id, "null: no team is responsible."))),
+  teamId: Type.Optional(
+    nullable(
+      described(
+        Id,
+        "The team that is responsible for the ticket, or null if there is none.",
+      ),
+    ),
+  ),
   danger: Type.Optional(
-    described(DangerSchema, "The ticket is also announced by `ticket.danger_reported`."),
+    described(
+      DangerSchema,
+      "The danger that the ticket reports. `ticket.danger_reported` is then published too.",
+    ),
   ),
   emergency: Type.Optional(
     described(
       EmergencySchema,
-      "The ticket is also announced by `ticket.emergency_reported`.",
+      "The emergency that the ticket reports. `ticket.emergency_reported` is then published too.",
     ),
   ),
 };
@@ -85,7 +97,7 @@ const TicketCreatedV2 = {
 const watcherIds = Type.Optional(
   Type.Array(Id, {
     description:
-      "Present members of the ticket's team, if it has no assignee or the assignee is away. Absent: the assignee is enough.",
+      "The available members of the ticket's team, who are notified because the ticket has no assignee or the assignee is away. It is absent if only the assignee needs to be notified.",
   }),
 );
 
@@ -93,7 +105,9 @@ const watcherIds = Type.Optional(
 const reporterId = Type.Optional(nullable(Id));
 
 const isBulk = Type.Optional(
-  Type.Boolean({ description: "The same action has changed other tickets too." }),
+  Type.Boolean({
+    description: "True if the same request has also changed other tickets.",
+  }),
 );
 
 /**
@@ -105,9 +119,18 @@ const erasableTitle = { personal: { of: "reporterId", blank: { title: "" } } } a
 
 const VisitChange = Type.Object(
   {
-    from: nullable(described(Time, "null: no visit was set.")),
-    to: nullable(described(Time, "null: the visit was removed.")),
-    assigneeId: nullable(described(Id, "null for a duplicate.")),
+    from: nullable(
+      described(Time, "The previous visit time, or null if no visit was set."),
+    ),
+    to: nullable(
+      described(Time, "The new visit time, or null if the visit was removed."),
+    ),
+    assigneeId: nullable(
+      described(
+        Id,
+        "The ticket's assignee. It is null if there is none, or if the ticket is a duplicate.",
+      ),
+    ),
     reporterLeft: Type.Boolean({ description: "The reporter has moved out." }),
   },
   { description: "Present if the visit time was set, changed or removed." },
@@ -118,7 +141,7 @@ const alarmFields = {
   place: Type.String({ description: "Names of the building and the unit." }),
   onDutyIds: Type.Array(Id, {
     description:
-      "The assignee and the team's members, unless they are away. Empty: all staff are concerned.",
+      "The assignee and the members of the ticket's team, except those who are away. If it is empty, all staff are alerted.",
   }),
   version,
 };
@@ -179,7 +202,10 @@ export const events = {
       reporterId,
       assigneeId: Id,
       isDanger: Type.Optional(
-        Type.Boolean({ description: "It was assigned as it was reported as a danger." }),
+        Type.Boolean({
+          description:
+            "True if the ticket reports a danger, and was assigned automatically when it was created.",
+        }),
       ),
       isBulk,
       actorId: Type.String(),
@@ -218,7 +244,7 @@ export const events = {
       follows: Type.Optional(
         described(
           oneOf("merge", "main"),
-          "A duplicate takes the status of its main ticket: as it is merged, or later.",
+          "Set if a duplicate has taken the status of its main ticket. `merge` means that it has just been merged, and `main` that the main ticket's status has changed.",
         ),
       ),
       isBulk,
@@ -232,11 +258,16 @@ export const events = {
       ...ticketFields,
       title,
       reporterId: nullable(Id),
-      mainId: described(Id, "The main ticket, whose status it follows from now on."),
+      mainId: described(
+        Id,
+        "The main ticket. The duplicate follows its status from now on.",
+      ),
       into: Type.Integer({ description: "Number of the main ticket." }),
-      assigneeId: Type.Optional(nullable(described(Id, "Of the main ticket."))),
+      assigneeId: Type.Optional(
+        nullable(described(Id, "The assignee of the main ticket.")),
+      ),
       formerAssigneeId: Type.Optional(
-        nullable(described(Id, "Of the duplicate, until now.")),
+        nullable(described(Id, "The assignee that the duplicate had before the merge.")),
       ),
       watcherIds,
       isBulk,
@@ -273,7 +304,7 @@ export const events = {
           { ticketId: Id, number: Type.Integer(), contractorId: nullable(Id) },
           {
             description:
-              "For a comment that was written on a duplicate: its main ticket, and the provider who works on that.",
+              "Set if the comment was written on a duplicate. It names the main ticket, and the provider who works on the main ticket.",
           },
         ),
       ),
@@ -291,7 +322,8 @@ export const events = {
       dueAt: Time,
       escalates: Type.Optional(
         Type.Boolean({
-          description: "true: `ticket.escalated` names the people to notify.",
+          description:
+            "True if the building has escalation levels. The event `ticket.escalated` then says who must be notified.",
         }),
       ),
     },

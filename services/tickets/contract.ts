@@ -163,7 +163,10 @@ export const tickets = defineContract({
         category: Type.Optional(CategorySchema),
         priority: Type.Optional(PrioritySchema),
         unitId: Type.Optional(
-          described(Id, "The right unit or common area, in the same building."),
+          described(
+            Id,
+            "Moves the ticket to another unit or common area in the same building.",
+          ),
         ),
         visitAt: Type.Optional(
           nullable(described(Time, "When the staff will come. null removes the visit.")),
@@ -263,7 +266,10 @@ export const tickets = defineContract({
       result: Type.Object({
         visit: nullable(VisitSchema),
         incomplete: Type.Optional(
-          Type.Boolean({ description: "The marketplace was unavailable." }),
+          Type.Boolean({
+            description:
+              "True if the marketplace was unavailable, so that the visit is unknown.",
+          }),
         ),
       }),
       rest: { method: "GET", path: "/tickets/{id}/visit" },

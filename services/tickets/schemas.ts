@@ -53,7 +53,7 @@ export const CallerSchema = Type.Object(
         minLength: 3,
         maxLength: 40,
         format: "line",
-        description: "As the caller gave it.",
+        description: "The caller's phone number, in any format.",
       }),
     ),
   },
@@ -68,30 +68,35 @@ export type Caller = Static<typeof CallerSchema>;
 export const AdviceSchema = Type.Object({
   kind: DangerSchema,
   name: Type.String(),
-  advice: Type.String({ description: "What to do now. Show it at once." }),
+  advice: Type.String({
+    description: "What the person should do now. Show this advice immediately.",
+  }),
 });
 export type DangerAdvice = Static<typeof AdviceSchema>;
 
 export const isEmergency = Type.Optional(
   Type.Boolean({
     description:
-      "The author's answer for this text. true: alert the staff, whatever the words. false: nobody is in danger. Absent: the rules decide.",
+      "Whether the author says that this is an emergency. If true, the staff are alerted whatever the text says. If false, this text causes no alert. If absent, the built-in rules decide from the text.",
   }),
 );
 export const keepDangerOpen = Type.Optional(
   Type.Boolean({
     description:
-      "For a reporter who cancels their ticket. true: if it reports a danger, the ticket stays open, and staff get the reason as a comment.",
+      "Applies when a reporter cancels their ticket. If it is true and the ticket reports a danger, the ticket stays open, and staff get the reason as a comment.",
   }),
 );
 export const keepMerged = Type.Optional(
   Type.Boolean({
     description:
-      "With `isEmergency`, on a duplicate. true: the ticket stays merged if the comment confirms the main ticket's open danger.",
+      "Applies to a comment with `isEmergency` on a duplicate. If it is true and the comment only repeats the main ticket's open danger, the duplicate stays merged.",
   }),
 );
 const deniedDanger = Type.Optional(
-  described(AdviceSchema, "What the rules found, although its author sees no danger."),
+  described(
+    AdviceSchema,
+    "The danger that the built-in rules found in the text, although its author has said that nobody is in danger.",
+  ),
 );
 
 export const DuplicateSchema = Type.Object({
@@ -109,7 +114,10 @@ export const DuplicateSchema = Type.Object({
 
 export const TicketSchema = Type.Object({
   ...resource,
-  number: Type.Integer({ description: "Counted per building from 1, without gaps." }),
+  number: Type.Integer({
+    description:
+      "The ticket's number. Each building numbers its tickets from 1, without gaps.",
+  }),
   buildingId: Id,
   buildingName: Type.String(),
   unitId: described(Id, "Id of a unit or a common area."),
@@ -150,7 +158,7 @@ export const TicketSchema = Type.Object({
   awaitsReply: Type.Optional(
     Type.Boolean({
       description:
-        "true: the last message is a resident's. Only in `GET /tickets`, for staff.",
+        "True if the last message is from a resident. Only staff get this field, and only in `GET /tickets`.",
     }),
   ),
   dueAt: described(Time, "When the solution is due."),
@@ -168,7 +176,9 @@ export const TicketSchema = Type.Object({
   ),
   rating: nullable(Type.Integer()),
   flagged: Type.Boolean({ description: "AI moderation asks staff to check the text." }),
-  summary: nullable(Type.String({ description: "By AI." })),
+  summary: nullable(
+    Type.String({ description: "A summary of the ticket, written by AI." }),
+  ),
   reporterLeft: Type.Boolean({ description: "The reporter has moved out of the unit." }),
   jobId: nullable(
     described(Id, "The marketplace job in which a provider does the work."),
@@ -176,7 +186,7 @@ export const TicketSchema = Type.Object({
   duplicates: Type.Optional(
     Type.Array(DuplicateSchema, {
       description:
-        "What was merged into it: for those who work on it in `GET /tickets/{id}`, and for staff in `GET /tickets?duplicates=true`.",
+        "The duplicates that were merged into this ticket. Staff and the provider get them in `GET /tickets/{id}`, and staff also in `GET /tickets?duplicates=true`.",
     }),
   ),
   coverUrl: CoverUrl,
@@ -202,7 +212,8 @@ export const TicketSchema = Type.Object({
         reportedAt: Time,
         isAlarmWithheld: Type.Optional(
           Type.Boolean({
-            description: "true: nobody was woken, because of the daily limit.",
+            description:
+              "True if the staff were not alerted, because the reporter had reached the daily limit on alerts.",
           }),
         ),
         isReopenedWithoutAlarm: Type.Optional(
@@ -214,7 +225,7 @@ export const TicketSchema = Type.Object({
       },
       {
         description:
-          "The danger that has made the ticket urgent, in the reader's language. null again when staff lower the priority or the ticket is resolved.",
+          "The danger that has made the ticket urgent, in the reader's language. It becomes null when staff lower the priority or the ticket is resolved.",
       },
     ),
   ),
@@ -231,7 +242,7 @@ export const CommentSchema = Type.Object({
   isWithdrawal: Type.Optional(
     Type.Boolean({
       description:
-        "true: the reporter has withdrawn a danger for this reason, and staff decide whether it is over.",
+        "True if this comment is the reason with which the reporter tried to withdraw a danger. Staff decide whether the danger is over.",
     }),
   ),
   deniedDanger,
@@ -250,16 +261,26 @@ export const AttachmentSchema = Type.Object({
 });
 
 export const VisitSchema = Type.Object({
-  name: nullable(Type.String({ description: "The provider." })),
+  name: nullable(Type.String({ description: "The name of the provider." })),
   startsAt: Time,
   endsAt: Time,
 });
 
-const ChangedValue = nullable(Type.String({ description: "Names instead of ids." }));
+const ChangedValue = nullable(
+  Type.String({
+    description:
+      "The field's value. People, units and teams are given by name instead of by id.",
+  }),
+);
 export const HistorySchema = Type.Object({
   id: Id,
   at: Time,
-  actorId: nullable(described(Id, "null: the system, or somebody who has left.")),
+  actorId: nullable(
+    described(
+      Id,
+      "The user who made the change. It is null if the system made the change, or the user has deleted their account.",
+    ),
+  ),
   actorName: Type.String({ description: "`System` if no person made the change." }),
   reason: nullable(Type.String()),
   reasonText: ReasonText,
@@ -276,7 +297,7 @@ export const statusChangeParams = {
   deferUntil: Type.Optional(Time),
   skipStart: Type.Optional(
     Type.Boolean({
-      description: "true: staff can also resolve a ticket that is open or deferred.",
+      description: "If true, staff can resolve a ticket that is still open or deferred.",
     }),
   ),
 };

@@ -32,11 +32,12 @@ const AwaitingSchema = Type.Object({
       { description: "The days that an invoice is for." },
     ),
   ),
-  until: nullable(described(Time, "When it is due, or lapses.")),
+  until: nullable(described(Time, "When the item is due or expires.")),
   toPay: nullable(Type.Object({ amount: Type.Integer(), currency: Type.String() })),
   isPaid: Type.Optional(
     Type.Boolean({
-      description: "true: the payment has arrived, and only the confirmation is missing.",
+      description:
+        "True if the payment has arrived, but the booking or job is not confirmed yet.",
     }),
   ),
 });
@@ -54,9 +55,16 @@ const WorkSchema = Type.Object({
     "requests",
     "jobs",
   ),
-  buildingId: nullable(described(Id, "null: counted across buildings.")),
+  buildingId: nullable(
+    described(
+      Id,
+      "The building that the work is in, or null if the count covers all the caller's buildings.",
+    ),
+  ),
   count: Type.Integer(),
-  isMore: Type.Boolean({ description: "There may be more than were counted." }),
+  isMore: Type.Boolean({
+    description: "True if the real number may be higher than `count`.",
+  }),
 });
 export type Work = Static<typeof WorkSchema>;
 
@@ -75,13 +83,25 @@ export const OverviewSchema = Type.Object({
       {
         weeks: Type.Array(Type.Object({ from: Day, to: Day })),
         tickets: nullable(ActivitySchema),
-        overdue: nullable(Type.Array(OverdueSchema, { description: "The five oldest." })),
+        overdue: nullable(
+          Type.Array(OverdueSchema, {
+            description: "The five tickets that have been overdue longest.",
+          }),
+        ),
         rooms: nullable(UsageSchema),
       },
-      { description: "A part is null if its service is unavailable." },
+      {
+        description:
+          "The activity of the last eight weeks. A field is null if its service is unavailable.",
+      },
     ),
   ),
-  money: nullable(described(MoneyOverviewSchema, "null: the service is unavailable.")),
+  money: nullable(
+    described(
+      MoneyOverviewSchema,
+      "The building's finances, or null if billing is unavailable.",
+    ),
+  ),
   tickets: nullable(
     Type.Object(
       {
@@ -92,7 +112,7 @@ export const OverviewSchema = Type.Object({
       },
       {
         description:
-          "Of those that are open or in progress. null: the service is unavailable.",
+          "Counts of the tickets that are open or in progress, or null if the ticket service is unavailable.",
       },
     ),
   ),
@@ -112,7 +132,7 @@ export const StartSchema = Type.Object({
       publishedAt: Time,
       coverUrl: CoverUrl,
     }),
-    { description: "The first of the caller's feed." },
+    { description: "The first five posts of the caller's feed." },
   ),
   tickets: Type.Array(
     Type.Object({
@@ -126,7 +146,7 @@ export const StartSchema = Type.Object({
       visitAt: TicketSchema.properties.visitAt,
       coverUrl: CoverUrl,
     }),
-    { description: "The newest that the caller has reported and that have not ended." },
+    { description: "The caller's newest tickets that are not closed or cancelled." },
   ),
   incidents: Type.Optional(
     Type.Array(
@@ -142,7 +162,7 @@ export const StartSchema = Type.Object({
   nextBooking: Type.Optional(
     described(
       NextBookingSchema,
-      "The caller's running or next one. Unpaid ones are in `awaiting`.",
+      "The caller's current or next booking. Unpaid bookings are in `awaiting` instead.",
     ),
   ),
   offers: Type.Array(Type.Object({ unitId: Id, ...unitNameFields }), {
@@ -155,7 +175,10 @@ export const StartSchema = Type.Object({
       from: nullable(Type.String({ format: "date" })),
       status: oneOf("pending", "upcoming"),
     }),
-    { description: "The caller's residencies that have not begun." },
+    {
+      description:
+        "The caller's residencies that are not verified yet, or that start in the future.",
+    },
   ),
   dangers: Type.Array(
     Type.Pick(TicketSchema, [
@@ -169,8 +192,11 @@ export const StartSchema = Type.Object({
     { description: "For staff: the open dangers of their buildings, at most 100." },
   ),
   work: Type.Array(WorkSchema, {
-    description: "For staff, managers and providers. Kinds without work are omitted.",
+    description:
+      "The amounts of work that wait for a member of staff, a manager or a provider. Kinds with a count of 0 are omitted.",
   }),
-  incomplete: Type.Boolean({ description: "A service was unavailable." }),
+  incomplete: Type.Boolean({
+    description: "True if a service was unavailable, so that some data is missing.",
+  }),
 });
 export type Start = Static<typeof StartSchema>;

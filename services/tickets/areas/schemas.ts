@@ -6,5 +6,7 @@ export const AreaSchema = Type.Object({
   ...resource,
   buildingId: Id,
   name: Type.String(),
-  retired: Type.Boolean({ description: "true: no new tickets can be reported for it." }),
+  retired: Type.Boolean({
+    description: "True if no new tickets can be reported for this area.",
+  }),
 });

@@ -30,17 +30,21 @@ export const deskActions = {
     params: {
       ...listParams,
       own: Type.Optional(
-        Type.Boolean({ description: "true: only those reported for the own account." }),
+        Type.Boolean({
+          description:
+            "If true, only the tickets whose reporter is the calling user are listed.",
+        }),
       ),
       duplicates: Type.Optional(
         Type.Boolean({
-          description: "true: staff get each ticket with what was merged into it.",
+          description:
+            "If true, staff get each ticket together with the duplicates that were merged into it.",
         }),
       ),
       danger: Type.Optional(
         Type.Boolean({
           description:
-            "true: only tickets with a `danger` that are open or in progress. false: all others.",
+            "If true, only tickets that have a `danger` and are open or in progress are listed. If false, all other tickets are listed.",
         }),
       ),
       number: Type.Optional(
@@ -94,7 +98,7 @@ export const deskActions = {
       duplicates: Type.Optional(
         Type.Boolean({
           description:
-            "false: only the tickets of the desk. Otherwise duplicates have rows too, which name their main ticket in `mergedInto`.",
+            "By default, each duplicate has its own row, with its main ticket's number in `mergedInto`. If false, duplicates are left out.",
         }),
       ),
       sort: Type.Optional(SortSchema),
@@ -141,7 +145,9 @@ export const deskActions = {
     access: "staff",
     params: byId,
     result: Type.Object({
-      items: Type.Array(DuplicateSchema, { description: "By number." }),
+      items: Type.Array(DuplicateSchema, {
+        description: "The duplicates, sorted by ticket number.",
+      }),
     }),
     rest: { method: "GET", path: "/tickets/{id}/duplicates" },
   }),

@@ -36,25 +36,34 @@ export const filterParams = {
   priority: Type.Optional(arrayOf(PrioritySchema)),
   category: Type.Optional(arrayOf(CategorySchema)),
   unitId: Type.Optional(described(Id, "Id of a unit or a common area.")),
-  assigneeId: Type.Optional(idOrNone("The assignee. `none`: unassigned tickets.")),
-  teamId: Type.Optional(
-    idOrNone("The responsible team. `none`: tickets without a team."),
+  assigneeId: Type.Optional(
+    idOrNone("Only tickets with this assignee. Use `none` for unassigned tickets."),
   ),
-  overdue: Type.Optional(Type.Boolean({ description: "The solution is overdue." })),
+  teamId: Type.Optional(
+    idOrNone("Only tickets of this team. Use `none` for tickets without a team."),
+  ),
+  overdue: Type.Optional(
+    Type.Boolean({
+      description: "Filters by whether the ticket is unsolved and past its deadline.",
+    }),
+  ),
   breached: Type.Optional(
     Type.Boolean({
-      description: "The first response or the solution is or was overdue.",
+      description:
+        "Filters by whether the deadline for the first response or for the solution has been missed.",
     }),
   ),
   awaitsReply: Type.Optional(
-    Type.Boolean({ description: "The last message is a resident's." }),
+    Type.Boolean({
+      description: "Filters by whether the ticket's last message is from a resident.",
+    }),
   ),
   createdFrom: Type.Optional(Time),
   createdTo: Type.Optional(Time),
   endedFrom: Type.Optional(
     described(
       Time,
-      "A ticket ends when it is resolved or cancelled, unless it is reopened.",
+      "Only tickets that were resolved or cancelled at or after this time, and have not been reopened.",
     ),
   ),
   endedTo: Type.Optional(Time),
@@ -99,20 +108,31 @@ export const TotalsSchema = Type.Object({
 });
 
 export const ActivitySchema = Type.Object({
-  opened: Type.Array(count, { description: "For each week." }),
-  ended: Type.Array(count, { description: "Resolved or cancelled, for each week." }),
-  byCategory: Type.Record(Type.String(), count, { description: "Of those opened." }),
+  opened: Type.Array(count, {
+    description: "The number of tickets that were created in each week.",
+  }),
+  ended: Type.Array(count, {
+    description: "The number of tickets that were resolved or cancelled in each week.",
+  }),
+  byCategory: Type.Record(Type.String(), count, {
+    description: "The number of tickets that were created in these weeks, by category.",
+  }),
   resolved: count,
   minutesToResolve: described(
     count,
-    "From report to solution, summed over the resolved.",
+    "The total minutes from creation to solution of all tickets that were resolved in these weeks.",
   ),
 });
 
 /** The parameters of a saved view, which is a named set of filters with a sort order. */
 export const viewParams = {
   name: line(80),
-  buildingId: nullable(described(Id, "null: all buildings for which the caller works.")),
+  buildingId: nullable(
+    described(
+      Id,
+      "The building whose tickets the view shows, or null for all buildings in which the caller works.",
+    ),
+  ),
   filter: FilterSchema,
   sort: SortSchema,
   shared: Type.Boolean({ description: "Share it with all staff of the building." }),
@@ -131,7 +151,9 @@ export const ViewSchema = Type.Object({
   sort: SortSchema,
   shared: Type.Boolean({ description: "All staff of the building can see it." }),
   ownerId: nullable(Id),
-  total: Type.Integer({ description: "Current number of tickets in it." }),
+  total: Type.Integer({
+    description: "The number of tickets that currently match the view's filters.",
+  }),
 });
 
 export const MAX_RELATED = 1_000;
@@ -144,6 +166,6 @@ export const RelatedSchema = Type.Object({
       status: StatusSchema,
       updatedAt: Time,
     }),
-    { description: `At most ${MAX_RELATED}, by number.` },
+    { description: `At most ${MAX_RELATED} tickets, sorted by number.` },
   ),
 });

@@ -21,20 +21,25 @@ const SpecialDay = Type.Object(
     hours: Type.Array(Type.Object({ from: ClockTime, to: ClockTime }, noExtraFields), {
       maxItems: 4,
       description:
-        "Empty: closed. Otherwise open during these hours, even on a public holiday.",
+        "The service hours of this day, which apply even on a public holiday. An empty list means closed.",
     }),
     note: Type.Optional(line(120)),
   },
   noExtraFields,
 );
-const Hours = Type.Number({ minimum: 0.25, maximum: 1000, description: "Open hours." });
+const Hours = Type.Number({
+  minimum: 0.25,
+  maximum: 1000,
+  description: "A duration in service hours.",
+});
 const Target = Type.Object({ first_response: Hours, solution: Hours }, noExtraFields);
 export const LevelSchema = Type.Object(
   {
     afterHours: Type.Number({
       minimum: 0,
       maximum: 1000,
-      description: "Service hours after the due time.",
+      description:
+        "The number of service hours after the deadline at which this level is notified.",
     }),
     to: oneOf("staff", "manager", "admin"),
   },
@@ -47,7 +52,7 @@ export const serviceParams = {
       minItems: 1,
       maxItems: 21,
       description:
-        "Hours by weekday, for example a shorter Saturday. null: the building's business hours.",
+        "The service hours of each weekday, for example with a shorter Saturday. If it is null, the building's business hours apply.",
     }),
   ),
   holidays: nullable(
@@ -67,7 +72,8 @@ export const serviceParams = {
       },
       {
         ...noExtraFields,
-        description: "Closed on the public holidays of this country and region.",
+        description:
+          "The country and region on whose public holidays there are no service hours.",
       },
     ),
   ),
@@ -78,13 +84,17 @@ export const serviceParams = {
   targets: nullable(
     Type.Object(
       { urgent: Target, high: Target, normal: Target, low: Target },
-      { ...noExtraFields, description: "null: the defaults." },
+      {
+        ...noExtraFields,
+        description:
+          "The service hours allowed until the first response and until the solution, for each priority. If it is null, the defaults apply.",
+      },
     ),
   ),
   escalation: Type.Array(LevelSchema, {
     maxItems: 5,
     description:
-      "Who is notified while a ticket remains overdue, and when. Empty: staff and managers, immediately.",
+      "Who is notified while a ticket remains overdue, and when. If the list is empty, staff and managers are notified immediately.",
   }),
 };
 const ServiceSettingsSchema = Type.Object(serviceParams);
@@ -96,6 +106,6 @@ export const ServiceSchema = Type.Object({
   ...serviceParams,
   closedDays: Type.Array(Type.Object({ date: Day, name: Type.String() }), {
     description:
-      "Closed days in the next twelve months: public holidays and the building's own.",
+      "The days without service hours in the next twelve months. These are public holidays, and the closed days from `days`.",
   }),
 });

@@ -19,7 +19,9 @@ import {
 const incidentFields = {
   incidentId: Id,
   buildingId: Id,
-  unitIds: Type.Array(Id, { description: "Empty: the whole building." }),
+  unitIds: Type.Array(Id, {
+    description: "The affected units. An empty list means the whole building.",
+  }),
   title: Type.String(),
   actorId: Type.String(),
   version: Type.Integer(),

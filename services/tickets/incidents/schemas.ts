@@ -16,7 +16,7 @@ export const IncidentStatusSchema = oneOf("open", "resolved");
 export const AffectedUnits = Type.Array(Id, {
   maxItems: 500,
   uniqueItems: true,
-  description: "Affected units. Empty: the whole building.",
+  description: "The affected units. An empty list means the whole building.",
 });
 export const ExpectedEnd = nullable(
   described(Time, "When the incident is expected to end."),

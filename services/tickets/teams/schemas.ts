@@ -36,7 +36,7 @@ export const teamParams = {
   }),
   assigns: Type.Boolean({
     description:
-      "Assign new tickets to the members in turn. Otherwise members take them themselves.",
+      "If true, new tickets are assigned to the members in turn. If false, the members assign tickets to themselves.",
   }),
 };
 
