@@ -4,7 +4,7 @@ import { DangerMark } from "../danger/mark.tsx";
 import { t as danger } from "../danger/words.ts";
 import type { Column } from "../data-table/data-table.tsx";
 import { wallClock } from "../marketplace/wall-clock.ts";
-import { Ago } from "../print/print.tsx";
+import { RelativeTime } from "../print/print.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { TicketCover } from "../tickets/cover.tsx";
 import { PlaceLink, ReporterLink } from "../tickets/links.tsx";
@@ -37,7 +37,8 @@ const timeColumn = (
     <span
       class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
     >
-      {at(row) && (id === "due" && row.danger ? danger.atOnce : <Ago at={at(row)} />)}
+      {at(row) &&
+        (id === "due" && row.danger ? danger.atOnce : <RelativeTime at={at(row)} />)}
     </span>
   ),
   wideOnly: true,

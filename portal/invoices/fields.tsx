@@ -1,4 +1,4 @@
-/** The fields with which managers record money. */
+/** The form fields with which managers record amounts, payments and their dates. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -6,17 +6,19 @@ import { minorUnits } from "../language/format.ts";
 import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { Values } from "../ui/form.tsx";
 import { CurrencyField } from "../ui/number-field.tsx";
-import { ClosedNotice } from "./closed-notice.tsx";
-import { t, ways } from "./words.ts";
+import { ClosedPeriodNotice } from "./closed-notice.tsx";
+import { paymentMethods, t } from "./words.ts";
 
-/** As `2027-03-01`, which is how Sweden writes it. */
-export const localDay = (at: string | number, timeZone: string | undefined): string =>
-  new Date(at).toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
+/** Returns the day of an instant in a time zone, such as `2027-03-01`. The Swedish locale produces this format. */
+export const toLocalDay = (
+  instant: string | number,
+  timeZone: string | undefined,
+): string => new Date(instant).toLocaleDateString("sv-SE", timeZone ? { timeZone } : {});
 
-export const today = (timeZone: string | undefined): string =>
-  localDay(Date.now(), timeZone);
+export const getToday = (timeZone: string | undefined): string =>
+  toLocalDay(Date.now(), timeZone);
 
-/** Its limits and its first value are minor units. */
+/** An input field for an amount of money. `initial` and `max` are in minor units, such as cents. */
 export function AmountField(props: {
   name?: string;
   label?: string;
@@ -24,14 +26,14 @@ export function AmountField(props: {
   initial?: number | undefined;
   most?: number;
 }): VNode {
-  const { name = "amount", label = t.amount, currency, initial, most } = props;
+  const { name = "amount", label = t.amount, currency, initial, most: max } = props;
   return (
     <CurrencyField
       name={name}
       label={label}
       currency={currency}
       initial={initial || undefined}
-      max={most}
+      max={max}
     />
   );
 }
@@ -44,29 +46,34 @@ export function DayField({ zone }: { zone: string | undefined }): VNode {
         name="day"
         label={t.date}
         type="date"
-        initial={today(zone)}
-        max={today(zone)}
+        initial={getToday(zone)}
+        max={getToday(zone)}
         onInput={({ currentTarget }) => setDay(currentTarget.value)}
       />
-      <ClosedNotice on={day} />
+      <ClosedPeriodNotice on={day} />
     </>
   );
 }
 
-type Way = keyof typeof ways;
+type PaymentMethod = keyof typeof paymentMethods;
 
 export function MoneyFields(props: {
   currency: string;
   zone: string | undefined;
-  way?: Way;
+  way?: PaymentMethod;
   initial?: number;
   most?: number;
 }): VNode {
-  const { zone, way: first = "cash", ...amount } = props;
+  const { zone, way: initialMethod = "cash", ...amountProps } = props;
   return (
     <>
-      <AmountField {...amount} />
-      <Select name="way" label={t.way} choices={Object.entries(ways)} initial={first} />
+      <AmountField {...amountProps} />
+      <Select
+        name="way"
+        label={t.way}
+        choices={Object.entries(paymentMethods)}
+        initial={initialMethod}
+      />
       <DayField zone={zone} />
       <TextArea name="note" label={t.note} help={t.managersOnly} rows={1} optional />
       <Check name="separate" label={t.separate} />
@@ -74,9 +81,10 @@ export function MoneyFields(props: {
   );
 }
 
-export const moneyIn = ({ text, optional, has }: Values, currency: string) => ({
+/** Converts the values of `MoneyFields` into the body of a request that records a payment. */
+export const readMoneyFields = ({ text, optional, has }: Values, currency: string) => ({
   amount: minorUnits(text("amount"), currency),
-  way: text("way") as Way,
+  way: text("way") as PaymentMethod,
   day: text("day"),
   note: optional("note"),
   separate: has("separate") || undefined,

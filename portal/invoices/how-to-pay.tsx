@@ -8,7 +8,7 @@ import { t as paying } from "../payments/words.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Card } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
-import { grouped } from "./parts.tsx";
+import { groupInFours } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 export function HowToPay({
@@ -17,10 +17,10 @@ export function HowToPay({
   of: Invoice;
 }): VNode {
   const { route } = useLocation();
-  const underWay = useApi("/payments", {
+  const processingPayments = useApi("/payments", {
     query: { subjectId: id, status: "processing" },
   });
-  if (underWay.data?.items.length)
+  if (processingPayments.data?.items.length)
     return <p class="alert alert-info">{paying.processing}</p>;
 
   async function pay(): Promise<void> {
@@ -36,10 +36,18 @@ export function HowToPay({
       {seller.iban && (
         <>
           <h3 class="h6 mt-4">{t.byTransfer}</h3>
-          <ToCopy name={t.payee} value={seller.name} />
-          <ToCopy name="IBAN" value={seller.iban} shown={grouped(seller.iban)} />
+          <CopyableValue name={t.payee} value={seller.name} />
+          <CopyableValue
+            name="IBAN"
+            value={seller.iban}
+            shown={groupInFours(seller.iban)}
+          />
           {reference && (
-            <ToCopy name={t.reference} value={reference} shown={grouped(reference)} />
+            <CopyableValue
+              name={t.reference}
+              value={reference}
+              shown={groupInFours(reference)}
+            />
           )}
           <p class="form-text mb-0">{t.transferHelp}</p>
         </>
@@ -48,10 +56,10 @@ export function HowToPay({
   );
 }
 
-const ToCopy = ({
+const CopyableValue = ({
   name,
   value,
-  shown = value,
+  shown: displayValue = value,
 }: {
   name: string;
   value: string;
@@ -60,9 +68,9 @@ const ToCopy = ({
   <div class="d-flex align-items-center justify-content-between gap-2 py-1">
     <div>
       <div class="small text-body-secondary">{name}</div>
-      <div class="user-select-all">{shown}</div>
+      <div class="user-select-all">{displayValue}</div>
     </div>
-    {/* Plain http has no clipboard. */}
+    {/* The copy button is hidden on plain HTTP, where browsers offer no clipboard. */}
     {navigator.clipboard && (
       <button
         type="button"

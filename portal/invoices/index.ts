@@ -20,7 +20,7 @@ export const invoices: Feature = {
       icon: ReceiptText,
       text: () => menu.invoices,
       group: "home",
-      // Whoever has moved out may still owe something.
+      // Users without any role see this menu entry too, because a former resident may still owe money.
       isFor: ({ isResident, isStaff, isProvider }) =>
         isResident || !(isStaff || isProvider),
     },

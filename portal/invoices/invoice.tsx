@@ -5,27 +5,28 @@ import { day, money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { pathOf } from "../notifications/subjects.ts";
 import { CardPayments } from "../payments/refund.tsx";
-import { toSubject } from "../payments/words.ts";
+import { subjectLinkLabels } from "../payments/words.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Facts, Page } from "../ui/page.tsx";
 import { HowToPay } from "./how-to-pay.tsx";
-import { Managing } from "./managing.tsx";
-import { isOwed, Status, useZones } from "./parts.tsx";
+import { ManagerActions } from "./managing.tsx";
+import { InvoiceStatus, isOwed, useZones } from "./parts.tsx";
 import { lineKinds, t } from "./words.ts";
 
-/** Quantities are thousandths. */
-const ONE = 1_000;
+/** The API gives quantities in thousandths, so 1,000 means a quantity of 1. */
+const QUANTITY_SCALE = 1_000;
 
-export default function OneInvoice({ id }: { id: string }): VNode {
-  const found = useApi("/invoices/{id}", { path: { id } });
+export default function InvoicePage({ id }: { id: string }): VNode {
+  const invoiceQuery = useApi("/invoices/{id}", { path: { id } });
   const { me } = usePerson();
   const findZone = useZones();
-  const { kind, number, payerId, buildingId, accountId, providerId } = found.data ?? {};
+  const { kind, number, payerId, buildingId, accountId, providerId } =
+    invoiceQuery.data ?? {};
   const isManaged = buildingId !== undefined && manages(me, buildingId);
 
-  function above(): string {
+  function getBackPath(): string {
     if (payerId === me.id) return "/app/invoices";
     if (isManaged)
       return accountId ? `/app/money/payers/${accountId}` : "/app/money/invoices";
@@ -35,7 +36,7 @@ export default function OneInvoice({ id }: { id: string }): VNode {
   return (
     <Page
       title={`${kind === "credit_note" ? t.creditNote : t.invoice} ${number ?? ""}`.trim()}
-      back={above()}
+      back={getBackPath()}
       actions={
         number && (
           <ActionButton
@@ -48,18 +49,18 @@ export default function OneInvoice({ id }: { id: string }): VNode {
         )
       }
     >
-      <Loaded from={found}>
-        {(one) => (
+      <Loaded from={invoiceQuery}>
+        {(invoice) => (
           <>
             <Card>
-              <Lines of={one} />
-              <About of={one} isManaged={isManaged} />
-              {isManaged && <Managing of={one} />}
+              <InvoiceLines of={invoice} />
+              <InvoiceFacts of={invoice} isManaged={isManaged} />
+              {isManaged && <ManagerActions of={invoice} />}
             </Card>
-            {isManaged && one.kind === "invoice" && one.number && (
-              <CardPayments of={one} zone={findZone(one.buildingId)} />
+            {isManaged && invoice.kind === "invoice" && invoice.number && (
+              <CardPayments of={invoice} zone={findZone(invoice.buildingId)} />
             )}
-            {isOwed(one) && one.payerId === me.id && <HowToPay of={one} />}
+            {isOwed(invoice) && invoice.payerId === me.id && <HowToPay of={invoice} />}
           </>
         )}
       </Loaded>
@@ -67,22 +68,28 @@ export default function OneInvoice({ id }: { id: string }): VNode {
   );
 }
 
-function About({ of, isManaged }: { of: Invoice; isManaged: boolean }): VNode {
-  const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = of;
-  const zone = useZones()(of.buildingId);
+function InvoiceFacts({
+  of: invoice,
+  isManaged,
+}: {
+  of: Invoice;
+  isManaged: boolean;
+}): VNode {
+  const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = invoice;
+  const zone = useZones()(invoice.buildingId);
   return (
     <Facts
       of={[
-        [t.status, <Status key="status" of={of} />],
-        [t.due, isOwed(of) && dueAt && day(dueAt, zone)],
+        [t.status, <InvoiceStatus key="status" of={invoice} />],
+        [t.due, isOwed(invoice) && dueAt && day(dueAt, zone)],
         [t.date, issuedAt && day(issuedAt, zone)],
         [t.period, period && `${day(period.from)} – ${day(period.to)}`],
         [t.seller, seller.name],
         [
           t.buyer,
           <>
-            {isManaged && of.accountId ? (
-              <a href={`/app/money/payers/${of.accountId}`}>{buyer.name}</a>
+            {isManaged && invoice.accountId ? (
+              <a href={`/app/money/payers/${invoice.accountId}`}>{buyer.name}</a>
             ) : (
               buyer.name
             )}
@@ -96,7 +103,7 @@ function About({ of, isManaged }: { of: Invoice; isManaged: boolean }): VNode {
         [
           t.subject,
           subject.type !== "invoice" && (
-            <a href={pathOf(subject) ?? ""}>{toSubject[subject.type]}</a>
+            <a href={pathOf(subject) ?? ""}>{subjectLinkLabels[subject.type]}</a>
           ),
         ],
         [t.note, note && <span class="prose">{note}</span>],
@@ -105,19 +112,19 @@ function About({ of, isManaged }: { of: Invoice; isManaged: boolean }): VNode {
   );
 }
 
-function Lines({ of }: { of: Invoice }): VNode {
-  const line = (text: string, amount: number, look = ""): VNode => (
-    <tr class={look}>
+function InvoiceLines({ of: invoice }: { of: Invoice }): VNode {
+  const renderLine = (text: string, amount: number, className = ""): VNode => (
+    <tr class={className}>
       <td>{text}</td>
-      <td class="figure-cell">{money(amount, of.currency)}</td>
+      <td class="figure-cell">{money(amount, invoice.currency)}</td>
     </tr>
   );
-  const percent = (rate: number): string =>
+  const formatPercent = (rate: number): string =>
     (rate / 10_000).toLocaleString(locale(), {
       style: "percent",
       maximumFractionDigits: 2,
     });
-  const isBegun = of.kind === "invoice" && of.paid + of.credited > 0;
+  const hasDeductions = invoice.kind === "invoice" && invoice.paid + invoice.credited > 0;
   return (
     <table class="table figures">
       <thead>
@@ -127,23 +134,29 @@ function Lines({ of }: { of: Invoice }): VNode {
         </tr>
       </thead>
       <tbody>
-        {of.lines.map(({ text, quantity, gross }) =>
-          line(
-            quantity === ONE
+        {invoice.lines.map(({ text, quantity, gross }) =>
+          renderLine(
+            quantity === QUANTITY_SCALE
               ? text
-              : `${(quantity / ONE).toLocaleString(locale())} × ${text}`,
+              : `${(quantity / QUANTITY_SCALE).toLocaleString(locale())} × ${text}`,
             gross,
           ),
         )}
-        {line(t.total, of.total, "fw-semibold")}
-        {of.taxes.map(
+        {renderLine(t.total, invoice.total, "fw-semibold")}
+        {invoice.taxes.map(
           ({ rate, tax }) =>
-            tax > 0 && line(t.tax({ rate: percent(rate) }), tax, "small"),
+            tax > 0 && renderLine(t.tax({ rate: formatPercent(rate) }), tax, "small"),
         )}
-        {isBegun && of.paid > of.writtenOff && line(t.paid, of.writtenOff - of.paid)}
-        {of.writtenOff > 0 && line(lineKinds.write_off, -of.writtenOff)}
-        {isBegun && of.credited > 0 && line(t.credited, -of.credited)}
-        {isBegun && isOwed(of) && line(t.rest, of.rest, "fw-semibold")}
+        {hasDeductions &&
+          invoice.paid > invoice.writtenOff &&
+          renderLine(t.paid, invoice.writtenOff - invoice.paid)}
+        {invoice.writtenOff > 0 && renderLine(lineKinds.write_off, -invoice.writtenOff)}
+        {hasDeductions &&
+          invoice.credited > 0 &&
+          renderLine(t.credited, -invoice.credited)}
+        {hasDeductions &&
+          isOwed(invoice) &&
+          renderLine(t.rest, invoice.rest, "fw-semibold")}
       </tbody>
     </table>
   );

@@ -1,40 +1,40 @@
-/** One's own balance and invoices, those to pay first. */
+/** The page with the user's own balance and invoices. Unpaid invoices are listed first. */
 import type { VNode } from "preact";
 import { useAll, useList } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
 import { Listed, Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
-import { Balance, InvoiceRows, InvoiceTabs, isOwed, UNPAID } from "./parts.tsx";
+import { Balance, InvoiceRows, InvoiceTabs, isOwed, UNPAID_STATUSES } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Invoices(): VNode {
   const { me, buildings } = usePerson();
   const accounts = useAll("/payer-accounts");
-  const unpaid = useAll("/invoices", {
-    query: { payerId: me.id, kind: "invoice", status: UNPAID },
+  const unpaidInvoices = useAll("/invoices", {
+    query: { payerId: me.id, kind: "invoice", status: UNPAID_STATUSES },
   });
-  const all = useList("/invoices", {
-    query: { payerId: me.id, status: [...UNPAID, "paid", "void"] },
+  const invoiceList = useList("/invoices", {
+    query: { payerId: me.id, status: [...UNPAID_STATUSES, "paid", "void"] },
   });
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
       <Loaded from={accounts}>
-        {(own) =>
-          own.map((one) => (
-            <Card key={one.id}>
+        {(ownAccounts) =>
+          ownAccounts.map((account) => (
+            <Card key={account.id}>
               <h2 class="h6 text-body-secondary mb-1">
-                {own.length > 1
-                  ? (buildings.find(({ id }) => id === one.buildingId)?.name ??
-                    one.address)
+                {ownAccounts.length > 1
+                  ? (buildings.find(({ id }) => id === account.buildingId)?.name ??
+                    account.address)
                   : t.balance}
               </h2>
-              <Balance of={one} />
+              <Balance of={account} />
             </Card>
           ))
         }
       </Loaded>
-      <Loaded from={unpaid}>
+      <Loaded from={unpaidInvoices}>
         {(items) =>
           items.length > 0 && (
             <>
@@ -48,14 +48,16 @@ export default function Invoices(): VNode {
           )
         }
       </Loaded>
-      <Listed from={all} empty={t.none}>
+      <Listed from={invoiceList} empty={t.none}>
         {(items) => {
-          const earlier = items.filter((one) => one.number && !isOwed(one));
+          const settledInvoices = items.filter(
+            (invoice) => invoice.number && !isOwed(invoice),
+          );
           return (
-            earlier.length > 0 && (
+            settledInvoices.length > 0 && (
               <>
                 <h2 class="h5">{t.earlier}</h2>
-                <InvoiceRows of={earlier} />
+                <InvoiceRows of={settledInvoices} />
               </>
             )
           );

@@ -1,24 +1,25 @@
-/** What a manager can do with an invoice. */
+/** The buttons for a manager's actions on an invoice, such as issuing it or recording a payment. */
 
 import type { VNode } from "preact";
 import { api, type Invoice } from "../api/api.ts";
 import { minorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Check, TextArea } from "../ui/fields.tsx";
-import { ClosedNotice } from "./closed-notice.tsx";
-import { AmountField, localDay, MoneyFields, moneyIn } from "./fields.tsx";
+import { ClosedPeriodNotice } from "./closed-notice.tsx";
+import { AmountField, MoneyFields, readMoneyFields, toLocalDay } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 import { WriteOff } from "./write-off.tsx";
 
-export function Managing({ of }: { of: Invoice }): VNode {
-  const { id, currency, accountId } = of;
-  const zone = useZones()(of.buildingId);
+export function ManagerActions({ of: invoice }: { of: Invoice }): VNode {
+  const { id, currency, accountId } = invoice;
+  const zone = useZones()(invoice.buildingId);
   const path = { id };
-  const creditable = of.kind === "invoice" && of.number ? of.total - of.credited : 0;
+  const creditableAmount =
+    invoice.kind === "invoice" && invoice.number ? invoice.total - invoice.credited : 0;
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
-      {of.status === "draft" && (
+      {invoice.status === "draft" && (
         <>
           <DialogButton
             title={t.issue}
@@ -37,18 +38,26 @@ export function Managing({ of }: { of: Invoice }): VNode {
           </DialogButton>
         </>
       )}
-      {isOwed(of) && (
+      {isOwed(invoice) && (
         <DialogButton
           title={t.record}
           explain={explain}
           onSubmit={(values) =>
-            api.post("/invoices/{id}/receipts", { path, body: moneyIn(values, currency) })
+            api.post("/invoices/{id}/receipts", {
+              path,
+              body: readMoneyFields(values, currency),
+            })
           }
         >
-          <MoneyFields currency={currency} zone={zone} initial={of.rest} most={of.rest} />
+          <MoneyFields
+            currency={currency}
+            zone={zone}
+            initial={invoice.rest}
+            most={invoice.rest}
+          />
         </DialogButton>
       )}
-      {creditable > 0 && (
+      {creditableAmount > 0 && (
         <DialogButton
           title={t.credit}
           explain={explain}
@@ -64,32 +73,40 @@ export function Managing({ of }: { of: Invoice }): VNode {
           }
         >
           <p>{t.creditHelp}</p>
-          <AmountField currency={currency} initial={creditable} most={creditable} />
+          <AmountField
+            currency={currency}
+            initial={creditableAmount}
+            most={creditableAmount}
+          />
           <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
           <Check name="isMistake" label={t.isMistake} initial />
-          <ClosedNotice on={of.issuedAt && localDay(of.issuedAt, zone)} />
+          <ClosedPeriodNotice
+            on={invoice.issuedAt && toLocalDay(invoice.issuedAt, zone)}
+          />
         </DialogButton>
       )}
-      {of.kind === "credit_note" && of.status === "issued" && !of.corrects && (
-        <DialogButton
-          title={t.reverseRefund}
-          explain={explain}
-          onSubmit={({ text }) =>
-            api.post("/invoices/{id}/credit-notes", {
-              path,
-              body: { reason: text("reason"), isMistake: true },
-            })
-          }
-        >
-          <p>{t.reverseRefundHelp}</p>
-          <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
-        </DialogButton>
-      )}
-      {accountId && isOwed(of) && (
+      {invoice.kind === "credit_note" &&
+        invoice.status === "issued" &&
+        !invoice.corrects && (
+          <DialogButton
+            title={t.reverseRefund}
+            explain={explain}
+            onSubmit={({ text }) =>
+              api.post("/invoices/{id}/credit-notes", {
+                path,
+                body: { reason: text("reason"), isMistake: true },
+              })
+            }
+          >
+            <p>{t.reverseRefundHelp}</p>
+            <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
+          </DialogButton>
+        )}
+      {accountId && isOwed(invoice) && (
         <WriteOff
           accountId={accountId}
           invoiceId={id}
-          open={of.rest}
+          open={invoice.rest}
           currency={currency}
           zone={zone}
         />
@@ -99,13 +116,16 @@ export function Managing({ of }: { of: Invoice }): VNode {
           {t.toAccount}
         </a>
       )}
-      {of.runId && (
-        <a class="btn btn-secondary" href={`/app/money/runs/${of.runId}`}>
+      {invoice.runId && (
+        <a class="btn btn-secondary" href={`/app/money/runs/${invoice.runId}`}>
           {t.toRun}
         </a>
       )}
-      {of.unitId && (
-        <a class="btn btn-secondary" href={`/app/people/${of.buildingId}/${of.unitId}`}>
+      {invoice.unitId && (
+        <a
+          class="btn btn-secondary"
+          href={`/app/people/${invoice.buildingId}/${invoice.unitId}`}
+        >
           {t.toFlat}
         </a>
       )}

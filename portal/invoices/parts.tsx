@@ -1,4 +1,4 @@
-/** What the views of payers and of managers share. */
+/** The components and helpers for invoices that the payers' and the managers' views share. */
 import type { VNode } from "preact";
 import type { Invoice, PayerAccount } from "../api/api.ts";
 import { day, money, withPeriod } from "../language/format.ts";
@@ -6,10 +6,10 @@ import { usePerson } from "../shell/person.ts";
 import { Badge, Facts, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
 import { lineKinds, statuses, t } from "./words.ts";
 
-export const UNPAID: Invoice["status"][] = ["issued", "partly_paid", "overdue"];
+export const UNPAID_STATUSES: Invoice["status"][] = ["issued", "partly_paid", "overdue"];
 
 export const isOwed = ({ kind, status, rest }: Invoice): boolean =>
-  kind === "invoice" && UNPAID.includes(status) && rest > 0;
+  kind === "invoice" && UNPAID_STATUSES.includes(status) && rest > 0;
 
 export const getSignedTotal = ({ kind, total }: Invoice): number =>
   kind === "credit_note" ? -total : total;
@@ -19,9 +19,13 @@ export function useZones(): (buildingId: string) => string | undefined {
   return (buildingId) => buildings.find(({ id }) => id === buildingId)?.timeZone;
 }
 
-/** In fours, as IBANs and references are printed. */
-export const grouped = (text: string): string =>
-  [...text].map((sign, at) => (at > 0 && at % 4 === 0 ? ` ${sign}` : sign)).join("");
+/** Inserts a space after every fourth character, as in a printed IBAN or payment reference: "DE89 3704 0044". */
+export const groupInFours = (text: string): string =>
+  [...text]
+    .map((character, index) =>
+      index > 0 && index % 4 === 0 ? ` ${character}` : character,
+    )
+    .join("");
 
 export const InvoiceTabs = (): VNode => (
   <Tabs
@@ -54,41 +58,49 @@ export function describeStatus({
   return rest === 0 && paid === writtenOff ? lineKinds.write_off : t.partlyWrittenOff;
 }
 
-export function Status({ of }: { of: Invoice }): VNode {
-  const tone = of.status === "paid" && of.writtenOff > 0 ? undefined : TONES[of.status];
+export function InvoiceStatus({ of: invoice }: { of: Invoice }): VNode {
+  const tone =
+    invoice.status === "paid" && invoice.writtenOff > 0
+      ? undefined
+      : TONES[invoice.status];
   return (
-    <Badge tone={of.kind === "credit_note" ? "info" : tone}>{describeStatus(of)}</Badge>
+    <Badge tone={invoice.kind === "credit_note" ? "info" : tone}>
+      {describeStatus(invoice)}
+    </Badge>
   );
 }
 
 export function InvoiceRows(props: { of: readonly Invoice[] }): VNode {
-  const zoneOf = useZones();
-  const when = (one: Invoice): string | null =>
-    isOwed(one) && one.dueAt
-      ? t.dueOn({ day: day(one.dueAt, zoneOf(one.buildingId)) })
-      : one.issuedAt && day(one.issuedAt, zoneOf(one.buildingId));
+  const findZone = useZones();
+  const describeDate = (invoice: Invoice): string | null =>
+    isOwed(invoice) && invoice.dueAt
+      ? t.dueOn({ day: day(invoice.dueAt, findZone(invoice.buildingId)) })
+      : invoice.issuedAt && day(invoice.issuedAt, findZone(invoice.buildingId));
   return (
     <Rows>
-      {props.of.map((one) => (
+      {props.of.map((invoice) => (
         <Row
-          key={one.id}
-          href={`/app/invoices/${one.id}`}
-          title={withPeriod(one.lines[0]?.text, one.period)}
+          key={invoice.id}
+          href={`/app/invoices/${invoice.id}`}
+          title={withPeriod(invoice.lines[0]?.text, invoice.period)}
           aside={
             <>
-              <Status of={one} />
+              <InvoiceStatus of={invoice} />
               <strong>
-                {money(isOwed(one) ? one.rest : getSignedTotal(one), one.currency)}
+                {money(
+                  isOwed(invoice) ? invoice.rest : getSignedTotal(invoice),
+                  invoice.currency,
+                )}
               </strong>
             </>
           }
         >
           {[
-            one.number,
-            when(one),
-            isOwed(one) &&
-              one.rest < one.total &&
-              t.restOf({ sum: money(one.total, one.currency) }),
+            invoice.number,
+            describeDate(invoice),
+            isOwed(invoice) &&
+              invoice.rest < invoice.total &&
+              t.restOf({ sum: money(invoice.total, invoice.currency) }),
           ]
             .filter(Boolean)
             .join(" · ")}
@@ -98,8 +110,11 @@ export function InvoiceRows(props: { of: readonly Invoice[] }): VNode {
   );
 }
 
-/** The balance in words, because a sign doesn't say who owes whom. */
-export const standing = (balance: number, currency: string): string =>
+/**
+ * Describes a balance as an amount to pay, as credit or as settled, because a plus or minus sign would not tell the
+ * reader who owes whom.
+ */
+export const describeBalance = (balance: number, currency: string): string =>
   balance === 0
     ? t.settled
     : (balance > 0 ? t.toPay : t.inCredit)({ sum: money(Math.abs(balance), currency) });
@@ -110,8 +125,10 @@ export function Balance({ of: { balances } }: { of: PayerAccount }): VNode {
     <>
       {balances.map(({ currency, balance, prepaid, overdue }) => (
         <div key={currency}>
-          {/* What is prepaid is the price of a job, and can't pay anything else. */}
-          <p class="fs-3 fw-semibold mb-0">{standing(balance + prepaid, currency)}</p>
+          {/* The prepaid amount is added back, because it is reserved for a marketplace job and can't pay other debts. */}
+          <p class="fs-3 fw-semibold mb-0">
+            {describeBalance(balance + prepaid, currency)}
+          </p>
           <Facts
             of={[
               [t.overdue, overdue > 0 && money(overdue, currency)],

@@ -1,4 +1,4 @@
-/** Statements of account for the year in the address, or for all time. */
+/** The statements of a payer's accounts. They cover the year in the URL, or all time if the URL has no year. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type AccountStatement, download, type PayerAccount } from "../api/api.ts";
@@ -9,25 +9,25 @@ import { ActionButton } from "../ui/button.tsx";
 import { Choice } from "../ui/choice.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
-import { standing } from "./parts.tsx";
+import { describeBalance } from "./parts.tsx";
 import { explain, lineKinds, t } from "./words.ts";
 
-/** As long as invoices are usually kept. */
-const YEARS = 10;
+/** The number of years that the user can choose from. Invoices are usually kept for this long. */
+const SELECTABLE_YEARS = 10;
 
-export function Statements({ of }: { of: readonly PayerAccount[] }): VNode {
-  const each = of.flatMap((account) =>
+export function Statements({ of: accounts }: { of: readonly PayerAccount[] }): VNode {
+  const statements = accounts.flatMap((account) =>
     (account.balances.length > 1 ? account.balances : [account.balances[0]]).map(
-      (one) => ({ account, currency: one?.currency }),
+      (balance) => ({ account, currency: balance?.currency }),
     ),
   );
   return (
     <>
-      {each.map(({ account, currency }) => (
+      {statements.map(({ account, currency }) => (
         <Card
           key={account.id + currency}
           title={
-            each.length > 1
+            statements.length > 1
               ? [account.address, currency].filter(Boolean).join(" · ")
               : t.statement
           }
@@ -52,9 +52,12 @@ function Statement({
     route,
   } = useLocation();
   const query = { currency, ...(year && { from: `${year}-01-01`, to: `${year}-12-31` }) };
-  const found = useApi("/payer-accounts/{id}/statement", { path: { id }, query });
-  const years = Array.from({ length: YEARS }, (_, ago) =>
-    String(new Date().getFullYear() - ago),
+  const statementQuery = useApi("/payer-accounts/{id}/statement", {
+    path: { id },
+    query,
+  });
+  const years = Array.from({ length: SELECTABLE_YEARS }, (_, yearsAgo) =>
+    String(new Date().getFullYear() - yearsAgo),
   );
   return (
     <>
@@ -62,7 +65,7 @@ function Statement({
         <Choice
           label={t.period}
           value={year}
-          choices={[["", t.allTime], ...years.map((one) => [one, one] as const)]}
+          choices={[["", t.allTime], ...years.map((choice) => [choice, choice] as const)]}
           onChange={(next) => route(next ? `${path}?year=${next}` : path, true)}
         />
         <ActionButton
@@ -82,12 +85,12 @@ function Statement({
           {t.pdf}
         </ActionButton>
       </div>
-      <Loaded from={found}>
-        {(one) =>
-          one.lines.length === 0 && one.closing === 0 ? (
+      <Loaded from={statementQuery}>
+        {(statement) =>
+          statement.lines.length === 0 && statement.closing === 0 ? (
             <p class="mb-0">{t.noLines}</p>
           ) : (
-            <Lines of={one} />
+            <StatementLines of={statement} />
           )
         }
       </Loaded>
@@ -95,7 +98,7 @@ function Statement({
   );
 }
 
-const Lines = ({
+const StatementLines = ({
   of: { from, opening, lines, closing, currency },
 }: {
   of: AccountStatement;
@@ -116,8 +119,8 @@ const Lines = ({
           <td class="figure-cell d-none d-sm-table-cell">{money(opening, currency)}</td>
         </tr>
       )}
-      {lines.map((line, at) => (
-        <tr key={at}>
+      {lines.map((line, index) => (
+        <tr key={index}>
           <td>
             {line.corrects
               ? t.undone({ what: lineKinds[line.corrects] })
@@ -144,7 +147,7 @@ const Lines = ({
     <tfoot>
       <tr>
         <td colSpan={3} class="text-end fw-semibold border-0">
-          {standing(closing, currency)}
+          {describeBalance(closing, currency)}
         </td>
       </tr>
     </tfoot>

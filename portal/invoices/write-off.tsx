@@ -8,7 +8,8 @@ import { InputError } from "../ui/problem.tsx";
 import { AmountField, DayField } from "./fields.tsx";
 import { explain, t } from "./words.ts";
 
-function nameLimit(error: unknown): never {
+/** Rethrows an error. If the write-off exceeded the debt, the new error tells the user the highest allowed amount. */
+function rethrowWithLimit(error: unknown): never {
   if (!(error instanceof ApiError) || error.code !== "WRITE_OFF_ABOVE_DEBT") throw error;
   const [{ amount, currency }] = error.problem.conflicts as [
     { amount: number; currency: string },
@@ -16,7 +17,9 @@ function nameLimit(error: unknown): never {
   throw new InputError(t.writeOffLimit({ sum: money(amount, currency) }));
 }
 
-/** Of one invoice, or else of the account's oldest debts. */
+/**
+ * A button that writes off a debt. It applies to the invoice `invoiceId`, or without one to the account's oldest debts.
+ */
 export function WriteOff(props: {
   accountId: string;
   invoiceId?: string;
@@ -24,7 +27,7 @@ export function WriteOff(props: {
   currency: string;
   zone: string | undefined;
 }): VNode {
-  const { accountId: id, invoiceId, open, currency, zone } = props;
+  const { accountId: id, invoiceId, open: openAmount, currency, zone } = props;
   return (
     <DialogButton
       title={t.writeOff}
@@ -42,11 +45,11 @@ export function WriteOff(props: {
               reason: text("reason"),
             },
           })
-          .catch(nameLimit)
+          .catch(rethrowWithLimit)
       }
     >
       <p>{t.writeOffHelp}</p>
-      <AmountField currency={currency} initial={open} most={open} />
+      <AmountField currency={currency} initial={openAmount} most={openAmount} />
       <DayField zone={zone} />
       <TextArea name="reason" label={t.reason} help={t.managersOnly} rows={2} />
     </DialogButton>

@@ -1,4 +1,4 @@
-/** Days (`2027-03-01`) and periods (`2027-03`, `2027-Q1`, `2027`), as the API names them. */
+/** Helpers for days (`2027-03-01`) and charging periods (`2027-03`, `2027-Q1`, `2027`) in the API's notation. */
 import type { ChargePlan } from "../api/api.ts";
 import { day } from "../language/format.ts";
 import { locale } from "../language/language.ts";
@@ -7,34 +7,41 @@ import { daysLater, firstOfMonth, partsOf } from "../language/period.ts";
 export { daysLater, firstOfMonth };
 
 type Interval = ChargePlan["interval"];
-const MONTHS = { month: 1, quarter: 3, year: 12 };
+const MONTHS_PER_INTERVAL = { month: 1, quarter: 3, year: 12 };
 
 export const endOfLastMonth = (today: string): string =>
   daysLater(firstOfMonth(today), -1);
 
-function periodOf(interval: Interval, of: string): string {
-  const [year, month] = partsOf(of);
+function toPeriod(interval: Interval, date: string): string {
+  const [year, month] = partsOf(date);
   if (interval === "quarter") return `${year}-Q${Math.ceil(month / 3)}`;
-  return interval === "year" ? String(year) : of.slice(0, 7);
+  return interval === "year" ? String(year) : date.slice(0, 7);
 }
 
-const AHEAD = 2;
-const BACK = 24;
+const FUTURE_PERIODS = 2;
+const PAST_PERIODS = 24;
 
-/** The plan's period that is nearest to today, and those around it, the latest first. */
-export function periodsOf(
+/**
+ * Returns the periods of a fee plan that the user can choose from, the latest first. `current` is the plan's period
+ * that is nearest to today. The list has up to 2 periods after it, and up to 24 before it.
+ */
+export function listPeriods(
   { interval, from, to }: ChargePlan,
   today: string,
 ): { current: string; all: string[] } {
-  const begun = today < from ? from : today;
-  const nearest = to !== null && to < begun ? to : begun;
-  const all = Array.from({ length: AHEAD + 1 + BACK }, (_, at) =>
-    periodOf(interval, firstOfMonth(nearest, (AHEAD - at) * MONTHS[interval])),
+  const notBeforeStart = today < from ? from : today;
+  const nearestDay = to !== null && to < notBeforeStart ? to : notBeforeStart;
+  const periods = Array.from({ length: FUTURE_PERIODS + 1 + PAST_PERIODS }, (_, index) =>
+    toPeriod(
+      interval,
+      firstOfMonth(nearestDay, (FUTURE_PERIODS - index) * MONTHS_PER_INTERVAL[interval]),
+    ),
   ).filter(
-    (one) =>
-      one >= periodOf(interval, from) && (to === null || one <= periodOf(interval, to)),
+    (period) =>
+      period >= toPeriod(interval, from) &&
+      (to === null || period <= toPeriod(interval, to)),
   );
-  return { current: periodOf(interval, nearest), all };
+  return { current: toPeriod(interval, nearestDay), all: periods };
 }
 
 function countMonthsBefore(period: string): number {
@@ -45,11 +52,11 @@ function countMonthsBefore(period: string): number {
   );
 }
 
-/** The one that begins last. */
+/** Returns the period that begins last. */
 export const findLatestPeriod = (periods: readonly string[]): string | undefined =>
   [...periods].sort((a, b) => countMonthsBefore(b) - countMonthsBefore(a))[0];
 
-export function periodName(period: string): string {
+export function formatPeriodName(period: string): string {
   const [year = "", part, date] = period.split("-");
   if (date) return day(period);
   if (!part) return year;

@@ -1,4 +1,4 @@
-/** Billing knows flats by their ids. */
+/** Provides the names of flats and links to them, because the billing API refers to flats by their ids. */
 import { Fragment, type VNode } from "preact";
 import { useAll } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
@@ -8,9 +8,14 @@ export interface Flat {
   unitName: string;
 }
 
-export const byName: Intl.Collator = new Intl.Collator(undefined, { numeric: true });
+export const nameCollator: Intl.Collator = new Intl.Collator(undefined, {
+  numeric: true,
+});
 
-/** @returns the building's flats in the order of their names, and a function that finds some of them */
+/**
+ * Loads the flats of the current building.
+ * @returns `all`, the flats sorted by name, and `find`, which looks flats up by their ids
+ */
 export function useFlats(): {
   all: Flat[];
   find(ids: readonly (string | undefined)[]): Flat[];
@@ -21,14 +26,14 @@ export function useFlats(): {
     { path: { id: building?.id ?? "" } },
     { enabled: isStaff },
   );
-  const all = data
+  const flats = data
     .map(({ id, name }) => ({ unitId: id, unitName: name }))
-    .sort((a, b) => byName.compare(a.unitName, b.unitName));
-  const byId = new Map(all.map((one) => [one.unitId, one]));
-  return { all, find: (ids) => ids.flatMap((id) => byId.get(id ?? "") ?? []) };
+    .sort((a, b) => nameCollator.compare(a.unitName, b.unitName));
+  const byId = new Map(flats.map((flat) => [flat.unitId, flat]));
+  return { all: flats, find: (ids) => ids.flatMap((id) => byId.get(id ?? "") ?? []) };
 }
 
-export const listNames = (flats: readonly Flat[]): string =>
+export const joinFlatNames = (flats: readonly Flat[]): string =>
   flats.map(({ unitName }) => unitName).join(", ");
 
 export function FlatLinks(props: {
@@ -39,9 +44,9 @@ export function FlatLinks(props: {
   const { building } = usePerson();
   return (
     <>
-      {props.of.map(({ unitId, unitName }, at) => (
+      {props.of.map(({ unitId, unitName }, index) => (
         <Fragment key={unitId}>
-          {at > 0 && ", "}
+          {index > 0 && ", "}
           <a
             class={props.class}
             href={`/app/people/${props.buildingId ?? building?.id}/${unitId}`}

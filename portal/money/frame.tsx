@@ -1,4 +1,4 @@
-/** What is around each step of the month. */
+/** The layout that all pages of the money section share: the title, the tabs and the loading of the billing settings. */
 import type { ComponentChildren, VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
@@ -29,48 +29,51 @@ export const useSettings = (id: string | undefined): Loadable<BillingSettings> =
     { enabled: id !== undefined },
   );
 
-/** The tabs that can show all buildings. */
-const FOR_ALL = ["fees", "bank", "transfers", "payers"] as const;
+/** The tabs that also have a view of all buildings together. */
+const ALL_BUILDINGS_TABS = ["fees", "bank", "transfers", "payers"] as const;
 
 const toPath = (name: string): string =>
   name === "month" ? "/app/money" : `/app/money/${name}`;
 
-/** The settings are for managers only, so anybody else sees one refusal and no form. */
-export function Frame({
+/**
+ * Renders a page of the money section, and shows its content once the billing settings have loaded. Only managers may
+ * read the settings, so other users see a single error and no form.
+ */
+export function MoneyPage({
   wide,
-  everywhere,
+  everywhere: allBuildingsView,
   printTitle,
   children,
 }: {
-  /** For tables. */
+  /** Whether the content uses the full width, as tables need. */
   wide?: boolean;
-  /** What the tab shows for all buildings. */
+  /** The content to show when the user has selected all buildings instead of one. */
   everywhere?: VNode;
   printTitle?: string | undefined;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {
   const { isEverywhere, link } = useScope();
   const { id } = useBuilding();
-  const forAll = isEverywhere ? everywhere : undefined;
-  const settings = useSettings(forAll ? undefined : id);
+  const activeAllBuildingsView = isEverywhere ? allBuildingsView : undefined;
+  const settings = useSettings(activeAllBuildingsView ? undefined : id);
   return (
     <Page
       title={t.money}
       printTitle={printTitle}
       wide
-      actions={<ScopeSwitch otherPath={everywhere ? undefined : toPath("fees")} />}
+      actions={<ScopeSwitch otherPath={allBuildingsView ? undefined : toPath("fees")} />}
     >
       <Tabs
         label={t.money}
         of={
-          forAll
-            ? FOR_ALL.map((name) => [link(toPath(name)), tabs[name]])
+          activeAllBuildingsView
+            ? ALL_BUILDINGS_TABS.map((name) => [link(toPath(name)), tabs[name]])
             : TABS.filter((name) => installed.marketplace || name !== "providers").map(
                 (name) => [toPath(name), tabs[name]],
               )
         }
       />
-      {forAll ?? (
+      {activeAllBuildingsView ?? (
         <div class={wide ? "" : "page"}>
           <Loaded from={settings}>{children}</Loaded>
         </div>

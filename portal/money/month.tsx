@@ -1,25 +1,25 @@
-/** The month's work in order, and how far each step is. */
+/** The start page of the money section. It lists a manager's monthly tasks in order, each with its progress. */
 
 import type { VNode } from "preact";
 import type { BankStatement, BillingSettings, ChargeRun } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { today } from "../invoices/fields.tsx";
+import { getToday } from "../invoices/fields.tsx";
 import { day, money } from "../language/format.ts";
 import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
 import { t as toDo } from "../overview/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
-import { findLatestPeriod, periodName } from "./calendar.ts";
-import { Frame } from "./frame.tsx";
+import { findLatestPeriod, formatPeriodName } from "./calendar.ts";
+import { MoneyPage } from "./frame.tsx";
 import { t as linking } from "./payers/link-words.ts";
 import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
-import { SplitNotice } from "./payers/split-accounts.tsx";
+import { SplitAccountsNotice } from "./payers/split-accounts.tsx";
 import { t as fields } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
 export default function Month(): VNode {
-  return <Frame>{(settings) => <Steps settings={settings} />}</Frame>;
+  return <MoneyPage>{(settings) => <Steps settings={settings} />}</MoneyPage>;
 }
 
 function Steps({ settings }: { settings: BillingSettings }): VNode {
@@ -32,14 +32,16 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   const corrections =
     useApi("/buildings/{id}/fee-corrections", { path }).data?.corrections ?? [];
   const failedPayouts = overview.data?.items[0]?.money?.failedPayouts ?? 0;
-  const missing = (["ownerName", "country", "iban", "currency"] as const).filter(
+  const missingSettings = (["ownerName", "country", "iban", "currency"] as const).filter(
     (name) => !settings[name],
   );
   return (
     <>
-      {missing.length > 0 && (
+      {missingSettings.length > 0 && (
         <div class="alert alert-warning">
-          <p>{t.missing({ names: missing.map((name) => fields[name]).join(", ") })}</p>
+          <p>
+            {t.missing({ names: missingSettings.map((name) => fields[name]).join(", ") })}
+          </p>
           <a class="btn btn-primary" href="/app/money/settings">
             {t.toSettings}
           </a>
@@ -52,7 +54,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
-      <SplitNotice />
+      <SplitAccountsNotice />
       <WaitingReminders buildingId={id} />
       <DueLetters />
       {failedPayouts > 0 && (
@@ -72,14 +74,14 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       <Loaded from={overview}>
         {({ items: [figures] }) => (
           <Loaded from={runs}>
-            {(made) => (
+            {(runPage) => (
               <Loaded from={statements}>
-                {(read) =>
+                {(statementPage) =>
                   figures?.money ? (
                     <StepRows
                       figures={figures.money}
-                      runs={made.items}
-                      statements={read.items}
+                      runs={runPage.items}
+                      statements={statementPage.items}
                       settings={settings}
                     />
                   ) : (
@@ -95,33 +97,39 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
   );
 }
 
-type Money = NonNullable<Figures["money"]>;
+type MoneyFigures = NonNullable<Figures["money"]>;
 
-function describeFees({ uncharged: [next] }: Money, runs: readonly ChargeRun[]): string {
+function describeFees(
+  { uncharged: [next] }: MoneyFigures,
+  runs: readonly ChargeRun[],
+): string {
   const drafts = runs.reduce((sum, run) => sum + run.drafts, 0);
   if (drafts > 0) return t.drafts({ count: drafts });
-  if (next) return t.uncharged({ name: next.name, period: periodName(next.period) });
-  const last = findLatestPeriod(
+  if (next)
+    return t.uncharged({ name: next.name, period: formatPeriodName(next.period) });
+  const lastPeriod = findLatestPeriod(
     runs
       .filter(({ imported, issued, credited }) => !imported && issued > credited)
       .map(({ period }) => period),
   );
-  return last ? t.lastCharged({ period: periodName(last) }) : t.neverCharged;
+  return lastPeriod
+    ? t.lastCharged({ period: formatPeriodName(lastPeriod) })
+    : t.neverCharged;
 }
 
 function describeArrears(
-  { currencies }: Money,
+  { currencies }: MoneyFigures,
   { reminderDays }: BillingSettings,
 ): string {
   const sums = currencies
-    .filter((one) => sumOverdue(one) > 0)
-    .map((one) => money(sumOverdue(one), one.currency));
+    .filter((totals) => sumOverdue(totals) > 0)
+    .map((totals) => money(sumOverdue(totals), totals.currency));
   const text = sums.length > 0 ? t.overdue({ sum: sums.join(", ") }) : t.noneOverdue;
   return reminderDays.length > 0 ? text : `${text} ${t.noReminders}`;
 }
 
 function StepRows(props: {
-  figures: Money;
+  figures: MoneyFigures;
   runs: readonly ChargeRun[];
   statements: readonly BankStatement[];
   settings: BillingSettings;
@@ -129,23 +137,28 @@ function StepRows(props: {
   const { figures, runs, statements, settings } = props;
   const { timeZone } = useBuilding();
   const { openTransfers, closedUntil } = figures;
-  const waiting = findWaitingSteps(figures, today(timeZone));
-  const last = statements.find(({ withdrawal }) => !withdrawal);
+  const waitingSteps = findWaitingSteps(figures, getToday(timeZone));
+  const lastStatement = statements.find(({ withdrawal }) => !withdrawal);
   const rows = [
     ["fees", describeFees(figures, runs)],
-    ["bank", last ? t.lastRead({ day: day(last.createdAt, timeZone) }) : t.neverRead],
+    [
+      "bank",
+      lastStatement
+        ? t.lastRead({ day: day(lastStatement.createdAt, timeZone) })
+        : t.neverRead,
+    ],
     ["transfers", openTransfers > 0 ? t.waiting({ count: openTransfers }) : t.noneWaits],
     ["payers", describeArrears(figures, settings)],
     ["books", closedUntil ? t.closedUntil({ day: day(closedUntil) }) : t.neverClosed],
   ] as const;
   return (
     <Rows>
-      {rows.map(([name, text], at) => (
+      {rows.map(([name, text], index) => (
         <Row
           key={name}
-          title={`${at + 1}. ${steps[name]}`}
+          title={`${index + 1}. ${steps[name]}`}
           href={`/app/money/${name}`}
-          aside={waiting[name] && <Badge tone="warning">{t.toDo}</Badge>}
+          aside={waitingSteps[name] && <Badge tone="warning">{t.toDo}</Badge>}
         >
           {text}
         </Row>

@@ -2,6 +2,6 @@ import { texts } from "../language/texts.ts";
 
 export const tabs = texts("money/tabs");
 
-/** In the order of the month. */
+/** The titles of a manager's monthly tasks, in the order in which they are done. */
 export const steps = texts("money/steps");
 export const t = texts("money");

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { money } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { periodName } from "../money/calendar.ts";
+import { formatPeriodName } from "../money/calendar.ts";
 import { NoDebtors } from "../money/payers/no-debtors.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
@@ -166,7 +166,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
           { name: t.received, color: "--accent" },
         ]}
         groups={months.map(({ month, charged, received }) => ({
-          name: periodName(month),
+          name: formatPeriodName(month),
           tick: new Date(month).toLocaleDateString(locale(), {
             month: "short",
             timeZone: "UTC",

@@ -6,7 +6,7 @@ import { type Answer, api, type Building } from "../api/api.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { day } from "../language/format.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
-import { periodName } from "../money/calendar.ts";
+import { formatPeriodName } from "../money/calendar.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Loaded } from "../ui/loaded.tsx";
@@ -52,7 +52,7 @@ export default function Receivables(): VNode {
     (!currency || row.currency === currency) &&
     (!age || (age === "overdue" ? row.age !== "not_due" : row.age === age));
   const title = month
-    ? t.invoicesFor({ month: periodName(month) })
+    ? t.invoicesFor({ month: formatPeriodName(month) })
     : [age ? t.overdueAmounts : t.unpaidAmounts, ages[age as Row["age"]]]
         .filter(Boolean)
         .join(": ");

@@ -1,4 +1,4 @@
-/** A building's or a provider's own account at the payment provider. */
+/** Shows and sets up the account that a building or a tradesperson has at the payment provider, such as Stripe. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -9,68 +9,79 @@ import { inCurrentBuilding } from "../shell/router.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
-import { usePatience } from "./patience.ts";
-import { connected, explain, onboarding } from "./words.ts";
+import { usePollingWindow } from "./patience.ts";
+import { accountStatuses, explain, onboarding } from "./words.ts";
 
 const TONES = { onboarding: "warning", active: "success", restricted: "danger" } as const;
 
 interface Props {
-  /** Absent: the account of the person, who is a provider. */
+  /** The building that owns the account. If it is absent, the account belongs to the logged-in tradesperson. */
   buildingId?: string;
   title: string;
-  /** Where the money goes without an account. */
+  /** The text that explains where the money goes while there is no account. */
   without: string;
-  /** Where it goes, by the account's status. */
+  /** The texts that explain where the money goes, one for each status of the account. */
   help: Readonly<Record<ConnectedAccount["status"], string>>;
 }
 
-export function OwnAccount({ buildingId, title, without, help }: Props): VNode | null {
+export function ConnectedAccountCard({
+  buildingId,
+  title,
+  without: noAccountHelp,
+  help,
+}: Props): VNode | null {
   const path = { id: buildingId ?? "" };
-  const { path: address, query } = useLocation();
-  const isAwaited = usePatience(path.id) && query.from === "provider";
+  const { path: currentPath, query } = useLocation();
+  const shouldPoll = usePollingWindow(path.id) && query.from === "provider";
   const pollWhile = ({ status }: ConnectedAccount): boolean =>
-    isAwaited && status !== "active";
-  const ofBuilding = useApi(
+    shouldPoll && status !== "active";
+  const buildingQuery = useApi(
     "/buildings/{id}/connected-account",
     { path },
     { pollWhile, enabled: Boolean(buildingId) },
   );
-  const ofPerson = useApi("/connected-account", {}, { pollWhile, enabled: !buildingId });
-  const found = buildingId ? ofBuilding : ofPerson;
-  const refusal = found.error instanceof ApiError ? found.error : undefined;
+  const personQuery = useApi(
+    "/connected-account",
+    {},
+    { pollWhile, enabled: !buildingId },
+  );
+  const accountQuery = buildingId ? buildingQuery : personQuery;
+  const apiError =
+    accountQuery.error instanceof ApiError ? accountQuery.error : undefined;
 
   async function onboard(): Promise<void> {
     const body = {
-      returnUrl: `${location.origin}${inCurrentBuilding(address)}?from=provider`,
+      returnUrl: `${location.origin}${inCurrentBuilding(currentPath)}?from=provider`,
     };
     const { url } = await (buildingId
       ? api.post("/buildings/{id}/connected-account/onboarding", { path, body })
       : api.post("/connected-account/onboarding", { body }));
     location.assign(url);
   }
-  const button = (text: string): VNode => (
+  const renderButton = (text: string): VNode => (
     <ActionButton explain={explain} onClick={onboard}>
       {text}
     </ActionButton>
   );
 
-  if (refusal?.code === "CONNECT_OFF") return null;
+  if (apiError?.code === "CONNECT_OFF") return null;
   return (
     <Card title={title}>
-      {refusal?.status === 404 ? (
+      {apiError?.status === 404 ? (
         <>
-          <p>{without}</p>
-          {button(onboarding.openAccount)}
+          <p>{noAccountHelp}</p>
+          {renderButton(onboarding.openAccount)}
         </>
       ) : (
-        <Loaded from={found}>
+        <Loaded from={accountQuery}>
           {({ status, missing }) => (
             <>
               <p role="status">
-                <Badge tone={TONES[status]}>{connected[status]}</Badge> {help[status]}{" "}
-                {missing.length > 0 && onboarding.needsMore}
+                <Badge tone={TONES[status]}>{accountStatuses[status]}</Badge>{" "}
+                {help[status]} {missing.length > 0 && onboarding.needsMore}
               </p>
-              {(status !== "active" || missing.length > 0) && button(onboarding.continue)}
+              {(status !== "active" || missing.length > 0) &&
+                renderButton(onboarding.continue)}
             </>
           )}
         </Loaded>

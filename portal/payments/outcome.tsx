@@ -1,4 +1,4 @@
-/** What has become of a payment. */
+/** Shows the result of a payment: whether it is being processed, has failed or has succeeded, and any refunds. */
 import type { VNode } from "preact";
 import type { Payment } from "../api/api.ts";
 import { useAll } from "../api/hooks.ts";
@@ -8,9 +8,15 @@ import { failures, refunds, t } from "./words.ts";
 export const isOpen = ({ status }: Payment): boolean =>
   status === "initiated" || status === "requires_action";
 
-export function Outcome({ of, zone }: { of: Payment; zone: string | undefined }): VNode {
-  const { id, status, paidAt, failure, returnedAmount, currency } = of;
-  const paidBack = useAll(
+export function PaymentOutcome({
+  of: payment,
+  zone,
+}: {
+  of: Payment;
+  zone: string | undefined;
+}): VNode {
+  const { id, status, paidAt, failure, returnedAmount, currency } = payment;
+  const refundsQuery = useAll(
     "/payments/{id}/refunds",
     { path: { id } },
     { enabled: status === "succeeded" },
@@ -30,15 +36,15 @@ export function Outcome({ of, zone }: { of: Payment; zone: string | undefined })
         </p>
       ) : (
         <p class="alert alert-success">
-          {t.paid({ at: moment(paidAt ?? of.updatedAt, zone) })}
+          {t.paid({ at: moment(paidAt ?? payment.updatedAt, zone) })}
         </p>
       )}
-      {paidBack.data?.map((one) => (
+      {refundsQuery.data?.map((refund) => (
         <p
-          key={one.id}
-          class={`alert alert-${one.status === "failed" ? "warning" : "info"}`}
+          key={refund.id}
+          class={`alert alert-${refund.status === "failed" ? "warning" : "info"}`}
         >
-          {refunds[one.status]({ sum: money(one.amount, currency) })}
+          {refunds[refund.status]({ sum: money(refund.amount, currency) })}
         </p>
       ))}
     </>

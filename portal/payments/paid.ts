@@ -1,9 +1,9 @@
 import { useApi } from "../api/hooks.ts";
 
 /**
- * Whether a booking or job that still waits for its payment has been paid. Billing knows it first, by minutes if the other
- * service is paused.
- * @param subjectId of the booking, or of the job's quote
+ * Returns whether a booking or job has been paid although its own status still says that it waits for payment. The
+ * billing service learns of a payment first, and is minutes ahead if the other service is paused.
+ * @param subjectId the id of the booking, or of the job's quote
  */
 export function useIsPaid(subjectId: string, isWaiting: boolean): boolean {
   const { data } = useApi("/payments", { query: { subjectId } }, { enabled: isWaiting });

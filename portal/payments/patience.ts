@@ -1,15 +1,18 @@
 import { useEffect, useState } from "preact/hooks";
 
-/** Longer than a lost webhook takes to be noticed. */
-const PATIENCE_MS = 90_000;
+/** How long a page polls for a result from the payment provider. The server notices a lost webhook within this time. */
+const POLLING_WINDOW_MS = 90_000;
 
-/** Whether it is still worth asking for what a payment provider reports. The time begins anew when `since` changes. */
-export function usePatience(since: unknown): boolean {
-  const [isPatient, setPatient] = useState(true);
+/**
+ * Returns true for 90 seconds, during which the caller should poll for a result from the payment provider. The time
+ * restarts when `resetKey` changes.
+ */
+export function usePollingWindow(resetKey: unknown): boolean {
+  const [shouldPoll, setShouldPoll] = useState(true);
   useEffect(() => {
-    setPatient(true);
-    const timer = setTimeout(() => setPatient(false), PATIENCE_MS);
+    setShouldPoll(true);
+    const timer = setTimeout(() => setShouldPoll(false), POLLING_WINDOW_MS);
     return () => clearTimeout(timer);
-  }, [since]);
-  return isPatient;
+  }, [resetKey]);
+  return shouldPoll;
 }

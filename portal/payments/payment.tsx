@@ -1,4 +1,7 @@
-/** Pays a payment, whatever it is for. Only the API's status counts as paid, never the provider's redirection. */
+/**
+ * The page on which a user pays for a booking, a quote or an invoice. A payment counts as paid only when the API says
+ * so, never because of the payment provider's redirect.
+ */
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -14,67 +17,71 @@ import { ActionButton, Spinner } from "../ui/button.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { isOpen, Outcome } from "./outcome.tsx";
-import { usePatience } from "./patience.ts";
+import { isOpen, PaymentOutcome } from "./outcome.tsx";
+import { usePollingWindow } from "./patience.ts";
 import { RefundButton } from "./refund.tsx";
 import { StripeForm } from "./stripe-form.tsx";
-import { explain, t, toSubject } from "./words.ts";
+import { explain, subjectLinkLabels, t } from "./words.ts";
 
-export default function OnePayment({ id }: { id: string }): VNode {
+export default function PaymentPage({ id }: { id: string }): VNode {
   const { query, path, route } = useLocation();
-  // In the address, as the provider's pages put it there.
+  // The payment provider adds `redirect_status` to the URL when it sends the payer back to this page.
   const isSent = ["succeeded", "processing"].includes(query.redirect_status ?? "");
-  const hasLeft = query.redirect_status === "failed";
-  const isPatient = usePatience(isSent);
-  const found = useApi(
+  const hasReturnedUnpaid = query.redirect_status === "failed";
+  const shouldPoll = usePollingWindow(isSent);
+  const paymentQuery = useApi(
     "/payments/{id}",
     { path: { id } },
     {
-      // The payer may be back before the provider has told us of a declined card.
-      pollWhile: (one) =>
-        isPatient &&
-        (one.status === "processing" ||
-          (isOpen(one) && (isSent || (hasLeft && !one.failure)))),
+      // Also polls after a failed attempt, because the payer may be back before the provider has reported the declined
+      // card.
+      pollWhile: (payment) =>
+        shouldPoll &&
+        (payment.status === "processing" ||
+          (isOpen(payment) && (isSent || (hasReturnedUnpaid && !payment.failure)))),
     },
   );
-  // The subject changes with its payment, which the stream does not announce.
-  const isOver = found.data !== undefined && !isOpen(found.data);
+  // When the payment finishes, the page's data are reloaded. The paid booking, quote or invoice changes too, and the
+  // live update stream doesn't report that.
+  const isFinished = paymentQuery.data !== undefined && !isOpen(paymentQuery.data);
   useEffect(() => {
-    if (isOver) void readAgain();
-  }, [found.data?.status]);
+    if (isFinished) void readAgain();
+  }, [paymentQuery.data?.status]);
   const { me, buildings } = usePerson();
-  const back = found.data && pathOf(found.data.subject);
-  const zone = buildings.find((one) => one.id === found.data?.buildingId)?.timeZone;
+  const backPath = paymentQuery.data && pathOf(paymentQuery.data.subject);
+  const zone = buildings.find(
+    (building) => building.id === paymentQuery.data?.buildingId,
+  )?.timeZone;
   return (
-    <Page title={t.payment} {...(back && { back })}>
-      <Loaded from={found}>
-        {(one) => (
+    <Page title={t.payment} {...(backPath && { back: backPath })}>
+      <Loaded from={paymentQuery}>
+        {(payment) => (
           <Card>
-            <Purchase of={one} zone={zone} />
+            <Purchase of={payment} zone={zone} />
             <div role="status">
-              {isOpen(one) && isSent && (
+              {isOpen(payment) && isSent && (
                 <p class="alert alert-info">
-                  {isPatient && <Spinner />} {isPatient ? t.confirming : t.unconfirmed}
+                  {shouldPoll && <Spinner />} {shouldPoll ? t.confirming : t.unconfirmed}
                 </p>
               )}
-              {!isOpen(one) && <Outcome of={one} zone={zone} />}
+              {!isOpen(payment) && <PaymentOutcome of={payment} zone={zone} />}
             </div>
-            {isOpen(one) && !isSent && one.expiresAt && (
-              <p>{t.payUntil({ at: moment(one.expiresAt, zone) })}</p>
+            {isOpen(payment) && !isSent && payment.expiresAt && (
+              <p>{t.payUntil({ at: moment(payment.expiresAt, zone) })}</p>
             )}
-            {isOpen(one) && !isSent && one.payerId === me.id ? (
-              <Pay
-                of={one}
-                hasLeft={hasLeft}
+            {isOpen(payment) && !isSent && payment.payerId === me.id ? (
+              <PayButton
+                of={payment}
+                hasLeft={hasReturnedUnpaid}
                 onSent={() => route(`${path}?redirect_status=processing`, true)}
               />
             ) : (
               <>
-                {isOpen(one) && !isSent && <p>{t.unpaid}</p>}
-                <a class="btn btn-primary" href={back ?? ""}>
-                  {toSubject[one.subject.type]}
+                {isOpen(payment) && !isSent && <p>{t.unpaid}</p>}
+                <a class="btn btn-primary" href={backPath ?? ""}>
+                  {subjectLinkLabels[payment.subject.type]}
                 </a>{" "}
-                {manages(me, one.buildingId) && <RefundButton of={one} />}{" "}
+                {manages(me, payment.buildingId) && <RefundButton of={payment} />}{" "}
               </>
             )}
           </Card>
@@ -84,8 +91,14 @@ export default function OnePayment({ id }: { id: string }): VNode {
   );
 }
 
-function Purchase({ of, zone }: { of: Payment; zone: string | undefined }): VNode {
-  const { type, id } = of.subject;
+function Purchase({
+  of: payment,
+  zone,
+}: {
+  of: Payment;
+  zone: string | undefined;
+}): VNode {
+  const { type, id } = payment.subject;
   const input = { path: { id } };
   const booking = useApi("/bookings/{id}", input, { enabled: type === "booking" }).data;
   const quote = useApi("/quotes/{id}", input, { enabled: type === "quote" }).data;
@@ -99,28 +112,29 @@ function Purchase({ of, zone }: { of: Payment; zone: string | undefined }): VNod
             `${withPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
           "\u00a0"}
       </p>
-      <p class="fs-1 fw-semibold mb-0">{money(of.amount, of.currency)}</p>
-      {booking && isOpen(of) && <RefundTerms {...booking} timeZone={zone} />}
+      <p class="fs-1 fw-semibold mb-0">{money(payment.amount, payment.currency)}</p>
+      {booking && isOpen(payment) && <RefundTerms {...booking} timeZone={zone} />}
     </div>
   );
 }
 
-function Pay(props: { of: Payment; hasLeft: boolean; onSent: () => void }): VNode {
+function PayButton(props: { of: Payment; hasLeft: boolean; onSent: () => void }): VNode {
   const { id, failure } = props.of;
-  const [begun, setBegun] = useState<BegunPayment>();
+  const [begunPayment, setBegunPayment] = useState<BegunPayment>();
   const returnUrl = `${location.origin}/app/payments/${id}`;
 
   async function begin(): Promise<void> {
-    const answer = await api.post("/payments/{id}/confirm", { path: { id } });
-    if (answer.payUrl) {
-      const page = new URL(answer.payUrl);
+    const response = await api.post("/payments/{id}/confirm", { path: { id } });
+    if (response.payUrl) {
+      const page = new URL(response.payUrl);
       page.searchParams.set("return_url", returnUrl);
       location.assign(page);
-    } else if (answer.publishableKey) setBegun(answer);
+    } else if (response.publishableKey) setBegunPayment(response);
     else throw new InputError(explain.PAYMENTS_OFF);
   }
 
-  if (begun) return <StripeForm of={begun} returnUrl={returnUrl} onSent={props.onSent} />;
+  if (begunPayment)
+    return <StripeForm of={begunPayment} returnUrl={returnUrl} onSent={props.onSent} />;
   return (
     <>
       {(failure || props.hasLeft) && (

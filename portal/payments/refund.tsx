@@ -1,4 +1,4 @@
-/** A manager sends a card payment back, whole or in part. */
+/** Lets a manager refund a card payment, in full or in part. */
 
 import type { VNode } from "preact";
 import { api, type Invoice, type Payment } from "../api/api.ts";
@@ -10,15 +10,17 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
 import { Loaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
-import { usePatience } from "./patience.ts";
+import { usePollingWindow } from "./patience.ts";
 
 const t = texts("payments/refunding");
 const statuses = texts("payments/refunding/statuses");
 const reasons = texts("payments/refunding/reasons");
 const explain = texts("payments/refunding/explain");
 
-/** Warns the manager not to pay by hand what the payer gets anyway. */
-function RefundsToCome({ of: { id, currency } }: { of: Payment }): VNode {
+/**
+ * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
+ */
+function UpcomingRefunds({ of: { id, currency } }: { of: Payment }): VNode {
   return (
     <Loaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay }) => (
@@ -39,10 +41,11 @@ function RefundsToCome({ of: { id, currency } }: { of: Payment }): VNode {
   );
 }
 
-export function RefundButton({ of }: { of: Payment }): VNode | null {
-  const { id, version, currency } = of;
-  const rest = of.amount - of.refundedAmount - (of.returnedAmount ?? 0);
-  if (of.status !== "succeeded" || rest <= 0) return null;
+export function RefundButton({ of: payment }: { of: Payment }): VNode | null {
+  const { id, version, currency } = payment;
+  const refundableAmount =
+    payment.amount - payment.refundedAmount - (payment.returnedAmount ?? 0);
+  if (payment.status !== "succeeded" || refundableAmount <= 0) return null;
   return (
     <DialogButton
       title={t.refund}
@@ -60,8 +63,12 @@ export function RefundButton({ of }: { of: Payment }): VNode | null {
       }
     >
       <p>{t.help}</p>
-      <RefundsToCome of={of} />
-      <AmountField currency={currency} initial={rest} most={rest} />
+      <UpcomingRefunds of={payment} />
+      <AmountField
+        currency={currency}
+        initial={refundableAmount}
+        most={refundableAmount}
+      />
       <Select
         name="reason"
         label={t.reason}
@@ -71,16 +78,19 @@ export function RefundButton({ of }: { of: Payment }): VNode | null {
   );
 }
 
-/** Reads the refunds and the invoice again until the money is sent and the credit note is issued. */
+/**
+ * Lists a payment's refunds. It polls the refunds and the invoice until the money has been sent and the credit note has
+ * been issued.
+ */
 function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
-  const isPatient = usePatience(true);
+  const shouldPoll = usePollingWindow(true);
   const { items = [] } =
     useApi(
       "/payments/{id}/refunds",
       { path: { id } },
       {
         pollWhile: (page) =>
-          isPatient && page.items.some(({ status }) => status === "pending"),
+          shouldPoll && page.items.some(({ status }) => status === "pending"),
       },
     ).data ?? {};
   useApi(
@@ -88,14 +98,14 @@ function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
     { path: { id: invoiceId } },
     {
       pollWhile: ({ updatedAt }) =>
-        isPatient && items.some(({ createdAt }) => createdAt > updatedAt),
+        shouldPoll && items.some(({ createdAt }) => createdAt > updatedAt),
     },
   );
   return (
     <>
-      {items.map((one) => (
-        <div key={one.id}>
-          {statuses[one.status]({ sum: money(one.amount, one.currency) })}
+      {items.map((refund) => (
+        <div key={refund.id}>
+          {statuses[refund.status]({ sum: money(refund.amount, refund.currency) })}
         </div>
       ))}
     </>
@@ -103,7 +113,7 @@ function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
 }
 
 export function CardPayments({
-  of,
+  of: invoice,
   zone,
 }: {
   of: Invoice;
@@ -112,7 +122,7 @@ export function CardPayments({
   return (
     <Loaded
       from={useAll("/payments", {
-        query: { subjectId: of.subject.id, status: "succeeded" },
+        query: { subjectId: invoice.subject.id, status: "succeeded" },
       })}
     >
       {(items) =>
@@ -120,19 +130,23 @@ export function CardPayments({
           <>
             <h2 class="h5">{t.payments}</h2>
             <Rows>
-              {items.map((one) => (
+              {items.map((payment) => (
                 <Row
-                  key={one.id}
+                  key={payment.id}
                   title={
-                    <a href={`/app/payments/${one.id}`}>
-                      {money(one.amount, one.currency)}
+                    <a href={`/app/payments/${payment.id}`}>
+                      {money(payment.amount, payment.currency)}
                     </a>
                   }
-                  aside={<RefundButton of={one} />}
+                  aside={<RefundButton of={payment} />}
                 >
-                  {moment(one.paidAt ?? one.createdAt, zone)}
-                  {one.refundedAmount > 0 && (
-                    <Refunds key={one.refundedAmount} id={one.id} invoiceId={of.id} />
+                  {moment(payment.paidAt ?? payment.createdAt, zone)}
+                  {payment.refundedAmount > 0 && (
+                    <Refunds
+                      key={payment.refundedAmount}
+                      id={payment.id}
+                      invoiceId={invoice.id}
+                    />
                   )}
                 </Row>
               ))}

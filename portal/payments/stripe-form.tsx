@@ -1,4 +1,7 @@
-/** Stripe's Payment Element. Card details stay in its frame. */
+/**
+ * The payment form, built on Stripe's Payment Element. Card details are typed into Stripe's iframe and never reach the
+ * portal.
+ */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { BegunPayment } from "../api/api.ts";
@@ -17,20 +20,20 @@ export function StripeForm(props: {
   onSent: () => void;
 }): VNode {
   const { publishableKey, clientSecret, connectedAccount, amount, currency } = props.of;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<
     "loading" | "failed" | { stripe: Stripe; elements: Elements }
   >("loading");
-  const [tries, setTries] = useState(0);
+  const [retryCount, setRetryCount] = useState(0);
 
   useEffect(() => {
     let element: PaymentElement | undefined;
     async function mount(): Promise<void> {
-      const create = await loadStripe();
-      if (!place.current) return;
-      const stripe = create(publishableKey ?? "", {
+      const createStripe = await loadStripe();
+      if (!container.current) return;
+      const stripe = createStripe(publishableKey ?? "", {
         ...(connectedAccount && { stripeAccount: connectedAccount }),
-        // Stripe has no Ukrainian.
+        // Stripe's form is not available in Ukrainian, so every language but German gets English.
         locale: language() === "de" ? "de" : "en",
       });
       const isDark = document.documentElement.dataset.bsTheme === "dark";
@@ -41,12 +44,12 @@ export function StripeForm(props: {
       element = elements.create("payment");
       element.on("ready", () => setState({ stripe, elements }));
       element.on("loaderror", () => setState("failed"));
-      element.mount(place.current);
+      element.mount(container.current);
     }
     setState("loading");
     mount().catch(() => setState("failed"));
     return () => element?.destroy();
-  }, [tries]);
+  }, [retryCount]);
 
   async function pay({ stripe, elements }: Exclude<typeof state, string>): Promise<void> {
     const { error } = await stripe.confirmPayment({
@@ -60,7 +63,7 @@ export function StripeForm(props: {
 
   return (
     <>
-      <div ref={place} class="mb-3" />
+      <div ref={container} class="mb-3" />
       {state === "loading" && <Loading />}
       {state === "failed" && (
         <>
@@ -70,7 +73,7 @@ export function StripeForm(props: {
           <button
             type="button"
             class="btn btn-secondary"
-            onClick={() => setTries(tries + 1)}
+            onClick={() => setRetryCount(retryCount + 1)}
           >
             {common.again}
           </button>

@@ -1,8 +1,11 @@
-/** The part of Stripe.js that the Payment Element needs (https://docs.stripe.com/js). Stripe forbids a copy of it. */
-const SCRIPT = "https://js.stripe.com/v3/";
+/**
+ * The URL of Stripe.js (https://docs.stripe.com/js), which Stripe doesn't allow to be bundled. The types below describe
+ * the part of it that the payment form uses.
+ */
+const SCRIPT_URL = "https://js.stripe.com/v3/";
 
 export interface PaymentElement {
-  mount(place: HTMLElement): void;
+  mount(container: HTMLElement): void;
   destroy(): void;
   on(event: "ready" | "loaderror", listener: () => void): void;
 }
@@ -22,18 +25,18 @@ type CreateStripe = (
   options: { stripeAccount?: string; locale: string },
 ) => Stripe;
 
-const loaded = (): CreateStripe | undefined =>
+const getStripeGlobal = (): CreateStripe | undefined =>
   (window as { Stripe?: CreateStripe }).Stripe;
 
 export async function loadStripe(): Promise<CreateStripe> {
-  if (!loaded()) {
-    const script = Object.assign(document.createElement("script"), { src: SCRIPT });
+  if (!getStripeGlobal()) {
+    const script = Object.assign(document.createElement("script"), { src: SCRIPT_URL });
     await new Promise((resolve) => {
       script.onload = script.onerror = resolve;
       document.head.append(script);
     });
   }
-  const create = loaded();
-  if (!create) throw new Error(`${SCRIPT} could not be loaded.`);
+  const create = getStripeGlobal();
+  if (!create) throw new Error(`${SCRIPT_URL} could not be loaded.`);
   return create;
 }

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Answer, api } from "../api/api.ts";
 import { type Loadable, useAll } from "../api/hooks.ts";
-import { today } from "../invoices/fields.tsx";
+import { getToday } from "../invoices/fields.tsx";
 import { day } from "../language/format.ts";
 import { instant, wallClock } from "../marketplace/wall-clock.ts";
 import { manages, useBuilding, usePerson } from "../shell/person.ts";
@@ -50,7 +50,7 @@ export const Deputies = (): VNode => (
 
 function NameDeputy(): VNode {
   const { id, timeZone } = useBuilding();
-  const first = today(timeZone);
+  const first = getToday(timeZone);
   const name = ({ text }: Values): Promise<unknown> =>
     api.post("/deputies", {
       body: {

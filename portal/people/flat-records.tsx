@@ -1,7 +1,7 @@
 /** What the other parts of the portal hold about a flat. */
 import type { VNode } from "preact";
 import { useAll, useList } from "../api/hooks.ts";
-import { InvoiceRows, standing } from "../invoices/parts.tsx";
+import { describeBalance, InvoiceRows } from "../invoices/parts.tsx";
 import { installed } from "../shell/services.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
@@ -63,7 +63,7 @@ function Payers({ buildingId: id, unitId }: Place): VNode {
                   href={`/app/money/payers/${one.id}`}
                   aside={one.balances
                     .map(({ open, credit, currency }) =>
-                      standing(open - credit, currency),
+                      describeBalance(open - credit, currency),
                     )
                     .join(", ")}
                 >

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import type { Household } from "../api/api.ts";
 import { useAll, useApi } from "../api/hooks.ts";
-import { standing } from "../invoices/parts.tsx";
+import { describeBalance } from "../invoices/parts.tsx";
 import { t as invoices } from "../invoices/words.ts";
 import { locale } from "../language/language.ts";
 import { installed } from "../shell/services.ts";
@@ -87,7 +87,7 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
 
 function Figures({ of: { floor, share, staircase, billing } }: { of: Household }): VNode {
   const balances = billing?.balances.map(({ balance, currency }) =>
-    standing(balance, currency),
+    describeBalance(balance, currency),
   );
   const feeShare = fromHundredths(billing?.feeShare);
   const figures: [string, string | number | null | undefined][] = [

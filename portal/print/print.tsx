@@ -1,4 +1,4 @@
-/** Paper. `style.css` leaves out what only works on a screen. */
+/** Helpers for printing a page. The print rules in `style.css` hide the elements that are useful only on a screen. */
 import { Printer } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -7,21 +7,24 @@ import { locale } from "../language/language.ts";
 import { ActionButton, type Kind } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 
-/** True while the browser lays the page out for paper. */
+/** Returns true while the browser prepares the page for printing. */
 export function useIsPrinting(): boolean {
   const [isPrinting, setPrinting] = useState(false);
   useEffect(() => {
-    const follow = ({ type }: Event): void => setPrinting(type === "beforeprint");
+    const onPrintEvent = ({ type }: Event): void => setPrinting(type === "beforeprint");
     const events = ["beforeprint", "afterprint"];
-    for (const name of events) addEventListener(name, follow);
+    for (const name of events) addEventListener(name, onPrintEvent);
     return () => {
-      for (const name of events) removeEventListener(name, follow);
+      for (const name of events) removeEventListener(name, onPrintEvent);
     };
   }, []);
   return isPrinting;
 }
 
-/** @param prepare loads what is not on the screen */
+/**
+ * A button that prints the page.
+ * @param prepare runs first, to load data that should be printed but are not on the screen
+ */
 export function PrintButton({
   prepare,
   kind = "secondary",
@@ -31,7 +34,7 @@ export function PrintButton({
 }): VNode {
   async function print(): Promise<void> {
     await prepare?.();
-    // Nothing is drawn while `print` runs, so the views hear of it a frame earlier.
+    // Components can't re-render while `window.print` runs, so the event is dispatched one frame earlier.
     dispatchEvent(new Event("beforeprint"));
     await new Promise(requestAnimationFrame);
     window.print();
@@ -43,8 +46,8 @@ export function PrintButton({
   );
 }
 
-/** "5 minutes ago" on a screen, and the date on paper. */
-export const Ago = ({ at }: { at: string }): VNode => (
+/** Shows a time as "5 minutes ago" on a screen, and as a date and time in print. */
+export const RelativeTime = ({ at }: { at: string }): VNode => (
   <>
     <span class="d-print-none">{ago(at)}</span>
     <span class="d-none d-print-inline">

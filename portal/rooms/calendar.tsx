@@ -7,7 +7,7 @@ import { type Loadable, useApi } from "../api/hooks.ts";
 import { nameDay } from "../language/format.ts";
 import { daysLater, firstOfMonth, parseDay } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
-import { periodName } from "../money/calendar.ts";
+import { formatPeriodName } from "../money/calendar.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import {
   type Day,
@@ -135,7 +135,7 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
     <div class="calendar card card-body mb-3">
       <div ref={grid}>
         <Pager
-          title={periodName(first.slice(0, 7))}
+          title={formatPeriodName(first.slice(0, 7))}
           earlier={[
             t.monthBefore,
             first > today && (() => setMoved(firstOfMonth(first, -1))),
@@ -145,7 +145,7 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
         <Month from={first} draw={drawDay} />
         {second && second <= lastDay && (
           <>
-            <h2 class="h6 text-center mt-3">{periodName(second.slice(0, 7))}</h2>
+            <h2 class="h6 text-center mt-3">{formatPeriodName(second.slice(0, 7))}</h2>
             <Month from={second} draw={drawDay} />
           </>
         )}
@@ -178,7 +178,7 @@ const Month = ({
   draw: (date: string) => VNode;
 }): VNode => (
   // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: screen readers then pass the arrow keys on
-  <table class="month" role="grid" aria-label={periodName(from.slice(0, 7))}>
+  <table class="month" role="grid" aria-label={formatPeriodName(from.slice(0, 7))}>
     <thead>
       <tr>
         {listWeek(from).map((date) => (

@@ -3,10 +3,10 @@
 import type { VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { grouped } from "../invoices/parts.tsx";
+import { groupInFours } from "../invoices/parts.tsx";
 import { LANGUAGES, type Language, language } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
-import { countries, currencies } from "../money/settings/choices.ts";
+import { listCountries, listCurrencies } from "../money/settings/choices.ts";
 import { explain, t as labels } from "../money/settings/words.ts";
 import { t as money } from "../money/words.ts";
 import { useBuilding } from "../shell/person.ts";
@@ -60,21 +60,21 @@ export function BankAccount({ of }: { of: BillingSettings }): VNode {
       <Field
         name="iban"
         label={labels.iban}
-        initial={grouped(of.iban ?? "")}
+        initial={groupInFours(of.iban ?? "")}
         autocomplete="off"
         onInput={({ currentTarget }) => fillEmptyChoices(currentTarget)}
       />
       <Select
         name="country"
         label={labels.country}
-        choices={[["", money.choose], ...countries()]}
+        choices={[["", money.choose], ...listCountries()]}
         initial={of.country ?? ""}
       />
       <Select
         name="currency"
         label={labels.currency}
         help={labels.currencyHelp}
-        choices={[["", money.choose], ...currencies()]}
+        choices={[["", money.choose], ...listCurrencies()]}
         initial={of.currency ?? ""}
       />
       <Select

@@ -3,7 +3,7 @@ import type { ComponentChildren } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import type { Loadable } from "../api/hooks.ts";
-import { grouped } from "../invoices/parts.tsx";
+import { groupInFours } from "../invoices/parts.tsx";
 import { texts } from "../language/texts.ts";
 import { NewPlan } from "../money/fees/plan-forms.tsx";
 import { AddFlat } from "../people/flat-forms.tsx";
@@ -110,7 +110,7 @@ const describeBank = ({ settings }: Money): Step => ({
     !!settings.ownerName &&
     !!settings.country &&
     !!settings.currency &&
-    grouped(settings.iban ?? ""),
+    groupInFours(settings.iban ?? ""),
   href: "/app/money/settings",
   help: t.bankHelp,
   actions: <BankAccount of={settings} />,

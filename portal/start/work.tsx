@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { today } from "../invoices/fields.tsx";
-import { periodName } from "../money/calendar.ts";
+import { getToday } from "../invoices/fields.tsx";
+import { formatPeriodName } from "../money/calendar.ts";
 import { type Figures, findNextToCharge, findWaitingSteps } from "../overview/figures.ts";
 import { t as overview } from "../overview/words.ts";
 import { inBuilding } from "../shell/address.ts";
@@ -59,10 +59,10 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
   const { money, buildingId } = figures;
   if (!money) return [];
   const fees = findNextToCharge(figures).map(({ planId, name, period }) => ({
-    title: t.charge({ name, period: periodName(period) }),
+    title: t.charge({ name, period: formatPeriodName(period) }),
     path: `/money/plans/${planId}?period=${period}`,
   }));
-  const waiting = findWaitingSteps(money, today(timeZone));
+  const waiting = findWaitingSteps(money, getToday(timeZone));
   const steps = [
     ["fees", fees.length === 0 && overview.draftsWait],
     ["bank", overview.uploadAgain],

@@ -6,7 +6,7 @@ import { installed } from "../shell/services.ts";
 
 const t = texts("summary");
 
-/** Fewer comments are read as quickly as their summary. */
+/** The minimum number of comments for a summary. A shorter thread is as quick to read as its summary. */
 const MIN_COMMENTS = 5;
 
 interface Props {
@@ -15,12 +15,15 @@ interface Props {
   comments: readonly { id: string; version: number }[] | undefined;
 }
 
-/** The subject and the latest outcome of a long thread. Without a summary, the thread is shown as it is. */
+/**
+ * Shows an AI summary of a long comment thread: its topic and its latest outcome. Renders nothing if no summary is
+ * available.
+ */
 export function ThreadSummary({ type, id, comments = [] }: Props): VNode | null {
   const isLong = installed.ai && comments.length >= MIN_COMMENTS;
-  // Asked once for each state of the thread, because a summary may cost money.
+  // The summary is requested again only when the comments change, because each request may cost money.
   const { data } = useQuery({
-    queryKey: ["summary", id, comments.map((one) => [one.id, one.version])],
+    queryKey: ["summary", id, comments.map((comment) => [comment.id, comment.version])],
     queryFn: () => api.post("/ai/summaries", { body: { type, id } }),
     enabled: isLong,
     staleTime: "static",

@@ -1,4 +1,7 @@
-/** The bank's files for all accounts at once. Each finds its buildings, and is tried before it is booked. */
+/**
+ * Uploads bank statement files for several buildings at once. Each bank account in a file is matched to its buildings,
+ * and a preview is shown before anything is booked.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -17,18 +20,18 @@ import { Problem } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { useSettings } from "../frame.tsx";
 import { t as all } from "../words.ts";
-import { LONGEST_NAME, Preview } from "./preview.tsx";
+import { MAX_FILE_NAME_LENGTH, Preview } from "./preview.tsx";
 import { explain } from "./words.ts";
 
 const t = texts("money/statements");
 
-/** One account of one file. */
-interface Entry {
+/** The state of the upload for one bank account in one file. */
+interface AccountUpload {
   key: string;
   file: File;
-  /** As the file names it. */
+  /** The bank account, as it is written in the file. */
   account?: string;
-  /** There is no building to choose. */
+  /** True if the user needn't choose a building, because the server has looked up the account or rejected the file. */
   isLocated?: boolean;
   buildingId?: string;
   preview?: BankStatement;
@@ -36,39 +39,40 @@ interface Entry {
   isBooked?: boolean;
 }
 
-const send = (
-  { file, buildingId = "" }: Entry,
+const uploadStatement = (
+  { file, buildingId = "" }: AccountUpload,
   dryRun: boolean,
 ): Promise<BankStatement> =>
   api.post("/buildings/{id}/statements", {
     path: { id: buildingId },
     file,
-    query: { dryRun, name: file.name.slice(-LONGEST_NAME) },
+    query: { dryRun, name: file.name.slice(-MAX_FILE_NAME_LENGTH) },
   });
 
-const tryOut = (entry: Entry): Promise<Entry> =>
-  send(entry, true).then(
+const loadPreview = (entry: AccountUpload): Promise<AccountUpload> =>
+  uploadStatement(entry, true).then(
     (preview) => ({ ...entry, preview }),
     (error: unknown) => ({ ...entry, error }),
   );
 
-async function* locate(file: File, key: string): AsyncGenerator<Entry> {
+async function* locateAccounts(file: File, key: string): AsyncGenerator<AccountUpload> {
   try {
     const { accounts } = await api.post("/statements/locate", { file });
     if (accounts.length === 0) yield { key, file };
-    // A file may write one account in two ways.
-    const distinct = new Map(
-      accounts.map((one) => [one.buildingIds.join() || one.account, one]),
+    // A file may write the same account in two ways, so accounts that belong to the same buildings are merged.
+    const distinctAccounts = new Map(
+      accounts.map((match) => [match.buildingIds.join() || match.account, match]),
     );
-    for (const { account, buildingIds } of distinct.values()) {
+    for (const { account, buildingIds } of distinctAccounts.values()) {
       const entry = { key: `${key} ${account}`, file, account, isLocated: true };
       if (buildingIds.length === 0) yield entry;
-      // Buildings that share the account each take their own payers' money from the file.
+      // If several buildings share the bank account, each gets an entry and books only its own payers' money.
       for (const buildingId of buildingIds)
-        yield await tryOut({ ...entry, key: `${key} ${buildingId}`, buildingId });
+        yield await loadPreview({ ...entry, key: `${key} ${buildingId}`, buildingId });
     }
   } catch (error) {
-    // A table may be new, and get its columns in its building.
+    // A spreadsheet whose layout is still unknown is not an error. The user chooses its building, where its columns can
+    // be assigned.
     const isTable = error instanceof ApiError && error.problem.table;
     yield isTable ? { key, file } : { key, file, error, isLocated: true };
   }
@@ -77,49 +81,55 @@ async function* locate(file: File, key: string): AsyncGenerator<Entry> {
 export function AllStatements(): VNode {
   const { route } = useLocation();
   const { link } = useScope();
-  const [entries, setEntries] = useState<Entry[]>([]);
-  const reading = useAction();
-  const replace = (entry: Entry): void =>
-    setEntries((before) => before.map((one) => (one.key === entry.key ? entry : one)));
-  const ready = entries.filter(({ preview, isBooked }) => preview && !isBooked);
+  const [entries, setEntries] = useState<AccountUpload[]>([]);
+  const readAction = useAction();
+  const replaceEntry = (entry: AccountUpload): void =>
+    setEntries((previous) =>
+      previous.map((existing) => (existing.key === entry.key ? entry : existing)),
+    );
+  const readyEntries = entries.filter(({ preview, isBooked }) => preview && !isBooked);
 
-  async function read(chosen: readonly File[]): Promise<void> {
+  async function readFiles(files: readonly File[]): Promise<void> {
     setEntries([]);
-    for (const [at, one] of chosen.entries()) {
-      // A copy, so that what is booked is what the preview has shown.
-      const file = new File([await one.arrayBuffer()], one.name, one);
-      for await (const entry of locate(file, String(at)))
-        setEntries((before) => [...before, entry]);
+    for (const [index, original] of files.entries()) {
+      // The file is copied into memory, so that a later edit on disk can't make the booking differ from the preview.
+      const file = new File([await original.arrayBuffer()], original.name, original);
+      for await (const entry of locateAccounts(file, String(index)))
+        setEntries((previous) => [...previous, entry]);
     }
   }
 
-  async function choose(
-    { preview: _, error: __, ...entry }: Entry,
+  async function chooseBuilding(
+    { preview: _, error: __, ...entry }: AccountUpload,
     buildingId: string,
   ): Promise<void> {
-    const chosen = { ...entry, buildingId };
-    replace(chosen);
+    const assignedEntry = { ...entry, buildingId };
+    replaceEntry(assignedEntry);
     if (!buildingId) return;
-    const tried = await tryOut(chosen);
-    // Unless another building has been chosen meanwhile.
-    setEntries((before) => before.map((one) => (one === chosen ? tried : one)));
+    const previewedEntry = await loadPreview(assignedEntry);
+    // Stores the preview, unless the user has chosen another building while it was loading.
+    setEntries((previous) =>
+      previous.map((existing) =>
+        existing === assignedEntry ? previewedEntry : existing,
+      ),
+    );
   }
 
-  async function book(): Promise<void> {
-    let booked = entries.filter(({ isBooked }) => isBooked).length;
-    const oldestFirst = ready.toSorted((a, b) =>
+  async function bookAll(): Promise<void> {
+    let bookedCount = entries.filter(({ isBooked }) => isBooked).length;
+    const oldestFirst = readyEntries.toSorted((a, b) =>
       (a.preview?.from ?? "").localeCompare(b.preview?.from ?? ""),
     );
     for (const { error: _, ...entry } of oldestFirst)
-      await send(entry, false).then(
+      await uploadStatement(entry, false).then(
         () => {
-          booked++;
-          replace({ ...entry, isBooked: true });
+          bookedCount++;
+          replaceEntry({ ...entry, isBooked: true });
         },
-        (error: unknown) => replace({ ...entry, error }),
+        (error: unknown) => replaceEntry({ ...entry, error }),
       );
-    if (booked < entries.length) return;
-    tell(t.allBooked({ count: booked }));
+    if (bookedCount < entries.length) return;
+    tell(t.allBooked({ count: bookedCount }));
     route(link("/app/money/transfers"));
   }
 
@@ -132,46 +142,46 @@ export function AllStatements(): VNode {
           help={t.help}
           type="file"
           multiple
-          disabled={reading.isBusy}
+          disabled={readAction.isBusy}
           onChange={({ currentTarget }) => {
-            const chosen = [...(currentTarget.files ?? [])];
-            if (chosen.length > 0) void reading.run(() => read(chosen));
+            const files = [...(currentTarget.files ?? [])];
+            if (files.length > 0) void readAction.run(() => readFiles(files));
           }}
-          // Otherwise, choosing the same files again is no change.
+          // Clears the field, because the browser fires no change event if the same files are chosen again.
           onClick={({ currentTarget }) => {
             currentTarget.value = "";
           }}
         />
       </Card>
-      <Problem error={reading.error} />
+      <Problem error={readAction.error} />
       {entries.map((entry) => (
-        <Located
+        <UploadCard
           key={entry.key}
           of={entry}
-          onChoose={(buildingId) => choose(entry, buildingId)}
+          onChoose={(buildingId) => chooseBuilding(entry, buildingId)}
         />
       ))}
-      {reading.isBusy && <Loading />}
-      {!reading.isBusy && ready.length > 0 && (
-        <ActionButton kind="primary" onClick={book}>
-          {t.book({ count: ready.length })}
+      {readAction.isBusy && <Loading />}
+      {!readAction.isBusy && readyEntries.length > 0 && (
+        <ActionButton kind="primary" onClick={bookAll}>
+          {t.book({ count: readyEntries.length })}
         </ActionButton>
       )}
     </div>
   );
 }
 
-function Located({
-  of,
+function UploadCard({
+  of: upload,
   onChoose,
 }: {
-  of: Entry;
+  of: AccountUpload;
   onChoose: (buildingId: string) => void;
 }): VNode {
-  const { file, account, buildingId, preview, error, isBooked } = of;
+  const { file, account, buildingId, preview, error, isBooked } = upload;
   const { managed } = useScope();
   const nameBuilding = useBuildingNames();
-  const asks = !isBooked && !of.isLocated;
+  const needsBuilding = !isBooked && !upload.isLocated;
   return (
     <Card title={buildingId ? nameBuilding(buildingId) : file.name}>
       <p class="small text-body-secondary mb-2">
@@ -181,7 +191,7 @@ function Located({
       {account && !buildingId && (
         <p class="alert alert-warning mb-0">{t.unknownAccount}</p>
       )}
-      {asks && (
+      {needsBuilding && (
         <div class="mb-2">
           <Choice
             label={t.whichBuilding}
@@ -207,12 +217,20 @@ function Located({
   );
 }
 
-/** The file's other accounts have cards of their own. */
-function Summary({ of, buildingId }: { of: BankStatement; buildingId: string }): VNode {
+/**
+ * Shows a statement's preview without the warning about the file's other accounts, because those have their own cards.
+ */
+function Summary({
+  of: statement,
+  buildingId,
+}: {
+  of: BankStatement;
+  buildingId: string;
+}): VNode {
   const currency = useSettings(buildingId).data?.currency ?? null;
-  const own = {
-    ...of,
-    ...(of.reading && { reading: { ...of.reading, otherAccounts: [] } }),
+  const ownStatement = {
+    ...statement,
+    ...(statement.reading && { reading: { ...statement.reading, otherAccounts: [] } }),
   };
-  return <Preview of={own} currency={currency} isBrief />;
+  return <Preview of={ownStatement} currency={currency} isBrief />;
 }

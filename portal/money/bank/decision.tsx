@@ -1,4 +1,7 @@
-/** What a transfer is. Nothing is chosen beforehand, so a double click can't decide the next one too. */
+/**
+ * The form in which a manager decides what a bank transfer was for. No option is preselected, so that a double click
+ * can't also decide the next transfer.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -11,15 +14,15 @@ import { Form, type Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { listNames, useFlats } from "../flats.tsx";
+import { joinFlatNames, useFlats } from "../flats.tsx";
 import { t as all } from "../words.ts";
 import { explain, reasons, recordedKinds, t } from "./words.ts";
 
 type Suggestions = Answer<"get", "/transfers/{id}/suggestions">;
 
-export function Decision({ of }: { of: BankTransfer }): VNode {
-  const [chosen, setChosen] = useState("");
-  const option = (value: string, label: string): VNode => (
+export function DecisionForm({ of: transfer }: { of: BankTransfer }): VNode {
+  const [choice, setChoice] = useState("");
+  const renderOption = (value: string, label: string): VNode => (
     <Check
       key={value}
       type="radio"
@@ -27,55 +30,59 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
       value={value}
       label={label}
       required
-      onChange={() => setChosen(value)}
+      onChange={() => setChoice(value)}
     />
   );
   const flats = useFlats();
-  const namePayer = ({ name, unitIds }: Suggestions["accounts"][number]): string =>
-    [name, listNames(flats.find(unitIds))].filter(Boolean).join(" · ");
-  const sum = (amount: number): string => money(amount, of.currency);
-  const [otherPayer, noPayer] = isShared(of)
+  const formatPayer = ({ name, unitIds }: Suggestions["accounts"][number]): string =>
+    [name, joinFlatNames(flats.find(unitIds))].filter(Boolean).join(" · ");
+  const formatAmount = (amount: number): string => money(amount, transfer.currency);
+  const [otherPayerLabel, noPayerLabel] = mayBeForOtherBuilding(transfer)
     ? [t.onlyPart, t.otherBuilding]
     : [t.otherPayer, t.noPayer];
   return (
-    <Loaded from={useApi("/transfers/{id}/suggestions", { path: { id: of.id } })}>
-      {(found) => (
+    <Loaded from={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}>
+      {(suggestions) => (
         <Form
           submit={t.book}
           explain={explain}
           onSubmit={async (values) => {
-            await decide(of, found, values);
+            await submitDecision(transfer, suggestions, values);
             tell(t.booked);
           }}
         >
-          {found.rest < Math.abs(of.amount) && (
-            <p class="fw-semibold mt-3">{t.rest({ sum: sum(found.rest) })}</p>
+          {suggestions.rest < Math.abs(transfer.amount) && (
+            <p class="fw-semibold mt-3">
+              {t.rest({ sum: formatAmount(suggestions.rest) })}
+            </p>
           )}
           <fieldset class="my-3">
-            <legend class="h6">{of.amount > 0 ? t.whose : t.whatFor}</legend>
-            {found.credits.map((one) =>
-              option(
-                `return ${one.id}`,
-                t.takesBack({ credit: `${one.name ?? t.noName}, ${day(one.day)}` }) +
-                  (one.amount < -of.amount
-                    ? ` · ${t.fee({ sum: sum(-of.amount - one.amount) })}`
+            <legend class="h6">{transfer.amount > 0 ? t.whose : t.whatFor}</legend>
+            {suggestions.credits.map((credit) =>
+              renderOption(
+                `return ${credit.id}`,
+                t.takesBack({
+                  credit: `${credit.name ?? t.noName}, ${day(credit.day)}`,
+                }) +
+                  (credit.amount < -transfer.amount
+                    ? ` · ${t.fee({ sum: formatAmount(-transfer.amount - credit.amount) })}`
                     : ""),
               ),
             )}
-            {found.recorded.length > 0 && option("confirm", t.recorded)}
-            {chosen === "confirm" && (
+            {suggestions.recorded.length > 0 && renderOption("confirm", t.recorded)}
+            {choice === "confirm" && (
               <div class="ms-4">
-                {found.recorded.map((one, at) => (
+                {suggestions.recorded.map((payment, index) => (
                   <Check
-                    key={one.id}
+                    key={payment.id}
                     name="recorded"
-                    value={one.id}
-                    initial={at === 0 && one.amount === of.amount}
+                    value={payment.id}
+                    initial={index === 0 && payment.amount === transfer.amount}
                     label={[
-                      recordedKinds[one.kind],
-                      one.name,
-                      day(one.day),
-                      sum(one.amount),
+                      recordedKinds[payment.kind],
+                      payment.name,
+                      day(payment.day),
+                      formatAmount(payment.amount),
                     ]
                       .filter(Boolean)
                       .join(" · ")}
@@ -83,16 +90,19 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
                 ))}
               </div>
             )}
-            {found.accounts.map((one) =>
-              option(
-                `account ${one.accountId}`,
-                `${of.amount > 0 ? `${namePayer(one)} · ${t.owes({ sum: sum(one.open) })}` : t.paysBack({ name: namePayer(one) })} (${one.reasons.map((reason) => reasons[reason]).join(", ")})`,
+            {suggestions.accounts.map((account) =>
+              renderOption(
+                `account ${account.accountId}`,
+                `${transfer.amount > 0 ? `${formatPayer(account)} · ${t.owes({ sum: formatAmount(account.open) })}` : t.paysBack({ name: formatPayer(account) })} (${account.reasons.map((reason) => reasons[reason]).join(", ")})`,
               ),
             )}
-            {option("parts", of.amount > 0 ? otherPayer : t.paysBackOther)}
-            {chosen === "parts" && <Parts of={of} most={found.rest} />}
-            {option("cash", of.amount > 0 ? t.cashIn : t.cashOut)}
-            {option("ignore", of.amount > 0 ? noPayer : t.expense)}
+            {renderOption(
+              "parts",
+              transfer.amount > 0 ? otherPayerLabel : t.paysBackOther,
+            )}
+            {choice === "parts" && <PartFields of={transfer} most={suggestions.rest} />}
+            {renderOption("cash", transfer.amount > 0 ? t.cashIn : t.cashOut)}
+            {renderOption("ignore", transfer.amount > 0 ? noPayerLabel : t.expense)}
           </fieldset>
         </Form>
       )}
@@ -100,9 +110,13 @@ export function Decision({ of }: { of: BankTransfer }): VNode {
   );
 }
 
-function decide(of: BankTransfer, found: Suggestions, values: Values): Promise<unknown> {
+function submitDecision(
+  transfer: BankTransfer,
+  suggestions: Suggestions,
+  values: Values,
+): Promise<unknown> {
   const [kind, id = ""] = values.text("decision").split(" ");
-  const path = { id: of.id };
+  const path = { id: transfer.id };
   if (kind === "ignore") return api.post("/transfers/{id}/ignore", { path });
   if (kind === "cash") return api.post("/transfers/{id}/cash", { path });
   if (kind === "return")
@@ -112,38 +126,50 @@ function decide(of: BankTransfer, found: Suggestions, values: Values): Promise<u
     if (recordedIds.length === 0) throw new InputError(explain.TRANSFER_AMOUNT);
     return api.post("/transfers/{id}/confirm", { path, body: { recordedIds } });
   }
-  const invoiceId = found.accounts.find(({ accountId }) => accountId === id)?.invoiceId;
-  if (invoiceId && of.amount > 0)
+  const invoiceId = suggestions.accounts.find(
+    ({ accountId }) => accountId === id,
+  )?.invoiceId;
+  if (invoiceId && transfer.amount > 0)
     return api.post("/transfers/{id}/match", { path, body: { invoiceId } });
-  const parts = kind === "account" ? [{ accountId: id }] : partsIn(values, of);
+  const parts = kind === "account" ? [{ accountId: id }] : readParts(values, transfer);
   return api.post("/transfers/{id}/assign", { path, body: { parts } });
 }
 
-/** A part of it may be for another building with the same bank account. */
-const isShared = ({ held }: BankTransfer): boolean => held === "elsewhere";
+/** Returns whether all or part of the transfer seems to belong to another building that uses the same bank account. */
+const mayBeForOtherBuilding = ({ held }: BankTransfer): boolean => held === "elsewhere";
 
-/** The API always takes less than the whole, but then a typing error would go unnoticed. */
-function partsIn(
+/**
+ * Reads from the form how much of the transfer goes to each payer.
+ * The API accepts parts that add up to less than the transfer, which would hide a typing error. So this function
+ * requires the full amount, unless the rest may belong to another building.
+ */
+function readParts(
   { all }: Values,
-  of: BankTransfer,
+  transfer: BankTransfer,
 ): { accountId: string; amount: number }[] {
-  const whole = Math.abs(of.amount);
-  const amounts = all("amount").map((one) => minorUnits(one, of.currency));
-  const parts = all("account").map((accountId, at) => ({
+  const transferAmount = Math.abs(transfer.amount);
+  const amounts = all("amount").map((text) => minorUnits(text, transfer.currency));
+  const parts = all("account").map((accountId, index) => ({
     accountId,
-    amount: amounts[at] ?? whole,
+    amount: amounts[index] ?? transferAmount,
   }));
   const total = parts.reduce((sum, { amount }) => sum + amount, 0);
-  if (isShared(of) ? total > whole : total !== whole)
+  if (mayBeForOtherBuilding(transfer) ? total > transferAmount : total !== transferAmount)
     throw new InputError(explain.TRANSFER_AMOUNT);
   return parts;
 }
 
-function Parts({ of, most }: { of: BankTransfer; most: number }): VNode {
-  const [parts, setParts] = useState(1);
-  const hasAmounts = parts > 1 || isShared(of);
+function PartFields({
+  of: transfer,
+  most: max,
+}: {
+  of: BankTransfer;
+  most: number;
+}): VNode {
+  const [partCount, setPartCount] = useState(1);
+  const hasAmounts = partCount > 1 || mayBeForOtherBuilding(transfer);
   const accounts = useAll("/buildings/{id}/payer-accounts", {
-    path: { id: of.buildingId },
+    path: { id: transfer.buildingId },
   });
   return (
     <div class="ms-4 mb-3">
@@ -152,14 +178,17 @@ function Parts({ of, most }: { of: BankTransfer; most: number }): VNode {
           const choices = items
             .map(({ id, name, address }) => [id, `${name}, ${address}`] as const)
             .sort(([, a], [, b]) => a.localeCompare(b));
-          return Array.from({ length: parts }, (_, at) => (
-            <div key={at} class={hasAmounts ? "row row-cols-1 row-cols-sm-2 gx-3" : ""}>
+          return Array.from({ length: partCount }, (_, index) => (
+            <div
+              key={index}
+              class={hasAmounts ? "row row-cols-1 row-cols-sm-2 gx-3" : ""}
+            >
               <Select
                 name="account"
                 label={t.payer}
                 choices={[["", all.choose], ...choices]}
               />
-              {hasAmounts && <AmountField currency={of.currency} most={most} />}
+              {hasAmounts && <AmountField currency={transfer.currency} most={max} />}
             </div>
           ));
         }}
@@ -168,15 +197,15 @@ function Parts({ of, most }: { of: BankTransfer; most: number }): VNode {
         <button
           type="button"
           class="btn btn-secondary btn-sm"
-          onClick={() => setParts(parts + 1)}
+          onClick={() => setPartCount(partCount + 1)}
         >
           {t.addPayer}
         </button>
-        {parts > 1 && (
+        {partCount > 1 && (
           <button
             type="button"
             class="btn btn-secondary btn-sm"
-            onClick={() => setParts(parts - 1)}
+            onClick={() => setPartCount(partCount - 1)}
           >
             {t.removePayer}
           </button>

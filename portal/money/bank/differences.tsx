@@ -1,4 +1,4 @@
-/** The days on which the books and the bank part ways. */
+/** Lists the days on which the balance in the books differs from the balance at the bank. */
 import type { VNode } from "preact";
 import type { BankStatement } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";

@@ -1,10 +1,10 @@
-/** The bank account's first day and opening balance. */
+/** Shows and edits the first day and the opening balance of the building's bank account. */
 
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
-import { today } from "../../invoices/fields.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { day, minorUnits, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -14,10 +14,10 @@ import { CurrencyField } from "../../ui/number-field.tsx";
 import { Heading } from "../../ui/page.tsx";
 import { explain, t } from "./words.ts";
 
-/** Minor units. An account may be overdrawn. */
-const LOWEST = -(10 ** 14);
+/** The lowest opening balance, in minor units. It is negative because a bank account may be overdrawn. */
+const MIN_BALANCE = -(10 ** 14);
 
-export function Opening({ currency }: { currency: string }): VNode {
+export function OpeningBalance({ currency }: { currency: string }): VNode {
   const { id, timeZone } = useBuilding();
   const path = { id };
   return (
@@ -40,19 +40,19 @@ export function Opening({ currency }: { currency: string }): VNode {
               }
             >
               <p>{t.openingHelp}</p>
-              <ClosedNotice on={firstDay ?? suggestion?.firstDay} />
+              <ClosedPeriodNotice on={firstDay ?? suggestion?.firstDay} />
               <Field
                 name="firstDay"
                 label={t.firstDay}
                 type="date"
                 initial={firstDay ?? suggestion?.firstDay}
-                max={today(timeZone)}
+                max={getToday(timeZone)}
               />
               <CurrencyField
                 name="openingBalance"
                 label={t.openingBalance}
                 currency={currency}
-                min={LOWEST}
+                min={MIN_BALANCE}
                 initial={openingBalance ?? suggestion?.openingBalance}
                 help={
                   suggestion

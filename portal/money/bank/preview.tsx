@@ -1,20 +1,20 @@
-/** What a statement holds. */
+/** Shows the period, the balances and the entries of a bank statement. */
 import type { VNode } from "preact";
 import type { BankStatement } from "../../api/api.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { day, money } from "../../language/format.ts";
 import { Differences } from "./differences.tsx";
 import { columns, t } from "./words.ts";
 
-/** The API takes no longer name of a file. */
-export const LONGEST_NAME = 100;
+/** The maximum length of a file name that the API accepts. */
+export const MAX_FILE_NAME_LENGTH = 100;
 
 export interface Props {
   of: BankStatement;
   currency: string | null;
 }
 
-export function Span({
+export function StatementPeriod({
   of: { from, to, openingBalance, closingBalance },
   currency,
 }: Props): VNode | null {
@@ -35,26 +35,36 @@ export function Span({
   );
 }
 
-/** @param isBrief the entries are folded away */
-export function Preview({ of, currency, isBrief }: Props & { isBrief?: boolean }): VNode {
-  const { transfers, debits, fresh, freshDebits = 0, reading, preview = [] } = of;
-  const { beforeFirstDay = 0, warnings } = of;
-  const known = transfers + debits - fresh - freshDebits - beforeFirstDay;
-  const skipped = [...(reading?.otherAccounts ?? []), ...(reading?.otherFiles ?? [])];
+/**
+ * Shows what importing a bank statement would book, with any warnings.
+ * @param isBrief whether the list of entries starts collapsed
+ */
+export function Preview({
+  of: statement,
+  currency,
+  isBrief,
+}: Props & { isBrief?: boolean }): VNode {
+  const { transfers, debits, fresh, freshDebits = 0, reading, preview = [] } = statement;
+  const { beforeFirstDay = 0, warnings } = statement;
+  const alreadyImportedCount = transfers + debits - fresh - freshDebits - beforeFirstDay;
+  const skippedNames = [
+    ...(reading?.otherAccounts ?? []),
+    ...(reading?.otherFiles ?? []),
+  ];
   return (
     <>
-      <Span of={of} currency={currency} />
+      <StatementPeriod of={statement} currency={currency} />
       <p>
         {t.fresh({ credits: fresh, debits: freshDebits })}{" "}
-        {known > 0 && t.known({ count: known })}{" "}
+        {alreadyImportedCount > 0 && t.known({ count: alreadyImportedCount })}{" "}
         {beforeFirstDay > 0 && t.beforeFirstDay({ count: beforeFirstDay })}{" "}
         {reading?.pending ? t.pending({ count: reading.pending }) : null}
       </p>
-      <ClosedNotice
+      <ClosedPeriodNotice
         on={
           preview.length < fresh + freshDebits
-            ? of.from
-            : preview.map((one) => one.day).sort()[0]
+            ? statement.from
+            : preview.map((entry) => entry.day).sort()[0]
         }
       />
       {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
@@ -63,17 +73,17 @@ export function Preview({ of, currency, isBrief }: Props & { isBrief?: boolean }
           <Differences of={warnings} currency={currency} />
         </div>
       )}
-      {skipped.length > 0 && (
-        <p class="alert alert-warning">{t.skipped({ names: skipped.join(", ") })}</p>
+      {skippedNames.length > 0 && (
+        <p class="alert alert-warning">{t.skipped({ names: skippedNames.join(", ") })}</p>
       )}
       {preview.length > 0 &&
         (isBrief ? (
           <details>
             <summary>{t.entries}</summary>
-            <Entries of={of} />
+            <Entries of={statement} />
           </details>
         ) : (
-          <Entries of={of} />
+          <Entries of={statement} />
         ))}
     </>
   );
@@ -91,15 +101,15 @@ function Entries({
         </tr>
       </thead>
       <tbody>
-        {preview.map((one, at) => (
-          <tr key={at}>
+        {preview.map((entry, index) => (
+          <tr key={index}>
             <td>
-              {one.name}
+              {entry.name}
               <div class="small text-body-secondary">
-                {day(one.day)} · {one.text}
+                {day(entry.day)} · {entry.text}
               </div>
             </td>
-            <td class="figure-cell">{money(one.amount, one.currency)}</td>
+            <td class="figure-cell">{money(entry.amount, entry.currency)}</td>
           </tr>
         ))}
       </tbody>

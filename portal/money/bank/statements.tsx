@@ -1,10 +1,10 @@
-/** The upload of the bank's statement, which is tried before it is booked. */
+/** The page for uploading a bank statement. A preview is shown before the statement is booked. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../../api/api.ts";
 import { useApi, useList } from "../../api/hooks.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { moment } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
@@ -13,21 +13,26 @@ import { TextArea } from "../../ui/fields.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { Frame, SetUpFirst } from "../frame.tsx";
+import { MoneyPage, SetUpFirst } from "../frame.tsx";
 import { t as all } from "../words.ts";
 import { AllStatements } from "./all-statements.tsx";
 import { Differences } from "./differences.tsx";
-import { Opening } from "./opening.tsx";
-import { LONGEST_NAME, Preview, type Props, Span } from "./preview.tsx";
+import { OpeningBalance } from "./opening.tsx";
+import {
+  MAX_FILE_NAME_LENGTH,
+  Preview,
+  type Props,
+  StatementPeriod,
+} from "./preview.tsx";
 import { columns, explain, t } from "./words.ts";
 
 export default function Statements(): VNode {
   return (
-    <Frame everywhere={<AllStatements />}>
+    <MoneyPage everywhere={<AllStatements />}>
       {({ iban, currency }) =>
         iban ? <Upload currency={currency} /> : <SetUpFirst>{t.needsIban}</SetUpFirst>
       }
-    </Frame>
+    </MoneyPage>
   );
 }
 
@@ -35,7 +40,8 @@ function Upload({ currency }: { currency: string | null }): VNode {
   const { id } = useBuilding();
   const { route } = useLocation();
   const path = { id };
-  // `Opening` says that the opening balance is missing.
+  // A difference without `from` means that the opening balance is missing. It is left out, because `OpeningBalance`
+  // already says so.
   const gaps =
     useApi("/buildings/{id}/bank-account", { path }).data?.differences.filter(
       ({ from }) => from,
@@ -47,7 +53,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
           api.post("/buildings/{id}/statements", {
             path,
             file,
-            query: { ...query, name: file.name.slice(-LONGEST_NAME) },
+            query: { ...query, name: file.name.slice(-MAX_FILE_NAME_LENGTH) },
           })
         }
         columns={columns}
@@ -63,7 +69,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
       >
         {(preview) => <Preview of={preview} currency={currency} />}
       </TableImport>
-      {currency && <Opening currency={currency} />}
+      {currency && <OpeningBalance currency={currency} />}
       <Heading text={t.uploaded} />
       {currency && gaps.length > 0 && (
         <div class="alert alert-warning">
@@ -76,8 +82,8 @@ function Upload({ currency }: { currency: string | null }): VNode {
       >
         {(items) => (
           <Rows>
-            {items.map((one) => (
-              <Uploaded key={one.id} of={one} currency={currency} />
+            {items.map((statement) => (
+              <StatementRow key={statement.id} of={statement} currency={currency} />
             ))}
           </Rows>
         )}
@@ -86,22 +92,22 @@ function Upload({ currency }: { currency: string | null }): VNode {
   );
 }
 
-function Uploaded({ of, currency }: Props): VNode {
+function StatementRow({ of: statement, currency }: Props): VNode {
   const { timeZone } = useBuilding();
-  const path = { id: of.id };
-  const polled = useApi(
+  const path = { id: statement.id };
+  const pollQuery = useApi(
     "/statements/{id}",
     { path },
     {
-      enabled: of.withdrawal?.isDone === false,
-      pollWhile: (one) => !one.withdrawal?.isDone,
+      enabled: statement.withdrawal?.isDone === false,
+      pollWhile: (latest) => !latest.withdrawal?.isDone,
     },
   );
-  const { withdrawal } = of;
-  const isDone = withdrawal?.isDone || polled.data?.withdrawal?.isDone;
+  const { withdrawal } = statement;
+  const isDone = withdrawal?.isDone || pollQuery.data?.withdrawal?.isDone;
   return (
     <Row
-      title={of.name}
+      title={statement.name}
       aside={
         withdrawal ? (
           <Badge>{isDone ? t.withdrawn : t.withdrawing}</Badge>
@@ -118,17 +124,18 @@ function Uploaded({ of, currency }: Props): VNode {
               })
             }
           >
-            <p>{t.withdrawHelp({ name: of.name })}</p>
-            <ClosedNotice on={of.from ?? of.createdAt.slice(0, 10)} />
+            <p>{t.withdrawHelp({ name: statement.name })}</p>
+            <ClosedPeriodNotice on={statement.from ?? statement.createdAt.slice(0, 10)} />
             <TextArea name="reason" label={t.reason} rows={2} />
           </DialogButton>
         )
       }
     >
-      <Span of={of} currency={currency} />
-      {t.uploadedAt({ at: moment(of.createdAt, timeZone) })} ·{" "}
-      {withdrawal?.reason ?? t.fresh({ credits: of.fresh, debits: of.freshDebits ?? 0 })}
-      {of.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
+      <StatementPeriod of={statement} currency={currency} />
+      {t.uploadedAt({ at: moment(statement.createdAt, timeZone) })} ·{" "}
+      {withdrawal?.reason ??
+        t.fresh({ credits: statement.fresh, debits: statement.freshDebits ?? 0 })}
+      {statement.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}
     </Row>
   );
 }

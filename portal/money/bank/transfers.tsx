@@ -1,12 +1,15 @@
-/** The entries of the bank account: those that wait, one at a time, and those that were decided. */
+/**
+ * The page with a bank account's transfers. The manager decides open transfers one at a time, and can review decided
+ * ones.
+ */
 
 import { useInfiniteQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BankTransfer } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
-import { grouped } from "../../invoices/parts.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { groupInFours } from "../../invoices/parts.tsx";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
@@ -15,46 +18,47 @@ import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Card, Facts, Row, Rows } from "../../ui/page.tsx";
-import { Frame } from "../frame.tsx";
+import { MoneyPage } from "../frame.tsx";
 import { t as all } from "../words.ts";
-import { Decision } from "./decision.tsx";
-import { columns, explain, holds, statuses, t } from "./words.ts";
+import { DecisionForm } from "./decision.tsx";
+import { columns, explain, holdReasons, statuses, t } from "./words.ts";
 
 type Status = keyof typeof statuses;
 
 export default function Transfers(): VNode {
   return (
-    <Frame
+    <MoneyPage
       everywhere={
         <div class="page">
-          <List />
+          <TransferList />
         </div>
       }
     >
-      {() => <List />}
-    </Frame>
+      {() => <TransferList />}
+    </MoneyPage>
   );
 }
 
-function List(): VNode {
-  const { path: address, query, route } = useLocation();
+function TransferList(): VNode {
+  const { path: currentPath, query, route } = useLocation();
   const status = Object.hasOwn(statuses, query.status ?? "")
     ? (query.status as Status)
     : "open";
   const { isEverywhere, link } = useScope();
   const { id } = useBuilding();
-  const asked = {
+  const filter = {
     status,
     direction: "both" as const,
     buildingIds: isEverywhere ? undefined : [id],
   };
   const { data, hasNextPage, fetchNextPage, ...state } = useInfiniteQuery({
-    queryKey: ["/transfers", asked],
+    queryKey: ["/transfers", filter],
     queryFn: ({ pageParam: cursor }) =>
-      api.get("/transfers", { query: { ...asked, cursor } }),
+      api.get("/transfers", { query: { ...filter, cursor } }),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ nextCursor }) => nextCursor,
-    // A statement is matched in the background, which the stream does not announce.
+    // Polls while a statement is being matched in the background, because the live update stream doesn't report the
+    // result.
     refetchInterval: ({ state }) => (state.data?.pages[0]?.isMatching ? 1_000 : false),
   });
   const list = {
@@ -65,13 +69,16 @@ function List(): VNode {
   };
   return (
     <>
-      <Doubtful buildingIds={asked.buildingIds} exist={data?.pages[0]?.hasDoubtful} />
+      <DoubtfulTransfers
+        buildingIds={filter.buildingIds}
+        exist={data?.pages[0]?.hasDoubtful}
+      />
       <div class="d-flex mb-3">
         <Choice
           label={t.show}
           value={status}
           choices={Object.entries(statuses)}
-          onChange={(next) => route(link(address, { status: next }), true)}
+          onChange={(next) => route(link(currentPath, { status: next }), true)}
         />
       </div>
       {data?.pages[0]?.isMatching ? (
@@ -80,19 +87,28 @@ function List(): VNode {
         </p>
       ) : null}
       <Listed from={list} empty={status === "open" ? all.noneWaits : t.noTransfers}>
-        {(items) => (status === "open" ? <Waiting of={items} /> : <Decided of={items} />)}
+        {(items) =>
+          status === "open" ? (
+            <OpenTransfers of={items} />
+          ) : (
+            <DecidedTransfers of={items} />
+          )
+        }
       </Listed>
     </>
   );
 }
 
-/** What an earlier release may have booked in the wrong building of a shared account. */
-function Doubtful({
+/**
+ * Lists the transfers that an earlier release may have booked in the wrong building, where several buildings share a
+ * bank account.
+ */
+function DoubtfulTransfers({
   buildingIds,
-  exist,
+  exist: hasDoubtful,
 }: {
   buildingIds: string[] | undefined;
-  /** undefined: not known yet. */
+  /** Whether there are transfers to list. It is undefined until the main list has loaded. */
   exist: boolean | undefined;
 }): VNode | null {
   const { data = [] } = useAll(
@@ -100,25 +116,25 @@ function Doubtful({
     {
       query: { buildingIds, direction: "both", doubtful: true },
     },
-    { enabled: exist === true },
+    { enabled: hasDoubtful === true },
   );
-  if (exist === false || data.length === 0) return null;
+  if (hasDoubtful === false || data.length === 0) return null;
   return (
     <section class="mb-4">
       <h2 class="h5">{t.doubtTitle}</h2>
       <p class="text-body-secondary">{t.doubtHelp}</p>
-      <Decided of={data} />
+      <DecidedTransfers of={data} />
     </section>
   );
 }
 
-function Doubt({ of: { id, doubt } }: { of: BankTransfer }): VNode | null {
+function DoubtNotice({ of: { id, doubt } }: { of: BankTransfer }): VNode | null {
   if (!doubt) return null;
-  const isTwice = doubt.reason === "booked_twice";
+  const isBookedTwice = doubt.reason === "booked_twice";
   return (
     <div class="d-flex flex-wrap align-items-baseline gap-2 mt-1 text-body">
-      <strong>{(isTwice ? t.bookedTwice : t.fitsOther)(doubt)}</strong>
-      {!isTwice && (
+      <strong>{(isBookedTwice ? t.bookedTwice : t.fitsOther)(doubt)}</strong>
+      {!isBookedTwice && (
         <ActionButton
           class="btn-sm"
           onClick={() => api.post("/transfers/{id}/keep", { path: { id } })}
@@ -130,18 +146,21 @@ function Doubt({ of: { id, doubt } }: { of: BankTransfer }): VNode | null {
   );
 }
 
-const Amount = ({ of }: { of: BankTransfer }): VNode => (
-  <strong>{money(of.amount, of.currency)}</strong>
+const Amount = ({ of: transfer }: { of: BankTransfer }): VNode => (
+  <strong>{money(transfer.amount, transfer.currency)}</strong>
 );
 
-/** With all buildings, the view opens with the list. */
-function Waiting({ of }: { of: readonly BankTransfer[] }): VNode {
+/**
+ * Shows the decision form for one open transfer, and lists the others below it. In the view of all buildings, the form
+ * appears only after the user has clicked a transfer.
+ */
+function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNode {
   const { path, query } = useLocation();
   const { isEverywhere, link } = useScope();
   const nameBuilding = useBuildingNames();
-  const next = isEverywhere && !query.transfer ? undefined : of[0];
-  const current = of.find(({ id }) => id === query.transfer) ?? next;
-  const others = of.filter((one) => one !== current);
+  const defaultTransfer = isEverywhere && !query.transfer ? undefined : transfers[0];
+  const current = transfers.find(({ id }) => id === query.transfer) ?? defaultTransfer;
+  const otherTransfers = transfers.filter((transfer) => transfer !== current);
   return (
     <>
       {current && (
@@ -154,29 +173,29 @@ function Waiting({ of }: { of: readonly BankTransfer[] }): VNode {
                 [all.building, isEverywhere && nameBuilding(current.buildingId)],
                 [columns.day, day(current.day)],
                 [columns.text, current.text],
-                ["IBAN", current.iban && grouped(current.iban)],
+                ["IBAN", current.iban && groupInFours(current.iban)],
               ]}
             />
             {current.held && (
-              <p class="alert alert-info mt-3 mb-0">{holds[current.held]}</p>
+              <p class="alert alert-info mt-3 mb-0">{holdReasons[current.held]}</p>
             )}
-            <ClosedNotice on={current.day} />
-            <Decision key={current.id} of={current} />
+            <ClosedPeriodNotice on={current.day} />
+            <DecisionForm key={current.id} of={current} />
           </Card>
         </InBuilding>
       )}
-      {current && others.length > 0 && <h2 class="h5">{t.next}</h2>}
-      {others.length > 0 && (
+      {current && otherTransfers.length > 0 && <h2 class="h5">{t.next}</h2>}
+      {otherTransfers.length > 0 && (
         <Rows>
-          {others.map((one) => (
+          {otherTransfers.map((transfer) => (
             <Row
-              key={one.id}
-              title={one.name ?? t.noName}
-              href={link(path, { transfer: one.id })}
+              key={transfer.id}
+              title={transfer.name ?? t.noName}
+              href={link(path, { transfer: transfer.id })}
               onOpen={() => scrollTo(0, 0)}
-              aside={<Amount of={one} />}
+              aside={<Amount of={transfer} />}
             >
-              <Caption of={one} />
+              <Caption of={transfer} />
             </Row>
           ))}
         </Rows>
@@ -185,11 +204,11 @@ function Waiting({ of }: { of: readonly BankTransfer[] }): VNode {
   );
 }
 
-function Caption({ of }: { of: BankTransfer }): VNode {
-  const building = useBuildingNames()(of.buildingId);
+function Caption({ of: transfer }: { of: BankTransfer }): VNode {
+  const building = useBuildingNames()(transfer.buildingId);
   return (
     <>
-      {[useScope().isEverywhere && building, day(of.day), of.text]
+      {[useScope().isEverywhere && building, day(transfer.day), transfer.text]
         .filter(Boolean)
         .join(" · ")}
     </>
@@ -200,60 +219,62 @@ function PayerLink({ id, buildingId }: { id: string; buildingId: string }): VNod
   const accounts = useAll("/buildings/{id}/payer-accounts", { path: { id: buildingId } });
   return (
     <a href={`/app/money/payers/${id}`}>
-      {accounts.data?.find((one) => one.id === id)?.name ?? t.payer}
+      {accounts.data?.find((account) => account.id === id)?.name ?? t.payer}
     </a>
   );
 }
 
-function Decided({ of }: { of: readonly BankTransfer[] }): VNode {
+function DecidedTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNode {
   return (
     <Rows>
-      {of.map((one) => (
+      {transfers.map((transfer) => (
         <Row
-          key={one.id}
-          title={one.name ?? t.noName}
+          key={transfer.id}
+          title={transfer.name ?? t.noName}
           aside={
             <>
-              <Amount of={one} />
-              {!one.payoutId && (
+              <Amount of={transfer} />
+              {!transfer.payoutId && (
                 <DialogButton
                   title={t.release}
                   class="btn-sm"
                   explain={explain}
                   onSubmit={() =>
-                    api.post("/transfers/{id}/release", { path: { id: one.id } })
+                    api.post("/transfers/{id}/release", { path: { id: transfer.id } })
                   }
                 >
                   <p class="fw-semibold">
                     {[
-                      one.name ?? t.noName,
-                      day(one.day),
-                      money(one.amount, one.currency),
+                      transfer.name ?? t.noName,
+                      day(transfer.day),
+                      money(transfer.amount, transfer.currency),
                     ].join(" · ")}
                   </p>
                   <p>{t.releaseHelp}</p>
-                  <InBuilding id={one.buildingId}>
-                    <ClosedNotice on={one.day} />
+                  <InBuilding id={transfer.buildingId}>
+                    <ClosedPeriodNotice on={transfer.day} />
                   </InBuilding>
                 </DialogButton>
               )}
             </>
           }
         >
-          <Caption of={one} />
-          {one.status === "ignored" && one.held === "elsewhere" && (
-            <div>{holds.elsewhere}</div>
+          <Caption of={transfer} />
+          {transfer.status === "ignored" && transfer.held === "elsewhere" && (
+            <div>{holdReasons.elsewhere}</div>
           )}
-          {one.payoutId && <div>{t.payout}</div>}
-          {one.isCash && <div>{one.amount > 0 ? t.cashIn : t.cashOut}</div>}
-          {one.fee ? <div>{t.fee({ sum: money(one.fee, one.currency) })}</div> : null}
-          {one.parts?.map(({ accountId, amount }) => (
+          {transfer.payoutId && <div>{t.payout}</div>}
+          {transfer.isCash && <div>{transfer.amount > 0 ? t.cashIn : t.cashOut}</div>}
+          {transfer.fee ? (
+            <div>{t.fee({ sum: money(transfer.fee, transfer.currency) })}</div>
+          ) : null}
+          {transfer.parts?.map(({ accountId, amount }) => (
             <div key={accountId}>
-              {t.bookedFor} <PayerLink id={accountId} buildingId={one.buildingId} />:{" "}
-              {money(amount, one.currency)}
+              {t.bookedFor} <PayerLink id={accountId} buildingId={transfer.buildingId} />:{" "}
+              {money(amount, transfer.currency)}
             </div>
           ))}
-          <Doubt of={one} />
+          <DoubtNotice of={transfer} />
         </Row>
       ))}
     </Rows>

@@ -1,9 +1,9 @@
-/** Closing the month, and the journal for the accountant. */
+/** The page on which a manager closes the books for a month, and exports the journal for the accountant. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { download } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { day } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
@@ -12,17 +12,17 @@ import { Form } from "../../ui/form.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Card, Heading, Row, Rows } from "../../ui/page.tsx";
 import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
-import { Frame } from "../frame.tsx";
+import { MoneyPage } from "../frame.tsx";
 import { t as all } from "../words.ts";
-import { Close } from "./close.tsx";
-import { Misdated } from "./misdated.tsx";
+import { CloseBooksButton } from "./close.tsx";
+import { MisdatedReversals } from "./misdated.tsx";
 import { explain, t } from "./words.ts";
 
-/** The first closed period has no first day. */
-const BEGINNING = "1970-01-01";
+/** The start date for exporting the first closed period, which has no first day of its own. */
+const EARLIEST_DAY = "1970-01-01";
 
 export default function Books(): VNode {
-  return <Frame>{() => <Periods />}</Frame>;
+  return <MoneyPage>{() => <Periods />}</MoneyPage>;
 }
 
 function Periods(): VNode {
@@ -30,21 +30,21 @@ function Periods(): VNode {
   const path = { id };
   const { route } = useLocation();
   const periods = useList("/buildings/{id}/periods", { path });
-  const monthEnd = endOfLastMonth(today(timeZone));
-  const journal = (from: string | null, to: string): Promise<void> =>
+  const monthEnd = endOfLastMonth(getToday(timeZone));
+  const downloadJournal = (from: string | null, to: string): Promise<void> =>
     download(
       `${["journal", from, to].filter(Boolean).join("_")}.csv`,
       "get",
       "/buildings/{id}/journal.csv",
       {
         path,
-        query: { from: from ?? BEGINNING, to },
+        query: { from: from ?? EARLIEST_DAY, to },
       },
     );
   return (
     <>
       <Heading text={t.closed}>
-        {periods.data && <Close after={periods.data[0]?.until} />}
+        {periods.data && <CloseBooksButton after={periods.data[0]?.until} />}
       </Heading>
       <Listed from={periods} empty={all.neverClosed}>
         {(items) => (
@@ -61,7 +61,7 @@ function Periods(): VNode {
                   <ActionButton
                     class="btn-sm"
                     explain={explain}
-                    onClick={() => journal(from, until)}
+                    onClick={() => downloadJournal(from, until)}
                   >
                     {t.journal}
                   </ActionButton>
@@ -73,13 +73,13 @@ function Periods(): VNode {
           </Rows>
         )}
       </Listed>
-      <Misdated of={periods.data} />
+      <MisdatedReversals of={periods.data} />
       <Card title={t.anyDays}>
         <Form
           submit={t.export}
           kind="secondary"
           explain={explain}
-          onSubmit={({ text }) => journal(text("from"), text("to"))}
+          onSubmit={({ text }) => downloadJournal(text("from"), text("to"))}
         >
           <div class="row row-cols-1 row-cols-sm-2 gx-3">
             <Field

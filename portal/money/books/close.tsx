@@ -1,10 +1,13 @@
-/** Closes the books, and asks first if the check has found anything. */
+/**
+ * The dialog that closes the books up to a day. If the check of that period has warnings, the manager must accept them
+ * first.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Check, Field } from "../../ui/fields.tsx";
@@ -15,27 +18,34 @@ import { common } from "../../ui/words.ts";
 import { explain as explainBank } from "../bank/words.ts";
 import { daysLater, endOfLastMonth } from "../calendar.ts";
 import { steps } from "../words.ts";
-import { Findings } from "./findings.tsx";
+import { CheckResults } from "./findings.tsx";
 import { explain, t } from "./words.ts";
 
-/** Checks once more, because the findings may be still loading, or outdated. */
-async function close(id: string, { text }: Values): Promise<void> {
+/**
+ * Closes the books, unless there is a warning that the manager has not accepted. The check is repeated here, because
+ * the warnings in the dialog may be outdated or still loading.
+ */
+async function closeBooks(id: string, { text }: Values): Promise<void> {
   const [path, until] = [{ id }, text("until")];
   const { warnings } = await api.get("/buildings/{id}/period-check", {
     path,
     query: { until },
   });
-  if (warnings.some((one) => !text("accepted").includes(one)))
+  if (warnings.some((warning) => !text("accepted").includes(warning)))
     throw new InputError(t.lookFirst);
   await api.post("/buildings/{id}/periods", { path, body: { until } });
 }
 
-export function Close({ after }: { after: string | undefined }): VNode | null {
+export function CloseBooksButton({
+  after: closedUntil,
+}: {
+  after: string | undefined;
+}): VNode | null {
   const { id, timeZone } = useBuilding();
-  const yesterday = daysLater(today(timeZone), -1);
-  const monthEnd = endOfLastMonth(today(timeZone));
-  if (after && after >= yesterday) return null;
-  const isDue = !after || after < monthEnd;
+  const yesterday = daysLater(getToday(timeZone), -1);
+  const monthEnd = endOfLastMonth(getToday(timeZone));
+  if (closedUntil && closedUntil >= yesterday) return null;
+  const isDue = !closedUntil || closedUntil < monthEnd;
   return (
     <DialogButton
       title={isDue ? steps.books : t.closeMore}
@@ -44,19 +54,19 @@ export function Close({ after }: { after: string | undefined }): VNode | null {
       dismiss={common.cancel}
       kind="danger"
       explain={{ ...explainBank, ...explain }}
-      onSubmit={(values) => close(id, values)}
+      onSubmit={(values) => closeBooks(id, values)}
     >
       <p>{t.closeHelp}</p>
-      <LastDay
+      <LastDayField
         initial={isDue ? monthEnd : ""}
-        min={after && daysLater(after, 1)}
+        min={closedUntil && daysLater(closedUntil, 1)}
         max={yesterday}
       />
     </DialogButton>
   );
 }
 
-function LastDay(field: {
+function LastDayField(field: {
   initial: string;
   min: string | undefined;
   max: string;
@@ -80,14 +90,14 @@ function LastDay(field: {
       />
       {until && (
         <Loaded from={check}>
-          {(found) => (
+          {(result) => (
             <>
-              <Findings of={found} />
-              {found.warnings.length > 0 && (
+              <CheckResults of={result} />
+              {result.warnings.length > 0 && (
                 <Check
-                  key={until + found.warnings.join()}
+                  key={until + result.warnings.join()}
                   name="accepted"
-                  value={found.warnings.join()}
+                  value={result.warnings.join()}
                   label={t.closeAnyway}
                   required
                 />

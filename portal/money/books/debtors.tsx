@@ -1,21 +1,21 @@
-/** Who owed what at the end of a day, for the accountant. */
+/** The page that shows the accountant what each payer owed at the end of a given day. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useApi } from "../../api/hooks.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { t as invoices } from "../../invoices/words.ts";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { NoDebtors } from "../payers/no-debtors.tsx";
-import { t as payers, sides } from "../payers/words.ts";
+import { balanceSides, t as payers } from "../payers/words.ts";
 import { t } from "./words.ts";
 
 export default function Debtors(): VNode {
   const { id, timeZone } = useBuilding();
-  const { date = today(timeZone) } = useLocation().query;
+  const { date = getToday(timeZone) } = useLocation().query;
   const debtors = useApi("/buildings/{id}/debtors", { path: { id }, query: { date } });
   type Debtor = NonNullable<typeof debtors.data>["items"][number];
   const currency = (row: Debtor): string => row.currency;
@@ -51,7 +51,7 @@ export default function Debtors(): VNode {
                 <Facts
                   of={[
                     [payers.unpaid, money(open, currency)],
-                    [sides.credit, money(credit + prepaid, currency)],
+                    [balanceSides.credit, money(credit + prepaid, currency)],
                     [t.receivables, money(balance, currency)],
                   ]}
                 />

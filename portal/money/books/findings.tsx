@@ -1,10 +1,10 @@
-/** What the check before a close has found. */
+/** Shows the results of the check that runs before the books are closed, such as open transfers or uncharged fees. */
 
 import type { VNode } from "preact";
 import type { Answer } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Differences } from "../bank/differences.tsx";
-import { periodName } from "../calendar.ts";
+import { formatPeriodName } from "../calendar.ts";
 import { t as fees } from "../fees/words.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as all, steps } from "../words.ts";
@@ -18,11 +18,11 @@ const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
   </a>
 );
 
-export function Findings({ of }: { of: PeriodCheck }): VNode {
-  const { waitingTransfers, unchargedFees, mispricedFees, feeCorrections } = of;
+export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
+  const { waitingTransfers, unchargedFees, mispricedFees, feeCorrections } = check;
   return (
     <div role="status">
-      <Bank of={of} />
+      <BankComparison of={check} />
       {waitingTransfers > 0 && (
         <div class="alert alert-warning">
           {all.waiting({ count: String(waitingTransfers) })}
@@ -43,7 +43,7 @@ export function Findings({ of }: { of: PeriodCheck }): VNode {
                       : `/app/money/plans/${planId}?period=${period}`
                   }
                 >
-                  {name ?? t.imported}, {periodName(period)}
+                  {name ?? t.imported}, {formatPeriodName(period)}
                 </a>
                 {withoutPayer && (
                   <div>
@@ -68,30 +68,30 @@ export function Findings({ of }: { of: PeriodCheck }): VNode {
             class="alert-link d-block mt-1"
             href={`/app/money/plans/${planId}?period=${period}`}
           >
-            {name}, {periodName(period)}
+            {name}, {formatPeriodName(period)}
           </a>
         </div>
       ))}
-      {of.warnings.every((warning) => warning.startsWith("bank_")) && (
+      {check.warnings.every((warning) => warning.startsWith("bank_")) && (
         <p class="alert alert-success">{t.nothingOpen}</p>
       )}
     </div>
   );
 }
 
-function Bank({ of: { bank, warnings } }: { of: PeriodCheck }): VNode | null {
+function BankComparison({ of: { bank, warnings } }: { of: PeriodCheck }): VNode | null {
   if (!bank) return null;
   const { balance, currency, differences } = bank;
-  const [on, ledger] = [day(bank.day), money(bank.ledger, currency)];
+  const [date, ledger] = [day(bank.day), money(bank.ledger, currency)];
   const isUnproven = warnings.includes("bank_unproven");
   if (!isUnproven && differences.length === 0)
-    return <p class="alert alert-success">{t.agrees({ on, sum: ledger })}</p>;
+    return <p class="alert alert-success">{t.agrees({ on: date, sum: ledger })}</p>;
   return (
     <div class="alert alert-warning">
       <p class="mb-2">
         {balance === null
           ? t.noBalance({ sum: ledger })
-          : t.differs({ on, bank: money(balance, currency), books: ledger })}{" "}
+          : t.differs({ on: date, bank: money(balance, currency), books: ledger })}{" "}
         {balance !== null && isUnproven && t.noLaterBalance}
       </p>
       {differences.length > 0 && <Differences of={differences} currency={currency} />}

@@ -5,27 +5,29 @@ import { t } from "./words.ts";
 
 type Period = Answer<"get", "/buildings/{id}/periods">["items"][number];
 
-/** Mistakes that closed days still count, because their reversals were booked later. */
-export function Misdated({
-  of = [],
+/** Lists wrong entries that a closed period still includes, because their reversals were booked after that period. */
+export function MisdatedReversals({
+  of: periods = [],
 }: {
   of: readonly Period[] | undefined;
 }): VNode | null {
   const reversals = new Map(
-    of.flatMap(({ misdated = [] }) => misdated).map((one) => [one.entryId, one]),
+    periods
+      .flatMap(({ misdated = [] }) => misdated)
+      .map((reversal) => [reversal.entryId, reversal]),
   );
   if (reversals.size === 0) return null;
   return (
     <div class="alert alert-warning">
       <p>{t.misdated}</p>
       <ul class="mb-0">
-        {[...reversals.values()].map((one) => (
-          <li key={one.entryId}>
+        {[...reversals.values()].map((reversal) => (
+          <li key={reversal.entryId}>
             {[
-              day(one.day),
-              one.name,
-              money(one.amount, one.currency),
-              t.reversedOn({ day: day(one.reversedOn) }),
+              day(reversal.day),
+              reversal.name,
+              money(reversal.amount, reversal.currency),
+              t.reversedOn({ day: day(reversal.reversedOn) }),
             ]
               .filter(Boolean)
               .join(" · ")}

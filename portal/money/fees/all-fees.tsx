@@ -1,11 +1,11 @@
-/** A month's fees of all buildings: what is charged, what is not and why. */
+/** Shows one month's fees for all buildings: which have been charged, which have not, and why not. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { useApi } from "../../api/hooks.ts";
 import { formatSum } from "../../data-table/column.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { texts } from "../../language/texts.ts";
 import { inBuilding } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -16,7 +16,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Badge, type Tone } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { firstOfMonth, periodName } from "../calendar.ts";
+import { firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as all } from "../words.ts";
 import {
@@ -30,39 +30,41 @@ import { explain, t as fees } from "./words.ts";
 
 const t = texts("money/allFees");
 
-const MONTHS = [1, 0, -1, -2, -3, -4, -5];
+const MONTH_OFFSETS = [1, 0, -1, -2, -3, -4, -5];
 
 export function AllFees(): VNode {
   const { path, query, route } = useLocation();
   const { link } = useScope();
-  const now = today(useBuilding().timeZone);
+  const now = getToday(useBuilding().timeZone);
   const month = query.month ?? now.slice(0, 7);
   const months = new Set([
-    ...MONTHS.map((later) => firstOfMonth(now, later).slice(0, 7)),
+    ...MONTH_OFFSETS.map((offset) => firstOfMonth(now, offset).slice(0, 7)),
     month,
   ]);
-  const found = useApi(
+  const feesQuery = useApi(
     "/fees",
     { query: { month } },
-    { pollWhile: ({ items }) => items.some(isAtWork) },
+    { pollWhile: ({ items }) => items.some(isInProgress) },
   );
-  const choice = (
+  const monthSelect = (
     <Choice
       label={t.month}
       value={month}
-      choices={[...months].map((one) => [one, periodName(one)])}
+      choices={[...months].map((value) => [value, formatPeriodName(value)])}
       onChange={(next) => route(link(path, { month: next }), true)}
     />
   );
   return (
-    <Loaded from={found}>
-      {({ items }) => <Month key={month} month={month} items={items} choice={choice} />}
+    <Loaded from={feesQuery}>
+      {({ items }) => (
+        <MonthFees key={month} month={month} items={items} choice={monthSelect} />
+      )}
     </Loaded>
   );
 }
 
 const isIssuable = ({ preview }: Fee): boolean => Boolean(preview?.invoices);
-const isAtWork = ({ run }: Fee): boolean =>
+const isInProgress = ({ run }: Fee): boolean =>
   run?.status === "issuing" || run?.status === "crediting";
 const countIssued = ({ run }: Fee): number => (run ? run.issued - run.credited : 0);
 const isUnfinished = (fee: Fee): boolean =>
@@ -70,10 +72,10 @@ const isUnfinished = (fee: Fee): boolean =>
     ? isIssuable(fee)
     : Boolean(fee.refusal || fee.run?.drafts || countIssued(fee) === 0);
 
-function Month({
+function MonthFees({
   month,
   items,
-  choice,
+  choice: monthSelect,
 }: {
   month: string;
   items: Fee[];
@@ -81,13 +83,14 @@ function Month({
 }): VNode {
   const { managed } = useScope();
   const nameBuilding = useBuildingNames();
-  // No query, because every change in any building would compute them all again.
+  // The previews are kept in state and not in a query, because a query would recompute them all after every change in
+  // any building.
   const [previews, setPreviews] = useState<Previews>();
   const rows = items
     .filter(({ buildingId }) => nameBuilding(buildingId))
     .map((fee) => {
       const { preview, refusal, run } = previews?.get(fee.planId) ?? {};
-      // The list may be older than the preview, and not know yet who has been charged.
+      // The preview's run is used if it is newer, because the list may not yet show who has been charged.
       const isNewer = run && run.version > (fee.run?.version ?? 0);
       return {
         ...fee,
@@ -96,46 +99,50 @@ function Month({
         ...(refusal && { refusal }),
       };
     });
-  const withoutPlan = managed.filter(
+  const buildingsWithoutPlan = managed.filter(
     ({ id }) => !rows.some(({ buildingId }) => buildingId === id),
   );
   const hasLetters = rows.some((fee) => countIssued(fee) > 0);
-  const [leftOut, setLeftOut] = useState<Fee[]>([]);
+  const [omittedFees, setOmittedFees] = useState<Fee[]>([]);
   const columns = listColumns(nameBuilding, previews !== undefined);
 
-  async function issue(chosen: readonly Fee[]): Promise<void> {
-    setLeftOut([]);
-    for (const fee of chosen) {
+  async function issue(issuableFees: readonly Fee[]): Promise<void> {
+    setOmittedFees([]);
+    for (const fee of issuableFees) {
       const outcome = await issueFee(fee);
-      setPreviews((before) => new Map(before).set(fee.planId, outcome));
+      setPreviews((previous) => new Map(previous).set(fee.planId, outcome));
     }
   }
   async function printLetters(): Promise<void> {
-    // Also the runs without an invoice so far, so that the API refuses while one is being issued.
+    // Runs that have issued no invoice yet are included, so that the API rejects the download while a run is still
+    // being issued.
     const runIds = rows.flatMap(({ run }) => run?.id ?? []);
     if (!(await downloadLetters(`${fees.letters} ${month}.pdf`, runIds)))
       throw new InputError(fees.noLetters);
-    setLeftOut(rows.filter(isUnfinished));
+    setOmittedFees(rows.filter(isUnfinished));
   }
-  const issueButton = (
+  const renderIssueButton = (
     title: string,
-    among: readonly Fee[],
+    candidates: readonly Fee[],
     onDone = () => {},
   ): VNode | null => {
-    const chosen = among.filter(isIssuable);
-    if (chosen.length === 0) return null;
-    const count = chosen.reduce((sum, { preview }) => sum + (preview?.invoices ?? 0), 0);
+    const issuableFees = candidates.filter(isIssuable);
+    if (issuableFees.length === 0) return null;
+    const count = issuableFees.reduce(
+      (sum, { preview }) => sum + (preview?.invoices ?? 0),
+      0,
+    );
     return (
       <DialogButton
         title={title}
         opener="primary"
-        onSubmit={() => issue(chosen)}
+        onSubmit={() => issue(issuableFees)}
         onDone={onDone}
       >
         <p class="fw-semibold">
           {fees.missing({
             some: fees.invoices({ count }),
-            sum: formatSum(toIssueColumn(), chosen),
+            sum: formatSum(toIssueColumn(), issuableFees),
           })}
         </p>
         <p>{fees.issueHelp}</p>
@@ -146,7 +153,7 @@ function Month({
   return (
     <>
       <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
-        <div class="me-auto">{choice}</div>
+        <div class="me-auto">{monthSelect}</div>
         {rows.length > 0 && (
           <ActionButton
             kind={previews ? "secondary" : "primary"}
@@ -161,17 +168,17 @@ function Month({
             {t.preview}
           </ActionButton>
         )}
-        {issueButton(fees.issueAll, rows)}
+        {renderIssueButton(fees.issueAll, rows)}
         {hasLetters && (
           <ActionButton explain={explain} onClick={printLetters}>
             {fees.letters}
           </ActionButton>
         )}
       </div>
-      {leftOut.length > 0 && (
+      {omittedFees.length > 0 && (
         <p class="alert alert-warning" role="status">
           {t.leftOut({
-            fees: leftOut
+            fees: omittedFees
               .map((fee) => `${nameBuilding(fee.buildingId)} (${fee.name})`)
               .join(", "),
           })}
@@ -179,23 +186,23 @@ function Month({
       )}
       {rows.length > 0 && (
         <DataTable
-          label={t.title({ month: periodName(month) })}
+          label={t.title({ month: formatPeriodName(month) })}
           rows={rows}
           rowId={({ planId }) => planId}
           columns={columns}
           initialSort="building"
           actions={
             previews &&
-            ((selected, clear) => issueButton(t.issueSelected, selected, clear))
+            ((selected, clear) => renderIssueButton(t.issueSelected, selected, clear))
           }
         />
       )}
-      {withoutPlan.length > 0 && (
+      {buildingsWithoutPlan.length > 0 && (
         <p>
           {t.withoutPlan}{" "}
-          {withoutPlan.map(({ id, name }, at) => (
+          {buildingsWithoutPlan.map(({ id, name }, index) => (
             <span key={id}>
-              {at > 0 && ", "}
+              {index > 0 && ", "}
               <a href={inBuilding(id, "/app/money/fees")}>{name}</a>
             </span>
           ))}
@@ -212,29 +219,29 @@ const toIssueColumn = (): Column<Fee> => ({
   currency: ({ currency }) => currency,
 });
 
-function describe(fee: Fee): [text: string, tone: Tone] {
+function describeStatus(fee: Fee): [text: string, tone: Tone] {
   const { run, preview, refusal } = fee;
   if (run?.status === "issuing" || run?.status === "crediting")
     return [fees[run.status], "info"];
   if (refusal) return [t.blocked, "danger"];
-  const left = preview?.invoices ?? run?.drafts ?? 0;
-  if (left > 0) return [t.left({ count: left }), "warning"];
+  const remainingCount = preview?.invoices ?? run?.drafts ?? 0;
+  if (remainingCount > 0) return [t.left({ count: remainingCount }), "warning"];
   if (countIssued(fee) > 0) return [t.issued({ count: countIssued(fee) }), "success"];
   return preview ? [t.nobodyOwes, "secondary"] : [t.notCharged, "warning"];
 }
 
-function Status({ of }: { of: Fee }): VNode {
-  const { buildingId, refusal, preview, run } = of;
-  const [text, tone] = describe(of);
-  const open = preview?.open ?? run?.open ?? [];
+function Status({ of: fee }: { of: Fee }): VNode {
+  const { buildingId, refusal, preview, run } = fee;
+  const [text, tone] = describeStatus(fee);
+  const unitsWithoutPayer = preview?.open ?? run?.open ?? [];
   const reasons: Readonly<Record<string, string>> = { ...explain, CHANGED: t.changed };
   return (
     <>
       <Badge tone={tone}>{text}</Badge>
       {refusal && <div>{reasons[refusal.code] ?? refusal.message}</div>}
-      {open.length > 0 && (
+      {unitsWithoutPayer.length > 0 && (
         <div>
-          {fees.withoutPayer} <FlatLinks of={open} buildingId={buildingId} />
+          {fees.withoutPayer} <FlatLinks of={unitsWithoutPayer} buildingId={buildingId} />
         </div>
       )}
     </>
@@ -245,9 +252,10 @@ function listColumns(
   nameBuilding: (id: string) => string,
   hasPreview: boolean,
 ): Column<Fee>[] {
-  const toPlan = ({ planId, period, run }: Fee): string =>
+  const getPlanPath = ({ planId, period, run }: Fee): string =>
     run ? `/app/money/runs/${run.id}` : `/app/money/plans/${planId}?period=${period}`;
-  const namePlan = ({ name, period }: Fee): string => `${name}, ${periodName(period)}`;
+  const formatPlan = ({ name, period }: Fee): string =>
+    `${name}, ${formatPeriodName(period)}`;
   return [
     {
       id: "building",
@@ -259,7 +267,7 @@ function listColumns(
             {nameBuilding(fee.buildingId)}
           </a>
           <div class="d-md-none">
-            <a href={toPlan(fee)}>{fee.name}</a>
+            <a href={getPlanPath(fee)}>{fee.name}</a>
             <div>
               <Status of={fee} />
             </div>
@@ -271,14 +279,14 @@ function listColumns(
       id: "plan",
       header: t.plan,
       wideOnly: true,
-      value: namePlan,
-      cell: (fee) => <a href={toPlan(fee)}>{namePlan(fee)}</a>,
+      value: formatPlan,
+      cell: (fee) => <a href={getPlanPath(fee)}>{formatPlan(fee)}</a>,
     },
     {
       id: "status",
       header: t.status,
       wideOnly: true,
-      value: (fee) => describe(fee)[0],
+      value: (fee) => describeStatus(fee)[0],
       cell: (fee) => <Status of={fee} />,
     },
     {

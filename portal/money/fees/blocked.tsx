@@ -1,4 +1,4 @@
-/** Why a plan can't be charged, and the way out. */
+/** Explains why a fee plan can't be charged, and shows how to fix the cause. */
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { ApiError } from "../../api/problem.ts";
@@ -6,30 +6,30 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { type Flat, FlatLinks, useFlats } from "../flats.tsx";
 import { explain, t } from "./words.ts";
 
-const CODES = [
+const BLOCKING_CODES = [
   "SHARE_MISSING",
   "AREA_MISSING",
   "SHARES_NOT_WHOLE",
   "PLAN_WITHOUT_UNITS",
 ] as const;
 
-interface Obstacle {
-  code: (typeof CODES)[number];
+interface Blocker {
+  code: (typeof BLOCKING_CODES)[number];
   flats: Flat[];
 }
 
-export function findObstacle(error: unknown): Obstacle | undefined {
+export function findBlocker(error: unknown): Blocker | undefined {
   if (!(error instanceof ApiError)) return undefined;
-  const code = CODES.find((one) => one === error.code);
+  const code = BLOCKING_CODES.find((candidate) => candidate === error.code);
   return code && { code, flats: (error.problem.conflicts ?? []) as Flat[] };
 }
 
-export function Blocked({
+export function BlockedNotice({
   code,
   flats,
   buildingId,
-}: Obstacle & { buildingId: string }): VNode {
-  const { all } = useFlats();
+}: Blocker & { buildingId: string }): VNode {
+  const { all: allFlats } = useFlats();
   return (
     <>
       <div class="alert alert-warning" role="alert">
@@ -50,7 +50,7 @@ export function Blocked({
           onSubmit={() =>
             api.put("/buildings/{id}/fee-units", {
               path: { id: buildingId },
-              body: { units: all.map(({ unitId }) => ({ unitId, share: null })) },
+              body: { units: allFlats.map(({ unitId }) => ({ unitId, share: null })) },
             })
           }
         >

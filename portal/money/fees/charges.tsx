@@ -1,4 +1,4 @@
-/** Charges from a spreadsheet, such as the heating costs. They become drafts. */
+/** The page that imports charges, such as heating costs, from a spreadsheet. The charges become draft invoices. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -13,17 +13,17 @@ import { WithCurrency } from "../frame.tsx";
 import { ChargeTable } from "./parts.tsx";
 import { columns, payers, t } from "./words.ts";
 
-export default function Charges(): VNode {
+export default function ImportCharges(): VNode {
   return (
     <Page title={t.importCharges} back="/app/money/fees">
       <WithCurrency buildingId={useBuilding().id}>
-        {(currency) => <Import currency={currency} />}
+        {(currency) => <ImportForm currency={currency} />}
       </WithCurrency>
     </Page>
   );
 }
 
-function Import({ currency }: { currency: string }): VNode {
+function ImportForm({ currency }: { currency: string }): VNode {
   const path = { id: useBuilding().id };
   const { route } = useLocation();
   const [payer, setPayer] = useState<ChargePlan["payer"]>("owner");
@@ -68,9 +68,9 @@ function Import({ currency }: { currency: string }): VNode {
             {charges.length > 0 && (
               <ChargeTable
                 currency={currency}
-                of={charges.map((one) => ({
-                  ...one,
-                  detail: `${one.text} · ${day(one.due)}`,
+                of={charges.map((charge) => ({
+                  ...charge,
+                  detail: `${charge.text} · ${day(charge.due)}`,
                 }))}
               />
             )}

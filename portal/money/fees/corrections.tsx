@@ -1,4 +1,7 @@
-/** Invoices whose days turned out to be somebody else's, or to cost another amount. */
+/**
+ * Lists and corrects fee invoices that have turned out to be wrong, because another person owes the days or the price
+ * has changed.
+ */
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
@@ -8,51 +11,77 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { SplitNotice } from "../payers/split-accounts.tsx";
-import { type Correction, NoteQuestions, toNoteAnswers } from "./note-questions.tsx";
+import { SplitAccountsNotice } from "../payers/split-accounts.tsx";
+import {
+  type Correction,
+  CreditNoteQuestions,
+  toNoteAnswers,
+} from "./note-questions.tsx";
 import { explain, t } from "./words.ts";
 
 type Charge = Correction["charged"];
-type Days = Pick<Charge, "from" | "to">;
+type DayRange = Pick<Charge, "from" | "to">;
 
 const DAY_MS = 86_400_000;
 
-/** Warns of days that are credited and charged to nobody, as when the next owner is not entered yet. */
-function Unowed({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
+/**
+ * Warns if a correction would credit days without charging them to anybody else. This happens, for example, if a flat's
+ * next owner has not been entered yet.
+ */
+function UnchargedDaysWarning({
+  of: corrections,
+  currency,
+}: {
+  of: Correction[];
+  currency: string;
+}): VNode | null {
   const { data: flats = [] } = useAll("/buildings/{id}/units", {
     path: { id: useBuilding().id },
   });
-  const countDays = ({ from, to }: Days): number =>
+  const countDays = ({ from, to }: DayRange): number =>
     (Date.parse(to) - Date.parse(from)) / DAY_MS + 1;
-  const sumDays = (spans: Days[]): number =>
-    spans.reduce((days, one) => days + countDays(one), 0);
-  const unowed = of
+  const sumDays = (spans: DayRange[]): number =>
+    spans.reduce((days, span) => days + countDays(span), 0);
+  const unchargedAmount = corrections
     .filter(({ charged }) =>
       flats.some(({ id, lastDay }) => id === charged.unitId && !lastDay),
     )
     .filter(({ charged, credited }) => credited < charged.amount)
     .reduce((sum, { charged, recharges, removedDays = [charged] }) => {
-      // The payer's own days have no new invoice if a credit note covers them, so only the removed days count.
-      const taken = recharges.filter((one) =>
-        removedDays.some(({ from, to }) => one.from >= from && one.to <= to),
+      // Only `removedDays`, the days that the payer doesn't owe, are counted. The payer's remaining days may also lack
+      // a new invoice, but only because a credit note covers them.
+      const rechargedSpans = recharges.filter((recharge) =>
+        removedDays.some(({ from, to }) => recharge.from >= from && recharge.to <= to),
       );
-      const days = sumDays(removedDays) - sumDays(taken);
+      const days = sumDays(removedDays) - sumDays(rechargedSpans);
       return sum + Math.round((charged.amount * days) / countDays(charged));
     }, 0);
-  if (unowed === 0) return null;
-  return <p class="alert alert-warning">{t.unowed({ sum: money(unowed, currency) })}</p>;
+  if (unchargedAmount === 0) return null;
+  return (
+    <p class="alert alert-warning">
+      {t.unowed({ sum: money(unchargedAmount, currency) })}
+    </p>
+  );
 }
 
-function ByHand({ of, currency }: { of: Correction[]; currency: string }): VNode | null {
-  const found = new Map(
-    of.flatMap(({ byHand = [] }) => byHand.map((one) => [one.id, one])),
+function ManualInvoicesWarning({
+  of: corrections,
+  currency,
+}: {
+  of: Correction[];
+  currency: string;
+}): VNode | null {
+  const manualInvoices = new Map(
+    corrections.flatMap(({ byHand = [] }) =>
+      byHand.map((invoice) => [invoice.id, invoice]),
+    ),
   );
-  if (found.size === 0) return null;
+  if (manualInvoices.size === 0) return null;
   return (
     <div class="alert alert-warning">
       {t.byHand}
       <ul class="mb-0">
-        {[...found.values()].map(({ id, number, name, text, amount }) => (
+        {[...manualInvoices.values()].map(({ id, number, name, text, amount }) => (
           <li key={id}>
             <a class="alert-link" href={`/app/invoices/${id}`}>
               {number}
@@ -73,16 +102,23 @@ export function Corrections({
   runId?: string;
 }): VNode | null {
   const path = { id: useBuilding().id };
-  const found = useApi("/buildings/{id}/fee-corrections", { path, query: { runId } });
-  const told = ({ name, from, to, amount }: Charge): string =>
+  const correctionsQuery = useApi("/buildings/{id}/fee-corrections", {
+    path,
+    query: { runId },
+  });
+  const formatCharge = ({ name, from, to, amount }: Charge): string =>
     [name, `${day(from)} – ${day(to)}`, money(amount, currency)]
       .filter(Boolean)
       .join(" · ");
-  if (!found.error && !found.data?.corrections.length && !found.data?.unpriced)
+  if (
+    !correctionsQuery.error &&
+    !correctionsQuery.data?.corrections.length &&
+    !correctionsQuery.data?.unpriced
+  )
     return null;
   return (
-    <Loaded from={found} explain={explain}>
-      {({ corrections, left, unpriced = [] }) => (
+    <Loaded from={correctionsQuery} explain={explain}>
+      {({ corrections, left: remainingCount, unpriced = [] }) => (
         <>
           <Heading text={t.corrections}>
             {corrections.length > 0 && (
@@ -91,7 +127,7 @@ export function Corrections({
                 opener="primary"
                 explain={explain}
                 onSubmit={async ({ text }) => {
-                  // Only those that the manager has seen.
+                  // The ids are sent so that the API corrects only the invoices that the manager has seen.
                   const invoiceIds = corrections.map(({ invoiceId }) => invoiceId);
                   await api.post("/buildings/{id}/fee-corrections", {
                     path,
@@ -105,24 +141,24 @@ export function Corrections({
                 }}
               >
                 <p>{t.correctHelp}</p>
-                <Unowed of={corrections} currency={currency} />
+                <UnchargedDaysWarning of={corrections} currency={currency} />
                 {corrections.map(
-                  (one) =>
-                    one.notes && (
-                      <NoteQuestions
-                        key={one.invoiceId}
-                        of={one}
+                  (correction) =>
+                    correction.notes && (
+                      <CreditNoteQuestions
+                        key={correction.invoiceId}
+                        of={correction}
                         currency={currency}
                         runId={runId}
                       />
                     ),
                 )}
-                <ByHand of={corrections} currency={currency} />
+                <ManualInvoicesWarning of={corrections} currency={currency} />
               </DialogButton>
             )}
           </Heading>
-          <SplitNotice />
-          <ByHand of={corrections} currency={currency} />
+          <SplitAccountsNotice />
+          <ManualInvoicesWarning of={corrections} currency={currency} />
           {unpriced.map(({ id, code, message }) => (
             <p key={id} class="alert alert-warning">
               <a class="alert-link" href={`/app/money/runs/${id}`}>
@@ -139,19 +175,19 @@ export function Corrections({
                 href={`/app/invoices/${invoiceId}`}
               >
                 <div>
-                  {t.charged}: {told(charged)}
+                  {t.charged}: {formatCharge(charged)}
                   {credited > 0 &&
                     ` · ${t.creditedAlready({ sum: money(credited, currency) })}`}
                 </div>
-                {recharges.map((one) => (
-                  <div key={one.from}>
-                    {t.instead}: {told(one)}
+                {recharges.map((recharge) => (
+                  <div key={recharge.from}>
+                    {t.instead}: {formatCharge(recharge)}
                   </div>
                 ))}
               </Row>
             ))}
           </Rows>
-          {left > 0 && <p>{t.moreFollow({ count: left })}</p>}
+          {remainingCount > 0 && <p>{t.moreFollow({ count: remainingCount })}</p>}
         </>
       )}
     </Loaded>

@@ -1,33 +1,33 @@
-/** The plans, what they have charged, and what must be corrected. */
+/** The page with a building's fee plans, their charge runs, and the invoices that need a correction. */
 
 import type { VNode } from "preact";
 import { useAll, useList } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Listed } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
-import { Frame, SetUpFirst } from "../frame.tsx";
+import { MoneyPage, SetUpFirst } from "../frame.tsx";
 import { t as all } from "../words.ts";
 import { AllFees } from "./all-fees.tsx";
 import { Corrections } from "./corrections.tsx";
-import { RunStatus, runName, termsOf } from "./parts.tsx";
+import { describePlan, formatRunName, RunStatus } from "./parts.tsx";
 import { NewPlan } from "./plan-forms.tsx";
 import { t } from "./words.ts";
 
 export default function Fees(): VNode {
   return (
-    <Frame everywhere={<AllFees />}>
+    <MoneyPage everywhere={<AllFees />}>
       {({ currency }) =>
         currency ? (
-          <Lists currency={currency} />
+          <FeeLists currency={currency} />
         ) : (
           <SetUpFirst>{all.needsCurrency}</SetUpFirst>
         )
       }
-    </Frame>
+    </MoneyPage>
   );
 }
 
-function Lists({ currency }: { currency: string }): VNode {
+function FeeLists({ currency }: { currency: string }): VNode {
   const path = { id: useBuilding().id };
   const plans = useAll("/buildings/{id}/charge-plans", { path });
   const runs = useList("/buildings/{id}/charge-runs", { path });
@@ -45,7 +45,7 @@ function Lists({ currency }: { currency: string }): VNode {
           <Rows>
             {items.map((plan) => (
               <Row key={plan.id} title={plan.name} href={`/app/money/plans/${plan.id}`}>
-                {termsOf(plan, currency)}
+                {describePlan(plan, currency)}
               </Row>
             ))}
           </Rows>
@@ -58,7 +58,7 @@ function Lists({ currency }: { currency: string }): VNode {
             {items.map((run) => (
               <Row
                 key={run.id}
-                title={runName(
+                title={formatRunName(
                   run,
                   plans.data?.find(({ id }) => id === run.planId),
                 )}

@@ -3,10 +3,10 @@ import { type Answer, api, download } from "../../api/api.ts";
 import { ApiError } from "../../api/problem.ts";
 
 export type Fee = Answer<"get", "/fees">["items"][number];
-/** By plan. */
+/** The result of the latest preview or attempt to issue, by plan id. */
 export type Previews = ReadonlyMap<string, Pick<Fee, "preview" | "refusal" | "run">>;
 
-/** So many previews fit into the time of a request. */
+/** The number of buildings whose previews the API can compute within the time limit of one request. */
 const BUILDINGS_PER_REQUEST = 40;
 const RUNS_PER_FILE = 100;
 
@@ -15,8 +15,8 @@ export async function loadPreviews(
   ids: readonly string[],
 ): Promise<Previews> {
   const previews = new Map<string, Fee>();
-  for (let at = 0; at < ids.length; at += BUILDINGS_PER_REQUEST) {
-    const buildingIds = ids.slice(at, at + BUILDINGS_PER_REQUEST);
+  for (let offset = 0; offset < ids.length; offset += BUILDINGS_PER_REQUEST) {
+    const buildingIds = ids.slice(offset, offset + BUILDINGS_PER_REQUEST);
     const { items } = await api.get("/fees", {
       query: { month, buildingIds, preview: true },
     });
@@ -25,7 +25,10 @@ export async function loadPreviews(
   return previews;
 }
 
-/** If the sum is not the one that was previewed, the invoices stay drafts. @returns the run, or why they were not issued */
+/**
+ * Drafts and issues the invoices of one fee. If their total differs from the previewed total, they remain drafts.
+ * @returns the run, or in `refusal` the reason why the invoices were not issued
+ */
 export async function issueFee({
   planId,
   period,
@@ -47,19 +50,22 @@ export async function issueFee({
   }
 }
 
-/** @returns whether there was any letter */
+/**
+ * Downloads the letters of the given charge runs, with one PDF for every 100 runs.
+ * @returns whether there was at least one letter
+ */
 export async function downloadLetters(
   name: string,
   ids: readonly string[],
 ): Promise<boolean> {
-  let hasAny = false;
-  for (let at = 0; at < ids.length; at += RUNS_PER_FILE)
+  let hasLetters = false;
+  for (let offset = 0; offset < ids.length; offset += RUNS_PER_FILE)
     try {
-      const runIds = ids.slice(at, at + RUNS_PER_FILE);
+      const runIds = ids.slice(offset, offset + RUNS_PER_FILE);
       await download(name, "get", "/letters.pdf", { query: { runIds } });
-      hasAny = true;
+      hasLetters = true;
     } catch (error) {
       if (!(error instanceof ApiError && error.status === 404)) throw error;
     }
-  return hasAny;
+  return hasLetters;
 }

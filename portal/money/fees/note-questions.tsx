@@ -1,4 +1,7 @@
-/** Nothing says what a credit note was for, so the manager is asked when a correction replaces its invoice. */
+/**
+ * Asks the manager how much of each credit note was a discount, when a correction replaces the note's invoice. A credit
+ * note itself doesn't record whether it was a discount or made up for an overcharge.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Answer } from "../../api/api.ts";
@@ -13,25 +16,28 @@ export type Correction = Answer<
   "/buildings/{id}/fee-corrections"
 >["corrections"][number];
 
-/** @param read gives a note's answer by its id */
+/**
+ * Converts the manager's answers into the API's parameter `discounts`, a list of `<note id>:<amount>`.
+ * @param getAnswer returns the amount that was typed for the credit note with the given id
+ */
 export function toNoteAnswers(
-  of: readonly Correction[],
+  corrections: readonly Correction[],
   currency: string,
-  read: (id: string) => string | undefined,
+  getAnswer: (id: string) => string | undefined,
 ): { discounts: string[] } {
-  const discounts = of.flatMap(({ notes = [] }) =>
-    notes.map(({ id }) => `${id}:${minorUnits(read(id) ?? "0", currency)}`),
+  const discounts = corrections.flatMap(({ notes = [] }) =>
+    notes.map(({ id }) => `${id}:${minorUnits(getAnswer(id) ?? "0", currency)}`),
   );
   return { discounts };
 }
 
-export function NoteQuestions(props: {
+export function CreditNoteQuestions(props: {
   of: Correction;
   currency: string;
   runId: string | undefined;
 }): VNode {
-  const { of, currency, runId } = props;
-  const { invoiceId, charged, notes = [] } = of;
+  const { of: correction, currency, runId } = props;
+  const { invoiceId, charged, notes = [] } = correction;
   const [answers, setAnswers] = useState<Record<string, string>>({});
   const result = useApi(
     "/buildings/{id}/fee-corrections",
@@ -40,11 +46,11 @@ export function NoteQuestions(props: {
       query: {
         runId,
         unitId: charged.unitId,
-        ...toNoteAnswers([of], currency, (id) => answers[id]),
+        ...toNoteAnswers([correction], currency, (id) => answers[id]),
       },
     },
     { enabled: notes.every(({ id }) => answers[id]) },
-  ).data?.corrections.find((one) => one.invoiceId === invoiceId);
+  ).data?.corrections.find((candidate) => candidate.invoiceId === invoiceId);
   const charges = result?.recharges.map(({ name, amount }) =>
     [name, money(amount, currency)].filter(Boolean).join(" "),
   );

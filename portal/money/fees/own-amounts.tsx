@@ -1,4 +1,4 @@
-/** The flats that pay another amount than their plan computes. */
+/** Shows and sets custom amounts, which single flats pay instead of the amount that their fee plan computes. */
 
 import type { VNode } from "preact";
 import { api, type ChargePlan } from "../../api/api.ts";
@@ -8,20 +8,20 @@ import { Select } from "../../ui/fields.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
-import { periodName } from "../calendar.ts";
+import { formatPeriodName } from "../calendar.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { t as all } from "../words.ts";
 import { explain, t } from "./words.ts";
 
-export function SetOwnAmount(props: {
+export function SetCustomAmount(props: {
   of: ChargePlan;
   currency: string;
   period: string;
   periods: readonly string[];
   unitId: string | undefined;
 }): VNode {
-  const { of, currency, period, periods } = props;
+  const { of: plan, currency, period, periods } = props;
   const flats = useFlats().all;
   return (
     <DialogButton
@@ -30,7 +30,7 @@ export function SetOwnAmount(props: {
       explain={explain}
       onSubmit={({ text }) =>
         api.put("/charge-plans/{id}/unit-amounts", {
-          path: { id: of.id },
+          path: { id: plan.id },
           body: {
             period: text("period"),
             units: [
@@ -67,14 +67,14 @@ export function SetOwnAmount(props: {
       <Select
         name="period"
         label={sheets.firstPeriod}
-        choices={periods.map((one) => [one, periodName(one)])}
+        choices={periods.map((value) => [value, formatPeriodName(value)])}
         initial={period}
       />
     </DialogButton>
   );
 }
 
-export function OwnAmounts({
+export function CustomAmounts({
   of: { unitAmounts = [] },
   currency,
 }: {

@@ -2,18 +2,18 @@ import type { VNode } from "preact";
 import type { ChargePlan, ChargeRun } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
-import { daysLater, periodName } from "../calendar.ts";
+import { daysLater, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { bases, intervals, t } from "./words.ts";
 
-export const termsOf = (
+export const describePlan = (
   { amount, basis, interval, unitAmounts, to, earlierRates }: ChargePlan,
   currency: string,
 ): string =>
   [
     `${money(amount, currency)} ${bases[basis]}`,
-    unitAmounts?.some((own) => own.amount !== null) && sheets.ownAmounts,
+    unitAmounts?.some((unitAmount) => unitAmount.amount !== null) && sheets.ownAmounts,
     intervals[interval],
     ...earlierRates
       .slice(-1)
@@ -23,8 +23,8 @@ export const termsOf = (
     .filter(Boolean)
     .join(" · ");
 
-export const runName = (run: ChargeRun, plan: ChargePlan | undefined): string =>
-  [run.imported ? t.imported : plan?.name, periodName(run.period)]
+export const formatRunName = (run: ChargeRun, plan: ChargePlan | undefined): string =>
+  [run.imported ? t.imported : plan?.name, formatPeriodName(run.period)]
     .filter(Boolean)
     .join(", ");
 
@@ -40,13 +40,17 @@ export function RunStatus({
   return status === "cancelled" || credited > 0 ? <Badge>{t.cancelled}</Badge> : null;
 }
 
-export const WithoutPayer = ({ of }: { of: ChargeRun["open"] }): VNode | null =>
-  of.length === 0 ? null : (
+export const MissingPayerWarning = ({
+  of: units,
+}: {
+  of: ChargeRun["open"];
+}): VNode | null =>
+  units.length === 0 ? null : (
     <p class="alert alert-warning">
       {t.withoutPayer}{" "}
       <FlatLinks
         class="alert-link"
-        of={of.map(({ unitId, unitName, days }) => ({
+        of={units.map(({ unitId, unitName, days }) => ({
           unitId,
           unitName: `${unitName} (${t.days({ count: days })})`,
         }))}
@@ -73,8 +77,8 @@ export const ChargeTable = (props: {
       </tr>
     </thead>
     <tbody>
-      {props.of.map(({ unitId, unitName, name, detail, amount }, at) => (
-        <tr key={at}>
+      {props.of.map(({ unitId, unitName, name, detail, amount }, index) => (
+        <tr key={index}>
           <td>{unitId ? <FlatLinks of={[{ unitId, unitName }]} /> : unitName}</td>
           <td>
             {name}

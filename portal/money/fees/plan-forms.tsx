@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
-import { AmountField, today } from "../../invoices/fields.tsx";
+import { AmountField, getToday } from "../../invoices/fields.tsx";
 import { minorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -10,29 +10,29 @@ import { Field, Select } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { NumberField } from "../../ui/number-field.tsx";
 import { common } from "../../ui/words.ts";
-import { firstOfMonth, periodName } from "../calendar.ts";
-import { automatic, bases, intervals, payers, t } from "./words.ts";
+import { firstOfMonth, formatPeriodName } from "../calendar.ts";
+import { automationModes, bases, intervals, payers, t } from "./words.ts";
 
-const Name = ({ of }: { of?: ChargePlan }): VNode => (
+const NameField = ({ of: plan }: { of?: ChargePlan }): VNode => (
   <Field
     name="name"
     label={t.name}
     help={t.nameHelp}
-    initial={of?.name}
+    initial={plan?.name}
     maxLength={120}
   />
 );
 
-const Automatic = ({ of }: { of?: ChargePlan }): VNode => (
+const AutomationField = ({ of: plan }: { of?: ChargePlan }): VNode => (
   <Select
     name="automatic"
     label={t.automatic}
-    choices={Object.entries(automatic)}
-    initial={of?.automatic ?? "none"}
+    choices={Object.entries(automationModes)}
+    initial={plan?.automatic ?? "none"}
   />
 );
 
-const changeableIn = ({ text }: Values) => ({
+const readEditableFields = ({ text }: Values) => ({
   name: text("name"),
   automatic:
     text("automatic") === "none" ? null : (text("automatic") as ChargePlan["automatic"]),
@@ -40,7 +40,7 @@ const changeableIn = ({ text }: Values) => ({
 
 export function NewPlan({
   currency,
-  staysHere,
+  staysHere: staysOnPage,
 }: {
   currency: string;
   staysHere?: true;
@@ -54,7 +54,7 @@ export function NewPlan({
     const plan = await api.post("/buildings/{id}/charge-plans", {
       path: { id },
       body: {
-        ...changeableIn(values),
+        ...readEditableFields(values),
         amount: minorUnits(text("amount"), currency),
         basis: text("basis") as ChargePlan["basis"],
         interval: text("interval") as ChargePlan["interval"],
@@ -64,7 +64,7 @@ export function NewPlan({
         ...(taxRate > 0 && { taxRate, taxCategory: "S" }),
       },
     });
-    if (!staysHere) route(`/app/money/plans/${plan.id}`);
+    if (!staysOnPage) route(`/app/money/plans/${plan.id}`);
   }
 
   return (
@@ -75,7 +75,7 @@ export function NewPlan({
       draft={`plan/${id}`}
       onSubmit={create}
     >
-      <Name />
+      <NameField />
       <AmountField currency={currency} />
       <Select name="basis" label={t.basis} choices={Object.entries(bases)} />
       <div class="row row-cols-1 row-cols-sm-2 gx-3">
@@ -85,12 +85,12 @@ export function NewPlan({
           name="from"
           label={t.firstDay}
           type="date"
-          initial={firstOfMonth(today(timeZone))}
+          initial={firstOfMonth(getToday(timeZone))}
         />
         <NumberField name="dueDay" label={t.dueDay} min={1} max={28} initial={3} />
       </div>
       <NumberField name="tax" label={t.tax} max={100} places={2} unit="%" optional />
-      <Automatic />
+      <AutomationField />
     </DialogButton>
   );
 }
@@ -101,15 +101,15 @@ export function ChangeAmount(props: {
   period: string;
   periods: readonly string[];
 }): VNode {
-  const { of, currency, period, periods } = props;
+  const { of: plan, currency, period, periods } = props;
   return (
     <DialogButton
       title={t.changeAmount}
       submit={common.save}
       onSubmit={({ text }) =>
         api.patch("/charge-plans/{id}", {
-          path: { id: of.id },
-          version: of.version,
+          path: { id: plan.id },
+          version: plan.version,
           body: {
             amount: minorUnits(text("amount"), currency),
             amountFrom: text("amountFrom"),
@@ -118,41 +118,41 @@ export function ChangeAmount(props: {
       }
     >
       <p>{t.editHelp}</p>
-      <AmountField currency={currency} initial={of.amount} />
+      <AmountField currency={currency} initial={plan.amount} />
       <Select
         name="amountFrom"
         label={t.amountFrom}
-        choices={periods.map((one) => [one, periodName(one)])}
+        choices={periods.map((value) => [value, formatPeriodName(value)])}
         initial={period}
       />
     </DialogButton>
   );
 }
 
-export const EditPlan = ({ of }: { of: ChargePlan }): VNode => (
+export const EditPlan = ({ of: plan }: { of: ChargePlan }): VNode => (
   <DialogButton
     title={t.editPlan}
     isEditing
     submit={common.save}
     onSubmit={(values) =>
       patchChanges("/charge-plans/{id}", {
-        stored: of,
-        path: { id: of.id },
-        version: of.version,
-        body: { ...changeableIn(values), to: values.optional("to") ?? null },
+        stored: plan,
+        path: { id: plan.id },
+        version: plan.version,
+        body: { ...readEditableFields(values), to: values.optional("to") ?? null },
       })
     }
   >
     <p>{t.editHelp}</p>
-    <Name of={of} />
+    <NameField of={plan} />
     <Field
       name="to"
       label={t.lastDay}
       type="date"
-      min={of.from}
-      initial={of.to ?? undefined}
+      min={plan.from}
+      initial={plan.to ?? undefined}
       optional
     />
-    <Automatic of={of} />
+    <AutomationField of={plan} />
   </DialogButton>
 );

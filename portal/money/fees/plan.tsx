@@ -1,31 +1,31 @@
-/** Who would owe what for a period, before the invoices are drafted. */
+/** The page of one fee plan. It previews what each payer would owe for a period, before the invoices are drafted. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type Answer, api, type ChargePlan } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { day, money } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { Choice } from "../../ui/choice.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
-import { periodName, periodsOf } from "../calendar.ts";
+import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
-import { Blocked, findObstacle } from "./blocked.tsx";
-import { OwnAmounts, SetOwnAmount } from "./own-amounts.tsx";
-import { ChargeTable, termsOf, WithoutPayer } from "./parts.tsx";
+import { BlockedNotice, findBlocker } from "./blocked.tsx";
+import { CustomAmounts, SetCustomAmount } from "./own-amounts.tsx";
+import { ChargeTable, describePlan, MissingPayerWarning } from "./parts.tsx";
 import { ChangeAmount, EditPlan } from "./plan-forms.tsx";
-import { automatic, explain, payers, t } from "./words.ts";
+import { automationModes, explain, payers, t } from "./words.ts";
 
 export default function Plan({ id }: { id: string }): VNode {
-  const found = useApi("/charge-plans/{id}", { path: { id } });
-  const settings = useSettings(found.data?.buildingId);
+  const planQuery = useApi("/charge-plans/{id}", { path: { id } });
+  const settings = useSettings(planQuery.data?.buildingId);
   return (
-    <Page title={found.data?.name ?? t.plans} back="/app/money/fees" wide>
-      <Loaded from={found}>
+    <Page title={planQuery.data?.name ?? t.plans} back="/app/money/fees" wide>
+      <Loaded from={planQuery}>
         {(plan) => (
           <Loaded from={settings}>
             {({ currency }) =>
@@ -35,7 +35,7 @@ export default function Plan({ id }: { id: string }): VNode {
                     <Card>
                       <Facts
                         of={[
-                          [t.amount, termsOf(plan, currency)],
+                          [t.amount, describePlan(plan, currency)],
                           [
                             t.earlierRates,
                             plan.earlierRates
@@ -46,7 +46,7 @@ export default function Plan({ id }: { id: string }): VNode {
                               .join(", "),
                           ],
                           [t.whoPays, payers[plan.payer]],
-                          [t.automatic, automatic[plan.automatic ?? "none"]],
+                          [t.automatic, automationModes[plan.automatic ?? "none"]],
                         ]}
                       />
                       <div class="d-flex flex-wrap gap-2 mt-2">
@@ -61,9 +61,9 @@ export default function Plan({ id }: { id: string }): VNode {
                         )}
                       </div>
                     </Card>
-                    <OwnAmounts of={plan} currency={currency} />
+                    <CustomAmounts of={plan} currency={currency} />
                   </div>
-                  <Period of={plan} currency={currency} />
+                  <PeriodPreview of={plan} currency={currency} />
                 </div>
               )
             }
@@ -74,15 +74,24 @@ export default function Plan({ id }: { id: string }): VNode {
   );
 }
 
-function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
-  const { path: address, query, route } = useLocation();
-  const { current, all } = periodsOf(of, today(useZones()(of.buildingId)));
+function PeriodPreview({
+  of: plan,
+  currency,
+}: {
+  of: ChargePlan;
+  currency: string;
+}): VNode {
+  const { path: currentPath, query, route } = useLocation();
+  const { current, all: periods } = listPeriods(
+    plan,
+    getToday(useZones()(plan.buildingId)),
+  );
   const period = query.period ?? current;
-  const path = { id: of.id };
+  const path = { id: plan.id };
   const preview = useApi("/charge-plans/{id}/preview", { path, query: { period } });
-  const obstacle = findObstacle(preview.error);
+  const blocker = findBlocker(preview.error);
 
-  async function draft(): Promise<void> {
+  async function createDrafts(): Promise<void> {
     const run = await api.post("/charge-plans/{id}/runs", { path, body: { period } });
     route(`/app/money/runs/${run.id}`);
   }
@@ -93,23 +102,23 @@ function Period({ of, currency }: { of: ChargePlan; currency: string }): VNode {
         <Choice
           label={t.period}
           value={period}
-          choices={all.map((one) => [one, periodName(one)])}
-          onChange={(next) => route(`${address}?period=${next}`, true)}
+          choices={periods.map((value) => [value, formatPeriodName(value)])}
+          onChange={(next) => route(`${currentPath}?period=${next}`, true)}
         />
-        <ChangeAmount of={of} currency={currency} period={period} periods={all} />
-        <SetOwnAmount
-          of={of}
+        <ChangeAmount of={plan} currency={currency} period={period} periods={periods} />
+        <SetCustomAmount
+          of={plan}
           currency={currency}
           period={period}
-          periods={all}
-          unitId={obstacle?.flats[0]?.unitId}
+          periods={periods}
+          unitId={blocker?.flats[0]?.unitId}
         />
       </div>
-      {obstacle ? (
-        <Blocked {...obstacle} buildingId={of.buildingId} />
+      {blocker ? (
+        <BlockedNotice {...blocker} buildingId={plan.buildingId} />
       ) : (
         <Loaded from={preview} explain={explain}>
-          {(one) => <Preview of={one} currency={currency} onDraft={draft} />}
+          {(result) => <Preview of={result} currency={currency} onDraft={createDrafts} />}
         </Loaded>
       )}
     </Card>
@@ -125,18 +134,21 @@ function Preview(props: {
     of: { from, to, charges, missing, open, wrong, outdated, mispriced, runId },
     currency,
   } = props;
-  const shown = (missing.length > 0 ? missing : charges).map((one) => ({
-    ...one,
-    detail: one.from === from && one.to === to ? "" : `${day(one.from)} – ${day(one.to)}`,
+  const rows = (missing.length > 0 ? missing : charges).map((charge) => ({
+    ...charge,
+    detail:
+      charge.from === from && charge.to === to
+        ? ""
+        : `${day(charge.from)} – ${day(charge.to)}`,
   }));
   const sum = money(
-    shown.reduce((so, { amount }) => so + amount, 0),
+    rows.reduce((total, { amount }) => total + amount, 0),
     currency,
   );
   const describeSum = wrong + outdated + mispriced > 0 ? t.planned : t.allCharged;
   return (
     <>
-      <WithoutPayer of={open} />
+      <MissingPayerWarning of={open} />
       {wrong > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">
@@ -164,7 +176,7 @@ function Preview(props: {
       ) : (
         <p>{charges.length > 0 ? describeSum({ sum }) : t.nobodyOwes}</p>
       )}
-      {shown.length > 0 && <ChargeTable of={shown} currency={currency} />}
+      {rows.length > 0 && <ChargeTable of={rows} currency={currency} />}
     </>
   );
 }

@@ -1,61 +1,70 @@
-/** The invoices of one period or import: review, issue, print, take back. */
+/**
+ * The page of one charge run, which holds the invoices of one period or import. A manager can review, issue, print or
+ * cancel them.
+ */
 
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { api, type ChargeRun, download, type Invoice } from "../../api/api.ts";
 import { readAgain, useAll, useApi } from "../../api/hooks.ts";
-import { localDay } from "../../invoices/fields.tsx";
-import { UNPAID, useZones } from "../../invoices/parts.tsx";
+import { toLocalDay } from "../../invoices/fields.tsx";
+import { UNPAID_STATUSES, useZones } from "../../invoices/parts.tsx";
 import { money } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed, Loaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InvoiceTable } from "../invoices/table.tsx";
-import { Blocked, findObstacle } from "./blocked.tsx";
+import { BlockedNotice, findBlocker } from "./blocked.tsx";
 import { Corrections } from "./corrections.tsx";
-import { runName, WithoutPayer } from "./parts.tsx";
+import { formatRunName, MissingPayerWarning } from "./parts.tsx";
 import { UndoRun } from "./undo-run.tsx";
 import { explain, t } from "./words.ts";
 
 export default function Run({ id }: { id: string }): VNode {
-  const found = useApi(
+  const runQuery = useApi(
     "/charge-runs/{id}",
     { path: { id } },
     { pollWhile: ({ status }) => status === "issuing" || status === "crediting" },
   );
-  const run = found.data;
+  const run = runQuery.data;
   const plan = useApi(
     "/charge-plans/{id}",
     { path: { id: run?.planId ?? "" } },
     { enabled: run?.imported === false },
   );
-  // What was replaced would hide what counts.
+  // Void invoices are listed only for a cancelled run. In other runs, they would make the valid invoices hard to find.
   const invoices = useAll("/invoices", {
     query: {
       runId: id,
-      status: run?.status === "cancelled" ? ["void"] : ["draft", ...UNPAID, "paid"],
+      status:
+        run?.status === "cancelled" ? ["void"] : ["draft", ...UNPAID_STATUSES, "paid"],
     },
   });
-  // The invoices get their numbers in the background.
+  // The invoices are issued or cancelled in the background, so the page's data are reloaded when that has finished.
   useEffect(() => {
     if (run?.status === "issued" || run?.status === "cancelled") void readAgain();
   }, [run?.status]);
   return (
-    <Page title={run ? runName(run, plan.data) : t.runs} back="/app/money/fees" wide>
-      <Loaded from={found}>
-        {(one) => (
+    <Page
+      title={run ? formatRunName(run, plan.data) : t.runs}
+      back="/app/money/fees"
+      wide
+    >
+      <Loaded from={runQuery}>
+        {(loadedRun) => (
           <>
-            <WithoutPayer of={one.open} />
-            {(one.drafts + one.issued > 0 || one.status === "cancelled") && (
-              <Progress of={one} invoices={invoices.data ?? []} />
+            <MissingPayerWarning of={loadedRun.open} />
+            {(loadedRun.drafts + loadedRun.issued > 0 ||
+              loadedRun.status === "cancelled") && (
+              <Progress of={loadedRun} invoices={invoices.data ?? []} />
             )}
-            {!one.imported && invoices.data?.[0] && (
+            {!loadedRun.imported && invoices.data?.[0] && (
               <Corrections currency={invoices.data[0].currency} runId={id} />
             )}
             <Listed
               from={invoices}
-              empty={one.status === "crediting" ? t.crediting : t.nobodyOwes}
+              empty={loadedRun.status === "crediting" ? t.crediting : t.nobodyOwes}
             >
               {(items) => <InvoiceTable of={items} initialSort="flat" />}
             </Listed>
@@ -66,51 +75,53 @@ export default function Run({ id }: { id: string }): VNode {
   );
 }
 
-function describe({ status, drafts, issued, credited }: ChargeRun): string {
-  const standing = issued - credited;
-  if (status === "issuing") return t.progress({ done: standing, all: drafts + standing });
-  if (status === "crediting") return `${t.crediting}: ${t.invoices({ count: standing })}`;
+function describeRun({ status, drafts, issued, credited }: ChargeRun): string {
+  const activeCount = issued - credited;
+  if (status === "issuing")
+    return t.progress({ done: activeCount, all: drafts + activeCount });
+  if (status === "crediting")
+    return `${t.crediting}: ${t.invoices({ count: activeCount })}`;
   if (drafts > 0) return t.review({ some: t.invoices({ count: drafts }) });
-  return standing > 0
-    ? t.allIssued({ some: t.invoices({ count: standing }) })
+  return activeCount > 0
+    ? t.allIssued({ some: t.invoices({ count: activeCount }) })
     : t.allCancelled;
 }
 
 function Progress({
-  of,
+  of: run,
   invoices,
 }: {
   of: ChargeRun;
   invoices: readonly Invoice[];
 }): VNode {
-  const { id, version, planId, status, drafts, draftTotal, period } = of;
+  const { id, version, planId, status, drafts, draftTotal, period } = run;
   const path = { id };
   const currency = invoices[0]?.currency;
-  const zone = useZones()(of.buildingId);
-  const [firstIssued] = invoices.flatMap(({ issuedAt }) => issuedAt ?? []).sort();
-  const standing = of.issued - of.credited;
+  const zone = useZones()(run.buildingId);
+  const [firstIssuedAt] = invoices.flatMap(({ issuedAt }) => issuedAt ?? []).sort();
+  const activeCount = run.issued - run.credited;
   const canIssue = status === "draft" && drafts > 0;
   const preview = useApi(
     "/charge-plans/{id}/preview",
     { path: { id: planId }, query: { period } },
-    { enabled: canIssue && !of.imported },
+    { enabled: canIssue && !run.imported },
   );
-  const isLate = invoices.some(
+  const isDueDayPast = invoices.some(
     ({ status, dueAt }) => status === "draft" && dueAt && Date.parse(dueAt) <= Date.now(),
   );
-  const obstacle = findObstacle(preview.error);
+  const blocker = findBlocker(preview.error);
   const isOutdated = canIssue && Boolean(preview.data?.outdated);
   return (
     <Card>
-      <p role="status">{describe(of)}</p>
+      <p role="status">{describeRun(run)}</p>
       {isOutdated && <p class="alert alert-warning">{explain.RUN_OUTDATED}</p>}
-      {canIssue && obstacle && <Blocked {...obstacle} buildingId={of.buildingId} />}
+      {canIssue && blocker && <BlockedNotice {...blocker} buildingId={run.buildingId} />}
       {status === "issuing" && (
         <progress
           class="w-100 mb-3"
           aria-label={t.issuing}
-          value={standing}
-          max={drafts + standing}
+          value={activeCount}
+          max={drafts + activeCount}
         />
       )}
       {status === "crediting" ? (
@@ -133,10 +144,10 @@ function Progress({
                 </p>
               )}
               <p>{t.issueHelp}</p>
-              {isLate && <p>{t.dueDayPassed}</p>}
+              {isDueDayPast && <p>{t.dueDayPassed}</p>}
             </DialogButton>
           )}
-          {standing > 0 && status !== "issuing" && (
+          {activeCount > 0 && status !== "issuing" && (
             <ActionButton
               explain={{ ...explain, NOT_FOUND: t.noLetters }}
               onClick={() =>
@@ -151,7 +162,7 @@ function Progress({
               {t.letters}
             </ActionButton>
           )}
-          {!of.imported && (
+          {!run.imported && (
             <a
               class="btn btn-secondary"
               href={`/app/money/plans/${planId}?period=${period}`}
@@ -160,9 +171,9 @@ function Progress({
             </a>
           )}
           <UndoRun
-            of={of}
+            of={run}
             isOutdated={isOutdated}
-            issuedOn={firstIssued && localDay(firstIssued, zone)}
+            issuedOn={firstIssuedAt && toLocalDay(firstIssuedAt, zone)}
           />
         </div>
       )}

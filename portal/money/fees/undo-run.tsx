@@ -1,15 +1,18 @@
-/** The ways to take back a whole run. */
+/**
+ * The buttons that undo a whole charge run: draft it again, discard its drafts, or cancel its invoices with credit
+ * notes.
+ */
 
 import type { VNode } from "preact";
 import { api, type ChargeRun } from "../../api/api.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { t as invoices } from "../../invoices/words.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { explain, t } from "./words.ts";
 
 export function UndoRun({
-  of,
+  of: run,
   isOutdated,
   issuedOn,
 }: {
@@ -17,7 +20,7 @@ export function UndoRun({
   isOutdated: boolean;
   issuedOn: string | undefined;
 }): VNode {
-  const { id, status, drafts, issued, credited, imported } = of;
+  const { id, status, drafts, issued, credited, imported } = run;
   const path = { id };
   return (
     <>
@@ -53,7 +56,7 @@ export function UndoRun({
           }
         >
           <p>{t.creditHelp}</p>
-          <ClosedNotice on={issuedOn} />
+          <ClosedPeriodNotice on={issuedOn} />
           <TextArea name="reason" label={invoices.reason} rows={2} />
         </DialogButton>
       )}

@@ -1,29 +1,29 @@
-/** The building's invoices: the open ones, those of a month, or those that a search finds among all. */
+/** The page with a building's invoices. It lists the open invoices, those of one month, or the results of a search. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
-import { localDay, today } from "../../invoices/fields.tsx";
-import { UNPAID } from "../../invoices/parts.tsx";
+import { getToday, toLocalDay } from "../../invoices/fields.tsx";
+import { UNPAID_STATUSES } from "../../invoices/parts.tsx";
 import { withQuery } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Choice } from "../../ui/choice.tsx";
 import { Listed } from "../../ui/loaded.tsx";
-import { daysLater, firstOfMonth, periodName } from "../calendar.ts";
-import { Frame } from "../frame.tsx";
+import { daysLater, firstOfMonth, formatPeriodName } from "../calendar.ts";
+import { MoneyPage } from "../frame.tsx";
 import { InvoiceTable } from "./table.tsx";
-import { shown, t } from "./words.ts";
+import { filterLabels, t } from "./words.ts";
 
-const MONTHS = 24;
+const SELECTABLE_MONTHS = 24;
 
 export default function Invoices(): VNode {
   const { path, query, route } = useLocation();
-  const { find = "" } = query;
-  const now = today(useBuilding().timeZone);
-  const months = Array.from({ length: MONTHS }, (_, ago) =>
-    firstOfMonth(now, -ago).slice(0, 7),
+  const { find: searchText = "" } = query;
+  const now = getToday(useBuilding().timeZone);
+  const months = Array.from({ length: SELECTABLE_MONTHS }, (_, monthsAgo) =>
+    firstOfMonth(now, -monthsAgo).slice(0, 7),
   );
-  const month = months.find((one) => one === query.month);
+  const month = months.find((value) => value === query.month);
   const status =
     query.status === "overdue" || query.status === "draft" ? query.status : "unpaid";
 
@@ -40,36 +40,40 @@ export default function Invoices(): VNode {
   }
 
   return (
-    <Frame wide>
+    <MoneyPage wide>
       {() => (
         <>
           <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
             <Choice
               label={t.show}
-              value={find ? "" : (month ?? status)}
+              value={searchText ? "" : (month ?? status)}
               choices={[
-                ...(find ? [["", t.found] as const] : []),
-                ...Object.entries(shown),
+                ...(searchText ? [["", t.found] as const] : []),
+                ...Object.entries(filterLabels),
                 ...months.map(
-                  (one) => [one, t.issuedIn({ month: periodName(one) })] as const,
+                  (value) =>
+                    [value, t.issuedIn({ month: formatPeriodName(value) })] as const,
                 ),
               ]}
               onChange={(next) =>
                 route(
-                  withQuery(path, next in shown ? { status: next } : { month: next }),
+                  withQuery(
+                    path,
+                    next in filterLabels ? { status: next } : { month: next },
+                  ),
                   true,
                 )
               }
             />
             <form class="d-flex gap-2 me-auto" onSubmit={search}>
               <input
-                key={find === ""}
+                key={searchText === ""}
                 class="form-control"
                 type="search"
                 name="find"
                 aria-label={t.numberOrName}
                 placeholder={t.numberOrName}
-                defaultValue={find}
+                defaultValue={searchText}
                 maxLength={100}
               />
               <button type="submit" class="btn btn-secondary text-nowrap">
@@ -80,14 +84,18 @@ export default function Invoices(): VNode {
               {t.write}
             </a>
           </div>
-          {find ? <Found q={find} /> : <Chosen status={status} month={month} />}
+          {searchText ? (
+            <SearchResults q={searchText} />
+          ) : (
+            <FilteredInvoices status={status} month={month} />
+          )}
         </>
       )}
-    </Frame>
+    </MoneyPage>
   );
 }
 
-const Found = ({ q }: { q: string }): VNode => (
+const SearchResults = ({ q }: { q: string }): VNode => (
   <Listed
     from={useAll("/invoices", { query: { buildingId: useBuilding().id, q } })}
     empty={t.none}
@@ -96,24 +104,25 @@ const Found = ({ q }: { q: string }): VNode => (
   </Listed>
 );
 
-function Chosen({
+function FilteredInvoices({
   status,
   month,
 }: {
-  status: keyof typeof shown;
+  status: keyof typeof filterLabels;
   month: string | undefined;
 }): VNode {
   const { id: buildingId, timeZone } = useBuilding();
-  // A day more on each side covers the month in every time zone.
+  // The query adds a day on each side, so that it covers the month in every time zone. The extra invoices are filtered
+  // out below.
   const filter: Input<"get", "/invoices">["query"] = month
     ? {
         issuedFrom: `${daysLater(`${month}-01`, -1)}T00:00:00Z`,
         issuedTo: `${daysLater(firstOfMonth(month, 1), 1)}T00:00:00Z`,
       }
-    : { kind: "invoice", status: status === "unpaid" ? UNPAID : [status] };
+    : { kind: "invoice", status: status === "unpaid" ? UNPAID_STATUSES : [status] };
   const list = useAll("/invoices", { query: { buildingId, ...filter } });
   const data = list.data?.filter(
-    ({ issuedAt }) => !month || localDay(issuedAt ?? "", timeZone).startsWith(month),
+    ({ issuedAt }) => !month || toLocalDay(issuedAt ?? "", timeZone).startsWith(month),
   );
   return (
     <Listed from={{ ...list, data }} empty={t.none}>

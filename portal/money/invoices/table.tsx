@@ -1,26 +1,26 @@
 import type { VNode } from "preact";
 import type { Invoice } from "../../api/api.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { localDay } from "../../invoices/fields.tsx";
+import { toLocalDay } from "../../invoices/fields.tsx";
 import {
   describeStatus,
   getSignedTotal,
+  InvoiceStatus,
   isOwed,
-  Status,
   useZones,
 } from "../../invoices/parts.tsx";
 import { t as invoices, lineKinds } from "../../invoices/words.ts";
 import { day, withPeriod } from "../../language/format.ts";
 import { t as fees } from "../fees/words.ts";
-import { FlatLinks, listNames, useFlats } from "../flats.tsx";
+import { FlatLinks, joinFlatNames, useFlats } from "../flats.tsx";
 import { t } from "./words.ts";
 
-const getName = (one: Invoice): string => one.number ?? describeStatus(one);
+const getName = (invoice: Invoice): string => invoice.number ?? describeStatus(invoice);
 const getCurrency = ({ currency }: Invoice): string => currency;
 
-/** What it adds to the sum: a credit note counts against it, and a discarded draft not at all. */
-const getTotal = (one: Invoice): number | null =>
-  one.status === "void" && !one.number ? null : getSignedTotal(one);
+/** Returns what the invoice adds to the table's sum. A credit note is negative, and a discarded draft returns null. */
+const getTotal = (invoice: Invoice): number | null =>
+  invoice.status === "void" && !invoice.number ? null : getSignedTotal(invoice);
 
 export function InvoiceTable(props: {
   of: readonly Invoice[];
@@ -31,10 +31,11 @@ export function InvoiceTable(props: {
     id,
     header,
     wideOnly: true,
-    value: (one) => one[id] && localDay(one[id], findZone(one.buildingId)),
-    cell: (one) =>
-      one[id] && (
-        <span class="text-nowrap">{day(one[id], findZone(one.buildingId))}</span>
+    value: (invoice) =>
+      invoice[id] && toLocalDay(invoice[id], findZone(invoice.buildingId)),
+    cell: (invoice) =>
+      invoice[id] && (
+        <span class="text-nowrap">{day(invoice[id], findZone(invoice.buildingId))}</span>
       ),
   });
   const columns: Column<Invoice>[] = [
@@ -42,9 +43,9 @@ export function InvoiceTable(props: {
       id: "number",
       header: t.number,
       value: getName,
-      cell: (one) => (
-        <a class="text-nowrap" href={`/app/invoices/${one.id}`}>
-          {getName(one)}
+      cell: (invoice) => (
+        <a class="text-nowrap" href={`/app/invoices/${invoice.id}`}>
+          {getName(invoice)}
         </a>
       ),
     },
@@ -52,19 +53,19 @@ export function InvoiceTable(props: {
       id: "payer",
       header: fees.payer,
       value: ({ buyer }) => buyer.name,
-      cell: (one) => (
+      cell: (invoice) => (
         <>
           <a
             href={
-              one.accountId && one.number
-                ? `/app/money/payers/${one.accountId}`
-                : `/app/invoices/${one.id}`
+              invoice.accountId && invoice.number
+                ? `/app/money/payers/${invoice.accountId}`
+                : `/app/invoices/${invoice.id}`
             }
           >
-            {one.buyer.name}
+            {invoice.buyer.name}
           </a>
           <div class="d-md-none">
-            <Status of={one} />
+            <InvoiceStatus of={invoice} />
           </div>
         </>
       ),
@@ -73,7 +74,7 @@ export function InvoiceTable(props: {
       id: "flat",
       header: fees.unit,
       wideOnly: true,
-      value: ({ unitId }) => listNames(flats.find([unitId])),
+      value: ({ unitId }) => joinFlatNames(flats.find([unitId])),
       cell: ({ unitId }) => <FlatLinks of={flats.find([unitId])} />,
     },
     {
@@ -89,7 +90,7 @@ export function InvoiceTable(props: {
       header: invoices.status,
       wideOnly: true,
       value: describeStatus,
-      cell: (one) => <Status of={one} />,
+      cell: (invoice) => <InvoiceStatus of={invoice} />,
     },
     { id: "total", header: invoices.total, currency: getCurrency, value: getTotal },
     ...(props.of.some(({ writtenOff }) => writtenOff > 0)
@@ -108,7 +109,7 @@ export function InvoiceTable(props: {
       header: invoices.rest,
       currency: getCurrency,
       wideOnly: true,
-      value: (one) => (isOwed(one) ? one.rest : null),
+      value: (invoice) => (isOwed(invoice) ? invoice.rest : null),
     },
   ];
   return (

@@ -1,5 +1,5 @@
 import { texts } from "../../language/texts.ts";
 
 export const t = texts("money/invoices");
-export const shown = texts("money/invoices/shown");
+export const filterLabels = texts("money/invoices/shown");
 export const explain = texts("money/invoices/explain");

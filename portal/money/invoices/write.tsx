@@ -1,4 +1,4 @@
-/** Drafts an invoice. The draft's page shows its sums, and issues it. */
+/** The page on which a manager writes a draft invoice. The draft's own page then shows the totals and can issue it. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BillingSettings } from "../../api/api.ts";
@@ -44,31 +44,36 @@ interface Props extends Pick<BillingSettings, "buildingId" | "taxRate" | "taxCat
   payers: Choices;
 }
 
-function InvoiceForm({ buildingId, currency, payers, ...usual }: Props): VNode {
-  // The number of lines is in the address, so that a reload restores what was typed into each.
+function InvoiceForm({ buildingId, currency, payers, ...taxDefaults }: Props): VNode {
+  // The number of lines is kept in the URL, so that after a reload all lines exist and their typed values can be
+  // restored.
   const { path, query, route } = useLocation();
   const count = Math.min(MAX_LINES, Math.max(1, Number(query.lines) || 1));
-  const numbers = Array.from({ length: count }, (_, at) => at + 1);
+  const numbers = Array.from({ length: count }, (_, index) => index + 1);
   const setCount = (lines: number): void =>
     route(withQuery(path, { ...query, lines: String(lines) }), true);
 
   async function save(values: Values): Promise<void> {
     const { text, optional } = values;
-    const typed = numbers.map((number) => ({
+    const enteredLines = numbers.map((number) => ({
       text: text(`text${number}`),
       quantity: Math.round(Number(text(`quantity${number}`)) * 1_000),
       unitPrice: minorUnits(text(`price${number}`), currency),
       taxRate: Math.round(Number(text(`tax${number}`)) * 100),
     }));
-    // A line outside of the scope of tax may not stand beside a taxed one.
-    const untaxed = [usual, ...typed].some(({ taxRate }) => taxRate > 0)
+    // An invoice must not mix taxed lines with lines that are outside the scope of tax. So if a line or the building's
+    // default has a tax rate, the lines without tax get the category "E" (exempt).
+    const untaxedCategory = [taxDefaults, ...enteredLines].some(
+      ({ taxRate }) => taxRate > 0,
+    )
       ? "E"
-      : usual.taxCategory;
-    const lines = typed.map((line) => ({
+      : taxDefaults.taxCategory;
+    const lines = enteredLines.map((line) => ({
       ...line,
-      taxCategory: line.taxRate > 0 ? ("S" as const) : untaxed,
+      taxCategory: line.taxRate > 0 ? ("S" as const) : untaxedCategory,
     }));
-    // The account of a namesake may have another address.
+    // A typed name and address are sent with the invoice, because an existing account with that name may have another
+    // address.
     const buyer = values.has("address")
       ? { name: text("name"), address: text("address") }
       : undefined;
@@ -112,7 +117,7 @@ function InvoiceForm({ buildingId, currency, payers, ...usual }: Props): VNode {
                 max={100}
                 places={2}
                 unit="%"
-                initial={usual.taxRate / 100}
+                initial={taxDefaults.taxRate / 100}
               />
             </div>
           </fieldset>

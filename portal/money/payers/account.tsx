@@ -1,8 +1,13 @@
-/** One payer's account, for managers. */
+/** The page on which a manager sees one payer's account. */
 
 import type { VNode } from "preact";
 import { useAll, useApi } from "../../api/hooks.ts";
-import { Balance, grouped, InvoiceRows, UNPAID } from "../../invoices/parts.tsx";
+import {
+  Balance,
+  groupInFours,
+  InvoiceRows,
+  UNPAID_STATUSES,
+} from "../../invoices/parts.tsx";
 import { Statements } from "../../invoices/statement.tsx";
 import { t as invoices } from "../../invoices/words.ts";
 import { manages, usePerson } from "../../shell/person.ts";
@@ -11,38 +16,41 @@ import { Card, Facts, Page } from "../../ui/page.tsx";
 import { t as fees } from "../fees/words.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
 import { tabs } from "../words.ts";
-import { Contacting } from "./contacting.tsx";
+import { AccountActions } from "./contacting.tsx";
 import { LinkButton } from "./links.tsx";
-import { Recorded, Recording } from "./recording.tsx";
+import { ManualItems, RecordMoneyButtons } from "./recording.tsx";
 import { WaitingReminders } from "./reminders.tsx";
 import { t } from "./words.ts";
 
 export default function Account({ id }: { id: string }): VNode {
-  const found = useApi("/payer-accounts/{id}", { path: { id } });
-  const unpaid = useAll("/invoices", {
-    query: { accountId: id, kind: "invoice", status: UNPAID },
+  const accountQuery = useApi("/payer-accounts/{id}", { path: { id } });
+  const unpaidInvoices = useAll("/invoices", {
+    query: { accountId: id, kind: "invoice", status: UNPAID_STATUSES },
   });
-  const flats = useFlats().find(found.data?.unitIds ?? []);
+  const flats = useFlats().find(accountQuery.data?.unitIds ?? []);
   const { me } = usePerson();
   return (
     <Page
-      title={found.data?.name ?? tabs.payers}
+      title={accountQuery.data?.name ?? tabs.payers}
       back="/app/money/payers"
       wide
       actions={
-        found.data && manages(me, found.data.buildingId) && <Contacting of={found.data} />
+        accountQuery.data &&
+        manages(me, accountQuery.data.buildingId) && (
+          <AccountActions of={accountQuery.data} />
+        )
       }
     >
-      <Loaded from={found}>
-        {(one) => (
+      <Loaded from={accountQuery}>
+        {(account) => (
           <>
-            {manages(me, one.buildingId) && (
-              <WaitingReminders buildingId={one.buildingId} accountId={id} />
+            {manages(me, account.buildingId) && (
+              <WaitingReminders buildingId={account.buildingId} accountId={id} />
             )}
             <div class="with-side">
               <div>
                 <Card>
-                  <Balance of={one} />
+                  <Balance of={account} />
                   <Facts
                     of={[
                       [
@@ -52,7 +60,7 @@ export default function Account({ id }: { id: string }): VNode {
                       [
                         t.address,
                         <span key="address" class="prose">
-                          {one.address}
+                          {account.address}
                         </span>,
                       ],
                       [
@@ -61,17 +69,17 @@ export default function Account({ id }: { id: string }): VNode {
                           key="login"
                           class="d-flex flex-wrap align-items-baseline gap-2"
                         >
-                          {one.payerId ? t.hasLogin : t.hasNoLogin}
-                          {manages(me, one.buildingId) && <LinkButton of={one} />}
+                          {account.payerId ? t.hasLogin : t.hasNoLogin}
+                          {manages(me, account.buildingId) && <LinkButton of={account} />}
                         </div>,
                       ],
-                      [t.email, one.email],
-                      ["IBAN", one.ibans.map(grouped).join(", ")],
+                      [t.email, account.email],
+                      ["IBAN", account.ibans.map(groupInFours).join(", ")],
                     ]}
                   />
-                  {manages(me, one.buildingId) && <Recording of={one} />}
+                  {manages(me, account.buildingId) && <RecordMoneyButtons of={account} />}
                 </Card>
-                <Loaded from={unpaid}>
+                <Loaded from={unpaidInvoices}>
                   {(items) =>
                     items.length > 0 && (
                       <>
@@ -83,8 +91,8 @@ export default function Account({ id }: { id: string }): VNode {
                 </Loaded>
               </div>
               <div>
-                <Statements of={[one]} />
-                {manages(me, one.buildingId) && <Recorded of={one} />}
+                <Statements of={[account]} />
+                {manages(me, account.buildingId) && <ManualItems of={account} />}
               </div>
             </div>
           </>

@@ -1,4 +1,7 @@
-/** The debtors of all buildings. It opens with the worst, and loads the rest to sort or filter them. */
+/**
+ * Lists the debtors of all buildings. At first, only the worst debtors are loaded. The rest are loaded when the user
+ * sorts, filters or asks for all.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type Answer, api } from "../../api/api.ts";
@@ -10,14 +13,14 @@ import { withQuery } from "../../shell/address.ts";
 import { useScope } from "../../shell/scope.tsx";
 import { Choice } from "../../ui/choice.tsx";
 import { Empty, Loaded } from "../../ui/loaded.tsx";
-import { Issuing } from "./no-debtors.tsx";
+import { IssuingNotice } from "./no-debtors.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
 import { type PayerRow, PayerTable, usePayerColumns } from "./table.tsx";
-import { t as payers, shown } from "./words.ts";
+import { filterLabels, t as payers } from "./words.ts";
 
 const t = texts("money/debtors");
 
-const ALL = 5_000;
+const MAX_ROWS = 5_000;
 
 type Debtors = Answer<"get", "/debtors">;
 
@@ -30,19 +33,19 @@ const toRows = ({ items }: Debtors): PayerRow[] =>
 
 export function AllDebtors(): VNode {
   const { path, query, route } = useLocation();
-  const { date, q, sort, all, show } = query;
+  const { date, q, sort, all: showAll, show } = query;
   const overdue = show === "overdue";
   const { managed } = useScope();
-  const found = useApi(
+  const debtorsQuery = useApi(
     "/debtors",
-    { query: { date, overdue, limit: q || sort || all ? ALL : undefined } },
+    { query: { date, overdue, limit: q || sort || showAll ? MAX_ROWS : undefined } },
     { keepsPrevious: true, pollWhile: ({ isIssuing }) => isIssuing },
   );
   const columns = usePayerColumns();
   const label = date ? `${t.debtors} ${date}` : t.debtors;
   const loadAll = async (): Promise<PayerRow[]> =>
-    toRows(await api.get("/debtors", { query: { date, overdue, limit: ALL } }));
-  const describe = ({ items, count }: Debtors) => ({
+    toRows(await api.get("/debtors", { query: { date, overdue, limit: MAX_ROWS } }));
+  const buildRemoteOptions = ({ items, count }: Debtors) => ({
     count: t.first({ rows: items.length, total: count }),
     sortable: columns.map(({ id }) => id),
     hasFilter: true as const,
@@ -57,8 +60,8 @@ export function AllDebtors(): VNode {
           label={payers.show}
           value={overdue ? "overdue" : "debt"}
           choices={[
-            ["debt", shown.debt],
-            ["overdue", shown.overdue],
+            ["debt", filterLabels.debt],
+            ["overdue", filterLabels.overdue],
           ]}
           onChange={(next) => route(withQuery(path, { ...query, show: next }), true)}
         />
@@ -78,11 +81,11 @@ export function AllDebtors(): VNode {
         </label>
         {!date && <PrintDueLetters buildingIds={managed.map(({ id }) => id)} />}
       </div>
-      {date && found.data && (
+      {date && debtorsQuery.data && (
         <p class="d-none d-print-block">{t.asOf({ day: day(date) })}</p>
       )}
-      {found.data?.isIssuing && <Issuing />}
-      <Loaded from={found}>
+      {debtorsQuery.data?.isIssuing && <IssuingNotice />}
+      <Loaded from={debtorsQuery}>
         {(debtors) =>
           debtors.count === 0 ? (
             !debtors.isIssuing && (
@@ -98,18 +101,18 @@ export function AllDebtors(): VNode {
                   })}
                 </p>
               ))}
-              {debtors.count > ALL && (
-                <p class="alert alert-warning">{t.cut({ rows: ALL })}</p>
+              {debtors.count > MAX_ROWS && (
+                <p class="alert alert-warning">{t.cut({ rows: MAX_ROWS })}</p>
               )}
               <PayerTable
                 label={label}
                 rows={toRows(debtors)}
                 isPast={Boolean(date)}
-                {...(debtors.items.length < Math.min(debtors.count, ALL) && {
-                  remote: describe(debtors),
+                {...(debtors.items.length < Math.min(debtors.count, MAX_ROWS) && {
+                  remote: buildRemoteOptions(debtors),
                 })}
               />
-              {debtors.items.length < Math.min(debtors.count, ALL) && (
+              {debtors.items.length < Math.min(debtors.count, MAX_ROWS) && (
                 <a
                   class="btn btn-secondary"
                   href={withQuery(path, { ...query, all: "1" })}

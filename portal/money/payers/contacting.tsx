@@ -1,4 +1,7 @@
-/** How a manager reaches a payer: the addresses, a reminder, a new invoice. */
+/**
+ * The buttons at the top of a payer's account: send a reminder, write an invoice, edit the contact details, and merge
+ * accounts.
+ */
 import type { VNode } from "preact";
 import type { PayerAccount } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
@@ -12,12 +15,12 @@ import { RemindButtons } from "./reminders.tsx";
 import { MergeButton } from "./split-accounts.tsx";
 import { t } from "./words.ts";
 
-export function Contacting({ of }: { of: PayerAccount }): VNode {
-  const path = { id: of.id };
+export function AccountActions({ of: account }: { of: PayerAccount }): VNode {
+  const path = { id: account.id };
   return (
     <>
-      <RemindButtons of={of} />
-      <a class="btn btn-secondary" href={`/app/money/invoices/new?payer=${of.id}`}>
+      <RemindButtons of={account} />
+      <a class="btn btn-secondary" href={`/app/money/invoices/new?payer=${account.id}`}>
         {invoices.write}
       </a>
       <DialogButton
@@ -27,13 +30,13 @@ export function Contacting({ of }: { of: PayerAccount }): VNode {
         explain={explainIban}
         onSubmit={({ text, optional }) =>
           patchChanges("/payer-accounts/{id}", {
-            stored: of,
+            stored: account,
             path,
-            version: of.version,
+            version: account.version,
             body: {
               name: text("name"),
               address: text("address"),
-              email: of.payerId ? undefined : (optional("email") ?? null),
+              email: account.payerId ? undefined : (optional("email") ?? null),
               ibans: text("ibans")
                 .split(/[\n,;]/)
                 .map((iban) => iban.trim())
@@ -42,17 +45,17 @@ export function Contacting({ of }: { of: PayerAccount }): VNode {
           })
         }
       >
-        <ContactFields of={of} />
+        <ContactFields of={account} />
         <TextArea
           name="ibans"
           label="IBAN"
           help={t.ibansHelp}
-          initial={of.ibans.join("\n")}
+          initial={account.ibans.join("\n")}
           rows={2}
           optional
         />
       </DialogButton>
-      <MergeButton of={of} />
+      <MergeButton of={account} />
     </>
   );
 }

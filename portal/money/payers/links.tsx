@@ -1,4 +1,4 @@
-/** Which login has which payer account. */
+/** Lets a manager link a payer account to a user's login, or remove such a link. */
 import type { VNode } from "preact";
 import { api, type PayerAccount } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
@@ -29,12 +29,12 @@ export function UndecidedLinks(): VNode | null {
       <h2 class="h5">{t.title}</h2>
       <p class="text-body-secondary">{t.help}</p>
       <Rows>
-        {items.map(({ accountId: id, payerId, status, ...one }) => (
+        {items.map(({ accountId: id, payerId, status, ...details }) => (
           <Row
             key={id + payerId}
             title={
               <>
-                <a href={`/app/money/payers/${id}`}>{one.accountName}</a>{" "}
+                <a href={`/app/money/payers/${id}`}>{details.accountName}</a>{" "}
                 <Badge tone={status === "unconfirmed" ? "danger" : "secondary"}>
                   {t[status]}
                 </Badge>
@@ -50,7 +50,7 @@ export function UndecidedLinks(): VNode | null {
                   <p>{t.linkHelp}</p>
                 </DialogButton>
                 {status === "unconfirmed" ? (
-                  <Unlink id={id} payerId={payerId} />
+                  <UnlinkButton id={id} payerId={payerId} />
                 ) : (
                   <ActionButton class="btn-sm" onClick={() => unlink(id, payerId)}>
                     {t.other}
@@ -61,10 +61,10 @@ export function UndecidedLinks(): VNode | null {
           >
             {t.login}:{" "}
             {[
-              one.displayName,
-              one.email,
-              one.unitName,
-              relations[one.relation as keyof typeof relations],
+              details.displayName,
+              details.email,
+              details.unitName,
+              relations[details.relation as keyof typeof relations],
             ]
               .filter(Boolean)
               .join(" · ")}
@@ -80,7 +80,7 @@ export function LinkButton({
 }: {
   of: PayerAccount;
 }): VNode | null {
-  if (payerId) return isLinked ? <Unlink id={id} payerId={payerId} /> : null;
+  if (payerId) return isLinked ? <UnlinkButton id={id} payerId={payerId} /> : null;
   return (
     <DialogButton
       title={t.link}
@@ -93,7 +93,10 @@ export function LinkButton({
   );
 }
 
-/** With flat and address, because two logins can have the same name. */
+/**
+ * A select field for a login. Each option shows the flat and the e-mail address, because two users can have the same
+ * name.
+ */
 function LoginChoice({ buildingId }: { buildingId: string }): VNode {
   const people =
     useAll("/residencies", { query: { buildingId, status: "verified" } }).data ?? [];
@@ -108,7 +111,7 @@ function LoginChoice({ buildingId }: { buildingId: string }): VNode {
   );
 }
 
-const Unlink = ({ id, payerId }: { id: string; payerId: string }): VNode => (
+const UnlinkButton = ({ id, payerId }: { id: string; payerId: string }): VNode => (
   <DialogButton
     title={t.unlink}
     class="btn-sm"
@@ -118,32 +121,32 @@ const Unlink = ({ id, payerId }: { id: string; payerId: string }): VNode => (
     }
   >
     <p>{t.unlinkHelp}</p>
-    <Movable id={id} />
+    <MovableItems id={id} />
   </DialogButton>
 );
 
-function Movable({ id }: { id: string }): VNode {
+function MovableItems({ id }: { id: string }): VNode {
   return (
     <Loaded from={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
       {({ items }) =>
         items.length > 0 && (
           <fieldset class="mb-3">
             <legend class="fs-6 fw-semibold">{t.whose}</legend>
-            {items.map((one) => (
+            {items.map((item) => (
               <Check
-                key={one.id}
+                key={item.id}
                 name="moveIds"
-                value={one.id}
+                value={item.id}
                 label={[
-                  day(one.day),
-                  lineKinds[one.kind === "receipt" ? "payment" : one.kind],
-                  one.text,
-                  money(one.amount, one.currency),
+                  day(item.day),
+                  lineKinds[item.kind === "receipt" ? "payment" : item.kind],
+                  item.text,
+                  money(item.amount, item.currency),
                 ]
                   .filter(Boolean)
                   .join(" · ")}
-                initial={one.moves !== "if_named"}
-                disabled={one.moves === "always"}
+                initial={item.moves !== "if_named"}
+                disabled={item.moves === "always"}
               />
             ))}
             <input type="hidden" name="previewed" />

@@ -1,4 +1,7 @@
-/** An empty list of debts is no news while a run is issuing invoices. */
+/**
+ * The empty state of a list of debtors. While a charge run is issuing invoices, an empty list may be outdated, so a
+ * notice is shown instead.
+ */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Input } from "../../api/api.ts";
@@ -7,30 +10,33 @@ import { Spinner } from "../../ui/button.tsx";
 import { Loaded, Loading } from "../../ui/loaded.tsx";
 import { common } from "../../ui/words.ts";
 
-export const Issuing = (): VNode => (
+export const IssuingNotice = (): VNode => (
   <p class="alert alert-info" role="status">
     <Spinner /> {common.issuing}
   </p>
 );
 
-/** Shows its children once it is sure that there are no such debtors. When some appear, the view is read again. */
+/**
+ * Shows its children once the API has confirmed that no debtor matches `filter`. If there are debtors after all, it
+ * reloads the page's data.
+ */
 export function NoDebtors(props: {
   among: NonNullable<Input<"get", "/debtors">["query"]>;
   children: ComponentChildren;
 }): VNode {
-  const found = useApi(
+  const debtorsQuery = useApi(
     "/debtors",
     { query: { ...props.among, limit: 1 } },
     { pollWhile: ({ isIssuing }) => isIssuing },
   );
-  const isOutdated = Boolean(found.data?.count) && !found.data?.isIssuing;
+  const isOutdated = Boolean(debtorsQuery.data?.count) && !debtorsQuery.data?.isIssuing;
   useEffect(() => {
     if (isOutdated) void readAgain();
   }, [isOutdated]);
   return (
-    <Loaded from={found}>
+    <Loaded from={debtorsQuery}>
       {({ isIssuing }) =>
-        isIssuing ? <Issuing /> : isOutdated ? <Loading /> : props.children
+        isIssuing ? <IssuingNotice /> : isOutdated ? <Loading /> : props.children
       }
     </Loaded>
   );

@@ -1,4 +1,7 @@
-/** Chooses who pays: somebody with an account, a person of the building who has none yet, or anybody else. */
+/**
+ * The form field for choosing a payer: a person with a payer account, a person of the building without one, or somebody
+ * else.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Answer, api, type PayerAccount } from "../../api/api.ts";
@@ -8,27 +11,27 @@ import { type Choices, Field, Select, TextArea } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { t as fees } from "../fees/words.ts";
-import { byName, listNames } from "../flats.tsx";
+import { joinFlatNames, nameCollator } from "../flats.tsx";
 import { t as all } from "../words.ts";
 import { t } from "./words.ts";
 
 type Household = Answer<"get", "/buildings/{id}/people">["items"][number];
 
-/** An option's value, as JSON. */
-interface Chosen {
+/** Identifies the payer of one option in the select field. The option's value is this object as JSON. */
+interface PayerOption {
   accountId?: string;
   residencyId?: string | null;
   unitId?: string;
   name?: string;
 }
-const toValue = (chosen: Chosen): string => JSON.stringify(chosen);
-const OTHER = toValue({});
+const toValue = (option: PayerOption): string => JSON.stringify(option);
+const SOMEBODY_ELSE = toValue({});
 
 function listPayers(
   accounts: readonly PayerAccount[],
   households: readonly Household[],
 ): Choices {
-  const known = new Set(
+  const accountKeys = new Set(
     accounts.flatMap(({ name, unitIds }) => unitIds.map((id) => id + name)),
   );
   return [
@@ -36,17 +39,17 @@ function listPayers(
       ({ id, name, address, unitIds }) =>
         [
           toValue({ accountId: id }),
-          `${name} · ${listNames(households.filter(({ unitId }) => unitIds.includes(unitId))) || address}`,
+          `${name} · ${joinFlatNames(households.filter(({ unitId }) => unitIds.includes(unitId))) || address}`,
         ] as const,
     ),
     ...households.flatMap(({ unitId, unitName, people }) =>
       people.flatMap(({ name, residencyId }) =>
-        name && !known.has(unitId + name)
+        name && !accountKeys.has(unitId + name)
           ? [[toValue({ unitId, name, residencyId }), `${name} · ${unitName}`] as const]
           : [],
       ),
     ),
-  ].sort((a, b) => byName.compare(a[1], b[1]));
+  ].sort((a, b) => nameCollator.compare(a[1], b[1]));
 }
 
 export function WithPayers({
@@ -67,24 +70,24 @@ export function WithPayers({
   );
 }
 
-export const ContactFields = ({ of }: { of?: PayerAccount }): VNode => (
+export const ContactFields = ({ of: account }: { of?: PayerAccount }): VNode => (
   <>
-    <Field name="name" label={t.name} initial={of?.name} maxLength={200} />
+    <Field name="name" label={t.name} initial={account?.name} maxLength={200} />
     <TextArea
       rows={3}
       name="address"
       label={t.postalAddress}
-      help={of && t.addressHelp}
-      initial={of?.address}
+      help={account && t.addressHelp}
+      initial={account?.address}
       maxLength={300}
     />
-    {!of?.payerId && (
+    {!account?.payerId && (
       <Field
         name="email"
         type="email"
         label={t.email}
         help={t.emailHelp}
-        initial={of?.email ?? undefined}
+        initial={account?.email ?? undefined}
         optional
       />
     )}
@@ -98,7 +101,8 @@ export function PayerChoice({
   payers: Choices;
   accountId?: string | undefined;
 }): VNode {
-  // The choice stays when its account is opened and the rest of the form is refused.
+  // The options are fixed at the first render. Submitting may open an account for the chosen payer, which changes
+  // `payers`. If the rest of the form were then rejected, the selection would be lost.
   const [choices] = useState(payers);
   const [value, setValue] = useState("");
   return (
@@ -106,24 +110,24 @@ export function PayerChoice({
       <Select
         name="payer"
         label={fees.payer}
-        choices={[["", all.choose], ...choices, [OTHER, t.somebodyElse]]}
+        choices={[["", all.choose], ...choices, [SOMEBODY_ELSE, t.somebodyElse]]}
         initial={accountId && toValue({ accountId })}
         onChange={setValue}
       />
-      {/* A draft is restored only into fields that exist. */}
-      <fieldset hidden={value !== OTHER} disabled={value !== OTHER}>
+      {/* The fields are hidden instead of removed, because a saved draft of the form is restored only into fields that exist. */}
+      <fieldset hidden={value !== SOMEBODY_ELSE} disabled={value !== SOMEBODY_ELSE}>
         <ContactFields />
       </fieldset>
     </>
   );
 }
 
-/** @returns the id of the chosen payer's account, which is opened if there is none */
+/** Returns the id of the chosen payer's account, and opens the account first if the payer has none. */
 export async function openAccount(
   buildingId: string,
   { text, optional }: Values,
 ): Promise<string> {
-  const { accountId, residencyId, unitId, name }: Chosen = JSON.parse(text("payer"));
+  const { accountId, residencyId, unitId, name }: PayerOption = JSON.parse(text("payer"));
   if (accountId) return accountId;
   const login = residencyId
     ? await api.get("/residencies/{id}", { path: { id: residencyId } })

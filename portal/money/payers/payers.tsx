@@ -1,4 +1,4 @@
-/** The building's payers with their balances, the highest arrears first. */
+/** The page with a building's payers and their balances. The payers with the highest overdue amounts come first. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -11,7 +11,7 @@ import { Choice } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { useFlats } from "../flats.tsx";
-import { Frame } from "../frame.tsx";
+import { MoneyPage } from "../frame.tsx";
 import { t as sheets } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
 import { AllDebtors } from "./all-debtors.tsx";
@@ -21,7 +21,7 @@ import { openAccount, PayerChoice, WithPayers } from "./payer-choice.tsx";
 import { DueLetters, WaitingReminders } from "./reminders.tsx";
 import { SplitAccounts } from "./split-accounts.tsx";
 import { PayerTable } from "./table.tsx";
-import { shown, t } from "./words.ts";
+import { filterLabels, t } from "./words.ts";
 
 const debtorTexts = texts("money/debtors");
 
@@ -33,16 +33,16 @@ export default function Payers(): VNode {
   } = useLocation();
   const { id } = useBuilding();
   const { isEverywhere } = useScope();
-  const has =
+  const balanceFilter =
     show === "debt" || show === "overdue" || show === "credit" ? show : undefined;
   const accounts = useAll(
     "/buildings/{id}/payer-accounts",
-    { path: { id }, query: { has } },
+    { path: { id }, query: { has: balanceFilter } },
     { enabled: !isEverywhere },
   );
-  const overdue = has === "overdue";
-  const empty =
-    has === "debt" || overdue ? (
+  const overdue = balanceFilter === "overdue";
+  const emptyMessage =
+    balanceFilter === "debt" || overdue ? (
       <NoDebtors among={{ buildingIds: [id], overdue }}>
         {overdue ? t.noneOverdue : t.noDebtors}
       </NoDebtors>
@@ -50,7 +50,7 @@ export default function Payers(): VNode {
       t.nobody
     );
   return (
-    <Frame
+    <MoneyPage
       wide
       printTitle={isEverywhere ? debtorTexts.debtors : undefined}
       everywhere={<AllDebtors />}
@@ -65,8 +65,8 @@ export default function Payers(): VNode {
             <div class="me-auto">
               <Choice
                 label={t.show}
-                value={has ?? "all"}
-                choices={Object.entries(shown)}
+                value={balanceFilter ?? "all"}
+                choices={Object.entries(filterLabels)}
                 onChange={(next) => route(`${path}?show=${next}`, true)}
               />
             </div>
@@ -83,34 +83,36 @@ export default function Payers(): VNode {
               {sheets.importBalances}
             </a>
           </div>
-          <Listed from={accounts} empty={empty}>
+          <Listed from={accounts} empty={emptyMessage}>
             {(items) => <Accounts of={items} />}
           </Listed>
         </>
       )}
-    </Frame>
+    </MoneyPage>
   );
 }
 
-const UNUSED = { currency: "", open: 0, overdue: 0, credit: 0 };
+const EMPTY_BALANCE = { currency: "", open: 0, overdue: 0, credit: 0 };
 
-function Accounts({ of }: { of: readonly PayerAccount[] }): VNode {
+function Accounts({ of: accounts }: { of: readonly PayerAccount[] }): VNode {
   const { id } = useBuilding();
   const flats = useFlats();
   const debtors = new Map(
-    useApi("/buildings/{id}/debtors", { path: { id } }).data?.items.map((one) => [
-      one.accountId + one.currency,
-      one,
+    useApi("/buildings/{id}/debtors", { path: { id } }).data?.items.map((debtor) => [
+      debtor.accountId + debtor.currency,
+      debtor,
     ]),
   );
-  const rows = of
+  const rows = accounts
     .flatMap((account) =>
-      (account.balances.length > 0 ? account.balances : [UNUSED]).map((balance) => ({
-        ...debtors.get(account.id + balance.currency),
-        ...account,
-        ...balance,
-        flats: flats.find(account.unitIds),
-      })),
+      (account.balances.length > 0 ? account.balances : [EMPTY_BALANCE]).map(
+        (balance) => ({
+          ...debtors.get(account.id + balance.currency),
+          ...account,
+          ...balance,
+          flats: flats.find(account.unitIds),
+        }),
+      ),
     )
     .sort(
       (a, b) => b.overdue - a.overdue || b.open - a.open || a.name.localeCompare(b.name),

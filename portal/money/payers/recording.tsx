@@ -1,12 +1,22 @@
-/** Money that no statement brings, and undoing it. */
+/** Lets a manager record money that is not on a bank statement, such as a cash payment, and undo such records. */
 
 import type { VNode } from "preact";
 import { type AccountItem, api, type PayerAccount } from "../../api/api.ts";
 import { useAll } from "../../api/hooks.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
-import { AmountField, DayField, MoneyFields, moneyIn } from "../../invoices/fields.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import {
+  AmountField,
+  DayField,
+  MoneyFields,
+  readMoneyFields,
+} from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
-import { explain, t as invoices, lineKinds, ways } from "../../invoices/words.ts";
+import {
+  explain,
+  t as invoices,
+  lineKinds,
+  paymentMethods,
+} from "../../invoices/words.ts";
 import { WriteOff } from "../../invoices/write-off.tsx";
 import { day, minorUnits, money } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -14,16 +24,16 @@ import { Select, TextArea } from "../../ui/fields.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { useSettings } from "../frame.tsx";
-import { sides, t } from "./words.ts";
+import { balanceSides, t } from "./words.ts";
 
-export function Recording({ of }: { of: PayerAccount }): VNode | null {
-  const zone = useZones()(of.buildingId);
-  const own = useSettings(of.buildingId).data?.currency;
-  const currency = own ?? of.balances[0]?.currency;
+export function RecordMoneyButtons({ of: account }: { of: PayerAccount }): VNode | null {
+  const zone = useZones()(account.buildingId);
+  const buildingCurrency = useSettings(account.buildingId).data?.currency;
+  const currency = buildingCurrency ?? account.balances[0]?.currency;
   if (!currency) return null;
-  const path = { id: of.id };
+  const path = { id: account.id };
   const { credit = 0, open = 0 } =
-    of.balances.find((one) => one.currency === currency) ?? {};
+    account.balances.find((balance) => balance.currency === currency) ?? {};
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
       <DialogButton
@@ -33,7 +43,7 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
         onSubmit={(values) =>
           api.post("/payer-accounts/{id}/receipts", {
             path,
-            body: { ...moneyIn(values, currency), currency },
+            body: { ...readMoneyFields(values, currency), currency },
           })
         }
       >
@@ -47,7 +57,7 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
           onSubmit={(values) =>
             api.post("/payer-accounts/{id}/repayments", {
               path,
-              body: { ...moneyIn(values, currency), currency },
+              body: { ...readMoneyFields(values, currency), currency },
             })
           }
         >
@@ -62,9 +72,9 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
         </DialogButton>
       )}
       {open > 0 && (
-        <WriteOff accountId={of.id} open={open} currency={currency} zone={zone} />
+        <WriteOff accountId={account.id} open={open} currency={currency} zone={zone} />
       )}
-      {own && (
+      {buildingCurrency && (
         <DialogButton
           title={t.opening}
           explain={explain}
@@ -74,14 +84,15 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
               body: {
                 day: text("day"),
                 amount:
-                  minorUnits(text("amount"), own) * (text("side") === "debt" ? 1 : -1),
+                  minorUnits(text("amount"), buildingCurrency) *
+                  (text("side") === "debt" ? 1 : -1),
               },
             })
           }
         >
           <p>{t.openingHelp}</p>
-          <Select name="side" label={t.side} choices={Object.entries(sides)} />
-          <AmountField currency={own} />
+          <Select name="side" label={t.side} choices={Object.entries(balanceSides)} />
+          <AmountField currency={buildingCurrency} />
           <DayField zone={zone} />
         </DialogButton>
       )}
@@ -89,50 +100,52 @@ export function Recording({ of }: { of: PayerAccount }): VNode | null {
   );
 }
 
-const kindOf = ({ kind, side, way }: AccountItem): string =>
+const describeItem = ({ kind, side, way }: AccountItem): string =>
   kind === "write_off"
     ? lineKinds[kind]
-    : `${lineKinds[kind === "receipt" ? "payment" : kind]} · ${way && way !== "card" ? ways[way] : sides[side]}`;
+    : `${lineKinds[kind === "receipt" ? "payment" : kind]} · ${way && way !== "card" ? paymentMethods[way] : balanceSides[side]}`;
 
-export function Recorded({ of }: { of: PayerAccount }): VNode {
+export function ManualItems({ of: account }: { of: PayerAccount }): VNode {
   return (
-    <Loaded from={useAll("/payer-accounts/{id}/items", { path: { id: of.id } })}>
+    <Loaded from={useAll("/payer-accounts/{id}/items", { path: { id: account.id } })}>
       {(items) => {
-        const manual = items.filter(
+        const manualItems = items.filter(
           ({ isManual, takenBack, amount }) => isManual && takenBack < amount,
         );
         return (
-          manual.length > 0 && (
+          manualItems.length > 0 && (
             <>
               <h2 class="h5">{t.byHand}</h2>
               <Rows>
-                {manual.map((one) => (
+                {manualItems.map((item) => (
                   <Row
-                    key={one.id}
-                    title={kindOf(one)}
+                    key={item.id}
+                    title={describeItem(item)}
                     aside={
                       <>
-                        <strong>{money(one.amount - one.takenBack, one.currency)}</strong>
+                        <strong>
+                          {money(item.amount - item.takenBack, item.currency)}
+                        </strong>
                         <DialogButton
                           title={t.undo}
                           class="btn-sm"
                           kind="danger"
                           onSubmit={({ text }) =>
                             api.post("/account-items/{id}/reverse", {
-                              path: { id: one.id },
+                              path: { id: item.id },
                               body: { reason: text("reason") },
                             })
                           }
                         >
                           <p class="fw-semibold">
                             {[
-                              kindOf(one),
-                              day(one.day),
-                              money(one.amount - one.takenBack, one.currency),
+                              describeItem(item),
+                              day(item.day),
+                              money(item.amount - item.takenBack, item.currency),
                             ].join(" · ")}
                           </p>
                           <p>{t.undoHelp}</p>
-                          <ClosedNotice on={one.day} />
+                          <ClosedPeriodNotice on={item.day} />
                           <TextArea
                             name="reason"
                             help={invoices.managersOnly}
@@ -143,7 +156,7 @@ export function Recorded({ of }: { of: PayerAccount }): VNode {
                       </>
                     }
                   >
-                    {[day(one.day), one.note].filter(Boolean).join(" · ")}
+                    {[day(item.day), item.note].filter(Boolean).join(" · ")}
                   </Row>
                 ))}
               </Rows>

@@ -1,4 +1,4 @@
-/** Reminds several payers, with one PDF of all letters. */
+/** Sends payment reminders to several payers at once, and downloads their letters together as a PDF. */
 import type { VNode } from "preact";
 import { api, download } from "../../api/api.ts";
 import { ApiError } from "../../api/problem.ts";
@@ -9,7 +9,7 @@ import { Check } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { UndecidedCredits } from "./undecided-credits.tsx";
+import { OpenTransfersWarning } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
 const explain: Readonly<Record<string, string>> = texts("money/reminders/explain");
@@ -26,9 +26,12 @@ export interface Outcome {
   refused: (Payer & { code: string })[];
 }
 
-/** @returns the code of a refusal */
-const remind = (id: string, way: "message" | "letter"): Promise<string | undefined> =>
-  api.post("/payer-accounts/{id}/remind", { path: { id }, body: { way } }).then(
+/**
+ * Sends a payment reminder to one payer.
+ * @returns the error code if the API rejects the reminder with a conflict, and undefined on success
+ */
+const remind = (id: string, channel: "message" | "letter"): Promise<string | undefined> =>
+  api.post("/payer-accounts/{id}/remind", { path: { id }, body: { way: channel } }).then(
     () => undefined,
     (error: unknown) => {
       if (error instanceof ApiError && error.status === 409) return error.code;
@@ -37,9 +40,9 @@ const remind = (id: string, way: "message" | "letter"): Promise<string | undefin
   );
 
 async function downloadLetters(ids: readonly string[]): Promise<void> {
-  for (let at = 0; at < ids.length; at += LETTERS_PER_FILE)
+  for (let offset = 0; offset < ids.length; offset += LETTERS_PER_FILE)
     await download(`${t.files}.pdf`, "get", "/reminders.pdf", {
-      query: { accountIds: ids.slice(at, at + LETTERS_PER_FILE) },
+      query: { accountIds: ids.slice(offset, offset + LETTERS_PER_FILE) },
     });
 }
 
@@ -49,35 +52,38 @@ async function remindAll(
 ): Promise<Outcome> {
   const outcome: Outcome = { messages: 0, letterIds: [], refused: [] };
   try {
-    // A payer has a row for each currency.
-    for (const [id, name] of new Map(payers.map((one) => [one.id, one.name]))) {
-      const first = onlyLetters ? "PAYER_UNREACHABLE" : await remind(id, "message");
-      const code = first === "PAYER_UNREACHABLE" ? await remind(id, "letter") : first;
+    // The map removes duplicates, because the table has one row per payer and currency.
+    for (const [id, name] of new Map(payers.map((payer) => [payer.id, payer.name]))) {
+      const messageError = onlyLetters
+        ? "PAYER_UNREACHABLE"
+        : await remind(id, "message");
+      const code =
+        messageError === "PAYER_UNREACHABLE" ? await remind(id, "letter") : messageError;
       if (code) outcome.refused.push({ id, name, code });
-      else if (first) outcome.letterIds.push(id);
+      else if (messageError) outcome.letterIds.push(id);
       else outcome.messages++;
     }
   } finally {
-    // Also after a failure, because these letters now count as sent.
+    // The letters are downloaded even after an error, because the server already counts them as sent.
     await downloadLetters(outcome.letterIds);
   }
   return outcome;
 }
 
 export function RemindMany({
-  of,
+  of: payers,
   onDone,
 }: {
   of: readonly (Payer & { buildingId: string })[];
   onDone: (outcome: Outcome) => void;
 }): VNode {
   const submit = async ({ text }: Values): Promise<void> =>
-    onDone(await remindAll(of, text("way") === "letter"));
+    onDone(await remindAll(payers, text("way") === "letter"));
   return (
     <DialogButton title={t.remind} onSubmit={submit}>
-      <UndecidedCredits of={of} />
+      <OpenTransfersWarning of={payers} />
       <fieldset class="mb-3">
-        <legend class="fs-6">{t.manyHelp({ count: of.length })}</legend>
+        <legend class="fs-6">{t.manyHelp({ count: payers.length })}</legend>
         <Check type="radio" name="way" value="message" label={t.preferMessage} initial />
         <Check type="radio" name="way" value="letter" label={t.allByLetter} />
       </fieldset>
@@ -85,13 +91,13 @@ export function RemindMany({
   );
 }
 
-export const Reminded = ({
-  of: { messages, letterIds, refused },
+export const ReminderOutcome = ({
+  of: { messages, letterIds, refused: rejectedPayers },
 }: {
   of: Outcome;
 }): VNode => (
   <div
-    class={`alert alert-${refused.length > 0 ? "warning" : "success"} d-print-none`}
+    class={`alert alert-${rejectedPayers.length > 0 ? "warning" : "success"} d-print-none`}
     role="status"
   >
     <div class="d-flex flex-wrap align-items-center justify-content-between gap-2">
@@ -102,7 +108,7 @@ export const Reminded = ({
         </ActionButton>
       )}
     </div>
-    {refused.map(({ id, name, code }) => (
+    {rejectedPayers.map(({ id, name, code }) => (
       <div key={id}>
         <a class="alert-link" href={`/app/money/payers/${id}`}>
           {name}
@@ -113,28 +119,28 @@ export const Reminded = ({
   </div>
 );
 
-/** The planned reminders that have reached nobody. */
+/** A button that prints letters for the scheduled reminders that could not be delivered as a message. */
 export function PrintDueLetters({
   buildingIds,
 }: {
   buildingIds: readonly string[];
 }): VNode {
   async function print(): Promise<void> {
-    const due: Payer[] = [];
+    const duePayers: Payer[] = [];
     for (const id of buildingIds) {
       const { items } = await api.get("/buildings/{id}/reminders", { path: { id } });
-      due.push(
+      duePayers.push(
         ...items.flatMap(({ accountId, name, isLetterDue }) =>
           isLetterDue ? { id: accountId, name } : [],
         ),
       );
     }
-    const { refused } = await remindAll(due, true);
-    if (refused.length > 0)
+    const { refused: rejectedPayers } = await remindAll(duePayers, true);
+    if (rejectedPayers.length > 0)
       throw new InputError(
-        t.noLetterFor({ names: refused.map(({ name }) => name).join(", ") }),
+        t.noLetterFor({ names: rejectedPayers.map(({ name }) => name).join(", ") }),
       );
-    if (due.length === 0) tell(t.noneDue);
+    if (duePayers.length === 0) tell(t.noneDue);
   }
   return <ActionButton onClick={print}>{t.printDue}</ActionButton>;
 }

@@ -1,4 +1,7 @@
-/** Reminding a payer, what planned reminders wait for, and the letters that are still to be printed. */
+/**
+ * The components for payment reminders: the buttons that remind a payer, the warnings about delayed reminders, and the
+ * list of letters to print.
+ */
 
 import type { VNode } from "preact";
 import { api, download, type PayerAccount } from "../../api/api.ts";
@@ -11,13 +14,13 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
-import { UndecidedCredits } from "./undecided-credits.tsx";
+import { OpenTransfersWarning } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
-const waits = texts("money/reminders/waits");
+const waitReasons = texts("money/reminders/waits");
 const explain = texts("money/reminders/explain");
 
-const REMEDIES = {
+const PATH_BY_WAIT_REASON = {
   statement: "/app/money/bank",
   gap: "/app/money/bank",
   transfers: "/app/money/transfers",
@@ -34,9 +37,9 @@ async function printLetter(id: string, name: string): Promise<void> {
   });
 }
 
-export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
-  const { id, name } = of;
-  if (!of.balances.some(({ overdue }) => overdue > 0)) return null;
+export function RemindButtons({ of: account }: { of: PayerAccount }): VNode | null {
+  const { id, name } = account;
+  if (!account.balances.some(({ overdue }) => overdue > 0)) return null;
   return (
     <>
       <DialogButton
@@ -48,7 +51,7 @@ export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
         }}
       >
         <p>{t.remindHelp({ name })}</p>
-        <UndecidedCredits of={[of]} />
+        <OpenTransfersWarning of={[account]} />
       </DialogButton>
       <DialogButton
         title={t.byLetter}
@@ -56,19 +59,22 @@ export function RemindButtons({ of }: { of: PayerAccount }): VNode | null {
         onSubmit={() => printLetter(id, name)}
       >
         <p>{t.letterHelp({ name })}</p>
-        <UndecidedCredits of={[of]} />
+        <OpenTransfersWarning of={[account]} />
       </DialogButton>
     </>
   );
 }
 
-/** @param accountId default: all payers of the building */
+/**
+ * Warns of scheduled reminders that are due but still wait, for example for a missing bank statement.
+ * @param accountId limits the warning to one payer. By default, it covers all payers of the building.
+ */
 export function WaitingReminders(props: {
   buildingId: string;
   accountId?: string;
 }): VNode {
   const { items = [], bankBookedUntil } = useReminders(props.buildingId) ?? {};
-  const late = items.filter(
+  const overdueReminders = items.filter(
     ({ accountId, nextAt }) =>
       accountId === (props.accountId ?? accountId) &&
       nextAt &&
@@ -76,20 +82,23 @@ export function WaitingReminders(props: {
   );
   return (
     <>
-      {Object.entries(REMEDIES).map(([wait, href]) => {
-        const days = late
-          .flatMap((one) => (one.waitsFor === wait && one.waitingDueOn) || [])
+      {Object.entries(PATH_BY_WAIT_REASON).map(([waitReason, href]) => {
+        const days = overdueReminders
+          .flatMap(
+            (reminder) =>
+              (reminder.waitsFor === waitReason && reminder.waitingDueOn) || [],
+          )
           .sort();
-        const [first] = days;
+        const [firstDueDay] = days;
         return (
-          first && (
-            <p key={wait} class="alert alert-warning">
+          firstDueDay && (
+            <p key={waitReason} class="alert alert-warning">
               <a class="alert-link" href={href}>
                 {t.waiting({ count: days.length })}
               </a>{" "}
-              {waits[wait as keyof typeof REMEDIES]({
-                due: day(first),
-                booked: day(bankBookedUntil ?? first),
+              {waitReasons[waitReason as keyof typeof PATH_BY_WAIT_REASON]({
+                due: day(firstDueDay),
+                booked: day(bankBookedUntil ?? firstDueDay),
               })}
             </p>
           )
@@ -101,7 +110,7 @@ export function WaitingReminders(props: {
 
 export function DueLetters(): VNode | null {
   const { id } = useBuilding();
-  const letters = useReminders(id)?.items.filter((one) => one.isLetterDue);
+  const letters = useReminders(id)?.items.filter((reminder) => reminder.isLetterDue);
   if (!letters?.length) return null;
   return (
     <Card title={t.letters}>

@@ -1,8 +1,8 @@
-/** Two accounts that may be one payer's. */
+/** Lets a manager merge two payer accounts that may belong to the same person, or keep them separate. */
 import type { VNode } from "preact";
 import { type Answer, api, type PayerAccount } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
-import { standing } from "../../invoices/parts.tsx";
+import { describeBalance } from "../../invoices/parts.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
@@ -10,17 +10,17 @@ import { Select } from "../../ui/fields.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { byName, listNames, useFlats } from "../flats.tsx";
+import { joinFlatNames, nameCollator, useFlats } from "../flats.tsx";
 import { t as all } from "../words.ts";
 import { t } from "./link-words.ts";
 
-type Split = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
+type SplitAccount = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
 
-const useSplitAccounts = (): Split[] =>
+const useSplitAccounts = (): SplitAccount[] =>
   useApi("/buildings/{id}/payer-links", { path: { id: useBuilding().id } }).data
     ?.splitAccounts ?? [];
 
-async function merge(buildingId: string, split: Split): Promise<void> {
+async function merge(buildingId: string, split: SplitAccount): Promise<void> {
   const { accountId, intoId, name, unitId, payerId } = split;
   const body = { name, unitId, payerId: payerId ?? undefined };
   const id =
@@ -43,26 +43,31 @@ export function SplitAccounts(): VNode | null {
       <h2 class="h5">{t.splitTitle}</h2>
       <p class="text-body-secondary">{t.splitHelp}</p>
       <Rows>
-        {items.map((one) => (
+        {items.map((split) => (
           <Row
-            key={one.accountId}
-            title={<a href={`/app/money/payers/${one.accountId}`}>{one.accountName}</a>}
+            key={split.accountId}
+            title={
+              <a href={`/app/money/payers/${split.accountId}`}>{split.accountName}</a>
+            }
             aside={
               <>
                 <DialogButton
                   title={t.merge}
                   class="btn-sm"
-                  onSubmit={() => merge(buildingId, one)}
+                  onSubmit={() => merge(buildingId, split)}
                 >
-                  <p>{t.mergeHelp({ from: one.accountName, into: one.name })}</p>
+                  <p>{t.mergeHelp({ from: split.accountName, into: split.name })}</p>
                 </DialogButton>
-                <ActionButton class="btn-sm" onClick={() => keepSeparate(one.accountId)}>
+                <ActionButton
+                  class="btn-sm"
+                  onClick={() => keepSeparate(split.accountId)}
+                >
                   {t.other}
                 </ActionButton>
               </>
             }
           >
-            {t.paysNow({ unit: one.unitName, name: one.name })}
+            {t.paysNow({ unit: split.unitName, name: split.name })}
           </Row>
         ))}
       </Rows>
@@ -70,7 +75,7 @@ export function SplitAccounts(): VNode | null {
   );
 }
 
-export function SplitNotice(): VNode | null {
+export function SplitAccountsNotice(): VNode | null {
   const count = useSplitAccounts().length;
   if (count === 0) return null;
   return (
@@ -82,33 +87,33 @@ export function SplitNotice(): VNode | null {
   );
 }
 
-export const MergeButton = ({ of }: { of: PayerAccount }): VNode => (
+export const MergeButton = ({ of: account }: { of: PayerAccount }): VNode => (
   <DialogButton
     title={t.mergeOther}
     submit={t.merge}
     explain={{ ACCOUNT_OF_OTHER_LOGIN: t.twoLogins }}
     onSubmit={async ({ text }) => {
       await api.post("/payer-accounts/{id}/merge", {
-        path: { id: of.id },
+        path: { id: account.id },
         body: { accountId: text("accountId") },
       });
       tell(t.merged);
     }}
   >
-    <OtherAccount of={of} />
-    <p>{t.mergeOtherHelp({ into: of.name })}</p>
+    <OtherAccountSelect of={account} />
+    <p>{t.mergeOtherHelp({ into: account.name })}</p>
   </DialogButton>
 );
 
-function OtherAccount({ of }: { of: PayerAccount }): VNode {
+function OtherAccountSelect({ of: account }: { of: PayerAccount }): VNode {
   const flats = useFlats();
-  const describe = ({ name, unitIds, address, balances }: PayerAccount): string =>
+  const describeAccount = ({ name, unitIds, address, balances }: PayerAccount): string =>
     [
       name,
-      listNames(flats.find(unitIds)) || address,
-      ...balances.map(({ balance, currency }) => standing(balance, currency)),
+      joinFlatNames(flats.find(unitIds)) || address,
+      ...balances.map(({ balance, currency }) => describeBalance(balance, currency)),
     ].join(" · ");
-  const path = { id: of.buildingId };
+  const path = { id: account.buildingId };
   return (
     <Loaded from={useAll("/buildings/{id}/payer-accounts", { path })}>
       {(accounts) => (
@@ -118,9 +123,9 @@ function OtherAccount({ of }: { of: PayerAccount }): VNode {
           choices={[
             ["", all.choose],
             ...accounts
-              .filter(({ id }) => id !== of.id)
-              .map((one) => [one.id, describe(one)] as const)
-              .sort((a, b) => byName.compare(a[1], b[1])),
+              .filter(({ id }) => id !== account.id)
+              .map((candidate) => [candidate.id, describeAccount(candidate)] as const)
+              .sort((a, b) => nameCollator.compare(a[1], b[1])),
           ]}
         />
       )}

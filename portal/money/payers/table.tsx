@@ -1,17 +1,17 @@
-/** Payers with their balances, of one building or of all. */
+/** The table of payers and their balances, for one building or for all buildings. */
 import type { ComponentProps, VNode } from "preact";
 import { useState } from "preact/hooks";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
-import { localDay } from "../../invoices/fields.tsx";
+import { toLocalDay } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { t as invoices } from "../../invoices/words.ts";
 import { day } from "../../language/format.ts";
 import { useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { t as fees } from "../fees/words.ts";
-import { type Flat, FlatLinks, listNames } from "../flats.tsx";
+import { type Flat, FlatLinks, joinFlatNames } from "../flats.tsx";
 import { t as all } from "../words.ts";
-import { type Outcome, Reminded, RemindMany } from "./remind-many.tsx";
-import { sides, t } from "./words.ts";
+import { type Outcome, ReminderOutcome, RemindMany } from "./remind-many.tsx";
+import { balanceSides, t } from "./words.ts";
 
 export interface PayerRow {
   id: string;
@@ -28,12 +28,12 @@ export interface PayerRow {
 }
 
 export function usePayerColumns(): Column<PayerRow>[] {
-  const [zoneOf, nameBuilding, { isEverywhere }] = [
+  const [findZone, nameBuilding, { isEverywhere }] = [
     useZones(),
     useBuildingNames(),
     useScope(),
   ];
-  const sum = (
+  const toAmountColumn = (
     field: "open" | "overdue" | "credit",
     header: string,
   ): Column<PayerRow> => ({
@@ -72,7 +72,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
       id: "flat",
       header: fees.unit,
       wideOnly: true,
-      value: (row) => listNames(row.flats),
+      value: (row) => joinFlatNames(row.flats),
       cell: (row) => <FlatLinks of={row.flats} buildingId={row.buildingId} />,
     },
     {
@@ -86,8 +86,10 @@ export function usePayerColumns(): Column<PayerRow>[] {
       id: "due",
       header: invoices.due,
       wideOnly: true,
-      value: ({ oldestDueAt: at, buildingId }) => at && localDay(at, zoneOf(buildingId)),
-      cell: ({ oldestDueAt: at, buildingId }) => at && day(at, zoneOf(buildingId)),
+      value: ({ oldestDueAt: dueAt, buildingId }) =>
+        dueAt && toLocalDay(dueAt, findZone(buildingId)),
+      cell: ({ oldestDueAt: dueAt, buildingId }) =>
+        dueAt && day(dueAt, findZone(buildingId)),
     },
     {
       id: "reminders",
@@ -96,9 +98,15 @@ export function usePayerColumns(): Column<PayerRow>[] {
       numeric: true,
       value: ({ reminders }) => reminders || null,
     },
-    sum("open", t.unpaid),
-    { ...sum("overdue", invoices.overdue), ...(!isEverywhere && { wideOnly: true }) },
-    { ...sum("credit", sides.credit), ...(isEverywhere && { wideOnly: true }) },
+    toAmountColumn("open", t.unpaid),
+    {
+      ...toAmountColumn("overdue", invoices.overdue),
+      ...(!isEverywhere && { wideOnly: true }),
+    },
+    {
+      ...toAmountColumn("credit", balanceSides.credit),
+      ...(isEverywhere && { wideOnly: true }),
+    },
   ];
 }
 
@@ -106,28 +114,28 @@ export function PayerTable(props: {
   label: string;
   rows: readonly PayerRow[];
   remote?: NonNullable<ComponentProps<typeof DataTable<PayerRow>>["remote"]>;
-  /** The rows are those of an earlier day, on which nobody can be reminded. */
+  /** True if the rows show the balances of a past day. The table then offers no reminders. */
   isPast?: boolean;
 }): VNode {
-  const { isPast, ...table } = props;
+  const { isPast, ...tableProps } = props;
   const [outcome, setOutcome] = useState<Outcome>();
-  const remind = (selected: PayerRow[], clear: () => void): VNode => (
+  const renderRemindButton = (selected: PayerRow[], clear: () => void): VNode => (
     <RemindMany
       of={selected}
-      onDone={(done) => {
-        setOutcome(done);
+      onDone={(result) => {
+        setOutcome(result);
         clear();
       }}
     />
   );
   return (
     <>
-      {outcome && <Reminded of={outcome} />}
+      {outcome && <ReminderOutcome of={outcome} />}
       <DataTable
-        {...table}
+        {...tableProps}
         rowId={(row) => row.id + row.currency}
         columns={usePayerColumns()}
-        actions={isPast ? undefined : remind}
+        actions={isPast ? undefined : renderRemindButton}
       />
     </>
   );

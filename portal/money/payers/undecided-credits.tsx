@@ -1,4 +1,7 @@
-/** Warns before a reminder by hand, which does not wait for the bank as a planned one does. */
+/**
+ * Warns a manager who sends a reminder manually that incoming bank transfers are still unassigned, so the payer may
+ * already have paid. Unlike scheduled reminders, manual ones don't wait for those transfers.
+ */
 import type { VNode } from "preact";
 import { useAll } from "../../api/hooks.ts";
 import { texts } from "../../language/texts.ts";
@@ -7,13 +10,13 @@ import { useBuildingNames } from "../../shell/scope.tsx";
 
 const t = texts("money/reminders");
 
-export function UndecidedCredits({
-  of,
+export function OpenTransfersWarning({
+  of: payers,
 }: {
   of: readonly { buildingId: string }[];
 }): VNode | null {
   const nameBuilding = useBuildingNames();
-  const ids = [...new Set(of.map(({ buildingId }) => buildingId))];
+  const ids = [...new Set(payers.map(({ buildingId }) => buildingId))];
   const { data = [] } = useAll("/transfers", {
     query: {
       status: "open",
@@ -21,12 +24,14 @@ export function UndecidedCredits({
       buildingIds: ids.length > 1 ? undefined : ids,
     },
   });
-  const waiting = ids.filter((id) => data.some(({ buildingId }) => buildingId === id));
-  if (waiting.length === 0) return null;
+  const affectedBuildingIds = ids.filter((id) =>
+    data.some(({ buildingId }) => buildingId === id),
+  );
+  if (affectedBuildingIds.length === 0) return null;
   return (
     <div class="alert alert-warning" role="alert">
       {t.undecided}
-      {waiting.map((id) => (
+      {affectedBuildingIds.map((id) => (
         <a
           key={id}
           class="alert-link d-block mt-1"

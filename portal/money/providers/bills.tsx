@@ -1,9 +1,12 @@
-/** The bills for the jobs that the building has ordered on account. */
+/**
+ * Lists the bills for marketplace jobs that the building has ordered on account, which means that it pays after the
+ * work.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type JobBill } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
-import { grouped } from "../../invoices/parts.tsx";
+import { groupInFours } from "../../invoices/parts.tsx";
 import { money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Choice } from "../../ui/choice.tsx";
@@ -39,8 +42,8 @@ export function Bills(): VNode {
       <Listed from={bills} empty={t.noBills}>
         {(items) => (
           <Rows>
-            {items.map((one) => (
-              <Bill key={one.id} of={one} />
+            {items.map((bill) => (
+              <Bill key={bill.id} of={bill} />
             ))}
           </Rows>
         )}
@@ -49,12 +52,12 @@ export function Bills(): VNode {
   );
 }
 
-function Bill({ of }: { of: JobBill }): VNode {
-  const { id, version, status, title, reference } = of;
-  const sum = money(of.amount, of.currency);
+function Bill({ of: bill }: { of: JobBill }): VNode {
+  const { id, version, status, title, reference } = bill;
+  const sum = money(bill.amount, bill.currency);
   return (
     <JobRow
-      of={of}
+      of={bill}
       aside={
         <>
           {status !== "ordered" && <strong>{sum}</strong>}
@@ -95,7 +98,9 @@ function Bill({ of }: { of: JobBill }): VNode {
       {t.reference({ reference })}
       {status === "open" && (
         <div class="text-body">
-          {of.payee ? `${of.payee.holder} · IBAN ${grouped(of.payee.iban)}` : t.noIban}
+          {bill.payee
+            ? `${bill.payee.holder} · IBAN ${groupInFours(bill.payee.iban)}`
+            : t.noIban}
         </div>
       )}
     </JobRow>

@@ -2,7 +2,10 @@ import type { ComponentChildren, VNode } from "preact";
 import { useApi } from "../../api/hooks.ts";
 import { Row } from "../../ui/page.tsx";
 
-/** A bill or an earning, which has the id of its job. */
+/**
+ * A list row for a job's bill or earning, with links to the job and its provider. A bill or earning has the same id as
+ * its job.
+ */
 export function JobRow(props: {
   of: { id: string; title: string; providerId: string };
   aside: ComponentChildren;

@@ -1,19 +1,19 @@
-/** Passes on to providers what residents have paid for their jobs. */
+/** Lets a manager pay out to providers the money that residents have paid for their jobs. */
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { api, download, type PayoutRun } from "../../api/api.ts";
 import { readAgain, useApi, useList } from "../../api/hooks.ts";
-import { localDay } from "../../invoices/fields.tsx";
-import { grouped } from "../../invoices/parts.tsx";
+import { toLocalDay } from "../../invoices/fields.tsx";
+import { groupInFours } from "../../invoices/parts.tsx";
 import { moment, money } from "../../language/format.ts";
-import { usePatience } from "../../payments/patience.ts";
+import { usePollingWindow } from "../../payments/patience.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
 import { JobRow } from "./job-row.tsx";
-import { explain, t, ways } from "./words.ts";
+import { explain, payoutMethods, t } from "./words.ts";
 
 const formatSum = (jobs: readonly { net: number; currency: string }[]): string =>
   money(
@@ -24,13 +24,16 @@ const formatSum = (jobs: readonly { net: number; currency: string }[]): string =
 const isPending = ({ unsentTransfers = [] }: PayoutRun): boolean =>
   unsentTransfers.some(({ status }) => status === "pending");
 
-/** Reads the page again when Stripe has accepted or rejected a run's transfers, which the stream does not announce. */
+/**
+ * Polls a payout run, and reloads the page's data once Stripe has accepted or rejected its transfers. The live update
+ * stream doesn't report this.
+ */
 function RunWatcher({ id }: { id: string }): null {
-  const isPatient = usePatience(id);
+  const shouldPoll = usePollingWindow(id);
   const run = useApi(
     "/payout-runs/{id}",
     { path: { id } },
-    { pollWhile: (run) => isPatient && isPending(run) },
+    { pollWhile: (run) => shouldPoll && isPending(run) },
   ).data;
   const hasEnded = run !== undefined && !isPending(run);
   useEffect(() => {
@@ -42,53 +45,54 @@ function RunWatcher({ id }: { id: string }): null {
 export function Payouts(): VNode {
   const path = { id: useBuilding().id };
   const preview = useApi("/buildings/{id}/payout-preview", { path });
-  const due = preview.data?.items;
-  const payable = due?.filter(({ way }) => way === "bank" || way === "provider") ?? [];
-  const rejected = due?.filter(({ canPayByBank }) => canPayByBank) ?? [];
+  const dueJobs = preview.data?.items;
+  const payableJobs =
+    dueJobs?.filter(({ way }) => way === "bank" || way === "provider") ?? [];
+  const rejectedJobs = dueJobs?.filter(({ canPayByBank }) => canPayByBank) ?? [];
   const runs = useList("/buildings/{id}/payout-runs", { path });
   const pendingRun = runs.data?.find(isPending);
   return (
     <>
       {pendingRun && <RunWatcher key={pendingRun.id} id={pendingRun.id} />}
       <Heading text={t.payouts}>
-        {rejected[0] && (
+        {rejectedJobs[0] && (
           <DialogButton
             title={t.payByBank}
             explain={explain}
             onSubmit={() =>
               api.post("/buildings/{id}/payout-runs", {
                 path,
-                body: { bankJobIds: rejected.map(({ id }) => id) },
+                body: { bankJobIds: rejectedJobs.map(({ id }) => id) },
               })
             }
           >
-            <p>{t.payByBankHelp({ sum: formatSum(rejected) })}</p>
+            <p>{t.payByBankHelp({ sum: formatSum(rejectedJobs) })}</p>
           </DialogButton>
         )}
-        {payable[0] && (
+        {payableJobs[0] && (
           <DialogButton
             title={t.payOut}
             opener="primary"
             explain={explain}
             onSubmit={() => api.post("/buildings/{id}/payout-runs", { path })}
           >
-            <p>{t.payOutHelp({ sum: formatSum(payable) })}</p>
+            <p>{t.payOutHelp({ sum: formatSum(payableJobs) })}</p>
           </DialogButton>
         )}
       </Heading>
-      <Listed from={{ ...preview, data: due }} empty={t.nothingDue}>
+      <Listed from={{ ...preview, data: dueJobs }} empty={t.nothingDue}>
         {(items) => (
           <Rows>
-            {items.map((one) => (
+            {items.map((job) => (
               <JobRow
-                key={one.id}
-                of={one}
-                aside={<strong>{money(one.net, one.currency)}</strong>}
+                key={job.id}
+                of={job}
+                aside={<strong>{money(job.net, job.currency)}</strong>}
               >
-                {ways[one.way]}
-                {one.transferFailure !== undefined && (
+                {payoutMethods[job.way]}
+                {job.transferFailure !== undefined && (
                   <div class="text-danger-emphasis">
-                    {t.rejected} {!one.canPayByBank && t.noBankPayment}
+                    {t.rejected} {!job.canPayByBank && t.noBankPayment}
                   </div>
                 )}
               </JobRow>
@@ -100,8 +104,8 @@ export function Payouts(): VNode {
       <Listed from={runs} empty={t.noRuns}>
         {(items) => (
           <Rows>
-            {items.map((one) => (
-              <Run key={one.id} of={one} />
+            {items.map((run) => (
+              <PayoutRunRow key={run.id} of={run} />
             ))}
           </Rows>
         )}
@@ -110,7 +114,7 @@ export function Payouts(): VNode {
   );
 }
 
-function Run({ of }: { of: PayoutRun }): VNode {
+function PayoutRunRow({ of: run }: { of: PayoutRun }): VNode {
   const {
     id,
     createdAt,
@@ -119,11 +123,11 @@ function Run({ of }: { of: PayoutRun }): VNode {
     currency,
     payouts,
     unsentTransfers = [],
-  } = of;
+  } = run;
   const { timeZone } = useBuilding();
-  const save = (type: "xml" | "csv"): Promise<void> =>
+  const downloadFile = (type: "xml" | "csv"): Promise<void> =>
     download(
-      `payouts-${localDay(createdAt, timeZone)}.${type}`,
+      `payouts-${toLocalDay(createdAt, timeZone)}.${type}`,
       "get",
       `/payout-runs/{id}.${type}`,
       { path: { id } },
@@ -135,26 +139,26 @@ function Run({ of }: { of: PayoutRun }): VNode {
         payouts.length > 0 && (
           <>
             {currency === "EUR" && (
-              <ActionButton class="btn-sm" onClick={() => save("xml")}>
+              <ActionButton class="btn-sm" onClick={() => downloadFile("xml")}>
                 {t.bankFile}
               </ActionButton>
             )}
-            <ActionButton class="btn-sm" onClick={() => save("csv")}>
+            <ActionButton class="btn-sm" onClick={() => downloadFile("csv")}>
               {t.list}
             </ActionButton>
           </>
         )
       }
     >
-      {payouts.map((one) => (
-        <div key={one.providerId}>
-          <a href={`/app/providers/${one.providerId}`}>{one.holder}</a> ·{" "}
-          {grouped(one.iban)} · {money(one.amount, currency)}
+      {payouts.map((payout) => (
+        <div key={payout.providerId}>
+          <a href={`/app/providers/${payout.providerId}`}>{payout.holder}</a> ·{" "}
+          {groupInFours(payout.iban)} · {money(payout.amount, currency)}
         </div>
       ))}
       {transferred > 0 && (
         <div>
-          {ways.provider} · {money(transferred, currency)}
+          {payoutMethods.provider} · {money(transferred, currency)}
         </div>
       )}
       {unsentTransfers.map(({ id, jobId, amount, status, failure }) => (

@@ -1,18 +1,21 @@
-/** What the building owes to providers: for its own orders, and for the jobs that residents have paid. */
+/**
+ * The page that shows what the building owes to providers: the bills for its own orders, and the payouts for jobs that
+ * residents have paid.
+ */
 import type { VNode } from "preact";
-import { Frame } from "../frame.tsx";
+import { MoneyPage } from "../frame.tsx";
 import { Bills } from "./bills.tsx";
 import { Payouts } from "./payouts.tsx";
 
 export default function Providers(): VNode {
   return (
-    <Frame>
+    <MoneyPage>
       {() => (
         <>
           <Bills />
           <Payouts />
         </>
       )}
-    </Frame>
+    </MoneyPage>
   );
 }

@@ -2,5 +2,5 @@ import { texts } from "../../language/texts.ts";
 
 export const t = texts("money/providers");
 export const statuses = texts("money/providers/statuses");
-export const ways = texts("money/providers/ways");
+export const payoutMethods = texts("money/providers/ways");
 export const explain = texts("money/providers/explain");

@@ -1,10 +1,10 @@
 import type { VNode } from "preact";
-import { OwnAccount } from "../../payments/connected-account.tsx";
+import { ConnectedAccountCard } from "../../payments/connected-account.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { connectedHelp, t } from "./words.ts";
 
-export const Cards = (): VNode => (
-  <OwnAccount
+export const CardPaymentSettings = (): VNode => (
+  <ConnectedAccountCard
     buildingId={useBuilding().id}
     title={t.cards}
     without={t.noAccount}

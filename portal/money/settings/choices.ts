@@ -1,12 +1,12 @@
-/** Countries and currencies by their names in the reader's language, as the browser knows them. */
+/** Builds the options for choosing a country or a currency. The browser supplies their names in the user's language. */
 import { locale } from "../../language/language.ts";
 import type { Choices } from "../../ui/fields.tsx";
 
 const LETTERS = [..."ABCDEFGHIJKLMNOPQRSTUVWXYZ"];
-/** Regions with a name that ISO 3166 does not list as countries. */
-const NO_COUNTRIES = "AC CP CQ DG EA EU EZ IC QO TA UN XA XB ZZ".split(" ");
+/** Region codes for which browsers have a name, but which ISO 3166 does not list as countries. */
+const NON_COUNTRY_CODES = "AC CP CQ DG EA EU EZ IC QO TA UN XA XB ZZ".split(" ");
 
-function named(codes: readonly string[], type: "region" | "currency"): Choices {
+function toNamedChoices(codes: readonly string[], type: "region" | "currency"): Choices {
   const names = new Intl.DisplayNames(locale(), { type, fallback: "none" });
   return codes
     .flatMap((code) => {
@@ -18,17 +18,20 @@ function named(codes: readonly string[], type: "region" | "currency"): Choices {
     .sort(([, a], [, b]) => a.localeCompare(b, locale()));
 }
 
-/** A former code, such as DD, becomes its successor's in a locale. */
+/**
+ * Returns false for an obsolete country code. `Intl.Locale` replaces such a code with its successor, for example DD
+ * with DE.
+ */
 const isCurrent = (code: string): boolean =>
   new Intl.Locale(`und-${code}`).region === code;
 
-export const countries = (): Choices =>
-  named(
+export const listCountries = (): Choices =>
+  toNamedChoices(
     LETTERS.flatMap((first) => LETTERS.map((second) => first + second)).filter(
-      (code) => isCurrent(code) && !NO_COUNTRIES.includes(code),
+      (code) => isCurrent(code) && !NON_COUNTRY_CODES.includes(code),
     ),
     "region",
   );
 
-export const currencies = (): Choices =>
-  named(Intl.supportedValuesOf("currency"), "currency");
+export const listCurrencies = (): Choices =>
+  toNamedChoices(Intl.supportedValuesOf("currency"), "currency");

@@ -1,10 +1,13 @@
-/** What invoices say about the building, and when payers are reminded. */
+/**
+ * The page with a building's billing settings: the details that are printed on invoices, and the schedule of payment
+ * reminders.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { BillingSettings } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
-import { grouped } from "../../invoices/parts.tsx";
+import { groupInFours } from "../../invoices/parts.tsx";
 import { minorUnits } from "../../language/format.ts";
 import { LANGUAGES, type Language } from "../../language/language.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -14,39 +17,39 @@ import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
-import { Frame } from "../frame.tsx";
+import { MoneyPage } from "../frame.tsx";
 import { t as all } from "../words.ts";
-import { Cards } from "./cards.tsx";
-import { countries, currencies } from "./choices.ts";
+import { CardPaymentSettings } from "./cards.tsx";
+import { listCountries, listCurrencies } from "./choices.ts";
 import { explain, t } from "./words.ts";
 
 const TWO_COLUMNS = "row row-cols-1 row-cols-sm-2 gx-3";
-const USUAL_REMINDERS = 3;
+const MIN_REMINDER_ROWS = 3;
 
 export default function Settings(): VNode {
   const { id } = useBuilding();
   return (
-    <Frame>
+    <MoneyPage>
       {(settings) => (
         <>
-          <Billing key={id} of={settings} />
-          <Cards />
+          <BillingForm key={id} of={settings} />
+          <CardPaymentSettings />
         </>
       )}
-    </Frame>
+    </MoneyPage>
   );
 }
 
-function Billing({ of }: { of: BillingSettings }): VNode {
+function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
   const { id, name, address } = useBuilding();
-  const [chosen, setChosen] = useState("");
+  const [chosenCurrency, setChosenCurrency] = useState("");
 
   async function save(values: Values): Promise<void> {
     const { text, optional } = values;
     await patchChanges("/buildings/{id}/billing", {
-      stored: of,
+      stored: settings,
       path: { id },
-      version: of.version,
+      version: settings.version,
       body: {
         ownerName: text("ownerName"),
         ownerAddress: optional("ownerAddress") ?? null,
@@ -57,7 +60,7 @@ function Billing({ of }: { of: BillingSettings }): VNode {
         prefix: text("prefix").toUpperCase(),
         language: text("language") as Language,
         paymentDays: Number(text("paymentDays")),
-        ...remindersIn(values),
+        ...readReminders(values),
         remindersWaitForBank: values.has("remindersWaitForBank"),
       },
     });
@@ -79,27 +82,32 @@ function Billing({ of }: { of: BillingSettings }): VNode {
             name="ownerName"
             label={t.ownerName}
             help={t.ownerHelp}
-            initial={of.ownerName ?? name}
+            initial={settings.ownerName ?? name}
           />
           <Field
             name="ownerAddress"
             label={t.ownerAddress}
-            initial={of.ownerAddress ?? undefined}
+            initial={settings.ownerAddress ?? undefined}
             placeholder={address}
             optional
           />
           <Select
             name="country"
             label={t.country}
-            choices={[["", all.choose], ...countries()]}
-            initial={of.country ?? ""}
+            choices={[["", all.choose], ...listCountries()]}
+            initial={settings.country ?? ""}
           />
-          <Field name="taxId" label={t.taxId} initial={of.taxId ?? undefined} optional />
+          <Field
+            name="taxId"
+            label={t.taxId}
+            initial={settings.taxId ?? undefined}
+            optional
+          />
           <Field
             name="iban"
             label={t.iban}
             help={t.ibanHelp}
-            initial={grouped(of.iban ?? "")}
+            initial={groupInFours(settings.iban ?? "")}
             autocomplete="off"
             optional
           />
@@ -107,37 +115,40 @@ function Billing({ of }: { of: BillingSettings }): VNode {
             name="currency"
             label={t.currency}
             help={t.currencyHelp}
-            choices={[["", all.choose], ...currencies()]}
-            initial={of.currency ?? ""}
-            onChange={setChosen}
+            choices={[["", all.choose], ...listCurrencies()]}
+            initial={settings.currency ?? ""}
+            onChange={setChosenCurrency}
           />
           <Field
             name="prefix"
             label={t.prefix}
             help={t.prefixHelp}
-            initial={of.prefix}
+            initial={settings.prefix}
             pattern="[A-Za-z]{1,8}"
           />
           <Select
             name="language"
             label={t.language}
             choices={Object.entries(LANGUAGES)}
-            initial={of.language}
+            initial={settings.language}
           />
           <NumberField
             name="paymentDays"
             label={t.paymentDays}
             max={365}
-            initial={of.paymentDays}
+            initial={settings.paymentDays}
           />
         </div>
-        <Reminders of={of} currency={chosen || (of.currency ?? "EUR")} />
+        <ReminderFields
+          of={settings}
+          currency={chosenCurrency || (settings.currency ?? "EUR")}
+        />
       </Form>
     </Card>
   );
 }
 
-function Reminders({
+function ReminderFields({
   of: { reminderDays, reminderFees, remindersWaitForBank },
   currency,
 }: {
@@ -148,26 +159,29 @@ function Reminders({
     <fieldset>
       <legend class="h5">{t.reminders}</legend>
       <p class="text-body-secondary">{t.remindersHelp}</p>
-      {Array.from({ length: Math.max(USUAL_REMINDERS, reminderDays.length) }, (_, at) => (
-        <div key={at} class={TWO_COLUMNS}>
-          <NumberField
-            name="days"
-            label={t.reminderDays({ count: at + 1 })}
-            min={1}
-            max={365}
-            initial={reminderDays[at]}
-            optional
-          />
-          <CurrencyField
-            name="fee"
-            label={t.reminderFee({ count: at + 1 })}
-            currency={currency}
-            min={0}
-            initial={reminderFees[at] || undefined}
-            optional
-          />
-        </div>
-      ))}
+      {Array.from(
+        { length: Math.max(MIN_REMINDER_ROWS, reminderDays.length) },
+        (_, index) => (
+          <div key={index} class={TWO_COLUMNS}>
+            <NumberField
+              name="days"
+              label={t.reminderDays({ count: index + 1 })}
+              min={1}
+              max={365}
+              initial={reminderDays[index]}
+              optional
+            />
+            <CurrencyField
+              name="fee"
+              label={t.reminderFee({ count: index + 1 })}
+              currency={currency}
+              min={0}
+              initial={reminderFees[index] || undefined}
+              optional
+            />
+          </div>
+        ),
+      )}
       <Check
         name="remindersWaitForBank"
         label={t.remindersWaitForBank}
@@ -177,15 +191,23 @@ function Reminders({
   );
 }
 
-/** The API sorts the days and drops repeated ones, so each fee is kept with its day. */
-function remindersIn({ all, text }: Values): {
+/**
+ * Reads the reminders' days and fees from the form. The API sorts the days and removes duplicates, so this function
+ * does the same to keep each fee paired with its day.
+ */
+function readReminders({ all, text }: Values): {
   reminderDays: number[];
   reminderFees: number[];
 } {
   const fees = all("fee").map((fee) => minorUnits(fee || "0", text("currency")));
-  const feeOn = new Map(
-    all("days").flatMap((days, at) => (days ? [[Number(days), fees[at]] as const] : [])),
+  const feeByDays = new Map(
+    all("days").flatMap((days, index) =>
+      days ? [[Number(days), fees[index]] as const] : [],
+    ),
   );
-  const reminderDays = [...feeOn.keys()].sort((a, b) => a - b);
-  return { reminderDays, reminderFees: reminderDays.map((days) => feeOn.get(days) ?? 0) };
+  const reminderDays = [...feeByDays.keys()].sort((a, b) => a - b);
+  return {
+    reminderDays,
+    reminderFees: reminderDays.map((days) => feeByDays.get(days) ?? 0),
+  };
 }

@@ -13,8 +13,8 @@ interface Props {
   format: (amount: number) => string;
 }
 
-export const Changes = ({ of, format }: Props): VNode | null =>
-  of.length === 0 ? null : (
+export const Changes = ({ of: changes, format }: Props): VNode | null =>
+  changes.length === 0 ? null : (
     <table class="table figures">
       <thead>
         <tr>
@@ -23,8 +23,8 @@ export const Changes = ({ of, format }: Props): VNode | null =>
         </tr>
       </thead>
       <tbody>
-        {of.map(({ unitName, name, before, beforeDay, amount }, at) => (
-          <tr key={at}>
+        {changes.map(({ unitName, name, before, beforeDay, amount }, index) => (
+          <tr key={index}>
             <td>
               {unitName}
               <div class="small text-body-secondary">{name}</div>

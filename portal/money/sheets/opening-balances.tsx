@@ -1,12 +1,15 @@
-/** What the payers owed or had paid ahead in the earlier system, from a spreadsheet. */
+/**
+ * The page that imports opening balances from a spreadsheet: what each payer owed or had prepaid in the previous
+ * bookkeeping system.
+ */
 
 import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
-import { ClosedNotice } from "../../invoices/closed-notice.tsx";
-import { today } from "../../invoices/fields.tsx";
-import { standing } from "../../invoices/parts.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { getToday } from "../../invoices/fields.tsx";
+import { describeBalance } from "../../invoices/parts.tsx";
 import { day as formatDay, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
@@ -23,17 +26,17 @@ export default function OpeningBalances(): VNode {
   return (
     <Page title={t.importBalances} back="/app/money/payers">
       <WithCurrency buildingId={useBuilding().id}>
-        {(currency) => <Import currency={currency} />}
+        {(currency) => <ImportForm currency={currency} />}
       </WithCurrency>
     </Page>
   );
 }
 
-function Import({ currency }: { currency: string }): VNode {
+function ImportForm({ currency }: { currency: string }): VNode {
   const { id, timeZone } = useBuilding();
   const { route } = useLocation();
   const dayId = useId();
-  const [day, setDay] = useState(firstOfMonth(today(timeZone)));
+  const [day, setDay] = useState(firstOfMonth(getToday(timeZone)));
   const [payer, setPayer] = useState<ChargePlan["payer"]>("owner");
   const [positive, setPositive] = useState<"debt" | "credit">("debt");
   return (
@@ -48,8 +51,9 @@ function Import({ currency }: { currency: string }): VNode {
             type="date"
             class="form-control"
             defaultValue={day}
-            max={today(timeZone)}
-            // While a year is typed, the field passes through 0002, 0020 and 0202.
+            max={getToday(timeZone)}
+            // Years below 1000 are ignored, because the value passes through 0002, 0020 and 0202 while the user types
+            // the year.
             onChange={({ currentTarget: { value } }) => value > "1" && setDay(value)}
             onBlur={({ currentTarget }) => setDay(currentTarget.value)}
           />
@@ -88,7 +92,7 @@ function Import({ currency }: { currency: string }): VNode {
         }}
       >
         {({ debt, credit, unchanged, changes }) => {
-          const replaced = changes.filter(({ before }) => before !== null).length;
+          const replacedCount = changes.filter(({ before }) => before !== null).length;
           const otherDay = changes.find(
             ({ beforeDay = day }) => beforeDay !== day,
           )?.beforeDay;
@@ -103,22 +107,22 @@ function Import({ currency }: { currency: string }): VNode {
                 {unchanged > 0 && t.unchanged({ count: unchanged })}
               </p>
               {credit > debt && <p class="alert alert-warning">{t.mostlyCredit}</p>}
-              {replaced > 0 && (
+              {replacedCount > 0 && (
                 <p class="alert alert-warning">
-                  {t.replaces({ count: replaced })}{" "}
+                  {t.replaces({ count: replacedCount })}{" "}
                   {otherDay &&
                     t.otherDay({ before: formatDay(otherDay), after: formatDay(day) })}
                 </p>
               )}
               {changes.length > 0 && (
-                <ClosedNotice on={otherDay && otherDay < day ? otherDay : day} />
+                <ClosedPeriodNotice on={otherDay && otherDay < day ? otherDay : day} />
               )}
               <Changes
-                of={changes.map((one) => ({
-                  ...one,
-                  unitName: one.unitNames.join(", "),
+                of={changes.map((change) => ({
+                  ...change,
+                  unitName: change.unitNames.join(", "),
                 }))}
-                format={(amount) => standing(amount, currency)}
+                format={(amount) => describeBalance(amount, currency)}
               />
             </>
           );

@@ -1,10 +1,10 @@
-/** Each flat's own amount in a plan, from a spreadsheet. */
+/** The page that imports a fee plan's individual amount for each flat from a spreadsheet. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { today } from "../../invoices/fields.tsx";
+import { getToday } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { money } from "../../language/format.ts";
 import { TableImport } from "../../tables/table-import.tsx";
@@ -12,7 +12,7 @@ import { Choice } from "../../ui/choice.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Page } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
-import { periodName, periodsOf } from "../calendar.ts";
+import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { columns } from "../fees/words.ts";
 import { WithCurrency } from "../frame.tsx";
 import { Changes } from "./changes.tsx";
@@ -24,7 +24,7 @@ export default function UnitAmounts({ id }: { id: string }): VNode {
       <Loaded from={useApi("/charge-plans/{id}", { path: { id } })}>
         {(plan) => (
           <WithCurrency buildingId={plan.buildingId}>
-            {(currency) => <Import plan={plan} currency={currency} />}
+            {(currency) => <ImportForm plan={plan} currency={currency} />}
           </WithCurrency>
         )}
       </Loaded>
@@ -32,10 +32,10 @@ export default function UnitAmounts({ id }: { id: string }): VNode {
   );
 }
 
-function Import({ plan, currency }: { plan: ChargePlan; currency: string }): VNode {
+function ImportForm({ plan, currency }: { plan: ChargePlan; currency: string }): VNode {
   const { id, name, buildingId } = plan;
   const { route } = useLocation();
-  const { current, all } = periodsOf(plan, today(useZones()(buildingId)));
+  const { current, all: periods } = listPeriods(plan, getToday(useZones()(buildingId)));
   const [period, setPeriod] = useState(current);
   return (
     <>
@@ -44,7 +44,7 @@ function Import({ plan, currency }: { plan: ChargePlan; currency: string }): VNo
         <Choice
           label={t.firstPeriod}
           value={period}
-          choices={all.map((one) => [one, periodName(one)])}
+          choices={periods.map((value) => [value, formatPeriodName(value)])}
           onChange={setPeriod}
         />
       </div>
