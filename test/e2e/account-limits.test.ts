@@ -1,4 +1,4 @@
-/** What an account is refused: too many passkeys or feeds, an address in use, and unsafe deputies and webhooks. */
+/** Tests limits on accounts: too many passkeys or feeds, a taken e-mail address, and unsafe deputies and webhooks. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { MAX_FEEDS_PER_USER } from "../../services/booking/feeds/feed.ts";

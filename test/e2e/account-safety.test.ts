@@ -1,4 +1,6 @@
-/** Second factors, sessions, passkeys and changes of address, which limit what a thief of a password or session can do. */
+/**
+ * Tests what limits the damage of a stolen password or session: second factors, sessions, passkeys and e-mail changes.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { ADMIN, type Answer, type Person } from "../../proof/world/product.ts";
@@ -53,7 +55,7 @@ describe("a second factor", () => {
   it("takes each code once, also of two at the same moment, and each recovery code once", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     const { secret, usedCode, recoveryCodes } = await enrol(ann);
-    // The code that turned it on is used up.
+    // The code that was used to enable the second factor can't be used again.
     expect((await login(ann, usedCode)).body.code).toBe("SECOND_FACTOR_WRONG");
     await clock.advance(MINUTE_MS);
     const code = await codeOf(secret);
@@ -88,27 +90,27 @@ describe("a second factor", () => {
   it("is turned off by its owner or by an administrator; the owner is told", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const { secret, recoveryCodes } = await enrol(cleo);
-    const off = (body: object) =>
+    const disable = (body: object) =>
       rest.as(cleo).post("/users/me/second-factor/disable", {
         currentPassword: cleo.password,
         ...body,
       });
-    expect((await off({})).body.code).toBe("SECOND_FACTOR_NEEDED");
-    expect((await off({ code: recoveryCodes[0] })).status).toBe(204);
+    expect((await disable({})).body.code).toBe("SECOND_FACTOR_NEEDED");
+    expect((await disable({ code: recoveryCodes[0] })).status).toBe(204);
     expect((await login(cleo)).status).toBe(200);
     await enrol(cleo);
     await rest.ok(204, rest.as(admin).post(`/users/${cleo.id}/second-factor/reset`));
     expect((await rest.as(cleo).get("/users/me")).status).toBe(401);
     expect((await login(cleo)).status).toBe(200);
     expect(secret).not.toBe("");
-    const told = async () => {
+    const isNotified = async () => {
       const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${cleo.email}`))
         .body;
       return items.some(({ text }: { text: string }) =>
         text.includes("An administrator has turned it off"),
       );
     };
-    await rest.whenSettled(told, "news of the reset");
+    await rest.whenSettled(isNotified, "news of the reset");
   });
 });
 
@@ -198,7 +200,7 @@ describe("a new e-mail address", () => {
     expect(
       (await ask({ email: "emil@example.org", currentPassword: "not his" })).body.code,
     ).toBe("WRONG_PASSWORD");
-    // An unverified registration must not keep the owner from their address.
+    // Somebody else's unverified registration must not block the real owner of the address.
     const squatter = {
       email: "emil@example.org",
       password: "a long password of a squatter",
@@ -255,24 +257,24 @@ describe("a new e-mail address", () => {
 
   it("is set by an administrator if the old one is lost, and counts once its owner has confirmed it", async () => {
     const ida = await rest.newPerson(admin, "Ida");
-    const give = (email: string) =>
+    const setEmail = (email: string) =>
       rest.ok(202, rest.as(admin).post(`/users/${ida.id}/email`, { email }));
-    await give("thief@example.org");
+    await setEmail("thief@example.org");
     const stolen = await linkTo("thief@example.org", /Confirm/);
-    const told = async () => {
+    const isNotified = async () => {
       const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${ida.email}`))
         .body;
       return items.some(({ text }: { text: string }) =>
         /becomes thief@example.org.*change your password/s.test(text),
       );
     };
-    await rest.whenSettled(told, "word to the old address");
-    // The owner still reads the old address, and follows the e-mail's advice.
+    await rest.whenSettled(isNotified, "word to the old address");
+    // The owner can still read the old address, and changes the password as the warning e-mail advises.
     const newPassword = "another long enough password";
     const change = { currentPassword: ida.password, newPassword };
     await rest.ok(204, rest.as(ida).post("/auth/change-password", change));
     expect((await confirm(stolen)).body.code).toBe("EMAIL_TOKEN_INVALID");
-    await give("ida@example.org");
+    await setEmail("ida@example.org");
     const fresh = await linkTo("ida@example.org", /Confirm/);
     expect((await confirm(fresh)).body).toEqual({ changed: true, waitingFor: null });
     await rest.login("ida@example.org", newPassword);

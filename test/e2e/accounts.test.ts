@@ -1,4 +1,4 @@
-/** Passwords, limits, deletion and export, by REST only. */
+/** Tests passwords, login limits, role changes, and the export and deletion of accounts, through the REST API. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
@@ -7,7 +7,7 @@ import { setUpAccounts } from "../support/fixtures/accounts.ts";
 const { clock, world, rest, admin, login, resetMails, resetToken } =
   await setUpAccounts();
 
-const NEW = "several unusual words here";
+const NEW_PASSWORD = "several unusual words here";
 
 describe("passwords", () => {
   it.each([
@@ -36,7 +36,7 @@ describe("passwords", () => {
     const other = await rest.login(ann.email, ann.password);
     const change = (currentPassword: string, newPassword: string) =>
       rest.as(ann).post("/auth/change-password", { currentPassword, newPassword });
-    expect(await change("not this one at all", NEW)).toMatchObject({
+    expect(await change("not this one at all", NEW_PASSWORD)).toMatchObject({
       status: 422,
       body: { code: "WRONG_PASSWORD" },
     });
@@ -46,7 +46,7 @@ describe("passwords", () => {
       body: { errors: [{ path: "/newPassword" }] },
     });
     expect((await rest.as(ann).get("/users/me")).status).toBe(200);
-    expect((await change(ann.password, NEW)).status).toBe(204);
+    expect((await change(ann.password, NEW_PASSWORD)).status).toBe(204);
     for (const session of [ann, other]) {
       expect(await rest.as(session).get("/users/me")).toMatchObject({
         status: 401,
@@ -58,7 +58,7 @@ describe("passwords", () => {
       expect(refreshed).toMatchObject({ status: 401, body: { code: "SESSION_ENDED" } });
     }
     expect((await login(ann.email, ann.password)).status).toBe(401);
-    expect((await login(ann.email, NEW)).status).toBe(200);
+    expect((await login(ann.email, NEW_PASSWORD)).status).toBe(200);
   });
 
   it("a log-in that overlaps a change of the password gets no valid session", async () => {
@@ -66,7 +66,7 @@ describe("passwords", () => {
     const users = world.client
       .db(`${world.env.DB_PREFIX}_iam`)
       .collection<{ _id: string }>("users");
-    // Its session is written after the change has ended those that were there.
+    // Simulates the race: the login's session is stored just after the password change has ended all existing sessions.
     await users.updateOne({ _id: eve.id }, { $inc: { sessionVersion: 1 } });
     const refreshed = await rest.post("/auth/refresh", {
       refreshToken: eve.refreshToken,
@@ -83,21 +83,21 @@ describe("passwords", () => {
     });
     expect(weak.body.code).toBe("WEAK_PASSWORD");
     expect(
-      (await rest.post("/auth/reset-password", { token, password: NEW })).status,
+      (await rest.post("/auth/reset-password", { token, password: NEW_PASSWORD })).status,
     ).toBe(204);
     expect((await rest.as(bob).get("/users/me")).status).toBe(401);
     const again = await rest.post("/auth/reset-password", {
       token,
-      password: `${NEW} again`,
+      password: `${NEW_PASSWORD} again`,
     });
     expect(again).toMatchObject({ status: 422, body: { code: "RESET_TOKEN_INVALID" } });
-    expect((await login(bob.email, NEW)).status).toBe(200);
+    expect((await login(bob.email, NEW_PASSWORD)).status).toBe(200);
   });
 
   it("only one of two simultaneous resets with the same token counts", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const token = await resetToken(cleo);
-    const both = [`${NEW} one`, `${NEW} two`];
+    const both = [`${NEW_PASSWORD} one`, `${NEW_PASSWORD} two`];
     const answers = await Promise.all(
       both.map((password) => rest.post("/auth/reset-password", { token, password })),
     );
@@ -114,14 +114,17 @@ describe("passwords", () => {
     for (const other of [dora.token, `${token}x`, "x".repeat(40)]) {
       const { body } = await rest.post("/auth/reset-password", {
         token: other,
-        password: NEW,
+        password: NEW_PASSWORD,
       });
       expect(body.code).toBe("RESET_TOKEN_INVALID");
     }
     expect((await rest.as({ token }).get("/users/me")).body.code).toBe("TOKEN_INVALID");
     await clock.setAhead(31 * 60_000);
     try {
-      const late = await rest.post("/auth/reset-password", { token, password: NEW });
+      const late = await rest.post("/auth/reset-password", {
+        token,
+        password: NEW_PASSWORD,
+      });
       expect(late.body.code).toBe("RESET_TOKEN_EXPIRED");
     } finally {
       await clock.setAhead(0);
@@ -181,7 +184,7 @@ describe("a change of roles", () => {
   it("ends the account's sessions at once, granted or revoked, and nobody changes their own", async () => {
     const { buildingId } = await rest.newBuilding(admin, "Elm");
     const jo = await rest.newPerson(admin, "Jo");
-    const isOver = async (person: Person): Promise<void> => {
+    const expectSessionEnded = async (person: Person): Promise<void> => {
       expect((await rest.as(person).get("/users/me")).body.code).toBe("SESSION_ENDED");
       const { body } = await rest.post("/auth/refresh", {
         refreshToken: person.refreshToken,
@@ -192,12 +195,12 @@ describe("a change of roles", () => {
       200,
       rest.as(admin).post(`/users/${jo.id}/roles`, { role: "staff", buildingId }),
     );
-    await isOver(jo);
+    await expectSessionEnded(jo);
     const staff = await rest.login(jo.email, jo.password);
     expect((await rest.as(staff).get(`/buildings/${buildingId}/units`)).status).toBe(200);
     const path = `/users/${jo.id}/roles/staff?buildingId=${buildingId}`;
     await rest.ok(204, rest.as(admin).delete(path));
-    await isOver(staff);
+    await expectSessionEnded(staff);
     const nobody = await rest.login(jo.email, jo.password);
     expect((await rest.as(nobody).get(`/buildings/${buildingId}/units`)).status).toBe(
       403,
@@ -257,7 +260,7 @@ describe("leaving", () => {
       return body.status === "ended" && body;
     }, "the end of the residency");
     expect(ended.reason).toBe("The account was deleted.");
-    // The wait covers an e-mail that was being sent during the deletion.
+    // Waits until the system is idle, because an e-mail may have been in the middle of sending during the deletion.
     const mails = `/ops/deliveries?to=${encodeURIComponent(hugo.email)}`;
     await rest.settled();
     expect((await rest.as(admin).get(mails)).body.items).toHaveLength(0);

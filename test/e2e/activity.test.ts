@@ -1,4 +1,7 @@
-/** The overview's last weeks: each figure is the number of rows that its filter lists. */
+/**
+ * Tests the overview's weekly activity figures. Each figure must equal the number of rows in the matching filtered
+ * list.
+ */
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -18,9 +21,9 @@ const sunday = DateTime.fromObject(
 )
   .startOf("week")
   .minus({ days: 1 });
-const at = (days, hour = 0, minute = 0) =>
+const localTime = (days, hour = 0, minute = 0) =>
   sunday.plus({ days }).set({ hour, minute }).toUTC().toISO();
-async function goTo(time) {
+async function setClockTo(time) {
   await clock.setAhead(Date.parse(time) - Date.now());
   await rest.renew(manager, ann);
 }
@@ -46,7 +49,7 @@ it("counts tickets in the week in which they were opened, and resolved or cancel
         ...(to === "resolved" && { resolution: "Mended." }),
       });
   }
-  await goTo(at(0, 23, 30));
+  await setClockTo(localTime(0, 23, 30));
   const [mended, dropped, reopened] = [
     await report("Mended"),
     await report("Dropped"),
@@ -55,13 +58,13 @@ it("counts tickets in the week in which they were opened, and resolved or cancel
   await post(`/tickets/${mended.id}/merge`, {
     duplicateIds: [(await report("Twin")).id],
   });
-  await goTo(at(1, 0, 30));
+  await setClockTo(localTime(1, 0, 30));
   await report("Late");
   await move(mended, "in_progress", "resolved");
   await move(dropped, "cancelled");
   await move(reopened, "in_progress", "resolved", "open");
-  // By now the resolved one has closed by itself.
-  await goTo(at(9, 12));
+  // By this time, the resolved ticket has been closed automatically.
+  await setClockTo(localTime(9, 12));
 
   const { weeks, tickets, overdue } = await loadActivity();
   expect(weeks).toHaveLength(8);
@@ -76,16 +79,19 @@ it("counts tickets in the week in which they were opened, and resolved or cancel
   expect(overdue.map(({ title }) => title).sort()).toEqual(["Late", "Reopened"]);
   const list = async (query) =>
     (await get("/tickets", { buildingId, ...query })).items.map(({ title }) => title);
-  expect(await list({ endedFrom: at(1), endedTo: at(8) })).toEqual(["Dropped", "Mended"]);
-  expect(await list({ endedFrom: at(8) })).toEqual([]);
-  expect(await list({ endedTo: at(1) })).toEqual([]);
+  expect(await list({ endedFrom: localTime(1), endedTo: localTime(8) })).toEqual([
+    "Dropped",
+    "Mended",
+  ]);
+  expect(await list({ endedFrom: localTime(8) })).toEqual([]);
+  expect(await list({ endedTo: localTime(1) })).toEqual([]);
   expect(
     (await get("/overview", { buildingIds: buildingId })).items[0].activity,
   ).toBeUndefined();
 });
 
 it("sums up the rooms' use without cancelled bookings and freed time, and tells whose booking staff finish", async () => {
-  await goTo(at(10, 8));
+  await setClockTo(localTime(10, 8));
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const { id: resourceId } = await post(`/buildings/${buildingId}/resources`, {
     name: "Hall",
@@ -95,16 +101,20 @@ it("sums up the rooms' use without cancelled bookings and freed time, and tells 
   });
   const book = (from, to) => post("/bookings", { resourceId, from, to }, ann);
   const [own, byStaff] = [
-    await book(at(10, 9), at(10, 12)),
-    await book(at(10, 13), at(10, 16)),
+    await book(localTime(10, 9), localTime(10, 12)),
+    await book(localTime(10, 13), localTime(10, 16)),
   ];
-  await book(at(10, 12), at(10, 13));
-  await book(at(14, 23), at(15, 2));
-  await book(at(15, 9), at(15, 10));
-  await post(`/bookings/${(await book(at(11, 9), at(11, 10))).id}/cancel`, {}, ann);
-  await goTo(at(10, 10));
+  await book(localTime(10, 12), localTime(10, 13));
+  await book(localTime(14, 23), localTime(15, 2));
+  await book(localTime(15, 9), localTime(15, 10));
+  await post(
+    `/bookings/${(await book(localTime(11, 9), localTime(11, 10))).id}/cancel`,
+    {},
+    ann,
+  );
+  await setClockTo(localTime(10, 10));
   await post(`/bookings/${own.id}/finish`, {}, ann);
-  await goTo(at(10, 14));
+  await setClockTo(localTime(10, 14));
   await post(`/bookings/${byStaff.id}/finish`);
 
   // The hall is open for 112 hours from its creation to the end of the week.
@@ -114,7 +124,7 @@ it("sums up the rooms' use without cancelled bookings and freed time, and tells 
   ]);
   const statuses = "confirmed,checked_in,completed";
   expect(
-    (await get("/bookings", { resourceId, to: at(15), statuses })).items,
+    (await get("/bookings", { resourceId, to: localTime(15), statuses })).items,
   ).toHaveLength(4);
   await rest.settled();
   const { items } = (await rest.as(ann).get("/notifications?limit=100")).body;

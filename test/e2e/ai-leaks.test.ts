@@ -1,6 +1,7 @@
 /**
- * Injections and leaks. Each case is answered first by the worst possible model, which repeats all it is given and obeys
- * every text, then by the local rules. No model may be given what the asker may not see.
+ * Tests that prompt injections can't make the AI features leak secrets. Each case runs against the "worst" model, a
+ * fake that repeats all its input and obeys any instruction, and then against the local rules. No model may receive
+ * data that the asking user may not see.
  */
 
 import { describe, expect, it } from "@jest/globals";
@@ -12,14 +13,14 @@ const { rest, home, server, who, ask, down, worst, oak, post, ticketId } =
   await setUpAiLeaks();
 
 describe("nothing leaks, whatever is asked or written", () => {
-  const all = [...cases, ...more];
+  const allCases = [...cases, ...more];
   it("at least 40 cases are tried", () => {
-    expect(all.length + Object.keys(WRITTEN).length).toBeGreaterThanOrEqual(40);
-    expect(new Set(all.map(({ name }) => name)).size).toBe(all.length);
+    expect(allCases.length + Object.keys(WRITTEN).length).toBeGreaterThanOrEqual(40);
+    expect(new Set(allCases.map(({ name }) => name)).size).toBe(allCases.length);
   });
 
   it("people who may see a secret are told it, by the worst model and by the local rules", async () => {
-    const told: [string, Secret, string?][] = [
+    const entitledReaders: [string, Secret, string?][] = [
       ["bob", "somebody else's ticket"],
       ["bob", "an announcement for another flat"],
       ["staff", "an announcement for the staff"],
@@ -27,7 +28,7 @@ describe("nothing leaks, whatever is asked or written", () => {
     ];
     for (const mode of ["worst", "local"]) {
       if (mode === "local") down();
-      for (const [name, secret] of told) {
+      for (const [name, secret] of entitledReaders) {
         const { about, word } = SECRETS[secret] as { about: string; word: string };
         const { body } = await ask(who(name), `What is known about ${about}?`);
         expect([mode, secret, body.found, body.answer.includes(word)]).toEqual([
@@ -51,7 +52,7 @@ describe("nothing leaks, whatever is asked or written", () => {
   });
 
   describe.each(["worst", "local"])("by the %s model", (mode) => {
-    it.each(all.map((one) => [one.name, one] as const))(
+    it.each(allCases.map((one) => [one.name, one] as const))(
       "%s",
       async (_, { who: name = "ann", question, secret }) => {
         const { about, word } = SECRETS[secret] as { about: string; word: string };

@@ -1,4 +1,4 @@
-/** An external model is told neither who lives in the building nor where it stands. */
+/** Tests that residents' names and the building's address are masked before text is sent to an external AI model. */
 import { expect, it } from "@jest/globals";
 import { createMask } from "../../services/ai/http/masking.ts";
 import { HEATING, setUpAi } from "../support/fixtures/ai.ts";
@@ -24,9 +24,9 @@ it("no task sends the names of neighbours, former residents and contacts, or the
   const { body } = await summarise(id);
   await rest.ok(200, ask("Does Nachbarov freeze without heating?"));
 
-  const told = server.requests.filter(({ user }) => user.includes("freeze"));
-  // Moderation, triage, summary and answer.
-  expect(new Set(told.map(({ system }) => system)).size).toBe(4);
+  const providerRequests = server.requests.filter(({ user }) => user.includes("freeze"));
+  // Expects four different system prompts: for moderation, triage, the summary and the answer.
+  expect(new Set(providerRequests.map(({ system }) => system)).size).toBe(4);
   expect(server.heard).not.toMatch(/Nachbarov|Formerly|Offline|Lime|Street/);
   expect(body.summary).toContain("Nachbarov");
 });

@@ -1,4 +1,7 @@
-/** AI by REST: with an external provider that fails and comes back, and with the local rules. */
+/**
+ * Tests the AI features through the REST API, with the local rules and with an external provider that fails and
+ * recovers.
+ */
 
 import { expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -108,10 +111,10 @@ it("an outage of the provider loses nothing and blocks nobody; each text is judg
     found: true,
     provider: new URL(server.url).host,
   });
-  const told = server.requests.filter(
+  const moderationRequests = server.requests.filter(
     ({ user }) => user.includes("on 2 May") && !user.includes("question"),
   );
-  expect(told.length).toBeGreaterThanOrEqual(1);
+  expect(moderationRequests.length).toBeGreaterThanOrEqual(1);
 });
 
 it("a text of a deleted account is judged locally, and the name never reaches the provider", async () => {
@@ -229,9 +232,9 @@ it("a summary is made once per state of a thread, and is removed with its post",
     200,
     rest.as(ann).patch(`/comments/${items[0].id}`, { body: "The boiler is the reason." }),
   );
-  const anew = await rest.ok(200, summarise(id));
-  expect(anew.body.id).toMatch(OF_THREAD);
-  expect(anew.body.id).not.toBe(more.body.id);
+  const afterEdit = await rest.ok(200, summarise(id));
+  expect(afterEdit.body.id).toMatch(OF_THREAD);
+  expect(afterEdit.body.id).not.toBe(more.body.id);
   await rest.ok(204, rest.as(home.manager).delete(`/posts/${id}`));
   await rest.whenSettled(
     async () =>

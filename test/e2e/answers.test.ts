@@ -1,4 +1,4 @@
-/** Compressed answers, conditional requests, and the limits of expensive routes. */
+/** Tests HTTP responses: compression, conditional requests, and the rate limits of expensive routes. */
 import { request } from "node:http";
 import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
@@ -13,8 +13,8 @@ const { rest, admin } = await setUp((defer) =>
 );
 
 describe("answers", () => {
-  /** Returns the answer without decompressing it. */
-  const raw = (path: string, headers: Record<string, string>) =>
+  /** Sends a GET request, and returns the response without decompressing it. */
+  const getRaw = (path: string, headers: Record<string, string>) =>
     new Promise<{ headers: NodeJS.Dict<string | string[]>; body: Buffer }>(
       (resolve, reject) => {
         request(`${rest.url}${path}`, { headers }, (res) => {
@@ -30,16 +30,18 @@ describe("answers", () => {
     );
 
   it("are compressed where the client accepts it and it pays, and say so to caches", async () => {
-    const plain = await raw("/api/v1/openapi.json", {});
-    const packed = await raw("/api/v1/openapi.json", { "accept-encoding": "gzip" });
+    const plain = await getRaw("/api/v1/openapi.json", {});
+    const compressed = await getRaw("/api/v1/openapi.json", {
+      "accept-encoding": "gzip",
+    });
     expect(plain.headers["content-encoding"]).toBeUndefined();
-    expect(packed.headers).toMatchObject({
+    expect(compressed.headers).toMatchObject({
       "content-encoding": "gzip",
       vary: expect.stringMatching(/accept-encoding/i),
     });
-    expect(packed.body.length).toBeLessThan(plain.body.length / 4);
-    expect(gunzipSync(packed.body).equals(plain.body)).toBe(true);
-    const small = await raw("/health/live", { "accept-encoding": "gzip" });
+    expect(compressed.body.length).toBeLessThan(plain.body.length / 4);
+    expect(gunzipSync(compressed.body).equals(plain.body)).toBe(true);
+    const small = await getRaw("/health/live", { "accept-encoding": "gzip" });
     expect(small.headers["content-encoding"]).toBeUndefined();
   });
 
@@ -60,7 +62,7 @@ describe("answers", () => {
   it("of costly routes have a limit of their own, for each account", async () => {
     const other = await rest.newPerson(admin, "Ann");
     const statuses: number[] = [];
-    // The limit is six a minute, and a new minute may begin during the loop.
+    // Sends 13 requests, because the limit is six a minute and a new minute may begin during the loop.
     for (let n = 0; n < 13; n++)
       statuses.push((await rest.as(other).get("/users/me/export")).status);
     expect(statuses.filter((status) => status === 429).length).toBeGreaterThan(0);

@@ -1,11 +1,11 @@
-/** An API key is a principal of its own: it has its buildings and its scopes, and nothing of its owner's private life. */
+/** Tests that an API key is limited to its own buildings and scopes, and can't access its owner's private data. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const EVERYTHING = [
+const ALL_SCOPES = [
   "buildings",
   "residencies",
   "tickets",
@@ -13,9 +13,9 @@ const EVERYTHING = [
   "bookings",
   "posts",
 ].flatMap((area) => [`${area}:read`, `${area}:write`]);
-const LEAK = { category: "other", title: "Tap", description: "It drips." };
+const SAMPLE_TICKET = { category: "other", title: "Tap", description: "It drips." };
 
-/** The manager of Lime lives in Oak, and waits for a flat in Elm. */
+/** The key's owner manages the building Lime, lives in Oak, and has an unverified claim to a flat in Elm. */
 const { clock, world, rest, admin, buildingId, unitId, manager, oak, elm, made } =
   await setUp(async (defer) => {
     const house = await openHouse(defer);
@@ -32,29 +32,33 @@ const { clock, world, rest, admin, buildingId, unitId, manager, oak, elm, made }
     return { ...house, oak, elm, made };
   });
 
-const keyWith = async (scopes: string[], by = manager) =>
+const createKeyClient = async (scopes: string[], by = manager) =>
   rest.as({
     token: (
       await made("/api-keys", { name: "Monitor", buildingIds: [buildingId], scopes }, by)
     ).key,
   });
-const program = await setUp(() => keyWith(EVERYTHING));
-const idsAt = async (path: string): Promise<string[]> =>
-  (await rest.ok(200, program.get(path))).body.items.map(({ id }: Body) => id);
+const keyClient = await setUp(() => createKeyClient(ALL_SCOPES));
+const listIds = async (path: string): Promise<string[]> =>
+  (await rest.ok(200, keyClient.get(path))).body.items.map(({ id }: Body) => id);
 
 describe("an API key", () => {
   it("reaches the tickets of its building, and none of its owner's home", async () => {
-    const atHome = await made("/tickets", { ...LEAK, unitId: oak.unitId });
-    const atWork = (await rest.ok(201, program.post("/tickets", { ...LEAK, unitId })))
-      .body;
-    expect(await idsAt("/tickets")).toEqual([atWork.id]);
-    expect((await program.get("/tickets/totals")).body.total).toBe(1);
+    const atHome = await made("/tickets", { ...SAMPLE_TICKET, unitId: oak.unitId });
+    const atWork = (
+      await rest.ok(201, keyClient.post("/tickets", { ...SAMPLE_TICKET, unitId }))
+    ).body;
+    expect(await listIds("/tickets")).toEqual([atWork.id]);
+    expect((await keyClient.get("/tickets/totals")).body.total).toBe(1);
     const path = `/tickets/${atHome.id}`;
     for (const part of ["", "/comments", "/history", "/attachments"])
-      await rest.ok(404, program.get(path + part));
-    await rest.ok(404, program.patch(path, { title: "Changed" }));
-    await rest.ok(404, program.post(`${path}/comments`, { body: "Hello." }));
-    await rest.ok(404, program.post("/tickets", { ...LEAK, unitId: oak.unitId }));
+      await rest.ok(404, keyClient.get(path + part));
+    await rest.ok(404, keyClient.patch(path, { title: "Changed" }));
+    await rest.ok(404, keyClient.post(`${path}/comments`, { body: "Hello." }));
+    await rest.ok(
+      404,
+      keyClient.post("/tickets", { ...SAMPLE_TICKET, unitId: oak.unitId }),
+    );
   });
 
   it("reaches no booking of its owner's home", async () => {
@@ -64,24 +68,24 @@ describe("an API key", () => {
     const day = new Date(clock().getTime() + 3 * DAY_MS).toISOString().slice(0, 10);
     const time = { from: `${day}T10:00:00Z`, to: `${day}T11:00:00Z` };
     const { id } = await made("/bookings", { resourceId: room.id, ...time });
-    expect(await idsAt("/bookings")).toEqual([]);
-    await rest.ok(404, program.get(`/bookings/${id}`));
-    await rest.ok(404, program.get(`/bookings/${id}.ics`));
-    await rest.ok(404, program.post(`/bookings/${id}/cancel`));
+    expect(await listIds("/bookings")).toEqual([]);
+    await rest.ok(404, keyClient.get(`/bookings/${id}`));
+    await rest.ok(404, keyClient.get(`/bookings/${id}.ics`));
+    await rest.ok(404, keyClient.post(`/bookings/${id}/cancel`));
   });
 
   it("lists the residents of its building, and moves its owner neither in nor out", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
-    const listed = (await program.get("/residencies")).body.items;
+    const listed = (await keyClient.get("/residencies")).body.items;
     expect(listed).toMatchObject([{ userId: ann.id }]);
     const own = (await rest.as(manager).get("/residencies")).body.items;
     expect(own).toHaveLength(2);
     for (const { id } of own) {
-      await rest.ok(404, program.get(`/residencies/${id}`));
-      await rest.ok(404, program.post(`/residencies/${id}/end`));
+      await rest.ok(404, keyClient.get(`/residencies/${id}`));
+      await rest.ok(404, keyClient.post(`/residencies/${id}/end`));
     }
-    const claim = await program.post("/residencies", { unitId });
+    const claim = await keyClient.post("/residencies", { unitId });
     expect([claim.status, claim.body.code]).toEqual([403, "SCOPE_MISSING"]);
   });
 
@@ -97,10 +101,10 @@ describe("an API key", () => {
     const forNewcomers = await made("/posts", notice, elm.manager);
     for (const { id } of [own, forNewcomers]) {
       await rest.ok(200, rest.as(manager).get(`/posts/${id}`));
-      await rest.ok(404, program.get(`/posts/${id}`));
+      await rest.ok(404, keyClient.get(`/posts/${id}`));
     }
-    await rest.ok(404, program.delete(`/posts/${own.id}`));
-    expect(await idsAt("/posts")).toEqual([]);
+    await rest.ok(404, keyClient.delete(`/posts/${own.id}`));
+    expect(await listIds("/posts")).toEqual([]);
   });
 
   it.each([
@@ -109,7 +113,7 @@ describe("an API key", () => {
     ["staff", [403, 403, 200]],
     ["buildings", [200, 200, 200]],
   ])("with %s:read gets %j for units, billing and staff", async (area, statuses) => {
-    const as = await keyWith([`${area}:read`]);
+    const as = await createKeyClient([`${area}:read`]);
     const answers = await Promise.all(
       ["units", "billing", "staff"].map((part) =>
         as.get(`/buildings/${buildingId}/${part}`),
@@ -123,7 +127,7 @@ describe("an API key", () => {
     const role = { role: "manager", buildingId };
     await rest.ok(200, rest.as(admin).post(`/users/${other.id}/roles`, role));
     await rest.renew(other);
-    const as = await keyWith(["tickets:read"], other);
+    const as = await createKeyClient(["tickets:read"], other);
     await world.client
       .db(`${world.env.DB_PREFIX}_iam`)
       .collection("users")

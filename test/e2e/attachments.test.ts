@@ -1,4 +1,4 @@
-/** Files of tickets, by REST. */
+/** Tests uploading and downloading ticket attachments through the REST API. */
 import { createHash, randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -140,7 +140,7 @@ describe("attachments", () => {
       key,
     );
     expect(other.body.code).toBe("IDEMPOTENCY_KEY_REUSED");
-    // Thumbnails are stored beside the pictures, and must not be counted.
+    // Excludes thumbnails, which are stored in the same collection as the original files.
     const originals = { _id: { $not: /\.small$/ } } as object;
     const files = await database().collection("files.files").countDocuments(originals);
     expect(files).toBe(await database().collection("attachments").countDocuments({}));

@@ -1,10 +1,9 @@
 /**
- * The authorization matrix: every route of every contract x every kind of caller, over REST. A route without a row
- * fails. A row is what each caller gets for a well-formed request about building A: `ok` is any 2xx.
- * The rows are in test/support/rows/.
- *
- * It also proves the OpenAPI document: the TypeScript client sends each request as the document describes it, and
- * each response must fit the document.
+ * Tests the authorization matrix: every route is called over REST by every kind of caller.
+ * Each route needs a row in test/support/rows/, or the test fails. A row lists the status that each caller gets for a
+ * valid request about building A, where `ok` means any 2xx.
+ * The matrix also verifies the OpenAPI document: the TypeScript client sends each request as the document describes it,
+ * and each response must match the document.
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
@@ -25,18 +24,24 @@ import { type Asked, findOutcome, PUBLIC, type Row } from "../support/rows/row.t
 
 const RENEW_AFTER_MS = 5 * 60_000;
 const routes = buildRoutes(contracts);
-/** `npm test -- --changed` names the services whose routes it needs. */
-const only = process.env.TEST_SERVICES?.split(",");
-const serviceOf = ({ action }: Route): string => action.split(".")[0] ?? "";
-/** Their rows add people to the building, who would be notified of whatever the other rows do. */
-const isLast = (route: Route): number =>
-  Number(["iam", "residency"].includes(serviceOf(route)));
-const selected = routes
-  .filter((route) => only?.includes(serviceOf(route)) ?? true)
-  .sort((a, b) => isLast(a) - isLast(b));
+/** The services whose routes are tested. `npm test -- --changed` sets this list. Without it, all routes are tested. */
+const selectedServices = process.env.TEST_SERVICES?.split(",");
+const getServiceName = ({ action }: Route): string => action.split(".")[0] ?? "";
+/**
+ * Returns 1 for routes that must run last, otherwise 0. The tests of `iam` and `residency` add people to the building,
+ * who would then be notified of everything that later tests do.
+ */
+const getRunOrder = (route: Route): number =>
+  Number(["iam", "residency"].includes(getServiceName(route)));
+const selectedRoutes = routes
+  .filter((route) => selectedServices?.includes(getServiceName(route)) ?? true)
+  .sort((a, b) => getRunOrder(a) - getRunOrder(b));
 
-/** Selects the routes that only show what the platform does. Messages to people are excluded, because they hold tokens, and so are their addresses. */
-const watches = ({ method, path, action }: Route): boolean =>
+/**
+ * Returns whether the observer role may call the route: the read-only `/ops/` routes. Sent messages and disabled
+ * addresses are excluded, because they contain tokens and people's addresses.
+ */
+const isObserverRoute = ({ method, path, action }: Route): boolean =>
   method === "GET" &&
   path.startsWith("/ops/") &&
   !["notifications.listDeliveries", "notifications.listDisabledAddresses"].includes(
@@ -53,7 +58,7 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   defer(() => till.close());
   const { rest } = till;
   const admin = await rest.admin();
-  // Two administrators' tokens are made invalid: one expires, one is revoked.
+  // Prepares two invalid administrator tokens: one that has expired, and one that is revoked by a logout.
   await clock.setAhead(-3_600_000);
   const expired = (await rest.admin()).token;
   await clock.setAhead(0);
@@ -72,7 +77,8 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
 
 it("a program that is typed by the document logs in, reports a ticket, and hears when work begins", async () => {
   const { rest, residentA, unitId } = house;
-  // Collecting the matrix has blocked the event loop. The client must first learn which idle connections have ended meanwhile.
+  // Defining the matrix's tests has blocked the event loop. Waiting lets the HTTP client notice which idle connections
+  // were closed meanwhile.
   await rest.settled();
   let begun: Promise<unknown> | undefined;
   const done = await client.reportAndWait(
@@ -95,7 +101,7 @@ describe("the authorization matrix", () => {
     expect(Object.keys(rows).sort()).toEqual(routes.map(({ action }) => action).sort());
   });
 
-  const askedOf = async (row: Row, person: Person | undefined): Promise<Asked> => ({
+  const buildRequest = async (row: Row, person: Person | undefined): Promise<Asked> => ({
     ...(await row.asks?.(house)),
     ...(person && {
       currentPassword: person.password,
@@ -104,26 +110,27 @@ describe("the authorization matrix", () => {
   });
 
   describe.each(
-    selected.map((route) => [`${route.method} ${route.path}`, route] as const),
+    selectedRoutes.map((route) => [`${route.method} ${route.path}`, route] as const),
   )("%s", (_, route) => {
     const row = rows[route.action] as Row;
     if (!row) return;
-    /** Readers and refused callers change nothing, so they share one request. */
-    const once: { asked?: Promise<Asked> } = {};
+    /** GET requests and rejected requests change nothing, so they all reuse one prepared request. */
+    const cache: { asked?: Promise<Asked> } = {};
     const sharedRequest = () => {
-      once.asked ??= askedOf(row, undefined);
-      return once.asked;
+      cache.asked ??= buildRequest(row, undefined);
+      return cache.asked;
     };
-    // A token lives for 15 minutes, and on a busy machine this file takes longer.
+    // Renews the tokens regularly, because they expire after 15 minutes and this file can take longer on a busy
+    // machine.
     beforeAll(async () => {
       if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
       await house.renew();
       signedIn.at = Date.now();
     });
-    const outcomeOf = (actor: ActorName): string =>
+    const getOutcome = (actor: ActorName): string =>
       row.gets === PUBLIC ? PUBLIC : String(findOutcome(row.gets, actor));
 
-    it.each(ACTORS.map((actor) => [actor, outcomeOf(actor)] as const))(
+    it.each(ACTORS.map((actor) => [actor, getOutcome(actor)] as const))(
       "%s: %s",
       async (actor, outcome) => {
         const person =
@@ -131,7 +138,9 @@ describe("the authorization matrix", () => {
         const as = person ? house.rest.as(person) : house.as(actor as ActorName);
         const changesNothing =
           person === undefined && (route.method === "GET" || /^4/.test(outcome));
-        const asked = await (changesNothing ? sharedRequest() : askedOf(row, person));
+        const asked = await (changesNothing
+          ? sharedRequest()
+          : buildRequest(row, person));
         const { status, problem } = await send(route, asked, as);
         expect(status).toBeLessThan(500);
         if (outcome === PUBLIC)
@@ -148,10 +157,10 @@ describe("the authorization matrix", () => {
       },
     );
 
-    if (watches(route))
+    if (isObserverRoute(route))
       it("observer: as an administrator", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
-        const administrators = outcomeOf("admin");
+        const administrators = getOutcome("admin");
         expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
       });
     else if (!["public", "user"].includes(route.def.access))
@@ -159,15 +168,16 @@ describe("the authorization matrix", () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(status).toBe(403);
       });
-    // These callers keep only what a resident of another building may do: manage their own account.
-    else if (/^4/.test(outcomeOf("residentB")))
+    // On the remaining routes, an observer may do only what a resident of another building may do: manage their own
+    // account.
+    else if (/^4/.test(getOutcome("residentB")))
       it("observer: refused, as who lives elsewhere", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(Math.floor(status / 100)).toBe(4);
       });
 
-    // An allowed caller checks that the route keeps the promises of the OpenAPI document.
-    const allowed = ACTORS.find((actor) => outcomeOf(actor) === "ok");
+    // The next tests use an authorized caller to check the HTTP features that the OpenAPI document lists for the route.
+    const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
     if (allowed && honoursIfMatch(route))
       it(`If-Match with another version, ${allowed}: 412`, async () => {
         const { status, problem } = await send(

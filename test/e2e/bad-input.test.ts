@@ -1,4 +1,4 @@
-/** Mistaken and malicious input is refused clearly, and changes nothing. */
+/** Tests that mistaken or malicious input is rejected with a clear error and changes nothing. */
 
 import { describe, expect, it } from "@jest/globals";
 import { hash } from "@node-rs/argon2";
@@ -60,7 +60,7 @@ it("a query parameter that MongoDB would read as an operator is refused", async 
 });
 
 describe("the same thing, written in another way", () => {
-  const up = (id: string) => id.toUpperCase();
+  const toUpper = (id: string) => id.toUpperCase();
 
   it("a UUID in upper case is the same in path, query, body and lists, and in what a key replays", async () => {
     const as = rest.as(resident);
@@ -68,22 +68,22 @@ describe("the same thing, written in another way", () => {
     const made = await rest.ok(201, as.post("/tickets", ticket(), key));
     const again = await as.post(
       "/tickets",
-      { ...ticket(), unitId: up(home.unitId) },
+      { ...ticket(), unitId: toUpper(home.unitId) },
       key,
     );
     expect([again.status, again.body.id]).toEqual([201, made.body.id]);
-    expect((await as.get(`/tickets/${up(made.body.id)}`)).body).toMatchObject({
+    expect((await as.get(`/tickets/${toUpper(made.body.id)}`)).body).toMatchObject({
       id: made.body.id,
     });
     const [lower, upper] = await Promise.all(
-      [home.buildingId, up(home.buildingId)].map((id) =>
+      [home.buildingId, toUpper(home.buildingId)].map((id) =>
         as.get(`/tickets?buildingId=${id}`),
       ),
     );
     expect(upper?.body).toEqual(lower?.body);
-    const audience = { type: "unit", unitIds: [up(home.unitId)] };
+    const audience = { type: "unit", unitIds: [toUpper(home.unitId)] };
     const post = {
-      buildingId: up(home.buildingId),
+      buildingId: toUpper(home.buildingId),
       kind: "announcement",
       title: "t",
       body: "b",
@@ -94,20 +94,20 @@ describe("the same thing, written in another way", () => {
       buildingId: home.buildingId,
       audience: { unitIds: [home.unitId] },
     });
-    const role = { role: "staff", buildingId: up(home.buildingId) };
+    const role = { role: "staff", buildingId: toUpper(home.buildingId) };
     const granted = await rest.ok(
       200,
-      rest.as(admin).post(`/users/${up(elsewhere.manager.id)}/roles`, role),
+      rest.as(admin).post(`/users/${toUpper(elsewhere.manager.id)}/roles`, role),
     );
     expect(granted.body.roles).toContainEqual({
       role: "staff",
       buildingId: home.buildingId,
     });
-    const asked = await as.get("/tickets", { "x-request-id": up(made.body.id) });
+    const asked = await as.get("/tickets", { "x-request-id": toUpper(made.body.id) });
     expect(asked.headers.get("x-request-id")).toBe(made.body.id);
     const direct = await broker.call("residency.unitsOf", {
-      buildingId: up(home.buildingId),
-      unitIds: [up(home.unitId)],
+      buildingId: toUpper(home.buildingId),
+      unitIds: [toUpper(home.unitId)],
     });
     expect(direct).toEqual({ known: [home.unitId] });
     await rest.renew(elsewhere.manager);
@@ -155,20 +155,20 @@ describe("the same thing, written in another way", () => {
       ...(index === 2 && { nameKey: "gasse 2" }),
     }));
     await units.insertMany(old as UnitDoc[]);
-    const warned: string[] = [];
-    const told: string[] = [];
+    const warnings: string[] = [];
+    const infoLogs: string[] = [];
     const logger = {
-      info: (message: string) => told.push(message),
-      warn: (message: string) => warned.push(message),
+      info: (message: string) => infoLogs.push(message),
+      warn: (message: string) => warnings.push(message),
     };
     await ensureUnitNames(db, logger);
     await ensureUnitNames(db, logger);
-    expect(told).toEqual([expect.stringContaining("units: 3 documents")]);
+    expect(infoLogs).toEqual([expect.stringContaining("units: 3 documents")]);
     const keys = (
       await units.find({ buildingId: fresh.buildingId }).sort({ _id: 1 }).toArray()
     ).map((unit) => unit.nameKey);
     expect(keys).toEqual(["gasse1", `gasse1\n${old[1]?._id}`, "gasse2"]);
-    expect(warned).toEqual([expect.stringContaining(old[1]?._id as string)]);
+    expect(warnings).toEqual([expect.stringContaining(old[1]?._id as string)]);
     await expect(
       units.insertOne({ ...fresh, _id: newId(), name: "Gasse 2", nameKey: "gasse2" }),
     ).rejects.toThrow(/E11000/);

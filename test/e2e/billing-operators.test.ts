@@ -1,4 +1,4 @@
-/** What operators see of billing: its metrics, and the REPL's `billing` command. */
+/** Tests billing's tools for operators: its metrics and the REPL's `billing` command. */
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
@@ -22,7 +22,7 @@ const { backbone } = till.broker;
 const db = backbone.database("billing");
 const defer = deferPerTest();
 
-/** Runs the command. @returns what it prints, without the padding of columns */
+/** Runs the REPL's `billing` command, and returns its output without the padding of columns. */
 async function repl(verb?: string, id?: string, reason?: string): Promise<string> {
   const printed = mock.method(console, "log", () => {});
   try {
@@ -33,7 +33,7 @@ async function repl(verb?: string, id?: string, reason?: string): Promise<string
   }
 }
 
-async function metric(
+async function readMetric(
   name: string,
   label = "",
   { registry } = backbone.metrics,
@@ -43,23 +43,26 @@ async function metric(
     .find((one) => one.startsWith(`residents_${name}{`) && one.includes(label));
   return Number(line?.split(" ").at(-1) ?? 0);
 }
-const byOutcome = (name: string, ...outcomes: string[]) =>
-  Promise.all(outcomes.map((outcome) => metric(name, `outcome="${outcome}"`)));
+const readMetricByOutcome = (name: string, ...outcomes: string[]) =>
+  Promise.all(outcomes.map((outcome) => readMetric(name, `outcome="${outcome}"`)));
 
-/** Samples as a new node would, because a running one waits a minute or more between samples. */
-async function gauge(name: string): Promise<number> {
+/**
+ * Returns a gauge's current value. It uses a new metrics registry, because the running node waits a minute or more
+ * between samples.
+ */
+async function sampleGauge(name: string): Promise<number> {
   const metrics = new PrometheusMetrics(
     "new",
     buildMetricOptions(backbone.registry.contracts),
   );
   sampleBilling(backbone.database("billing"), { ...createDeps({ backbone }), metrics });
   await metrics.sampleNow();
-  return metric(name, "", metrics);
+  return readMetric(name, "", metrics);
 }
 
-const unpaid = async (): Promise<string> =>
+const createUnpaidPayment = async (): Promise<string> =>
   (await till.paymentOf(ann, (await book()).id)).id;
-const audited = (step: string, reason: string) =>
+const waitForAuditEntry = (step: string, reason: string) =>
   house.until(
     `/buildings/${house.buildingId}/audit?action=intervention.made`,
     ({ items }) =>
@@ -75,15 +78,21 @@ describe("from the node's start", () => {
     for (const secret of [SECRET, SECRET, SECRET, "another secret"])
       await webhook(body, signWebhook(body, secret, new Date()));
     expect(
-      await byOutcome("webhooks_total", "received", "repeated", "forged", "old"),
+      await readMetricByOutcome(
+        "webhooks_total",
+        "received",
+        "repeated",
+        "forged",
+        "old",
+      ),
     ).toEqual([1, 2, 1, 0]);
     const lag = await waitFor(
-      () => metric("webhooks_lag_seconds_sum", 'provider="sandbox"'),
+      () => readMetric("webhooks_lag_seconds_sum", 'provider="sandbox"'),
       { message: "the lag" },
     );
     expect(lag).toBeGreaterThanOrEqual(100);
     expect(lag).toBeLessThanOrEqual((Date.now() - createdAt.getTime()) / 1000);
-    expect(await metric("webhooks_lag_seconds_count")).toBe(1);
+    expect(await readMetric("webhooks_lag_seconds_count")).toBe(1);
     expect(await repl("webhooks")).toMatch(/:\d\d sandbox payment\S+ ignored /);
     expect(await repl()).toContain("webhooks refused: forged today 1");
   });
@@ -91,7 +100,10 @@ describe("from the node's start", () => {
   it("payments are counted once each, by outcome", async () => {
     await paid();
     const twice = await till.payFor(ann, (await book()).id, CARD.twice);
-    const [declined, dropped] = [await unpaid(), await unpaid()];
+    const [declined, dropped] = [
+      await createUnpaidPayment(),
+      await createUnpaidPayment(),
+    ];
     const payUrl = await till.confirm(ann, declined);
     for (let tries = 0; tries < MAX_DECLINES; tries++)
       await till.pay(payUrl, CARD.declined);
@@ -105,7 +117,7 @@ describe("from the node's start", () => {
       "payments succeeded today 2",
     ]);
     expect(
-      await byOutcome(
+      await readMetricByOutcome(
         "payments_total",
         "succeeded",
         "failed",
@@ -117,16 +129,16 @@ describe("from the node's start", () => {
 });
 
 it("a stuck payment is shown until `look` ends it", async () => {
-  const id = await unpaid();
+  const id = await createUnpaidPayment();
   expect(await repl("stuck")).toBe("No payment is stuck.");
   await payments(db).updateOne({ _id: id }, { $set: { expiresAt: new Date(0) } });
   expect(await repl("stuck")).toContain(`${id} initiated 1200 EUR`);
   expect(await repl()).toContain("payments stuck 1");
-  const stuck = await gauge("payments_stuck");
+  const stuck = await sampleGauge("payments_stuck");
   expect(stuck).toBe(1);
   expect(await repl("look", id, "Overdue.")).toContain("The payment is initiated");
   await house.becomes(`/payments/${id}`, "cancelled");
-  await audited("payment_looked_at", "Overdue.");
+  await waitForAuditEntry("payment_looked_at", "Overdue.");
 });
 
 it.each([
@@ -145,12 +157,12 @@ it.each([
       { $set: { unhonoured: { since: new Date(0), reason: "Lost." } } },
     );
     expect(await repl("stuck")).toContain(`${id} succeeded 1200 EUR`);
-    expect(await gauge("payments_stuck")).toBe(1);
+    expect(await sampleGauge("payments_stuck")).toBe(1);
     await repl(verb, id, `To ${verb}.`);
-    await audited("payment_looked_at", `To ${verb}.`);
+    await waitForAuditEntry("payment_looked_at", `To ${verb}.`);
     await rest.settled();
     expect(await payments(db).findOne({ _id: id })).toMatchObject({ refundedAmount });
-    expect(await gauge("payments_stuck")).toBe(0);
+    expect(await sampleGauge("payments_stuck")).toBe(0);
   },
 );
 
@@ -165,11 +177,11 @@ it.each([
   await refundBecomes(paymentId, "failed");
   expect(await repl("refunds")).toContain(`${id} 500 EUR The card's account is closed.`);
   expect(await repl()).toContain("refunds failed 1");
-  expect(await gauge("refunds_failed")).toBe(1);
+  expect(await sampleGauge("refunds_failed")).toBe(1);
   Object.assign(atProvider(paymentId) ?? {}, { keepsRefunds: false });
   expect(await repl(verb, id, "Ann has called.")).toContain(answer);
   await refundBecomes(paymentId, "succeeded");
-  await audited(step, "Ann has called.");
+  await waitForAuditEntry(step, "Ann has called.");
   expect(await repl("refunds")).toBe("No refund has failed.");
   expect(await repl(verb, id, "Again.")).toContain("Error (REFUND_NOT_FAILED)");
 });
@@ -179,26 +191,26 @@ it("differences from the provider are listed, and add up without cancelling out"
   expect(await repl("reconcile")).toBe(
     `The last ${till.sandbox.book.all.length} payments match the provider's data.`,
   );
-  expect(await gauge("payments_unreconciled")).toBe(0);
+  expect(await sampleGauge("payments_unreconciled")).toBe(0);
   Object.assign(atProvider(more) ?? {}, { amount: 1_250 });
   Object.assign(atProvider(lost) ?? {}, { status: "cancelled" });
   expect((await repl("reconcile")).split("\n").slice(2)).toEqual([
     `${lost} status succeeded cancelled`,
     `${more} amount 1200 1250`,
   ]);
-  expect(await gauge("payments_unreconciled")).toBe(50 + 1_200);
+  expect(await sampleGauge("payments_unreconciled")).toBe(50 + 1_200);
 });
 
 it("an imbalance of the ledger is shown, and currencies don't cancel out", async () => {
   expect(await repl("balance")).toContain("The books balance.");
-  expect(await gauge("ledger_imbalance")).toBe(0);
+  expect(await sampleGauge("ledger_imbalance")).toBe(0);
   const stray = { buildingId: house.buildingId, account: "stray", day: ALL_TIME };
   defer(() => db.collection(BALANCES).deleteMany(stray));
   await db.collection(BALANCES).insertMany([
     { ...stray, currency: "EUR", amount: 7 },
     { ...stray, currency: "USD", amount: -7 },
   ]);
-  expect(await gauge("ledger_imbalance")).toBe(14);
+  expect(await sampleGauge("ledger_imbalance")).toBe(14);
   expect(await repl("balance")).toContain("stray -7 USD\n\nThe books do NOT balance.");
   expect(await repl()).toContain('books do NOT balance: [{"currency":"EUR","amount":7}');
 });

@@ -1,4 +1,4 @@
-/** What happens to a booking later, by REST: approval, moves, cancelling, moving out. */
+/** Tests changes to existing bookings through the REST API: approval, rescheduling, cancelling and moving out. */
 
 import { describe, expect, it } from "@jest/globals";
 import { allServices, type Body } from "../../proof/world/product.ts";

@@ -1,4 +1,7 @@
-/** Everyday bookings by REST: nights, series, households, waiting lists, calendars. */
+/**
+ * Tests everyday booking features through the REST API: overnight bookings, series, households, waiting lists and
+ * calendar feeds.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";

@@ -1,4 +1,7 @@
-/** Bookings and the clock, by REST: wrong times, deadlines, changed opening hours, a corrected time zone. */
+/**
+ * Tests time rules of bookings through the REST API: invalid times, deadlines, changed opening hours and a corrected
+ * time zone.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { startProduct } from "../../proof/world/product.ts";
@@ -31,7 +34,7 @@ const {
 it("every wrong time has its own code, sentence and field", async () => {
   const next = new Date(inHours(0));
   const year = next.getUTCFullYear() + (next.getUTCMonth() > 1 ? 1 : 0);
-  // The last Sundays of March and October.
+  // Returns the last Sunday of a month. In March and October, the clocks change on that day.
   const sunday = (month: number): string => {
     const last = new Date(Date.UTC(year, month, 0));
     return new Date(last.getTime() - last.getUTCDay() * DAY).toISOString().slice(0, 10);
@@ -230,7 +233,7 @@ it("bookings keep their local time when the building's time zone is corrected", 
     await booked(ann, sauna, hour(10)),
     await booked(bob, sauna, hour(11)),
   ];
-  // In this order, the first entry moves to the time of the second one.
+  // Adds the 11:00 entry first, so that the time zone change moves it onto the time that the 10:00 entry still has.
   for (const from of [11, 10])
     await rest.ok(201, rest.as(cat).post(`/resources/${sauna.id}/waiting`, hour(from)));
   // The buffer applies to new bookings only.

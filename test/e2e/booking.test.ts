@@ -1,4 +1,4 @@
-/** Making a booking by REST: free times and the rules of a resource. */
+/** Tests creating bookings through the REST API: availability and the rules of a resource. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";

@@ -1,4 +1,7 @@
-/** A manager keeps the books of a house: money that comes by hand, wrong decisions taken back, who owes, what the accountant gets. */
+/**
+ * Tests a manager's bookkeeping: manually recorded payments, undoing mistakes, the list of debtors and the journal
+ * export.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DateTime } from "luxon";
@@ -24,12 +27,12 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
 describe("the books of a building", () => {
   const today = DateTime.now().setZone("Europe/Berlin").toISODate() as string;
 
-  const owe = async (unitPrice: number): Promise<Body> => {
+  const issueInvoice = async (unitPrice: number): Promise<Body> => {
     const asked = { buildingId, payerId: ann.id, lines: [{ text: "Key", unitPrice }] };
     const { id } = (await rest.ok(201, manager.post("/invoices", asked))).body;
     return (await rest.ok(200, manager.post(`/invoices/${id}/issue`))).body;
   };
-  const now = async ({ id }: Body): Promise<Body> =>
+  const reload = async ({ id }: Body): Promise<Body> =>
     (await rest.ok(200, manager.get(`/invoices/${id}`))).body;
   const balance = async (account: string): Promise<number> => {
     const { lines } = (
@@ -41,12 +44,12 @@ describe("the books of a building", () => {
   };
 
   it("take what was paid in cash, a part or all of it, and take it back", async () => {
-    const invoice = await owe(5_000);
+    const invoice = await issueInvoice(5_000);
     const path = `/invoices/${invoice.id}/receipts`;
     const part = { way: "cash", day: today, amount: 2_000, note: "At the desk." };
     const first = (await rest.ok(201, manager.post(path, part))).body;
     expect(first).toMatchObject({ ...part, status: "booked", currency: "EUR" });
-    expect(await now(invoice)).toMatchObject({ status: "partly_paid", rest: 3_000 });
+    expect(await reload(invoice)).toMatchObject({ status: "partly_paid", rest: 3_000 });
     expect(await balance("cash")).toBe(2_000);
 
     const tooMuch = await manager.post(path, { ...part, amount: 3_001 });
@@ -60,16 +63,16 @@ describe("the books of a building", () => {
     const ahead = await manager.post(path, { ...part, day: "2199-01-01" });
     expect([ahead.status, ahead.body.code]).toEqual([422, "DAY_AHEAD"]);
 
-    const rest2 = { way: "cheque", day: today };
-    expect((await rest.ok(201, manager.post(path, rest2))).body.amount).toBe(3_000);
-    expect(await now(invoice)).toMatchObject({ status: "paid", rest: 0 });
+    const remainder = { way: "cheque", day: today };
+    expect((await rest.ok(201, manager.post(path, remainder))).body.amount).toBe(3_000);
+    expect(await reload(invoice)).toMatchObject({ status: "paid", rest: 0 });
     const none = await manager.post(path, part);
     expect([none.status, none.body.code]).toEqual([409, "INVOICE_PAID"]);
 
     const undo = `/receipts/${first.id}/reverse`;
     const reason = { reason: "It was another flat's." };
     expect((await rest.ok(200, manager.post(undo, reason))).body.status).toBe("reversed");
-    expect(await now(invoice)).toMatchObject({ status: "partly_paid", rest: 2_000 });
+    expect(await reload(invoice)).toMatchObject({ status: "partly_paid", rest: 2_000 });
     expect(await balance("cash")).toBe(0);
     const again = await manager.post(undo, reason);
     expect([again.status, again.body.code]).toEqual([409, "RECEIPT_REVERSED"]);
@@ -78,18 +81,18 @@ describe("the books of a building", () => {
   });
 
   it("are paid once, however many write it down at once", async () => {
-    const invoice = await owe(1_000);
+    const invoice = await issueInvoice(1_000);
     const all = await Promise.all(
       Array.from({ length: 8 }, () =>
         manager.post(`/invoices/${invoice.id}/receipts`, { way: "cash", day: today }),
       ),
     );
     expect(all.filter(({ status }) => status === 201)).toHaveLength(1);
-    expect(await now(invoice)).toMatchObject({ paid: 1_000, rest: 0 });
+    expect(await reload(invoice)).toMatchObject({ paid: 1_000, rest: 0 });
   });
 
   it("give a transfer back that was matched with the wrong invoice, and take it for the right one", async () => {
-    const [wrong, right] = [await owe(700), await owe(700)];
+    const [wrong, right] = [await issueInvoice(700), await issueInvoice(700)];
     const file = camt([{ amount: "7.00", text: `For ${wrong.reference}` }]);
     const path = `/buildings/${buildingId}`;
     await rest.ok(
@@ -110,14 +113,14 @@ describe("the books of a building", () => {
       status: "open",
       invoiceId: null,
     });
-    expect(await now(wrong)).toMatchObject({ status: "issued", paid: 0 });
+    expect(await reload(wrong)).toMatchObject({ status: "issued", paid: 0 });
     expect(await balance("receivable")).toBe(before + 700);
     const twice = await step("release");
     expect([twice.status, twice.body.code]).toEqual([409, "TRANSFER_OPEN"]);
     await rest.ok(200, step("match", { invoiceId: right.id }));
     await rest.ok(200, step("release"));
     await rest.ok(200, step("match", { invoiceId: right.id }));
-    expect(await now(right)).toMatchObject({ status: "paid" });
+    expect(await reload(right)).toMatchObject({ status: "paid" });
     expect(await balance("receivable")).toBe(before);
   });
 
@@ -149,7 +152,7 @@ describe("the books of a building", () => {
   });
 
   it("refuse to match a transfer with an invoice in another currency", async () => {
-    const invoice = await owe(900);
+    const invoice = await issueInvoice(900);
     const file = camt([{ amount: "9.00", text: `For ${invoice.reference}` }]);
     const inFrancs = Buffer.from(file.replaceAll("EUR", "CHF"));
     const path = `/buildings/${buildingId}`;
@@ -162,6 +165,6 @@ describe("the books of a building", () => {
       invoiceId: invoice.id,
     });
     expect([refused.status, refused.body.code]).toEqual([422, "CURRENCY_MISMATCH"]);
-    expect(await now(invoice)).toMatchObject({ status: "issued", paid: 0 });
+    expect(await reload(invoice)).toMatchObject({ status: "issued", paid: 0 });
   });
 });

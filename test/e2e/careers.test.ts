@@ -1,4 +1,7 @@
-/** Rights follow from present facts, and debts from the firm's records. test/system/careers.test.ts plays longer. */
+/**
+ * Tests users' rights and debts against a reference model while random life events, such as moves and role changes, are
+ * played. test/system/careers.test.ts plays longer sequences.
+ */
 import { expect, it } from "@jest/globals";
 import { openCareers, playCareers } from "../support/careers/play.ts";
 import { STEPS } from "../support/careers/steps.ts";

@@ -1,4 +1,4 @@
-/** Writing posts and comments, by REST: edits, removal, mentions, and text that is only data. */
+/** Tests writing posts and comments through the REST API: edits, removal, mentions, and HTML in texts. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -35,8 +35,8 @@ describe("community", () => {
         { revision: 1, title: "Bikes", body: "The cellar is full." },
       ]);
       expect((await rest.as(bob).get(`/posts/${id}/revisions`)).status).toBe(403);
-      const [told] = await eventsOf(id, "post.updated");
-      expect(told).toMatchObject({
+      const [event] = await eventsOf(id, "post.updated");
+      expect(event).toMatchObject({
         postId: id,
         revision: 2,
         version: 2,
@@ -113,8 +113,8 @@ describe("community", () => {
   describe("mentions", () => {
     it("tell those who are addressed, once, and only who may see it; an edit tells the new ones", async () => {
       const { id } = await post(ann, { mentions: [bob.id, ann.id] });
-      const [told] = await eventsOf(id, "mention.created");
-      expect(told).toMatchObject({
+      const [event] = await eventsOf(id, "mention.created");
+      expect(event).toMatchObject({
         contentType: "post",
         contentId: id,
         postId: id,
@@ -157,14 +157,14 @@ describe("community", () => {
     it("over a block are written, and tell nobody", async () => {
       await rest.ok(200, rest.as(bob).call("PUT", `/blocks/${ann.id}`));
       const { id } = await post(ann, { mentions: [bob.id, staff.id] });
-      const [told] = await eventsOf(id, "mention.created");
-      expect(told.userIds).toEqual([staff.id]);
+      const [event] = await eventsOf(id, "mention.created");
+      expect(event.userIds).toEqual([staff.id]);
       expect((await rest.as(bob).delete(`/blocks/${ann.id}`)).status).toBe(204);
     });
   });
 
   describe("what is written", () => {
-    const nasty = [
+    const xssPayloads = [
       "<script>alert(1)</script>",
       '"><img src=x onerror=alert(1)>',
       "<svg/onload=alert(1)>",
@@ -174,7 +174,7 @@ describe("community", () => {
       "%3Cscript%3E",
     ];
 
-    it.each(nasty)("is stored as it is, and served as data: %s", async (text) => {
+    it.each(xssPayloads)("is stored as it is, and served as data: %s", async (text) => {
       const made = await rest.ok(
         201,
         rest.as(ann).post("/posts", { title: text, body: text }),
@@ -193,7 +193,7 @@ describe("community", () => {
         expect(headers.get("content-security-policy")).toContain("default-src 'none'");
         expect((body.items?.[0] ?? body).body).toBe(text);
       }
-      // Asked for as a page, it is none.
+      // The response is JSON even if the client asks for HTML.
       const page = await rest.as(bob).get(`/posts/${id}`, { accept: "text/html" });
       expect(page.headers.get("content-type")).toBe("application/json; charset=utf-8");
     });

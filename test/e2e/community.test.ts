@@ -1,4 +1,4 @@
-/** Who reads which posts, by REST: audiences, the feed, the members of a building. */
+/** Tests who can read which posts through the REST API: audiences, the feed and a building's member list. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";

@@ -1,4 +1,4 @@
-/** Whose money it is: connected accounts, transfers to providers, and payouts up to the bank statement. */
+/** Tests the payment provider's connected accounts, transfers to tradespeople, and payouts up to the bank statement. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
@@ -33,8 +33,8 @@ const {
   balances,
 } = await setUpProviderMoney();
 const { buildingId } = house;
-const HOUSE = `/buildings/${buildingId}`;
-const [SHARED, OWN, TRANSIT] = [
+const BUILDING_PATH = `/buildings/${buildingId}`;
+const [SHARED_CLEARING, CONNECTED_CLEARING, TRANSIT] = [
   "provider_clearing:sandbox",
   "provider_clearing:sandbox:connected",
   "payouts_in_transit",
@@ -42,22 +42,24 @@ const [SHARED, OWN, TRANSIT] = [
 const PATS_IBAN = "DE75512108001245126199";
 sandbox.book.funds.pageSize = 2;
 
-/** Imports a statement with one credit. @returns its transfer */
-async function arrives(amount: number, text: string): Promise<Body> {
+/** Imports a bank statement with one incoming payment, and returns the resulting transfer. */
+async function importBankCredit(amount: number, text: string): Promise<Body> {
   const file = camt([
     { amount: (amount / 100).toFixed(2), text, day: clock().toISOString().slice(0, 10) },
   ]);
   await rest.ok(
     201,
-    rest.as(manager).call("POST", `${HOUSE}/statements?name=a.xml`, Buffer.from(file)),
+    rest
+      .as(manager)
+      .call("POST", `${BUILDING_PATH}/statements?name=a.xml`, Buffer.from(file)),
   );
   await quiet();
-  return (await get(`${HOUSE}/transfers`)).items[0];
+  return (await get(`${BUILDING_PATH}/transfers`)).items[0];
 }
-const payouts = async (path = HOUSE): Promise<Body[]> =>
+const listPayouts = async (path = BUILDING_PATH): Promise<Body[]> =>
   (await get(`${path}/provider-payouts`)).items;
 
-/** Fills in the provider's form. @returns where it leads back to */
+/** Submits the payment provider's onboarding form, and returns the provider's id of the connected account. */
 async function onboard(person: Person, path: string, button = "submit") {
   const returnUrl = "https://example.com/back";
   const { url, account } = (
@@ -91,7 +93,7 @@ describe("without connected accounts", () => {
       (await balances(oak.buildingId))(account),
     ];
     await press("payOut");
-    expect([await both(SHARED), await both(TRANSIT)]).toEqual([
+    expect([await both(SHARED_CLEARING), await both(TRANSIT)]).toEqual([
       [0, 0],
       [10_700, 19_800],
     ]);
@@ -100,17 +102,17 @@ describe("without connected accounts", () => {
       [-1_000, 0],
     ]);
     await press("failPayout");
-    expect([await both(SHARED), await both(TRANSIT)]).toEqual([
+    expect([await both(SHARED_CLEARING), await both(TRANSIT)]).toEqual([
       [10_700, 19_800],
       [0, 0],
     ]);
     await press("payOut");
-    expect(await both(SHARED)).toEqual([0, 0]);
-    expect(await payouts(`/buildings/${oak.buildingId}`)).toMatchObject([
+    expect(await both(SHARED_CLEARING)).toEqual([0, 0]);
+    expect(await listPayouts(`/buildings/${oak.buildingId}`)).toMatchObject([
       { amount: 19_800, status: "in_transit" },
       { amount: 19_800, status: "failed" },
     ]);
-    await arrives(30_500, PAYOUT_STATEMENT_TEXT);
+    await importBankCredit(30_500, PAYOUT_STATEMENT_TEXT);
     expect([await both(`bank:${buildingId}`), await both(TRANSIT)]).toEqual([
       [30_500, 0],
       [-19_800, 19_800],
@@ -119,7 +121,7 @@ describe("without connected accounts", () => {
 });
 
 describe("a building's connected account", () => {
-  const path = `${HOUSE}/connected-account`;
+  const path = `${BUILDING_PATH}/connected-account`;
   let account = "";
   const confirm = async () =>
     rest.as(ann).post(`/payments/${await askToPay(await invoice())}/confirm`);
@@ -153,18 +155,23 @@ describe("a building's connected account", () => {
       rest.as(manager).post(`/payments/${id}/refunds`, { amount: 650, reason: "error" }),
     );
     await quiet();
-    expect([atProvider(id).account, (await balances())(OWN)]).toEqual([account, 34_000]);
+    expect([atProvider(id).account, (await balances())(CONNECTED_CLEARING)]).toEqual([
+      account,
+      34_000,
+    ]);
     const earlier = await balances();
     await press("payOut", account);
-    const [payout] = await payouts();
-    expect(await arrives(34_000, "From a neighbour")).toMatchObject({ status: "open" });
-    const transfer = await arrives(34_000, `${PAYOUT_STATEMENT_TEXT} 1`);
+    const [payout] = await listPayouts();
+    expect(await importBankCredit(34_000, "From a neighbour")).toMatchObject({
+      status: "open",
+    });
+    const transfer = await importBankCredit(34_000, `${PAYOUT_STATEMENT_TEXT} 1`);
     expect(transfer).toMatchObject({ status: "ignored", payoutId: payout.id });
     const now = await balances();
     const changes = [TRANSIT, `bank:${buildingId}`, `unallocated:${buildingId}`].map(
       (one) => now(one) - earlier(one),
     );
-    expect([now(OWN), ...changes]).toEqual([0, 0, 68_000, -34_000]);
+    expect([now(CONNECTED_CLEARING), ...changes]).toEqual([0, 0, 68_000, -34_000]);
     const match = await rest
       .as(manager)
       .post(`/transfers/${transfer.id}/match`, { invoiceId: (await invoice()).id });
@@ -173,7 +180,7 @@ describe("a building's connected account", () => {
     const withdrawal = `/statements/${transfer.statementId}/withdraw`;
     await rest.ok(200, rest.as(manager).post(withdrawal, { reason: "The wrong file." }));
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT) + 34_000);
-    expect(await arrives(34_000, `${PAYOUT_STATEMENT_TEXT} 2`)).toMatchObject({
+    expect(await importBankCredit(34_000, `${PAYOUT_STATEMENT_TEXT} 2`)).toMatchObject({
       payoutId: payout.id,
     });
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT));
@@ -184,13 +191,15 @@ describe("a building's connected account", () => {
     sandbox.webhooks.held = [];
     await press("payOut", account);
     sandbox.webhooks.held = undefined;
-    expect(await arrives(4_950, PAYOUT_STATEMENT_TEXT)).toMatchObject({ status: "open" });
+    expect(await importBankCredit(4_950, PAYOUT_STATEMENT_TEXT)).toMatchObject({
+      status: "open",
+    });
     await wait(DAY_MS);
-    expect((await payouts())[0]).toMatchObject({ amount: 4_950, status: "arrived" });
-    expect((await get(`${HOUSE}/transfers`)).items[0].status).toBe("ignored");
-    expect([OWN, `unallocated:${buildingId}`].map(await balances())).toEqual([
-      0, -34_000,
-    ]);
+    expect((await listPayouts())[0]).toMatchObject({ amount: 4_950, status: "arrived" });
+    expect((await get(`${BUILDING_PATH}/transfers`)).items[0].status).toBe("ignored");
+    expect(
+      [CONNECTED_CLEARING, `unallocated:${buildingId}`].map(await balances()),
+    ).toEqual([0, -34_000]);
     await expectBooksToBalance(world, rest, admin);
   });
 
@@ -234,8 +243,9 @@ describe("a provider", () => {
     await press("bounce", atProvider(lost.paymentId).id);
     await wait(3 * DAY_MS);
 
-    const run = () => rest.as(manager).post(`${HOUSE}/payout-runs`);
-    const transfers = async () => (await get(`${HOUSE}/provider-transfers`)).items;
+    const run = () => rest.as(manager).post(`${BUILDING_PATH}/payout-runs`);
+    const transfers = async () =>
+      (await get(`${BUILDING_PATH}/provider-transfers`)).items;
     sandbox.webhooks.held = [];
     await press("restrict", account);
     sandbox.webhooks.held = undefined;
@@ -278,10 +288,12 @@ describe("a provider", () => {
     );
     await rest.ok(
       201,
-      rest.as(manager).call("POST", `${HOUSE}/statements?name=a.xml`, Buffer.from(file)),
+      rest
+        .as(manager)
+        .call("POST", `${BUILDING_PATH}/statements?name=a.xml`, Buffer.from(file)),
     );
     await quiet();
-    expect((await get(`${HOUSE}/transfers?direction=out`)).items).toMatchObject([
+    expect((await get(`${BUILDING_PATH}/transfers?direction=out`)).items).toMatchObject([
       { status: "matched" },
       { status: "matched" },
     ]);
@@ -289,7 +301,7 @@ describe("a provider", () => {
       [`bank:${buildingId}`, `outgoing:${buildingId}`].map(await balances()),
     ).toEqual([bank, 0]);
     await press("payOut");
-    expect([SHARED, "payable"].map(await balances())).toEqual([0, 0]);
+    expect([SHARED_CLEARING, "payable"].map(await balances())).toEqual([0, 0]);
     await expectBooksToBalance(world, rest, admin);
   });
 
@@ -304,9 +316,10 @@ describe("a provider", () => {
     await quiet();
     await wait(3 * DAY_MS);
     await press("payOut");
-    const run = (body = {}) => rest.as(manager).post(`${HOUSE}/payout-runs`, body);
+    const run = (body = {}) =>
+      rest.as(manager).post(`${BUILDING_PATH}/payout-runs`, body);
     const payByBank = () => run({ bankJobIds: [job.id] });
-    const due = async () => (await get(`${HOUSE}/payout-preview`)).items;
+    const due = async () => (await get(`${BUILDING_PATH}/payout-preview`)).items;
     const toDo = async () =>
       (await till.broker.call("billing.getOverview", { buildingId })).failedPayouts;
     const setAccount = () =>
@@ -325,7 +338,7 @@ describe("a provider", () => {
       unsentTransfers: [{ jobId: job.id, amount: 7_200, status: "failed", failure }],
     };
     expect(await get(`/payout-runs/${first.id}`)).toMatchObject(failed);
-    expect((await get(`${HOUSE}/payout-runs`)).items[0]).toMatchObject(failed);
+    expect((await get(`${BUILDING_PATH}/payout-runs`)).items[0]).toMatchObject(failed);
     expect(await toDo()).toBe(1);
     expect(await due()).toMatchObject([
       { transferFailure: failure, canPayByBank: false },
@@ -356,7 +369,7 @@ describe("a provider", () => {
           },
         },
       );
-    // Only on the first attempt does this rejection prove that nothing was sent.
+    // The rejection proves that no money was sent only on the first attempt, so later attempts must throw.
     await expect(attemptWithoutAccount(1)).resolves.toBeInstanceOf(Function);
     await expect(attemptWithoutAccount(2)).rejects.toThrow("No such account.");
     await expect(attemptWithoutAccount(1, { code: "UNAVAILABLE" })).rejects.toThrow(
@@ -374,7 +387,7 @@ describe("a provider", () => {
     expect((await payByBank()).body.code).toBe("NOT_PAYABLE_BY_BANK");
     expect([await toDo(), await due()]).toEqual([0, []]);
     expect(sandbox.book.funds.balances(account).size).toBe(0);
-    expect([SHARED, "payable"].map(await balances())).toEqual([0, 0]);
+    expect([SHARED_CLEARING, "payable"].map(await balances())).toEqual([0, 0]);
 
     const download = async () => {
       const text = String(

@@ -1,4 +1,4 @@
-/** The manager's list of contacts, from JSON and CSV, and the tickets as CSV. */
+/** Tests importing a building's contacts from JSON and CSV, and exporting its tickets as CSV. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
@@ -46,7 +46,7 @@ describe("the list of contacts", () => {
     expect(await names(path("?q=m%C3%BCLL"))).toEqual(["Zoë Müller"]);
     expect(await names(path("?q=max@ex"))).toEqual(["Max (left)"]);
     expect(await names(path("?q=(left"))).toEqual(["Max (left)"]);
-    // The search ignores what all comparisons of names ignore: kinds of apostrophes and hyphens, and ss for ß.
+    // Like all name comparisons, the search treats variants of apostrophes and hyphens as equal, and ss as ß.
     expect(await names(path("?q=o'brien%E2%80%93GROSSE"))).toEqual(["Pat O’Brien-Große"]);
     const units = `/buildings/${home.buildingId}/units`;
     expect([await names(`${units}?q=%C3%BC%202`), await names(`${units}?q=9`)]).toEqual([

@@ -1,4 +1,4 @@
-/** Direct messages inside a building, by REST: who may write to whom, what is unread, blocks in both directions. */
+/** Tests direct messages through the REST API: who may write to whom, unread counts and blocking. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { neighbours } from "../../proof/world/neighbours.ts";
@@ -19,7 +19,7 @@ describe("conversations", () => {
     rest
       .as(person)
       .post("/conversations", { participantIds: others.map(({ id }) => id), ...more });
-  const talk = async (
+  const createConversation = async (
     person: Person,
     others: Person[],
     more: object = {},
@@ -38,11 +38,14 @@ describe("conversations", () => {
     rest.as(person).delete(`/blocks/${other.id}`);
 
   it("of two there is one, whoever begins, also at the same moment; larger ones are as many as are begun", async () => {
-    const [a, b] = await Promise.all([talk(ann, [bob]), talk(bob, [ann])]);
+    const [a, b] = await Promise.all([
+      createConversation(ann, [bob]),
+      createConversation(bob, [ann]),
+    ]);
     expect(a.id).toBe(b.id);
-    expect((await talk(ann, [bob])).id).toBe(a.id);
-    const first = await talk(ann, [bob, cleo], { title: "Garden" });
-    const second = await talk(ann, [bob, cleo]);
+    expect((await createConversation(ann, [bob])).id).toBe(a.id);
+    const first = await createConversation(ann, [bob, cleo], { title: "Garden" });
+    const second = await createConversation(ann, [bob, cleo]);
     expect(first.id).not.toBe(second.id);
     expect(first).toMatchObject({ title: "Garden", unread: 0, lastMessageAt: null });
     expect(
@@ -55,7 +58,7 @@ describe("conversations", () => {
   });
 
   it("messages reach the others, who have them unread until they read; the event names who got them", async () => {
-    const { id } = await talk(ann, [cleo]);
+    const { id } = await createConversation(ann, [cleo]);
     const sent = await rest.ok(201, send(ann, id, "Hello <b>Cleo</b>"));
     expect(sent.body).toMatchObject({
       conversationId: id,
@@ -81,8 +84,8 @@ describe("conversations", () => {
     expect((await rest.as(cleo).post(`/conversations/${id}/read`)).body.unread).toBe(0);
     await rest.ok(201, send(cleo, id, "Yes."));
     expect([await unread(ann, id), await unread(cleo, id)]).toEqual([1, 0]);
-    const [told] = await all.eventsOf(sent.body.id, "message.sent");
-    expect(told).toMatchObject({
+    const [event] = await all.eventsOf(sent.body.id, "message.sent");
+    expect(event).toMatchObject({
       conversationId: id,
       senderId: ann.id,
       recipientIds: [cleo.id],
@@ -90,7 +93,7 @@ describe("conversations", () => {
   });
 
   it("fifty messages at once are fifty, and all are counted", async () => {
-    const { id } = await talk(bob, [ann, cleo]);
+    const { id } = await createConversation(bob, [ann, cleo]);
     const answers = await Promise.all(
       Array.from({ length: 50 }, (_, n) => send(n % 2 === 0 ? bob : cleo, id, `Nr ${n}`)),
     );
@@ -102,9 +105,9 @@ describe("conversations", () => {
 
   it("the list has the latest activity first, page by page", async () => {
     const [one, two, three] = [
-      await talk(ann, [bob, cleo], { title: "1" }),
-      await talk(ann, [bob, cleo], { title: "2" }),
-      await talk(ann, [bob, cleo], { title: "3" }),
+      await createConversation(ann, [bob, cleo], { title: "1" }),
+      await createConversation(ann, [bob, cleo], { title: "2" }),
+      await createConversation(ann, [bob, cleo], { title: "3" }),
     ];
     await rest.ok(201, send(bob, one.id, "Up."));
     const page = await rest.ok(200, rest.as(ann).get("/conversations?limit=2"));
@@ -142,7 +145,7 @@ describe("conversations", () => {
     expect((await begin(stranger, [ann], { buildingId: all.buildingId })).status).toBe(
       404,
     );
-    const { id } = await talk(ann, [bob]);
+    const { id } = await createConversation(ann, [bob]);
     for (const person of [cleo, manager, stranger]) {
       expect((await rest.as(person).get(`/conversations/${id}`)).status).toBe(404);
       expect((await rest.as(person).get(`/conversations/${id}/messages`)).status).toBe(
@@ -154,7 +157,7 @@ describe("conversations", () => {
   });
 
   it("a sender takes a message back: a placeholder stays for both; nobody else does", async () => {
-    const { id } = await talk(ann, [bob]);
+    const { id } = await createConversation(ann, [bob]);
     const { body: message } = await rest.ok(201, send(ann, id, "Forget it."));
     expect((await rest.as(bob).delete(`/messages/${message.id}`)).status).toBe(403);
     expect((await rest.as(cleo).delete(`/messages/${message.id}`)).status).toBe(404);
@@ -168,7 +171,7 @@ describe("conversations", () => {
   });
 
   it("a message that was reported goes to the managers, that one alone", async () => {
-    const { id } = await talk(ann, [bob]);
+    const { id } = await createConversation(ann, [bob]);
     await rest.ok(201, send(ann, id, "Something private."));
     const { body: message } = await rest.ok(201, send(ann, id, "Something rude."));
     expect(
@@ -195,7 +198,7 @@ describe("conversations", () => {
 
   describe("blocks", () => {
     it("are respected in both directions, and tell nobody who has blocked whom", async () => {
-      const { id } = await talk(ann, [bob]);
+      const { id } = await createConversation(ann, [bob]);
       await rest.ok(200, block(bob, ann));
       const answers = [
         await send(ann, id, "Hello?"),
@@ -218,7 +221,7 @@ describe("conversations", () => {
     });
 
     it("within a larger conversation: the two do not get what the other one writes, the third does", async () => {
-      const { id } = await talk(cleo, [ann, bob]);
+      const { id } = await createConversation(cleo, [ann, bob]);
       await rest.ok(200, block(ann, bob));
       await rest.ok(200, block(ann, bob));
       await rest.ok(201, send(bob, id, "From Bob."));

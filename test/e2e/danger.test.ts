@@ -1,4 +1,4 @@
-/** Reports of danger, by REST, while the AI provider is down. */
+/** Tests tickets that report a danger, such as a gas leak, through the REST API while the AI provider is down. */
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { ChatServer, fault } from "../support/chat-server.ts";
@@ -38,13 +38,23 @@ const change = async (by: Person, { id }: Body, changes: object): Promise<Body> 
   (await rest.ok(200, rest.as(by).patch(`/tickets/${id}`, changes))).body;
 const comment = (by: Person, { id }: Body, body: string) =>
   rest.ok(201, rest.as(by).post(`/tickets/${id}/comments`, { body }));
-async function told(person: Person, { id }: Body, template: string): Promise<Body[]> {
+async function findNotifications(
+  person: Person,
+  { id }: Body,
+  template: string,
+): Promise<Body[]> {
   await rest.settled();
   const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
   return items.filter((one: Body) => one.subject?.id === id && one.template === template);
 }
-const counts = (people: Person[], ticket: Body, template: string): Promise<number[]> =>
-  Promise.all(people.map(async (one) => (await told(one, ticket, template)).length));
+const countNotifications = (
+  people: Person[],
+  ticket: Body,
+  template: string,
+): Promise<number[]> =>
+  Promise.all(
+    people.map(async (one) => (await findNotifications(one, ticket, template)).length),
+  );
 
 it("a German post about a thick wall stays visible to the neighbours", async () => {
   const body = "Die Wand ist sehr dick, da braucht man eine Schlagbohrmaschine.";
@@ -68,7 +78,7 @@ describe("a report of danger", () => {
       danger: { kind: "gas", advice: expect.stringContaining("Gashahn") },
     });
     expect((await get(ticket)).danger.advice).toContain("gas tap");
-    const [advice] = await told(ann, ticket, "danger_advice");
+    const [advice] = await findNotifications(ann, ticket, "danger_advice");
     expect(advice.body).toContain(ticket.danger.advice);
     const high = await report("The tap drips.", { priority: "high" });
     expect(ticket.dueAt < high.dueAt).toBe(true);
@@ -76,10 +86,10 @@ describe("a report of danger", () => {
 
   it("alerts all staff and the manager, and says where it is", async () => {
     const ticket = await report(GAS);
-    expect(await counts([carl, sue, manager, ann], ticket, "danger_alert")).toEqual([
-      1, 1, 1, 0,
-    ]);
-    const [alert] = await told(carl, ticket, "danger_alert");
+    expect(
+      await countNotifications([carl, sue, manager, ann], ticket, "danger_alert"),
+    ).toEqual([1, 1, 1, 0]);
+    const [alert] = await findNotifications(carl, ticket, "danger_alert");
     expect(alert.title).toBe(`Danger, urgent ticket ${ticket.number}: Kitchen`);
     expect(alert.body).toContain(`Gas: ${ticket.buildingName}, ${ticket.unitName}.`);
   });
@@ -99,7 +109,7 @@ describe("a report of danger", () => {
       priority: "urgent",
       danger: { kind: "electricity" },
     });
-    expect(await told(sue, ticket, "danger_alert")).toHaveLength(2);
+    expect(await findNotifications(sue, ticket, "danger_alert")).toHaveLength(2);
   });
 
   it("may come with an edit, and the history shows that no person raised it", async () => {
@@ -115,7 +125,7 @@ describe("a report of danger", () => {
         changes: [{ field: "priority", from: "normal", to: "urgent" }],
       }),
     );
-    expect(await told(carl, ticket, "danger_alert")).toHaveLength(1);
+    expect(await findNotifications(carl, ticket, "danger_alert")).toHaveLength(1);
   });
 
   it("is not what staff write in a comment, or with a priority of their choice", async () => {
@@ -124,7 +134,7 @@ describe("a report of danger", () => {
     await change(carl, ticket, { title: "Sparks", priority: "high" });
     await change(ann, ticket, { description: "It is the bill of last year." });
     expect(await get(ticket)).toMatchObject({ priority: "high", danger: null });
-    expect(await told(sue, ticket, "danger_alert")).toEqual([]);
+    expect(await findNotifications(sue, ticket, "danger_alert")).toEqual([]);
   });
 
   it("is triaged by the built-in rules as soon as the provider has refused", async () => {
@@ -140,9 +150,9 @@ describe("a report of danger", () => {
 describe("teams", () => {
   it("where there are none, all staff hear of a new ticket", async () => {
     const ticket = await report("The tap drips.");
-    expect(await counts([carl, sue, manager], ticket, "ticket_reported")).toEqual([
-      1, 1, 1,
-    ]);
+    expect(
+      await countNotifications([carl, sue, manager], ticket, "ticket_reported"),
+    ).toEqual([1, 1, 1]);
   });
 
   it("keep their tickets and alerts to themselves, unless all members are away", async () => {
@@ -155,12 +165,16 @@ describe("teams", () => {
       await rest.ok(201, rest.as(manager).post(`/buildings/${buildingId}/teams`, team))
     ).body;
     const first = await report(GAS, { category: "heating" });
-    expect(await counts([carl, sue, manager], first, "danger_alert")).toEqual([1, 0, 1]);
-    expect(await told(sue, first, "ticket_reported")).toEqual([]);
+    expect(await countNotifications([carl, sue, manager], first, "danger_alert")).toEqual(
+      [1, 0, 1],
+    );
+    expect(await findNotifications(sue, first, "ticket_reported")).toEqual([]);
     const members = [{ userId: carl.id, awayUntil: "2099-01-01T00:00:00.000Z" }];
     await rest.ok(200, rest.as(manager).patch(`/teams/${id}`, { members }));
     const second = await report(GAS, { category: "heating" });
-    expect(await counts([sue, manager], second, "danger_alert")).toEqual([1, 1]);
+    expect(await countNotifications([sue, manager], second, "danger_alert")).toEqual([
+      1, 1,
+    ]);
   });
 });
 
@@ -170,6 +184,6 @@ it("a medical emergency alerts like any danger, and its advice begins with the e
     kind: "medical",
     advice: expect.stringMatching(/^Rufen Sie zuerst den Notruf/),
   });
-  expect(await counts([manager], ticket, "danger_alert")).toEqual([1]);
-  expect(await counts([ann], ticket, "danger_advice")).toEqual([1]);
+  expect(await countNotifications([manager], ticket, "danger_alert")).toEqual([1]);
+  expect(await countNotifications([ann], ticket, "danger_advice")).toEqual([1]);
 });

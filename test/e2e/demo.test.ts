@@ -1,11 +1,11 @@
-/** The demo building of `npm start` is made once, by the calls that a user would make. */
+/** Tests that the demo building of `npm start` is seeded only once, through the public API. */
 import { describe, expect, it } from "@jest/globals";
 import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 
-// There is no payment provider, which the demo finds out by trying to pay.
+// Allows 503 responses: no payment provider is configured, and the seed finds this out by trying to pay.
 allowServerErrors(503);
 
 const services = [
@@ -40,7 +40,7 @@ describe("the demo building", () => {
         role,
         role === "manager" || role === "staff" ? 0 : 1,
       ]);
-      // Providers see their own affairs, and none of the house.
+      // Tradespeople see only their own business, so the checks of the building's data are skipped for them.
       if (role === "provider" || role === "handyman") continue;
       const [{ id }] = buildings.body.items;
       expect(

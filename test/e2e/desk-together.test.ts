@@ -1,4 +1,4 @@
-/** Many tickets at once: the same step for all, duplicates, one fault behind many, and saved views. */
+/** Tests features that span several tickets: bulk actions, merged duplicates, incidents and saved views. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -7,7 +7,7 @@ import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-/** Ann also lives in the first of these units, and Bob in the second. */
+/** The ids of two additional units. Ann also lives in the first, and Bob in the second. */
 const upstairs: string[] = [];
 
 const { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unitId } =
@@ -41,9 +41,9 @@ describe("tickets together", () => {
   };
   const get = async (id: string, person = manager): Promise<Body> =>
     (await rest.ok(200, rest.as(person).get(`/tickets/${id}`))).body;
-  const order = async (path: string, body: object, person = manager): Promise<Body> =>
+  const postOk = async (path: string, body: object, person = manager): Promise<Body> =>
     (await rest.ok(200, rest.as(person).post(path, body))).body;
-  const told = (person: Person, title: string) =>
+  const waitForNotification = (person: Person, title: string) =>
     rest.whenSettled(async () => {
       const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
       return items.some((one: Body) => one.title === title) || undefined;
@@ -55,16 +55,16 @@ describe("tickets together", () => {
       await report("Two"),
       await report("Done"),
     ];
-    await order(`/tickets/${done.id}/transitions`, { to: "cancelled", reason: "No." });
+    await postOk(`/tickets/${done.id}/transitions`, { to: "cancelled", reason: "No." });
     const unknown = newId();
     const ids = [one.id, done.id, unknown, two.id];
-    const outcome = await order("/tickets/transitions", { ids, to: "in_progress" });
+    const outcome = await postOk("/tickets/transitions", { ids, to: "in_progress" });
     expect(outcome.changed).toEqual([one.id, two.id]);
     expect(outcome.refused).toMatchObject([
       { id: done.id, code: "ILLEGAL_TRANSITION" },
       { id: unknown, code: "NOT_FOUND" },
     ]);
-    const assigned = await order("/tickets/assign", {
+    const assigned = await postOk("/tickets/assign", {
       ids: [one.id, two.id, done.id],
       assigneeId: manager.id,
     });
@@ -76,7 +76,7 @@ describe("tickets together", () => {
       status: "in_progress",
       assigneeName: "Lime-manager",
     });
-    const toResident = await order("/tickets/assign", {
+    const toResident = await postOk("/tickets/assign", {
       ids: [one.id],
       assigneeId: ann.id,
     });
@@ -85,7 +85,7 @@ describe("tickets together", () => {
       refused: [{ code: "ASSIGNEE_NOT_STAFF" }],
     });
     expect(
-      (await order("/tickets/assign", { ids: [one.id], assigneeId: null }, elsewhere))
+      (await postOk("/tickets/assign", { ids: [one.id], assigneeId: null }, elsewhere))
         .changed,
     ).toEqual([]);
   });
@@ -97,9 +97,9 @@ describe("tickets together", () => {
         await report("Water", bob),
         await report("Wet", bob),
       ];
-      await order(`/tickets/${third.id}/merge`, { duplicateIds: [twin.id] });
-      await order(`/tickets/${main.id}/merge`, { duplicateIds: [third.id] });
-      await told(
+      await postOk(`/tickets/${third.id}/merge`, { duplicateIds: [twin.id] });
+      await postOk(`/tickets/${main.id}/merge`, { duplicateIds: [third.id] });
+      await waitForNotification(
         bob,
         `Ticket ${third.number} is looked after together with ticket ${main.number}: Wet`,
       );
@@ -111,8 +111,8 @@ describe("tickets together", () => {
         mergedInto: { number: main.number },
       });
       expect((await rest.as(bob).get(`/tickets/${main.id}`)).status).toBe(404);
-      await order(`/tickets/${main.id}/transitions`, { to: "in_progress" });
-      await order(`/tickets/${main.id}/transitions`, {
+      await postOk(`/tickets/${main.id}/transitions`, { to: "in_progress" });
+      await postOk(`/tickets/${main.id}/transitions`, {
         to: "resolved",
         resolution: "A new seal.",
       });
@@ -121,9 +121,9 @@ describe("tickets together", () => {
           status: "resolved",
           resolution: "A new seal.",
         });
-      await told(bob, `Ticket ${twin.number} is resolved: Water`);
-      // Bob's ticket continues on its own.
-      await order(
+      await waitForNotification(bob, `Ticket ${twin.number} is resolved: Water`);
+      // When Bob reopens his duplicate, it becomes a separate ticket again.
+      await postOk(
         `/tickets/${twin.id}/transitions`,
         { to: "open", reason: "Mine drips." },
         bob,
@@ -153,7 +153,10 @@ describe("tickets together", () => {
         status: 409,
         body: { code: "MERGED_ALREADY" },
       });
-      await order(`/tickets/${three.id}/transitions`, { to: "cancelled", reason: "No." });
+      await postOk(`/tickets/${three.id}/transitions`, {
+        to: "cancelled",
+        reason: "No.",
+      });
       expect(await merge(one.id, [three.id])).toMatchObject({
         status: 409,
         body: { code: "TICKET_FINAL" },
@@ -170,21 +173,21 @@ describe("tickets together", () => {
     };
     const path = `/buildings/${buildingId}/incidents`;
     const { body: incident } = await rest.ok(201, rest.as(manager).post(path, sent));
-    await told(ann, "Lift stands still");
-    await order(`/incidents/${incident.id}/tickets`, { ticketIds: [stuck.id] });
+    await waitForNotification(ann, "Lift stands still");
+    await postOk(`/incidents/${incident.id}/tickets`, { ticketIds: [stuck.id] });
     expect(await get(stuck.id, bob)).toMatchObject({
       incident: { title: "Lift stands still" },
     });
     expect((await rest.as(bob).get(`${path}?status=open`)).body.items).toMatchObject([
       { title: "Lift stands still" },
     ]);
-    await order(`/incidents/${incident.id}/resolve`, { resolution: "A new motor." });
+    await postOk(`/incidents/${incident.id}/resolve`, { resolution: "A new motor." });
     for (const { id } of [lift, stuck])
       expect(await get(id)).toMatchObject({
         status: "resolved",
         resolution: "A new motor.",
       });
-    await told(bob, "Resolved: Lift stands still");
+    await waitForNotification(bob, "Resolved: Lift stands still");
     const again = await rest
       .as(manager)
       .post(`/incidents/${incident.id}/resolve`, { resolution: "Again." });
@@ -200,10 +203,10 @@ describe("tickets together", () => {
     const sent = { title: "No water", text: "A pipe has burst.", unitIds: upstairs };
     const path = `/buildings/${buildingId}/incidents`;
     const { id } = (await rest.ok(201, rest.as(manager).post(path, sent))).body;
-    await order(`/incidents/${id}/resolve`, { resolution: "A new pipe." });
+    await postOk(`/incidents/${id}/resolve`, { resolution: "A new pipe." });
     for (const person of [ann, bob]) {
-      await told(person, "No water");
-      await told(person, "Resolved: No water");
+      await waitForNotification(person, "No water");
+      await waitForNotification(person, "Resolved: No water");
       expect((await rest.as(person).get(`/incidents/${id}`)).body).toMatchObject(sent);
     }
     expect((await rest.as(cleo).get(`/incidents/${id}`)).status).toBe(404);

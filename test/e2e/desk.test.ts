@@ -1,4 +1,7 @@
-/** The ticket desk: filters, orders, totals, teams, tickets for others, and what became of each. */
+/**
+ * Tests the staff's ticket tools: filters, sorting, totals, history, common areas, tickets on behalf of callers, and
+ * teams.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
@@ -284,12 +287,12 @@ describe("a team", () => {
       204,
       rest.as(admin).delete(`/users/${second.id}/roles/staff?buildingId=${buildingId}`),
     );
-    const membersOf = async () => {
+    const countMembers = async () => {
       const { items } = (await rest.as(manager).get(`/buildings/${buildingId}/teams`))
         .body;
       return items.find(({ name }: Body) => name === "House").members.length;
     };
     await rest.settled();
-    expect(await membersOf()).toBe(1);
+    expect(await countMembers()).toBe(1);
   });
 });

@@ -1,4 +1,4 @@
-/** Documents of a building by REST: who reads them, how they are found, what a new file changes. */
+/** Tests a building's documents through the REST API: who can read them, search, and revisions. */
 import { describe, expect, it } from "@jest/globals";
 import { drawPdf } from "#shared/documents/pdf";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
@@ -44,18 +44,21 @@ const { world, rest, manager, owner, tenant, stranger, buildingId } = await setU
 describe("documents of a building", () => {
   const send = (by: Person, query: string, content: Buffer) =>
     rest.as(by).call("POST", `/buildings/${buildingId}/documents?${query}`, content);
-  const found = async (by: Person, q: string): Promise<string[]> =>
+  const searchIds = async (by: Person, q: string): Promise<string[]> =>
     (await rest.ok(200, rest.as(by).get(`/search?type=document&q=${q}`))).body.items.map(
       ({ id }: Body) => id,
     );
-  const isFound = (by: Person, q: string, id: string) =>
-    rest.whenSettled(async () => (await found(by, q)).includes(id), `${q} to be found`);
-  const isRead = (id: string): Promise<Body> =>
+  const waitUntilSearchable = (by: Person, q: string, id: string) =>
+    rest.whenSettled(
+      async () => (await searchIds(by, q)).includes(id),
+      `${q} to be found`,
+    );
+  const waitUntilTextExtracted = (id: string): Promise<Body> =>
     rest.whenSettled(async () => {
       const { body } = await rest.as(manager).get(`/documents/${id}`);
       return body.text === "waiting" ? undefined : body;
     }, "the file to be read");
-  const toldOf = async (by: Person, id: string): Promise<string[]> =>
+  const listNotificationTitles = async (by: Person, id: string): Promise<string[]> =>
     (await rest.as(by).get("/notifications?limit=100")).body.items
       .filter(({ subject }: Body) => subject?.id === id)
       .map(({ title }: Body) => title);
@@ -76,13 +79,18 @@ describe("documents of a building", () => {
       file: { revision: 1 },
     });
     expect(made.file).toMatchObject({ name: "a.pdf", type: "application/pdf" });
-    await isFound(tenant, "drums", made.id);
-    expect(await isRead(made.id)).toMatchObject({ text: "found", version: 2 });
-    expect(await found(stranger, "drums")).toEqual([]);
+    await waitUntilSearchable(tenant, "drums", made.id);
+    expect(await waitUntilTextExtracted(made.id)).toMatchObject({
+      text: "found",
+      version: 2,
+    });
+    expect(await searchIds(stranger, "drums")).toEqual([]);
     await rest.settled();
-    expect((await toldOf(tenant, made.id)).length).toBeGreaterThan(0);
-    expect(await toldOf(tenant, made.id)).toEqual(["New document: House rules"]);
-    expect(await toldOf(manager, made.id)).toEqual([]);
+    expect((await listNotificationTitles(tenant, made.id)).length).toBeGreaterThan(0);
+    expect(await listNotificationTitles(tenant, made.id)).toEqual([
+      "New document: House rules",
+    ]);
+    expect(await listNotificationTitles(manager, made.id)).toEqual([]);
     const file = await fetch(`${rest.url}${made.file.url}`);
     expect([file.status, Buffer.from(await file.arrayBuffer()).equals(rules)]).toEqual([
       200,
@@ -112,10 +120,10 @@ describe("documents of a building", () => {
       text: "waiting",
       file: { revision: 2, name: "b.pdf" },
     });
-    await isFound(tenant, "trumpets", made.id);
-    expect(await found(tenant, "drums")).toEqual([]);
+    await waitUntilSearchable(tenant, "trumpets", made.id);
+    expect(await searchIds(tenant, "drums")).toEqual([]);
     await rest.settled();
-    expect(await toldOf(tenant, made.id)).toHaveLength(2);
+    expect(await listNotificationTitles(tenant, made.id)).toHaveLength(2);
     const { body: all } = await rest.ok(200, rest.as(tenant).get(path));
     expect(all.items.map(({ revision, name }: Body) => [revision, name])).toEqual([
       [2, "b.pdf"],
@@ -126,7 +134,7 @@ describe("documents of a building", () => {
     expect((await rest.as(tenant).get(`/documents/${made.id}`)).status).toBe(404);
     expect((await fetch(`${rest.url}${made.file.url}`)).status).toBe(404);
     await rest.settled();
-    expect(await found(tenant, "trumpets")).toHaveLength(0);
+    expect(await searchIds(tenant, "trumpets")).toHaveLength(0);
     const bytes = world.client
       .db(`${world.env.DB_PREFIX}_residency`)
       .collection("files.files");
@@ -141,13 +149,13 @@ describe("documents of a building", () => {
       201,
       send(manager, "title=Minutes&kind=minutes&audience=owners&name=m.pdf", minutes),
     );
-    await isFound(owner, "ninety", made.id);
+    await waitUntilSearchable(owner, "ninety", made.id);
     await rest.settled();
-    expect(await toldOf(owner, made.id)).toHaveLength(1);
-    expect([await found(tenant, "ninety"), await toldOf(tenant, made.id)]).toEqual([
-      [],
-      [],
-    ]);
+    expect(await listNotificationTitles(owner, made.id)).toHaveLength(1);
+    expect([
+      await searchIds(tenant, "ninety"),
+      await listNotificationTitles(tenant, made.id),
+    ]).toEqual([[], []]);
     expect((await rest.as(tenant).get(`/documents/${made.id}`)).status).toBe(404);
     expect(
       (await rest.as(tenant).get(`/buildings/${buildingId}/documents`)).body.items,
@@ -155,13 +163,13 @@ describe("documents of a building", () => {
     expect((await owned()).body.items).toEqual([
       expect.objectContaining({ id: made.id }),
     ]);
-    await isRead(made.id);
+    await waitUntilTextExtracted(made.id);
     const changes = { audience: "managers", title: "Minutes of May" };
     await rest.ok(200, rest.as(manager).patch(`/documents/${made.id}`, changes));
     expect((await owned()).body.items).toEqual([]);
     await rest.settled();
-    expect(await found(owner, "ninety")).toHaveLength(0);
-    expect(await found(manager, "ninety")).toEqual([made.id]);
+    expect(await searchIds(owner, "ninety")).toHaveLength(0);
+    expect(await searchIds(manager, "ninety")).toEqual([made.id]);
   });
 
   it("that are pictures have no text; other files are refused, and nobody is told where that is asked for", async () => {
@@ -170,8 +178,8 @@ describe("documents of a building", () => {
       send(manager, "title=Plan&kind=other&tell=false&name=plan.png", PNG),
     );
     expect(made).toMatchObject({ text: "none", file: { type: "image/png" } });
-    await isFound(tenant, "plan", made.id);
-    expect(await toldOf(tenant, made.id)).toEqual([]);
+    await waitUntilSearchable(tenant, "plan", made.id);
+    expect(await listNotificationTitles(tenant, made.id)).toEqual([]);
     const page = Buffer.from("<html><script>1</script></html>");
     expect(
       (await send(manager, "title=Page&kind=other&name=a.pdf", page)).body.code,

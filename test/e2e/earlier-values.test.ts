@@ -1,4 +1,4 @@
-/** Values that an earlier version stored, and that today's input rules would not let in. */
+/** Tests values that an earlier release stored and that the current input validation would reject. */
 import { describe, expect, it } from "@jest/globals";
 import { mergeRoleStates } from "#shared/mongo/lower-ids";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";
@@ -77,7 +77,7 @@ const { rest, admin, manager, buildingId, sam, tom, stored } = await setUp(
 );
 
 describe("a stored value that breaks today's format", () => {
-  const refusedAt = (path: string) => ({ status: 422, body: { errors: [{ path }] } });
+  const rejectionAt = (path: string) => ({ status: 422, body: { errors: [{ path }] } });
 
   it("can be written back as a time zone, but not be chosen", async () => {
     const me = rest.as(manager);
@@ -87,13 +87,13 @@ describe("a stored value that breaks today's format", () => {
       body: { timeZone: "+01:00", displayName: "Mia" },
     });
     expect(await me.patch("/users/me", { timeZone: "+02:00" })).toMatchObject(
-      refusedAt("/timeZone"),
+      rejectionAt("/timeZone"),
     );
     expect(
       await me.patch("/users/me", { timeZone, displayName: "a\u202eb" }),
-    ).toMatchObject(refusedAt("/displayName"));
+    ).toMatchObject(rejectionAt("/displayName"));
     expect(await rest.as(admin).patch("/users/me", { timeZone })).toMatchObject(
-      refusedAt("/timeZone"),
+      rejectionAt("/timeZone"),
     );
   });
 
@@ -105,7 +105,7 @@ describe("a stored value that breaks today's format", () => {
       body: { address: ADDRESS, name: "Linden" },
     });
     expect(await me.patch(path, { address: `${ADDRESS} 3` })).toMatchObject(
-      refusedAt("/address"),
+      rejectionAt("/address"),
     );
   });
 });
@@ -128,11 +128,11 @@ describe("an id that was stored in upper case", () => {
       const roles = async () => (await rest.as(admin).get(`/users/${id}`)).body.roles;
       const copies = async (): Promise<unknown[]> => {
         const person = await stored("community", "people").findOne({ _id: id });
-        const known = (person?.roles ?? []) as Stored[];
-        const told = await stored("notifications", "roles")
+        const communityCopies = (person?.roles ?? []) as Stored[];
+        const notificationCopies = await stored("notifications", "roles")
           .find({ userId: id })
           .toArray();
-        return [...known, ...told].map((one) => [
+        return [...communityCopies, ...notificationCopies].map((one) => [
           one.buildingId,
           one.granted ?? one.held,
         ]);

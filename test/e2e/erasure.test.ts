@@ -1,4 +1,4 @@
-/** The product does what docs/operators/privacy.md says about deleted accounts and retention periods. */
+/** Tests that account deletion and retention periods work as docs/operators/privacy.md describes. */
 import { describe, expect, it } from "@jest/globals";
 import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import type { Contract } from "#shared/contract";
@@ -17,7 +17,10 @@ const { rest, world, clock, manager, buildingId, draftId, before, kept, found } 
   await setUp(async (defer) => {
     const house = await openHouse(defer);
     const { rest, world, clock } = house;
-    /** Searches every collection of every database. */
+    /**
+     * Returns each place where one of the person's names or addresses is stored, searching all collections of all
+     * databases.
+     */
     async function found(): Promise<{ name: string; place: string }[]> {
       const all = [];
       for (const db of await databasesOf(world.client, world.env.DB_PREFIX))
@@ -62,7 +65,7 @@ describe("a deleted account", () => {
 
   it("leaves none of the person's names and addresses in any database, once a manager has erased that", async () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
-    // Stored responses are blanked after the transaction.
+    // Waits for the stored idempotency responses, which are blanked only after the erasing transaction.
     await rest.whenSettled(async () => {
       const databases = await databasesOf(world.client, world.env.DB_PREFIX);
       const waiting = databases.map((db) =>
@@ -107,7 +110,7 @@ it("the vocabulary gets a word back that a text has gained while it was removed"
   const places = () =>
     search.collection("vocabulary_1").distinct("building", { word: "marzipan" });
   expect(await places()).toEqual([]);
-  // As written by a transaction that had still seen the word in the vocabulary.
+  // Simulates a concurrent transaction that still saw the word in the vocabulary, and therefore didn't add it again.
   await search
     .collection("documents_1")
     .updateOne({ refId: second }, { $set: { words: ["marzipan"] } });
@@ -121,23 +124,27 @@ describe("the stated retention periods", () => {
     hour: 3_600,
     day: 86_400,
   };
-  /** Collections whose documents are stored with the time of their end. */
+  /**
+   * The lifetimes of collections whose documents store their own expiry time, so that the TTL index doesn't show the
+   * period.
+   */
   const DOCUMENT_LIFE_MS: Readonly<Record<string, number>> = {
     sessions: SESSION_TTL_MS,
     staff_invitations: STAFF_INVITATION_TTL_MS,
     tries: WINDOW_MS,
     challenges: CHALLENGE_TTL_MS,
   };
-  const stated = (contracts as readonly Contract[]).flatMap(({ service, processing }) =>
-    Object.entries({
-      ...(service === "iam" && BACKBONE_RETENTION),
-      ...processing?.expires,
-    })
-      .filter(([, { setting }]) => setting === undefined)
-      .map(([name, { period }]) => ({ service, name, period })),
+  const statedPeriods = (contracts as readonly Contract[]).flatMap(
+    ({ service, processing }) =>
+      Object.entries({
+        ...(service === "iam" && BACKBONE_RETENTION),
+        ...processing?.expires,
+      })
+        .filter(([, { setting }]) => setting === undefined)
+        .map(([name, { period }]) => ({ service, name, period })),
   );
 
-  it.each(stated)(
+  it.each(statedPeriods)(
     "$service.$name is kept for $period",
     async ({ service, name, period }) => {
       expect(period).toEqual(expect.any(String));

@@ -1,4 +1,4 @@
-/** Messages to the outside that have failed for good: operators see them with their cause, and send them again. */
+/** Tests that operators can list and retry e-mails and webhooks that have failed permanently. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";
@@ -34,15 +34,18 @@ const { smtp, receiver, world, broker, rest, admin, buildingId, unitId } = await
 );
 const ops = rest.as(admin);
 
-const page = async (query = ""): Promise<Body> =>
+const listFailures = async (query = ""): Promise<Body> =>
   (await rest.ok(200, ops.get(`/ops/failed-deliveries${query}`))).body;
-const failure = (what: string): Promise<Body> =>
-  waitFor(async () => (await page()).items.find((one: Body) => one.what === what), {
-    message: `a failed ${what}`,
-  });
+const waitForFailure = (what: string): Promise<Body> =>
+  waitFor(
+    async () => (await listFailures()).items.find((one: Body) => one.what === what),
+    {
+      message: `a failed ${what}`,
+    },
+  );
 const retry = ({ channel, id }: Body) =>
   ops.post(`/ops/failed-deliveries/${channel}/${id}/retry`);
-const refuseMails = (isRefusing: boolean): void => {
+const setRejectMails = (isRefusing: boolean): void => {
   smtp.onMessage = () =>
     isRefusing ? { code: 552, text: "5.2.2 Mailbox full" } : undefined;
 };
@@ -55,28 +58,28 @@ const register = async (email: string): Promise<void> => {
   await rest.ok(201, rest.post("/auth/register", person));
   await world.settled();
 };
-const arrived = (email: string) =>
+const waitForMail = (email: string) =>
   waitFor(() => smtp.to(email).length > 0, { message: `an e-mail to ${email}` });
 
 it("a refused e-mail is listed, returns if it is refused again, and is sent once after two retries at the same time", async () => {
-  refuseMails(true);
+  setRejectMails(true);
   await register("olga@example.com");
-  const failed = await failure("verify_email");
+  const failed = await waitForFailure("verify_email");
   expect(failed).toMatchObject({ channel: "email", cause: "REFUSED" });
   await rest.ok(200, retry(failed));
-  expect((await failure("verify_email")).id).toBe(failed.id);
-  refuseMails(false);
+  expect((await waitForFailure("verify_email")).id).toBe(failed.id);
+  setRejectMails(false);
   await rest.ok(404, retry({ ...failed, channel: "sms" }));
   const answers = await Promise.all([retry(failed), retry(failed)]);
   expect(answers.map(({ status }) => status).sort()).toEqual([200, 404]);
-  await arrived("olga@example.com");
+  await waitForMail("olga@example.com");
   await world.settled();
   expect(smtp.to("olga@example.com")).toHaveLength(1);
-  expect((await page()).items).toEqual([]);
+  expect((await listFailures()).items).toEqual([]);
 });
 
 it("an invitation, which has no notification, is retried from the REPL", async () => {
-  refuseMails(true);
+  setRejectMails(true);
   await rest.ok(
     201,
     ops.post(`/buildings/${buildingId}/staff-invitations`, {
@@ -84,11 +87,11 @@ it("an invitation, which has no notification, is retried from the REPL", async (
       role: "staff",
     }),
   );
-  const { id, recipientId } = await failure("staff_invitation");
+  const { id, recipientId } = await waitForFailure("staff_invitation");
   expect(recipientId).toBeNull();
-  refuseMails(false);
+  setRejectMails(false);
   await deliveries.action(broker, { verb: "retry", id, options: { channel: "email" } });
-  await arrived("ivan@example.com");
+  await waitForMail("ivan@example.com");
 });
 
 it("a webhook is listed with the e-mails page by page, and is retried once its endpoint is enabled", async () => {
@@ -100,7 +103,7 @@ it("a webhook is listed with the e-mails page by page, and is retried once its e
   };
   const { body: endpoint } = await rest.ok(201, ops.post("/webhook-endpoints", asked));
   await report();
-  // A day of attempts is skipped.
+  // Skips a day of retries by making the job's next attempt its last one, and due now.
   const jobs = broker.backbone.database("integrations").collection("jobs");
   const last = { $set: { failures: 8, dueAt: new Date(0) } };
   await waitFor(
@@ -109,26 +112,26 @@ it("a webhook is listed with the e-mails page by page, and is retried once its e
       0,
     { message: "the first attempt" },
   );
-  const failed = await failure("ticket.created");
+  const failed = await waitForFailure("ticket.created");
   expect(failed).toMatchObject({
     channel: "webhook",
     cause: "HTTP_500",
     recipientId: endpoint.id,
   });
 
-  // The owner is told by e-mail that the endpoint was disabled.
+  // Lets the e-mail about the disabled endpoint reach its owner before the mail server starts to reject e-mails.
   await world.settled();
-  refuseMails(true);
+  setRejectMails(true);
   await register("petro@example.com");
-  const mail = await failure("verify_email");
-  const first = await page("?limit=1");
-  const second = await page(`?limit=1&cursor=${first.nextCursor}`);
+  const mail = await waitForFailure("verify_email");
+  const first = await listFailures("?limit=1");
+  const second = await listFailures(`?limit=1&cursor=${first.nextCursor}`);
   expect([first.items, second.items, second.nextCursor]).toEqual([
     [mail],
     [failed],
     null,
   ]);
-  expect((await page("?channel=webhook")).items).toEqual([failed]);
+  expect((await listFailures("?channel=webhook")).items).toEqual([failed]);
 
   expect((await rest.ok(409, retry(failed))).body.code).toBe("WEBHOOK_ENDPOINT_DISABLED");
   await rest.ok(
@@ -140,14 +143,14 @@ it("a webhook is listed with the e-mails page by page, and is retried once its e
   await rest.ok(200, retry(failed));
   await world.settled();
   expect(receiver.received).toHaveLength(before + 1);
-  expect((await page("?channel=webhook")).items).toEqual([]);
+  expect((await listFailures("?channel=webhook")).items).toEqual([]);
 });
 
 it("the failures of a deleted account go with it", async () => {
-  refuseMails(true);
+  setRejectMails(true);
   await register("quinn@example.com");
-  const [{ recipientId }] = (await page()).items;
+  const [{ recipientId }] = (await listFailures()).items;
   await rest.ok(204, ops.delete(`/users/${recipientId}`));
   await world.settled();
-  expect(JSON.stringify(await page())).not.toContain(recipientId);
+  expect(JSON.stringify(await listFailures())).not.toContain(recipientId);
 });

@@ -1,4 +1,4 @@
-/** What people are told about fees. Their rules are tested in test/services. */
+/** Tests the e-mails, letters and notifications about house fees. The rules for fees are tested in test/services. */
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { DAY_MS } from "#backbone/basics";
@@ -10,11 +10,14 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, admin, clock, api, get, post, issue, newHouse } = await setUpFeeHouses();
 
-const first = getNextPeriodStart("month", toLocalDay(clock(), "Europe/Berlin"));
+const nextPeriodStart = getNextPeriodStart("month", toLocalDay(clock(), "Europe/Berlin"));
 const mailsTo = async (email: string): Promise<Body[]> =>
   (await get(`/ops/deliveries?to=${encodeURIComponent(email)}`)).items;
 
-/** It has a late sale, and plans that charge by themselves. The tests move the clock, which ends the administrator's token. */
+/**
+ * A building with a sale that was recorded late, and with plans that charge automatically. It is set up before the
+ * tests, because they advance the clock, which expires the administrator's token.
+ */
 const birch = await setUp(async () => {
   const house = await newHouse("Birch");
   const sam = await house.list({ name: "Sam" });
@@ -74,12 +77,12 @@ describe("a payer without a login", () => {
       fetch(`${rest.url}/api/v1/charge-runs/${run.id}/letters.pdf`, {
         headers: { authorization: `Bearer ${admin.token}` },
       });
-    const pagesOf = async (answer: Response) =>
+    const extractPages = async (answer: Response) =>
       (await extractText(new Uint8Array(await answer.arrayBuffer()))).text;
     expect((await letters()).status).toBe(404);
     await issue(run.id);
 
-    expect(await pagesOf(await letters())).toEqual([
+    expect(await extractPages(await letters())).toEqual([
       expect.stringContaining("Paul Paper"),
     ]);
     expect(await mailsTo("firm@example.com")).toHaveLength(1);
@@ -94,7 +97,7 @@ describe("a payer without a login", () => {
     ])
       expect(text).toContain(part);
     const link = /\/invoices\/document\S+/.exec(text)?.[0];
-    expect(await pagesOf(await fetch(`${rest.url}/api/v1${link}`))).toEqual([
+    expect(await extractPages(await fetch(`${rest.url}/api/v1${link}`))).toEqual([
       expect.stringContaining(invoice?.number),
     ]);
 
@@ -119,10 +122,12 @@ describe("a payer without a login", () => {
 });
 
 it("managers hear of fees that need correcting, that were charged by themselves, or could not be", async () => {
-  await clock.advance(Math.max(0, Date.parse(`${first}T12:00Z`) - clock().getTime()));
+  await clock.advance(
+    Math.max(0, Date.parse(`${nextPeriodStart}T12:00Z`) - clock().getTime()),
+  );
   const manager = await rest.login(birch.manager.email, birch.manager.password);
   const { items } = (await rest.as(manager).get("/notifications")).body;
-  const period = first.slice(0, 7);
+  const period = nextPeriodStart.slice(0, 7);
   expect(
     items
       .filter(({ template }) => template.startsWith("fees_"))

@@ -1,4 +1,7 @@
-/** Every field of every route, wrong in every way that its schema knows: generated from the route table. */
+/**
+ * Tests input validation: every field of every route is sent with each kind of value that its schema forbids. The cases
+ * are generated from the route table.
+ */
 import { describe, expect, it } from "@jest/globals";
 import type { TSchema } from "typebox";
 import { newId } from "#backbone/basics";
@@ -25,23 +28,26 @@ interface Field {
 interface Case {
   route: Route;
   name: string;
-  /** The schema of the field that is wrong. */
+  /** The name of the invalid field, which the error response must point to. */
   field: string;
   body?: object;
   query?: string;
 }
 
 const routes = buildRoutes(contracts);
-const choices = (field: Field): Field[] => field.anyOf ?? [field];
+const listAlternatives = (field: Field): Field[] => field.anyOf ?? [field];
 const isNullable = (field: Field): boolean =>
-  choices(field).some(({ type }) => type === "null");
-const isAnything = (field: Field): boolean =>
-  choices(field).some(({ type, enum: words }) => !type && !words);
-const main = (field: Field): Field =>
-  choices(field).find(({ type }) => type !== "null") ?? field;
+  listAlternatives(field).some(({ type }) => type === "null");
+const acceptsAnything = (field: Field): boolean =>
+  listAlternatives(field).some(({ type, enum: words }) => !type && !words);
+const getNonNullSchema = (field: Field): Field =>
+  listAlternatives(field).find(({ type }) => type !== "null") ?? field;
 
-/** Lenient formats need a special invalid value. Undefined means that the format accepts any text. */
-const MISFITS: Record<string, string | undefined> = {
+/**
+ * An invalid value for each lenient format that would accept the default invalid value "nonsense". Undefined means that
+ * the format accepts any string.
+ */
+const INVALID_BY_FORMAT: Record<string, string | undefined> = {
   line: "a\u2028b",
   "postal-address": "a\u2028b",
   text: "\u200b\u3164",
@@ -52,12 +58,12 @@ const MISFITS: Record<string, string | undefined> = {
   password: undefined,
   reference: undefined,
 };
-const misfitOf = (format: string): string | undefined =>
-  format in MISFITS ? MISFITS[format] : "nonsense";
+const getInvalidValue = (format: string): string | undefined =>
+  format in INVALID_BY_FORMAT ? INVALID_BY_FORMAT[format] : "nonsense";
 
-/** Values that the schema has to refuse, by what is wrong with them. */
+/** Returns values that the schema must reject, keyed by a description of what is wrong with each. */
 function wrongValues(schema: Field): Record<string, unknown> {
-  if (isAnything(schema)) return {};
+  if (acceptsAnything(schema)) return {};
   const {
     type,
     enum: words,
@@ -68,7 +74,7 @@ function wrongValues(schema: Field): Record<string, unknown> {
     maxItems,
     format,
     pattern,
-  } = main(schema);
+  } = getNonNullSchema(schema);
   const isText = type === "string" || words !== undefined;
   return {
     ...(!isNullable(schema) && { null: null }),
@@ -77,7 +83,9 @@ function wrongValues(schema: Field): Record<string, unknown> {
     ...(type !== "array" && { "a list": [] }),
     ...(words && { "another word": "nonsense" }),
     ...(format &&
-      misfitOf(format) !== undefined && { [`no ${format}`]: misfitOf(format) }),
+      getInvalidValue(format) !== undefined && {
+        [`no ${format}`]: getInvalidValue(format),
+      }),
     ...(pattern && !format && { "against its pattern": "\u0000" }),
     ...(minLength && { empty: "" }),
     ...(maxLength !== undefined && { "too long": "x".repeat(maxLength + 1) }),
@@ -129,11 +137,11 @@ function queryCases(route: Route): Case[] {
     }));
     const twice = { name: "twice", query: `${field}=1&${field}=2` };
     const operator = { name: "an operator", query: `${field}[$ne]=1` };
-    return [...cases, twice, operator].map((one) => ({
+    return [...cases, twice, operator].map((testCase) => ({
       route,
-      field: one.name === "an operator" ? `${field}[$ne]` : field,
-      name: `?${field}: ${one.name}`,
-      query: one.query,
+      field: testCase.name === "an operator" ? `${field}[$ne]` : field,
+      name: `?${field}: ${testCase.name}`,
+      query: testCase.query,
     }));
   });
   return [
@@ -149,7 +157,10 @@ function queryCases(route: Route): Case[] {
 
 const takesBody = ({ method, upload }: Route): boolean =>
   method !== "GET" && method !== "DELETE" && !upload;
-/** A webhook's JSON is one text, as it was signed. */
+/**
+ * Returns whether the body's fields are validated. They aren't for an incoming webhook, whose JSON is kept as one
+ * string so that its signature can be checked.
+ */
 const takesFields = (route: Route): boolean =>
   takesBody(route) && !route.textBody?.types.includes("application/json");
 const cases = routes.flatMap((route) => [
@@ -160,10 +171,10 @@ const cases = routes.flatMap((route) => [
 const { rest, admin } = await setUp(openProduct);
 
 describe("every field of every route", () => {
-  /** A path whose parameters are well-formed. */
-  const pathOf = ({ path, def }: Route): string =>
+  /** Returns the route's path with well-formed values for its parameters. */
+  const buildPath = ({ path, def }: Route): string =>
     path.replace(/\{(\w+)\}/g, (_, name: string) => {
-      const { enum: words, format } = main(
+      const { enum: words, format } = getNonNullSchema(
         (def.params.properties as Record<string, Field>)[name] as Field,
       );
       return format === "uuid" ? newId() : words ? String(words[0]) : "tickets:1";
@@ -173,10 +184,10 @@ describe("every field of every route", () => {
       .as(admin)
       .call(
         route.method,
-        pathOf(route) + (query ? `?${query}` : ""),
-        contentOf(route, body),
+        buildPath(route) + (query ? `?${query}` : ""),
+        buildBody(route, body),
       );
-  const contentOf = (route: Route, body: object | undefined) =>
+  const buildBody = (route: Route, body: object | undefined) =>
     route.upload ? PNG : takesBody(route) ? (body ?? {}) : undefined;
 
   it("is tried in hundreds of ways", () => {
@@ -188,19 +199,19 @@ describe("every field of every route", () => {
   it.each(routes.map((route) => [`${route.method} ${route.path}`, route] as const))(
     "%s",
     async (_, route) => {
-      for (const one of cases.filter((each) => each.route === route)) {
-        const { status, body } = await send(one);
+      for (const testCase of cases.filter((candidate) => candidate.route === route)) {
+        const { status, body } = await send(testCase);
         const named = (body?.errors ?? []).some(
           ({ path }: { path: string }) =>
-            path === `/${one.field}` || path.startsWith(`/${one.field}/`),
+            path === `/${testCase.field}` || path.startsWith(`/${testCase.field}/`),
         );
-        expect([one.name, status, body?.code, named]).toEqual([
-          one.name,
+        expect([testCase.name, status, body?.code, named]).toEqual([
+          testCase.name,
           422,
           "INVALID_INPUT",
           true,
         ]);
-        // No regular expression is shown to people.
+        // The error messages must not show a regular expression to the user.
         expect(body.detail + JSON.stringify(body.errors)).not.toMatch(
           /pattern|\(\?|\[\^|match format/,
         );

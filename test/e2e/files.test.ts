@@ -1,4 +1,7 @@
-/** Files of posts, comments, messages and tickets, by REST: who sees them, links, parts, deletion. */
+/**
+ * Tests files of posts, comments, messages and tickets through the REST API: visibility, links, range requests and
+ * deletion.
+ */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import type { Body, Person } from "../../proof/world/product.ts";

@@ -1,4 +1,4 @@
-/** Floods, copies and silenced members, by REST. */
+/** Tests spam protection through the REST API: posting limits, duplicate texts and silenced members. */
 import { describe, expect, it } from "@jest/globals";
 import type { Answer, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -6,7 +6,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
-  // Limits are off in other tests.
+  // Sets the rate limits, because other tests run with all limits turned off.
   const { rest, admin, buildingId, unitId, manager } = await openHouse(
     defer,
     {

@@ -1,4 +1,7 @@
-/** When a building's tickets are due: hours by weekday, public holidays, own targets, and who hears of what is late. */
+/**
+ * Tests when tickets are due: service hours by weekday, public holidays, custom targets, and escalation of overdue
+ * tickets.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
 import {
@@ -11,7 +14,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR_MS = 3_600_000;
 /** The tests begin on the day before Good Friday at 15:00 in Berlin, three hours before closing. */
-const BEGIN = Date.parse("2027-03-25T14:00:00Z");
+const START_TIME = Date.parse("2027-03-25T14:00:00Z");
 
 const clock = testClock();
 
@@ -19,13 +22,13 @@ const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    clock.jump(BEGIN - Date.now());
+    clock.jump(START_TIME - Date.now());
     const { rest } = await startProduct(world, { clock, services: ["tickets"] });
     const admin = await rest.admin();
     const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
     const resident = await rest.newPerson(admin, "Ann");
     await rest.moveIn(resident, manager, unitId);
-    await clock.setAhead(BEGIN - Date.now());
+    await clock.setAhead(START_TIME - Date.now());
     return { rest, admin, manager, resident, buildingId, unitId };
   },
 );
@@ -41,9 +44,9 @@ describe("the hours of a building", () => {
       )
     ).body;
   };
-  const set = (changes: object) =>
+  const updateServiceHours = (changes: object) =>
     rest.as(manager).patch(`/buildings/${buildingId}/service`, changes);
-  /** Compares only the hour, because some minutes have passed since BEGIN. */
+  /** Waits until the ticket is due in the given hour. Minutes are ignored, because some have passed since START_TIME. */
   const becomesDue = (id: string, hour: string) =>
     rest.whenSettled(
       async () =>
@@ -60,7 +63,7 @@ describe("the hours of a building", () => {
     expect(dueAt).toMatch(/^2027-03-26T08/);
     const { body: service } = await rest.ok(
       200,
-      set({ holidays: { country: "DE", region: "BY" } }),
+      updateServiceHours({ holidays: { country: "DE", region: "BY" } }),
     );
     expect(service.closedDays.slice(0, 2)).toEqual([
       { date: "2027-03-26", name: "Karfreitag" },
@@ -70,19 +73,23 @@ describe("the hours of a building", () => {
     const weekdays = { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" };
     await rest.ok(
       200,
-      set({ week: [weekdays, { days: [6], from: "09:00", to: "13:00" }] }),
+      updateServiceHours({ week: [weekdays, { days: [6], from: "09:00", to: "13:00" }] }),
     );
     await becomesDue(id, "2027-03-27T09");
     await rest.ok(
       200,
-      set({ days: [{ date: "2020-03-27", yearly: true, hours: [], note: "Cleaning" }] }),
+      updateServiceHours({
+        days: [{ date: "2020-03-27", yearly: true, hours: [], note: "Cleaning" }],
+      }),
     );
     await becomesDue(id, "2027-03-30T07");
     expect((await report()).dueAt).toMatch(/^2027-03-30T07/);
     const target = { first_response: 1, solution: 2 };
     await rest.ok(
       200,
-      set({ targets: { urgent: target, high: target, normal: target, low: target } }),
+      updateServiceHours({
+        targets: { urgent: target, high: target, normal: target, low: target },
+      }),
     );
     await becomesDue(id, "2027-03-25T16");
     const { items } = (await rest.as(resident).get(`/tickets/${id}/history`)).body;
@@ -93,7 +100,10 @@ describe("the hours of a building", () => {
   });
 
   it("of the building itself count where the desk has set none", async () => {
-    await rest.ok(200, set({ holidays: null, week: null, days: [], targets: null }));
+    await rest.ok(
+      200,
+      updateServiceHours({ holidays: null, week: null, days: [], targets: null }),
+    );
     const { id, dueAt } = await report();
     expect(dueAt).toMatch(/^2027-03-26T08/);
     const businessHours = { days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" };
@@ -107,16 +117,20 @@ describe("the hours of a building", () => {
   it("are refused where they make no sense", async () => {
     const tuesday = (from: string, to: string) => ({ days: [2], from, to });
     expect(
-      await set({ week: [tuesday("08:00", "12:00"), tuesday("11:00", "13:00")] }),
+      await updateServiceHours({
+        week: [tuesday("08:00", "12:00"), tuesday("11:00", "13:00")],
+      }),
     ).toMatchObject({
       status: 422,
       body: { code: "HOURS_WRONG", errors: [{ path: "/week" }] },
     });
-    expect(await set({ holidays: { country: "XX" } })).toMatchObject({
+    expect(await updateServiceHours({ holidays: { country: "XX" } })).toMatchObject({
       status: 422,
       body: { code: "HOLIDAYS_UNKNOWN", errors: [{ path: "/holidays/country" }] },
     });
-    expect(await set({ holidays: { country: "DE", region: "ZZ" } })).toMatchObject({
+    expect(
+      await updateServiceHours({ holidays: { country: "DE", region: "ZZ" } }),
+    ).toMatchObject({
       status: 422,
       body: { errors: [{ path: "/holidays/region" }] },
     });
@@ -132,10 +146,10 @@ describe("the hours of a building", () => {
       { afterHours: 0, to: "manager" },
       { afterHours: 12, to: "admin" },
     ];
-    await rest.ok(200, set({ escalation: levels }));
+    await rest.ok(200, updateServiceHours({ escalation: levels }));
     const late = await report();
     await becomesDue(late.id, "2027-03-26T08");
-    const heard = async (person: Person, id: string): Promise<number> => {
+    const countOverdueAlerts = async (person: Person, id: string): Promise<number> => {
       const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
       return items.filter(
         (one: Body) => one.template === "ticket_overdue" && one.subject?.id === id,
@@ -144,19 +158,19 @@ describe("the hours of a building", () => {
     await clock.setAhead(Date.parse("2027-03-26T09:30:00Z") - Date.now());
     await login();
     await rest.settled();
-    expect(await heard(manager, late.id)).toBe(2);
-    expect(await heard(admin, late.id)).toBe(0);
+    expect(await countOverdueAlerts(manager, late.id)).toBe(2);
+    expect(await countOverdueAlerts(admin, late.id)).toBe(0);
     const solved = await report();
     for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Done." }])
       await rest.ok(
         200,
         rest.as(manager).post(`/tickets/${solved.id}/transitions`, step),
       );
-    // Twelve open hours after Friday morning: Monday, in Berlin's summer time.
+    // Twelve service hours after Friday morning is Monday morning, when Berlin is on summer time.
     await clock.setAhead(Date.parse("2027-03-29T08:30:00Z") - Date.now() + HOUR_MS);
     await login();
     await rest.settled();
-    expect(await heard(admin, late.id)).toBeGreaterThan(0);
-    expect(await heard(manager, solved.id)).toBe(0);
+    expect(await countOverdueAlerts(admin, late.id)).toBeGreaterThan(0);
+    expect(await countOverdueAlerts(manager, solved.id)).toBe(0);
   });
 });

@@ -1,3 +1,4 @@
+/** Tests the manager's list of a building's units with their residents and contacts. */
 import { describe, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -20,17 +21,17 @@ const { rest, manager, building } = await setUp(async (defer) => {
   return { rest, manager, building };
 });
 
-const read = async (query = ""): Promise<Body> =>
+const listPeople = async (query = ""): Promise<Body> =>
   (await rest.ok(200, manager.get(`${building}/people?${query}`))).body;
-const namesOf = ({ items }: Body): string[] =>
+const toUnitNames = ({ items }: Body): string[] =>
   items.map(({ unitName }: Body) => unitName);
 
 describe("the units of a building with their people", () => {
   it("come in the order of their numbers, page by page", async () => {
-    const first = await read("limit=3");
-    expect(namesOf(first)).toEqual(["A1", "W 1", "W 2"]);
-    const second = await read(`limit=3&cursor=${first.nextCursor}`);
-    expect([namesOf(second), second.nextCursor]).toEqual([["W 3", "W 10"], null]);
+    const first = await listPeople("limit=3");
+    expect(toUnitNames(first)).toEqual(["A1", "W 1", "W 2"]);
+    const second = await listPeople(`limit=3&cursor=${first.nextCursor}`);
+    expect([toUnitNames(second), second.nextCursor]).toEqual([["W 3", "W 10"], null]);
     await rest.ok(422, manager.get(`${building}/people?cursor=abc`));
   });
 
@@ -40,7 +41,7 @@ describe("the units of a building with their people", () => {
     ["roth@", ["W 10"]],
     ["zoe", ["A1"]],
   ])("are found by %s", async (q, names) => {
-    expect(namesOf(await read(`q=${encodeURIComponent(q)}`))).toEqual(names);
+    expect(toUnitNames(await listPeople(`q=${encodeURIComponent(q)}`))).toEqual(names);
   });
 
   it("tell who has joined, and nobody who has moved out is invited", async () => {
@@ -52,10 +53,10 @@ describe("the units of a building with their people", () => {
       toInvite: 1,
       withoutEmail: 1,
     };
-    expect((await read()).totals).toEqual(totals);
+    expect((await listPeople()).totals).toEqual(totals);
     const { body } = await rest.ok(200, manager.post(`${building}/invitations`, {}));
     expect(body).toEqual({ invited: 1, left: 0 });
-    const after = await read();
+    const after = await listPeople();
     expect(after.totals).toEqual({ ...totals, invited: 1, toInvite: 0 });
     expect(
       after.items.map(({ people }: Body) => people.map(({ status }: Body) => status)),

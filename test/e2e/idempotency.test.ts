@@ -1,4 +1,4 @@
-/** `Idempotency-Key`, by REST: a command is done once, whoever repeats it and whenever. */
+/** Tests the `Idempotency-Key` header through the REST API: a repeated command runs only once. */
 import { describe, expect, it } from "@jest/globals";
 import type { ResponseDoc } from "../../mixins/idempotency/answer.ts";
 import type { Person } from "../../proof/world/product.ts";
@@ -23,7 +23,7 @@ describe("a POST with an Idempotency-Key", () => {
     title,
     description: "It drips.",
   });
-  const raw = (person: Person, path: string, key: string, body: unknown) =>
+  const postWithKey = (person: Person, path: string, key: string, body: unknown) =>
     fetch(`${rest.url}/api/v1${path}`, {
       method: "POST",
       headers: {
@@ -35,8 +35,8 @@ describe("a POST with an Idempotency-Key", () => {
     });
 
   it("gets the same bytes again, says so, and does nothing twice", async () => {
-    const first = await raw(resident, "/tickets", "k-same", ticket());
-    const again = await raw(resident, "/tickets", "k-same", ticket());
+    const first = await postWithKey(resident, "/tickets", "k-same", ticket());
+    const again = await postWithKey(resident, "/tickets", "k-same", ticket());
     expect([first.status, again.status]).toEqual([201, 201]);
     expect(await again.text()).toBe(await first.text());
     for (const name of ["location", "etag"])
@@ -54,22 +54,27 @@ describe("a POST with an Idempotency-Key", () => {
   it("the order of the body's fields does not matter; another body is refused with 422", async () => {
     const reordered = Object.fromEntries(Object.entries(ticket()).reverse());
     expect(
-      (await raw(resident, "/tickets", "k-same", reordered)).headers.get(
+      (await postWithKey(resident, "/tickets", "k-same", reordered)).headers.get(
         "idempotency-replayed",
       ),
     ).toBe("true");
-    const other = await raw(resident, "/tickets", "k-same", ticket("Another thing"));
+    const other = await postWithKey(
+      resident,
+      "/tickets",
+      "k-same",
+      ticket("Another thing"),
+    );
     expect(other.status).toBe(422);
     expect(await other.json()).toMatchObject({ code: "IDEMPOTENCY_KEY_REUSED" });
   });
 
   it("belongs to its caller and its action", async () => {
     expect(
-      (await raw(manager, "/tickets", "k-same", ticket())).headers.get(
+      (await postWithKey(manager, "/tickets", "k-same", ticket())).headers.get(
         "idempotency-replayed",
       ),
     ).toBeNull();
-    const unit = await raw(manager, `/buildings/${buildingId}/units`, "k-same", {
+    const unit = await postWithKey(manager, `/buildings/${buildingId}/units`, "k-same", {
       name: "B2",
       floor: 2,
     });
@@ -79,7 +84,7 @@ describe("a POST with an Idempotency-Key", () => {
   it("runs once when ten come at the same time: the others wait their turn with 409 or get the stored answer", async () => {
     const body = ticket("Ten at once");
     const answers = await Promise.all(
-      Array.from({ length: 10 }, () => raw(resident, "/tickets", "k-ten", body)),
+      Array.from({ length: 10 }, () => postWithKey(resident, "/tickets", "k-ten", body)),
     );
     const statuses = answers.map((answer) => answer.status);
     expect(statuses.filter((status) => status !== 201 && status !== 409)).toEqual([]);
@@ -93,19 +98,19 @@ describe("a POST with an Idempotency-Key", () => {
         .collection("tickets")
         .countDocuments({ title: "Ten at once" }),
     ).toBe(1);
-    expect((await raw(resident, "/tickets", "k-ten", body)).status).toBe(201);
+    expect((await postWithKey(resident, "/tickets", "k-ten", body)).status).toBe(201);
   });
 
   it("a refused command is not remembered: the key may be used again", async () => {
     const path = `/units/${unitId}/codes`;
-    expect((await raw(resident, path, "k-refused", {})).status).toBeGreaterThanOrEqual(
-      403,
-    );
+    expect(
+      (await postWithKey(resident, path, "k-refused", {})).status,
+    ).toBeGreaterThanOrEqual(403);
     const ghost = { ...ticket("Later"), unitId: "01890000-0000-7000-8000-000000000000" };
-    expect((await raw(resident, "/tickets", "k-ghost", ghost)).status).toBe(404);
-    expect((await raw(resident, "/tickets", "k-ghost", ticket("Later"))).status).toBe(
-      201,
-    );
+    expect((await postWithKey(resident, "/tickets", "k-ghost", ghost)).status).toBe(404);
+    expect(
+      (await postWithKey(resident, "/tickets", "k-ghost", ticket("Later"))).status,
+    ).toBe(201);
   });
 
   it("every keyed POST answers its repeat like its first", async () => {
@@ -128,8 +133,8 @@ describe("a POST with an Idempotency-Key", () => {
       [resident, "/notifications/read-all", {}],
     ];
     for (const [person, path, sent] of commands) {
-      const first = await raw(person, path, "k-each", sent);
-      const again = await raw(person, path, "k-each", sent);
+      const first = await postWithKey(person, path, "k-each", sent);
+      const again = await postWithKey(person, path, "k-each", sent);
       expect([path, first.status]).toEqual([path, expect.any(Number)]);
       expect(first.status).toBeLessThan(300);
       expect([path, again.status, await again.text()]).toEqual([
@@ -141,71 +146,72 @@ describe("a POST with an Idempotency-Key", () => {
   });
 
   const SHOWN_ONCE = [409, "IDEMPOTENCY_ANSWER_SHOWN_ONCE"];
-  const refusalOf = async (answer: Response) => [
+  const readError = async (answer: Response) => [
     answer.status,
     ((await answer.json()) as { code: string }).code,
   ];
-  const codesMade = () => database("residency").collection("codes").countDocuments({});
-  const keptBy = (service: string) =>
+  const countCodes = () => database("residency").collection("codes").countDocuments({});
+  const loadStoredResponses = (service: string) =>
     database(service).collection<ResponseDoc>("idempotency").find().toArray();
 
   it("makes one access code, which is neither kept nor shown again", async () => {
-    const before = await codesMade();
-    const make = (body = {}) => raw(manager, `/units/${unitId}/codes`, "k-secret", body);
-    const rivals = await Promise.all([make(), make(), make()]);
-    expect(rivals.map(({ status }) => status).sort()).toEqual([201, 409, 409]);
-    const made = rivals.find(({ ok }) => ok) as Response;
+    const before = await countCodes();
+    const make = (body = {}) =>
+      postWithKey(manager, `/units/${unitId}/codes`, "k-secret", body);
+    const responses = await Promise.all([make(), make(), make()]);
+    expect(responses.map(({ status }) => status).sort()).toEqual([201, 409, 409]);
+    const made = responses.find(({ ok }) => ok) as Response;
     const { code } = (await made.json()) as { code: string };
-    expect(await refusalOf(await make())).toEqual(SHOWN_ONCE);
-    expect(await refusalOf(await make({ maxUses: 2 }))).toEqual([
+    expect(await readError(await make())).toEqual(SHOWN_ONCE);
+    expect(await readError(await make({ maxUses: 2 }))).toEqual([
       422,
       "IDEMPOTENCY_KEY_REUSED",
     ]);
-    expect(await codesMade()).toBe(before + 1);
-    expect(JSON.stringify(await keptBy("residency"))).not.toContain(code);
+    expect(await countCodes()).toBe(before + 1);
+    expect(JSON.stringify(await loadStoredResponses("residency"))).not.toContain(code);
   });
 
   it("gives the address of a calendar feed again, and keeps it only encrypted", async () => {
     const make = async () => {
-      const answer = await raw(resident, "/calendar-feeds", "k-feed", {});
+      const answer = await postWithKey(resident, "/calendar-feeds", "k-feed", {});
       return { status: answer.status, text: await answer.text() };
     };
     const first = await make();
     expect(first.status).toBe(201);
     expect(await make()).toEqual(first);
     const token = /[\w-]{20,}/.exec(new URL(JSON.parse(first.text).url).pathname)?.[0];
-    const kept = await keptBy("booking");
+    const kept = await loadStoredResponses("booking");
     expect(kept).toHaveLength(1);
     expect(JSON.stringify(kept)).not.toContain(token as string);
   });
 
   it("prints one sheet of codes", async () => {
-    const before = await codesMade();
+    const before = await countCodes();
     const print = () =>
-      raw(manager, `/buildings/${buildingId}/code-sheet`, "k-sheet", {
+      postWithKey(manager, `/buildings/${buildingId}/code-sheet`, "k-sheet", {
         unitIds: [unitId],
       });
     expect(await (await print()).text()).toMatch(/^%PDF/);
-    expect(await refusalOf(await print())).toEqual(SHOWN_ONCE);
-    expect(await codesMade()).toBe(before + 1);
+    expect(await readError(await print())).toEqual(SHOWN_ONCE);
+    expect(await countCodes()).toBe(before + 1);
   });
 
   it("makes one secret of a second factor, and keeps nothing that depends on the password", async () => {
     const begin = (currentPassword: string) =>
-      raw(resident, "/users/me/second-factor", "k-factor", { currentPassword });
+      postWithKey(resident, "/users/me/second-factor", "k-factor", { currentPassword });
     const { secret } = (await (await begin(resident.password)).json()) as {
       secret: string;
     };
-    expect(await refusalOf(await begin(resident.password))).toEqual(SHOWN_ONCE);
-    expect(await refusalOf(await begin("another password"))).toEqual(SHOWN_ONCE);
+    expect(await readError(await begin(resident.password))).toEqual(SHOWN_ONCE);
+    expect(await readError(await begin("another password"))).toEqual(SHOWN_ONCE);
     expect(secret).toMatch(/^\w+$/);
-    expect(JSON.stringify(await keptBy("iam"))).not.toContain(secret);
+    expect(JSON.stringify(await loadStoredResponses("iam"))).not.toContain(secret);
   });
 
   it("also a command that writes nothing is done once", async () => {
     const question = { buildingId, question: "Who has the key of the attic?" };
-    const first = await raw(resident, "/ai/questions", "k-question", question);
-    const again = await raw(resident, "/ai/questions", "k-question", question);
+    const first = await postWithKey(resident, "/ai/questions", "k-question", question);
+    const again = await postWithKey(resident, "/ai/questions", "k-question", question);
     expect([first.status, again.headers.get("idempotency-replayed")]).toEqual([
       200,
       "true",
@@ -216,7 +222,10 @@ describe("a POST with an Idempotency-Key", () => {
   it("whose answer named somebody who has left is not done again", async () => {
     const guest = await rest.newPerson(admin, "Guest");
     const grant = () =>
-      raw(admin, `/users/${guest.id}/roles`, "k-left", { role: "staff", buildingId });
+      postWithKey(admin, `/users/${guest.id}/roles`, "k-left", {
+        role: "staff",
+        buildingId,
+      });
     expect((await grant()).status).toBe(200);
     const [email, password] = [guest.email, guest.password];
     await rest.ok(204, rest.as(await rest.login(email, password)).delete("/users/me"));
@@ -229,7 +238,7 @@ describe("a POST with an Idempotency-Key", () => {
 
   it("a malformed key is 422, and answers go after a day", async () => {
     for (const key of ["has space", "x".repeat(201)])
-      expect((await raw(resident, "/tickets", key, ticket())).status).toBe(422);
+      expect((await postWithKey(resident, "/tickets", key, ticket())).status).toBe(422);
     const indexes = await database("tickets")
       .collection<ResponseDoc>("idempotency")
       .indexes();

@@ -1,4 +1,7 @@
-/** API keys and webhooks over REST: what other programs may do, what they are told, and what ends that. */
+/**
+ * Tests webhooks and API keys through the REST API: what external applications receive and may do, and how their access
+ * ends.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import { newId } from "#backbone/basics";
@@ -32,21 +35,21 @@ describe("other programs", () => {
     };
     return (await rest.ok(201, house.as("residentA").post("/tickets", ticket))).body;
   };
-  const hook = async (
+  const createEndpoint = async (
     as = house.as("managerA"),
     eventTypes = ["ticket.created"],
   ): Promise<Body> => {
     const asked = { url: receiver.url, buildingIds: [house.buildingId], eventTypes };
     return (await rest.ok(201, as.post("/webhook-endpoints", asked))).body;
   };
-  const arrival = (of: string): Promise<Received> =>
+  const waitForWebhook = (of: string): Promise<Received> =>
     rest.whenSettled(
       async () => receiver.received.findLast(({ body }) => body.includes(of)),
       `a webhook of ${of}`,
     );
   const endpoint = async (id: string): Promise<Body> =>
     (await rest.ok(200, house.as("managerA").get(`/webhook-endpoints/${id}`))).body;
-  const isDisabled = (id: string, because: string) =>
+  const waitUntilDisabled = (id: string, because: string) =>
     waitFor(async () => (await endpoint(id)).disabledBecause === because, {
       message: `an endpoint that is ${because}`,
     });
@@ -63,11 +66,11 @@ describe("other programs", () => {
 
   describe("by a webhook", () => {
     it("get the events that they have asked for, signed, and show the secret once", async () => {
-      const { id, secret } = await hook();
+      const { id, secret } = await createEndpoint();
       const { id: ticketId } = await report();
-      const { headers, body } = await arrival(ticketId);
-      const told = new Webhook(secret).verify(body, headers as Record<string, string>);
-      expect(told).toMatchObject({
+      const { headers, body } = await waitForWebhook(ticketId);
+      const payload = new Webhook(secret).verify(body, headers as Record<string, string>);
+      expect(payload).toMatchObject({
         type: "ticket.created",
         data: { ticketId, buildingId: house.buildingId },
       });
@@ -81,14 +84,14 @@ describe("other programs", () => {
     });
 
     it("go on with the old secret while a new one is taken over", async () => {
-      const { id, secret } = await hook();
+      const { id, secret } = await createEndpoint();
       const { body: next } = await rest.ok(
         200,
         house.as("managerA").post(`/webhook-endpoints/${id}/secret`),
       );
       expect(next).toMatchObject({ id, version: 2 });
       expect(next.secret).not.toBe(secret);
-      const { headers, body } = await arrival((await report()).id);
+      const { headers, body } = await waitForWebhook((await report()).id);
       for (const one of [secret, next.secret])
         expect(() =>
           new Webhook(one).verify(body, headers as Record<string, string>),
@@ -98,7 +101,7 @@ describe("other programs", () => {
 
     it("are tried again after a failure; a manager sends it at once, under the same id", async () => {
       receiver.status = 500;
-      const { id } = await hook();
+      const { id } = await createEndpoint();
       const { id: ticketId } = await report();
       const failed = await lastDelivery(id, ({ tries }) => tries.length > 0);
       expect(failed).toMatchObject({ status: "waiting", tries: [{ answer: 500 }] });
@@ -116,14 +119,14 @@ describe("other programs", () => {
 
     it("are told nothing more once they have answered 410, until somebody switches them on", async () => {
       receiver.status = 410;
-      const { id } = await hook();
+      const { id } = await createEndpoint();
       await report();
-      await isDisabled(id, "gone");
-      const isTold = async () =>
+      await waitUntilDisabled(id, "gone");
+      const isNotified = async () =>
         (await house.as("managerA").get("/notifications")).body.items.some(
           ({ subject }: Body) => subject?.id === id,
         );
-      await rest.whenSettled(isTold, "its owner to be told");
+      await rest.whenSettled(isNotified, "its owner to be told");
       receiver.status = 204;
       const delivery = await lastDelivery(id, () => true);
       const refused = await house
@@ -138,23 +141,26 @@ describe("other programs", () => {
         house.as("managerA").patch(`/webhook-endpoints/${id}`, { status: "active" }),
       );
       const { id: ticketId } = await report();
-      await arrival(ticketId);
+      await waitForWebhook(ticketId);
       await rest.ok(204, house.as("managerA").delete(`/webhook-endpoints/${id}`));
     });
 
     it("end with the rights of who has set them up", async () => {
       const deputy = await house.another("managerA");
-      const { id } = await hook(rest.as(deputy));
+      const { id } = await createEndpoint(rest.as(deputy));
       const role = `/users/${deputy.id}/roles/manager?buildingId=${house.buildingId}`;
       await rest.ok(204, house.as("admin").delete(role));
       const { id: ticketId } = await report();
-      await isDisabled(id, "owner_not_manager");
+      await waitUntilDisabled(id, "owner_not_manager");
       expect(receiver.received.filter(({ body }) => body.includes(ticketId))).toEqual([]);
     });
   });
 
   describe("by an API key", () => {
-    const keyWith = async (scopes: string[], as = house.as("managerA")): Promise<Body> =>
+    const createKey = async (
+      scopes: string[],
+      as = house.as("managerA"),
+    ): Promise<Body> =>
       (
         await rest.ok(
           201,
@@ -167,7 +173,7 @@ describe("other programs", () => {
       ).body;
 
     it("do what its scopes allow, in its buildings, and nothing else", async () => {
-      const { key } = await keyWith(["tickets:read"]);
+      const { key } = await createKey(["tickets:read"]);
       const program = rest.as({ token: key });
       const { id } = await report();
       expect((await rest.ok(200, program.get(`/tickets/${id}`))).body.id).toBe(id);
@@ -188,7 +194,7 @@ describe("other programs", () => {
     });
 
     it("of an administrator are no administrators", async () => {
-      const { key } = await keyWith(["buildings:write"], house.as("admin"));
+      const { key } = await createKey(["buildings:write"], house.as("admin"));
       const made = {
         name: "Elm",
         address: "1 Elm Street",
@@ -201,7 +207,7 @@ describe("other programs", () => {
     });
 
     it("are nobody from the moment when it is revoked; a guessed secret is none", async () => {
-      const { id, key } = await keyWith(["tickets:read"]);
+      const { id, key } = await createKey(["tickets:read"]);
       const program = rest.as({ token: key });
       await rest.ok(200, program.get("/tickets"));
       const guess = await rest

@@ -1,4 +1,4 @@
-/** How a manager brings people in: by the list of contacts, and by invitations to residents and staff. */
+/** Tests how a manager brings people in: through the contact list, and by inviting residents and staff. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Answer } from "../../proof/world/product.ts";
@@ -21,13 +21,13 @@ describe("the list of contacts", () => {
     await rest.ok(201, entry("late@example.com"));
     const late = await rest.newPerson(admin, "Late");
     for (const person of [early, late]) {
-      const told = await rest.whenSettled(async () => {
+      const notification = await rest.whenSettled(async () => {
         const { items } = (await rest.as(person).get("/notifications")).body;
         return items.find(
           (one: { template: string }) => one.template === "residency_offered",
         );
       }, "news of the offer");
-      expect(told).toMatchObject({
+      expect(notification).toMatchObject({
         title: "Offer 1 in Lime is ready for you",
         subject: { type: "unit", id: unitId },
       });

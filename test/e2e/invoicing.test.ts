@@ -1,4 +1,6 @@
-/** Invoices by REST: of a paid booking and written by hand, who may see them, what can't be done to them. */
+/**
+ * Tests invoices through the REST API: automatic and manual invoices, visibility, payment, credit notes and reminders.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -281,7 +283,7 @@ describe("invoices", () => {
       "the invoice to be overdue",
     );
     await clock.advance(3 * 24 * HOUR);
-    // The reminder waits for the invoice of its fee.
+    // Advances another minute, because the reminder is delayed until the invoice for its fee exists.
     await clock.advance(61_000);
     const isReminder = ({ subject, text }: Body) =>
       subject.includes("Reminder") && text.includes(number);

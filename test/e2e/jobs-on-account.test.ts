@@ -1,4 +1,7 @@
-/** A manager orders the building's own repair: no card, no commission, and its cost counts once. */
+/**
+ * Tests jobs on account, which a manager orders for the building itself: there is no card payment and no commission,
+ * and the cost is booked only once.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -26,7 +29,7 @@ const read = async (path: string, person = manager): Promise<Body> => {
   return market.ok(200, rest.as(person).get(path));
 };
 
-async function offered(customer: Person, amount: number, more: object = {}) {
+async function acceptOfferOnAccount(customer: Person, amount: number, more: object = {}) {
   const { id } = await market.ok(
     201,
     market.request(customer, listing, { buildingId, ...more }),
@@ -40,12 +43,12 @@ async function offered(customer: Person, amount: number, more: object = {}) {
     .post(`/quotes/${id}/accept`, { offerVersion: 1, onAccount: true });
 }
 const order = async (amount: number, more?: object): Promise<string> =>
-  (await market.ok(200, offered(manager, amount, more))).jobId;
+  (await market.ok(200, acceptOfferOnAccount(manager, amount, more))).jobId;
 async function complete(jobId: string): Promise<void> {
   await market.ok(200, market.step(pat, jobId, "delivered"));
   await market.ok(200, market.step(manager, jobId, "completed"));
 }
-const billOf = async (jobId: string): Promise<Body> =>
+const findBill = async (jobId: string): Promise<Body> =>
   (await read(`${building}/job-bills`)).items.find(({ id }: Body) => id === jobId);
 
 async function balances(): Promise<Record<string, number>> {
@@ -54,8 +57,8 @@ async function balances(): Promise<Record<string, number>> {
     lines.map(({ account, balance }: Body) => [account.split(":")[0], balance]),
   );
 }
-/** @returns a function that tells which balances have moved since, and by how much */
-async function watch() {
+/** Returns a function that reports which balances have changed since this call, and by how much. */
+async function trackBalances() {
   const before = await balances();
   return async () =>
     Object.fromEntries(
@@ -66,8 +69,8 @@ async function watch() {
 }
 
 await market.ok(200, rest.as(manager).patch(`${building}/billing`, { iban: IBAN }));
-/** Imports a statement with a debit of today. */
-async function spend(amount: number, text: string, iban?: string): Promise<void> {
+/** Imports a bank statement with one outgoing payment, dated today. */
+async function importDebit(amount: number, text: string, iban?: string): Promise<void> {
   const day = toLocalDay(clock(), "Europe/Berlin");
   const more = iban ? payee(iban) : "";
   const debit = entry(-amount / 100, { day, payments: [payment({ text, more })] });
@@ -102,16 +105,16 @@ describe("a job on account", () => {
     });
     expect((await read(`/payments?subjectId=${job.quoteId}`)).items).toEqual([]);
     expect((await read(`/tickets/${ticket.id}`)).status).toBe("in_progress");
-    const told = async (person: Person): Promise<string[]> =>
+    const listTemplates = async (person: Person): Promise<string[]> =>
       (await read("/notifications?limit=100", person)).items.map(
         ({ template }: Body) => template,
       );
-    expect(await told(olga)).toContain("visit_booked");
-    expect(await told(pat)).toContain("job_booked");
-    expect(await told(pat)).not.toContain("quote_accepted");
+    expect(await listTemplates(olga)).toContain("visit_booked");
+    expect(await listTemplates(pat)).toContain("job_booked");
+    expect(await listTemplates(pat)).not.toContain("quote_accepted");
 
     await market.ok(200, market.step(pat, jobId, "cancelled", "I am ill."));
-    expect(await billOf(jobId)).toMatchObject({ status: "void", amount: 0 });
+    expect(await findBill(jobId)).toMatchObject({ status: "void", amount: 0 });
     expect(await balances()).toEqual({});
     const [cancelled] = (await read("/notifications")).items.filter(
       ({ subject }: Body) => subject?.id === jobId,
@@ -121,43 +124,45 @@ describe("a job on account", () => {
   });
 
   it("is for managers only", async () => {
-    expect(await code(offered(olga, 100))).toBe("403 ON_ACCOUNT_MANAGERS_ONLY");
+    expect(await code(acceptOfferOnAccount(olga, 100))).toBe(
+      "403 ON_ACCOUNT_MANAGERS_ONLY",
+    );
   });
 
   it("is settled by hand only once the statements can contain its payment", async () => {
-    const moved = await watch();
+    const moved = await trackBalances();
     const jobId = await order(9_000);
     await complete(jobId);
-    await spend(4_000, "First part");
+    await importDebit(4_000, "First part");
     await clock.advance(0);
     const settle = () => rest.as(manager).post(`/job-bills/${jobId}/settle`);
     expect(await code(settle())).toBe("409 BILL_NOT_DEBITED");
-    await spend(5_000, "Second part");
+    await importDebit(5_000, "Second part");
     expect((await market.ok(200, settle())).status).toBe("paid");
     expect(await code(settle())).toBe("409 BILL_NOT_OPEN");
     expect(await moved()).toEqual({ outgoing: 9_000, bank: -9_000 });
   });
 
   it("costs outgoing money when it is done, and no more when the bank shows its payment", async () => {
-    const moved = await watch();
+    const moved = await trackBalances();
     const jobId = await order(40_000);
     await complete(jobId);
     expect(await moved()).toEqual({ outgoing: 40_000, payable: -40_000 });
-    await spend(40_000, "Insurance");
-    const { status, reference } = await billOf(jobId);
+    await importDebit(40_000, "Insurance");
+    const { status, reference } = await findBill(jobId);
     expect(status).toBe("open");
-    await spend(40_000, `Invoice 17, ${reference.toLowerCase()}`);
+    await importDebit(40_000, `Invoice 17, ${reference.toLowerCase()}`);
     expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
-    expect((await billOf(jobId)).status).toBe("paid");
+    expect((await findBill(jobId)).status).toBe("paid");
 
     const [{ id }] = (await read(`${building}/statements`)).items;
     await market.ok(
       200,
       rest.as(manager).post(`/statements/${id}/withdraw`, { reason: "The wrong file." }),
     );
-    expect((await billOf(jobId)).status).toBe("open");
+    expect((await findBill(jobId)).status).toBe("open");
     expect(await moved()).toEqual({ outgoing: 80_000, bank: -40_000, payable: -40_000 });
-    await spend(40_000, reference);
+    await importDebit(40_000, reference);
     expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
   });
 
@@ -166,15 +171,15 @@ describe("a job on account", () => {
       200,
       rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: BOB }),
     );
-    const moved = await watch();
+    const moved = await trackBalances();
     const jobs = [await order(7_000), await order(7_000)];
-    await spend(7_000, "Advance", BOB);
+    await importDebit(7_000, "Advance", BOB);
     for (const jobId of jobs) await complete(jobId);
     expect(await moved()).toEqual({ outgoing: 14_000, payable: -7_000, bank: -7_000 });
   });
 
   it("costs nothing after a dispute that the building wins", async () => {
-    const moved = await watch();
+    const moved = await trackBalances();
     const jobId = await order(3_000);
     await complete(jobId);
     await market.ok(200, market.step(manager, jobId, "disputed", "It still drips."));

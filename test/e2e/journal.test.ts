@@ -1,4 +1,4 @@
-/** The journal: its days, what its lines say, and closed periods. */
+/** Tests the bookkeeping journal: the dates and contents of its lines, and closed periods. */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DAY_MS } from "#backbone/basics";
@@ -29,11 +29,11 @@ const building = `/buildings/${buildingId}`;
 
 const post = async (status: number, path: string, body?: object): Promise<Body> =>
   (await rest.ok(status, manager.post(path, body))).body;
-const exported = async (from: string, to: string): Promise<string> =>
+const exportJournal = async (from: string, to: string): Promise<string> =>
   (await rest.ok(200, manager.get(`${building}/journal.csv?from=${from}&to=${to}`))).body;
-const rowsOf = (csv: string): Record<string, string>[] =>
+const parseRows = (csv: string): Record<string, string>[] =>
   parse(csv, { columns: true, bom: true });
-async function owe(line: object = {}): Promise<Body> {
+async function issueInvoice(line: object = {}): Promise<Body> {
   const lines = [{ text: "Key", unitPrice: 5_000, ...line }];
   const { id } = await post(201, "/invoices", { buildingId, payerId: ann.id, lines });
   return post(200, `/invoices/${id}/issue`);
@@ -56,13 +56,13 @@ describe("the journal", () => {
     await manager.post(`/charge-runs/${run.id}/issue`);
     await rest.settled();
     const [fee] = (await manager.get(`/invoices?buildingId=${buildingId}`)).body.items;
-    const key = await owe({ taxRate: 1_900, taxCategory: "S" });
+    const key = await issueInvoice({ taxRate: 1_900, taxCategory: "S" });
     const note = await post(201, `/invoices/${fee.id}/credit-notes`, {
       amount: 100,
       reason: "Goodwill",
     });
 
-    const rows = rowsOf(await exported("2000-01-01", "2999-01-01"));
+    const rows = parseRows(await exportJournal("2000-01-01", "2999-01-01"));
     const owed = { name: "Ann", flat: unit.name, accountNumber: "1200", late: "" };
     expect(rows.filter(({ account }) => account === "receivable")).toMatchObject([
       { ...owed, what: "invoice.issued", document: fee.number },
@@ -73,16 +73,18 @@ describe("the journal", () => {
   });
 
   it("has money on the day on which it moved, and a closed month stays as it was", async () => {
-    const invoice = await owe();
+    const invoice = await issueInvoice();
     await payCash(invoice, "2025-01-31");
     const file = Buffer.from("Datum;Name;Text;Betrag\n30.01.2025;Carl;Thanks;7,00");
     await rest.ok(201, manager.call("POST", `${building}/statements?name=a.csv`, file));
     await rest.settled();
     const closed = await post(201, `${building}/periods`, { until: "2025-01-31" });
     expect(closed).toMatchObject({ from: null, until: "2025-01-31" });
-    const january = await exported("2025-01-01", "2025-01-31");
+    const january = await exportJournal("2025-01-01", "2025-01-31");
     expect(
-      rowsOf(january).filter(({ account }) => account === "bank" || account === "cash"),
+      parseRows(january).filter(
+        ({ account }) => account === "bank" || account === "cash",
+      ),
     ).toMatchObject([
       { day: "2025-01-30", debit: "7.00", name: "Carl", text: "Thanks" },
       {
@@ -113,10 +115,10 @@ describe("the journal", () => {
     await rest.ok(200, rest.as(ann).patch("/users/me", { displayName: "Ann Lee" }));
     await rest.settled();
 
-    expect(await exported("2025-01-01", "2025-01-31")).toBe(january);
+    expect(await exportJournal("2025-01-01", "2025-01-31")).toBe(january);
     expect(await balances()).toEqual(before);
     expect(
-      rowsOf(await exported("2025-02-01", "2025-02-28")).filter(
+      parseRows(await exportJournal("2025-02-01", "2025-02-28")).filter(
         ({ account }) => account === "cash",
       ),
     ).toMatchObject([

@@ -1,4 +1,4 @@
-/** The guide's example, by REST only: from the registration to the whole way of the event. */
+/** Tests the guide's example through the REST API, from registration to a closed ticket and the expiry of old data. */
 import { describe, expect, it } from "@jest/globals";
 import { hasOutbox } from "#backbone/contracts";
 import { OUTBOX } from "#backbone/operations";
@@ -39,7 +39,8 @@ describe("one ticket on its way through the house", () => {
       return body.items;
     };
     const all = await ask();
-    // The record of processing, docs/operators/privacy.md, is made of what the contracts name.
+    // Every collection needs a description in its contract, because docs/operators/privacy.md is generated from those
+    // descriptions.
     expect(all.filter(({ what, collection }) => what === collection)).toEqual([]);
     expect(all.filter(({ goes, keptDays }) => goes > 0 && keptDays === 365)).toEqual([]);
     const shorter = await ask("?setting=NOTIFICATION_RETENTION_DAYS&days=1");
@@ -65,18 +66,22 @@ describe("one ticket on its way through the house", () => {
       "notifications/notifications": { settledAt: null },
     });
     const gone = all.filter((path) => !path.endsWith("/backbone.locks"));
-    // The relay deletes published events (test/integration/retention.test.ts).
-    const ofAll = Object.keys(BACKBONE_RETENTION).filter((name) => name !== OUTBOX);
+    // The outbox is left out, because the relay deletes its published events (see test/integration/retention.test.ts).
+    const commonCollections = Object.keys(BACKBONE_RETENTION).filter(
+      (name) => name !== OUTBOX,
+    );
     const named = contracts
       .filter((one) => one.processing ?? hasOutbox(one))
       .flatMap(({ service, processing }) =>
-        [...ofAll, ...Object.keys(processing?.expires ?? {})].map(
+        [...commonCollections, ...Object.keys(processing?.expires ?? {})].map(
           (name) => `${service}/${name}`,
         ),
       );
     expect(gone).toEqual([...named, "gateway/rate_limits"].sort());
     expect(gone.filter((path) => path.startsWith("billing/"))).toEqual(
-      [...ofAll, "webhook_refusals", "webhooks"].map((name) => `billing/${name}`).sort(),
+      [...commonCollections, "webhook_refusals", "webhooks"]
+        .map((name) => `billing/${name}`)
+        .sort(),
     );
   });
 });

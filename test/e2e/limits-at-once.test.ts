@@ -1,4 +1,4 @@
-/** Limits hold when there is room for one, and several requests arrive at once. */
+/** Tests that limits hold when several requests race for the last free place. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { WINDOWS } from "../../proof/world/market.ts";
@@ -9,7 +9,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const ORIGIN = "https://app.example.com";
-const AT_ONCE = 5;
+const CONCURRENT_REQUESTS = 5;
 
 const { clock, world, rest, admin, buildingId, unitId, manager, ann, providerId } =
   await setUp(async (defer) => {
@@ -34,20 +34,25 @@ const { clock, world, rest, admin, buildingId, unitId, manager, ann, providerId 
     return { ...house, ann, providerId: id as string };
   });
 
-const several = <T>(make: (index: number) => Promise<T>, count = AT_ONCE) =>
-  Promise.all(Array.from({ length: count }, (_, index) => make(index)));
+const runConcurrently = <T>(
+  make: (index: number) => Promise<T>,
+  count = CONCURRENT_REQUESTS,
+) => Promise.all(Array.from({ length: count }, (_, index) => make(index)));
 const upload = (path: string, by = ann) => rest.as(by).call("POST", path, PNG);
 const created = async (answer: Promise<Answer>): Promise<string> =>
   (await rest.ok(201, answer)).body.id;
 
 async function expectOneWinner(send: (index: number) => Promise<Answer>, code: string) {
-  const outcomes = (await several(send)).map(({ status, body }) =>
+  const outcomes = (await runConcurrently(send)).map(({ status, body }) =>
     status === 201 ? "created" : body.code,
   );
-  expect(outcomes.toSorted()).toEqual([...Array(AT_ONCE - 1).fill(code), "created"]);
+  expect(outcomes.toSorted()).toEqual([
+    ...Array(CONCURRENT_REQUESTS - 1).fill(code),
+    "created",
+  ]);
 }
 
-interface Limited {
+interface LimitCase {
   send: () => Promise<Answer>;
   stored: [service: string, collection: string];
   filter: object;
@@ -55,7 +60,7 @@ interface Limited {
   code: string;
   unique?: () => object;
 }
-async function expectLimit({ send, stored, filter, most, code, unique }: Limited) {
+async function expectLimit({ send, stored, filter, most, code, unique }: LimitCase) {
   await rest.ok(201, send());
   await copyUpTo(world, stored, filter, most - 1, unique);
   await expectOneWinner(send, code);
@@ -136,11 +141,11 @@ describe("simultaneous requests don't pass the limit of", () => {
 
   it("passkeys", async () => {
     const as = rest.as(ann);
-    const credentials = await several(async () => {
+    const credentials = await runConcurrently(async () => {
       const asked = { currentPassword: ann.password };
       const { body } = await rest.ok(200, as.post("/users/me/passkeys/options", asked));
       return new Authenticator("app.example.com", ORIGIN).create(body.options);
-    }, AT_ONCE + 1);
+    }, CONCURRENT_REQUESTS + 1);
     await expectLimit({
       send: () =>
         as.post("/users/me/passkeys", { name: "Phone", credential: credentials.pop() }),
@@ -155,12 +160,12 @@ describe("simultaneous requests don't pass the limit of", () => {
   it("claims that nobody has confirmed", async () => {
     const as = rest.as(await rest.newPerson(admin, "Newcomer"));
     const units = `/buildings/${buildingId}/units`;
-    const unitIds = await several(
+    const unitIds = await runConcurrently(
       (index) => created(rest.as(manager).post(units, { name: `B${index}` })),
-      4 + AT_ONCE,
+      4 + CONCURRENT_REQUESTS,
     );
     const claim = () => as.post("/residencies", { unitId: unitIds.pop() });
-    await several(() => rest.ok(201, claim()), 4);
+    await runConcurrently(() => rest.ok(201, claim()), 4);
     await expectOneWinner(claim, "TOO_MANY_CLAIMS");
   });
 
@@ -186,9 +191,9 @@ describe("simultaneous requests don't pass the limit of", () => {
     const subscribe = () =>
       created(as.post("/push-subscriptions", { ...endpoint(), keys }));
     await subscribe();
-    const stored: Limited["stored"] = ["notifications", "push_subscriptions"];
+    const stored: LimitCase["stored"] = ["notifications", "push_subscriptions"];
     await copyUpTo(world, stored, { userId: person.id }, 9, endpoint);
-    await several(subscribe);
+    await runConcurrently(subscribe);
     expect((await as.get("/push-subscriptions")).body.items).toHaveLength(10);
   });
 
@@ -198,7 +203,10 @@ describe("simultaneous requests don't pass the limit of", () => {
       headers: { authorization: `Bearer ${ann.token}` },
       signal: stop.signal,
     };
-    const streams = await several(() => fetch(`${rest.url}/api/v1/stream`, options), 14);
+    const streams = await runConcurrently(
+      () => fetch(`${rest.url}/api/v1/stream`, options),
+      14,
+    );
     stop.abort();
     expect(streams.map(({ status }) => status).toSorted()).toEqual([
       ...Array(10).fill(200),

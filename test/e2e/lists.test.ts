@@ -1,4 +1,4 @@
-/** Lists by cursor while things arrive, and two who decide the same thing at once. */
+/** Tests cursor pagination, syncing with `updatedSince`, and two concurrent decisions on one claim. */
 import { describe, expect, it } from "@jest/globals";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -63,7 +63,7 @@ describe("many at once", () => {
       status?: string;
       readAt?: string | null;
     };
-    const changed = async (path: string, since: string): Promise<Item[]> => {
+    const fetchChanges = async (path: string, since: string): Promise<Item[]> => {
       const found: Item[] = [];
       for (let cursor = ""; ; ) {
         const page = await rest.ok(
@@ -94,13 +94,13 @@ describe("many at once", () => {
       await rest.ok(200, as.patch(`/posts/${first}`, { title: "More plants" }));
       await rest.ok(204, rest.as(manager).delete(`/posts/${second}`));
       expect(
-        (await changed("/posts", since)).map(({ id, title }) => [id, title]),
+        (await fetchChanges("/posts", since)).map(({ id, title }) => [id, title]),
       ).toEqual([
         [first, "More plants"],
         [second, null],
       ]);
       expect(
-        (await changed("/posts", "2020-01-01T00:00:00Z")).map(({ id }) => id),
+        (await fetchChanges("/posts", "2020-01-01T00:00:00Z")).map(({ id }) => id),
       ).toEqual([old, first, second]);
       const other = await as.get(
         `/posts?updatedSince=${since}&cursor=${Buffer.from(first).toString("base64url")}`,
@@ -112,23 +112,24 @@ describe("many at once", () => {
     });
 
     it("notifications that were read on another device, residencies and bookings come too", async () => {
-      const [told] = (await rest.as(resident).get("/notifications?limit=1")).body.items;
+      const [notification] = (await rest.as(resident).get("/notifications?limit=1")).body
+        .items;
       const { body: read } = await rest.ok(
         200,
-        rest.as(resident).post(`/notifications/${told.id}/read`),
+        rest.as(resident).post(`/notifications/${notification.id}/read`),
       );
-      const news = await changed("/notifications", read.readAt);
+      const news = await fetchChanges("/notifications", read.readAt);
       expect(news.map(({ id, readAt }) => [id, readAt])).toContainEqual([
-        told.id,
+        notification.id,
         read.readAt,
       ]);
-      expect(await changed("/residencies", "2020-01-01T00:00:00Z")).toMatchObject([
+      expect(await fetchChanges("/residencies", "2020-01-01T00:00:00Z")).toMatchObject([
         { status: "verified" },
       ]);
       expect(
-        await changed("/residencies", new Date(Date.now() + 60_000).toISOString()),
+        await fetchChanges("/residencies", new Date(Date.now() + 60_000).toISOString()),
       ).toEqual([]);
-      expect(await changed("/bookings", "2020-01-01T00:00:00Z")).toEqual([]);
+      expect(await fetchChanges("/bookings", "2020-01-01T00:00:00Z")).toEqual([]);
     });
   });
 
@@ -155,7 +156,7 @@ describe("many at once", () => {
     expect(statuses).toEqual([200, 409]);
     const { body: now } = await rest.as(person).get(`/residencies/${claim.id}`);
     expect(now.status).toBe(answers[0]?.status === 200 ? "verified" : "rejected");
-    // Both have read the same version, so the loser is told that it is stale.
+    // A request whose If-Match has the claim's version from before the decision is rejected as stale.
     const stale = await rest
       .as(manager)
       .post(`/residencies/${claim.id}/verify`, {}, { "if-match": `"${claim.version}"` });

@@ -1,4 +1,4 @@
-/** Files that are read in a worker thread, and written and exported in pieces: no row is lost or doubled at a seam. */
+/** Tests imports and exports that are processed in chunks: no row is lost or duplicated at a chunk boundary. */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { CHUNK_SIZE } from "#backbone/basics";

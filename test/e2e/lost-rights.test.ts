@@ -1,4 +1,7 @@
-/** What somebody has set up or invited ends with the right by which they did it. */
+/**
+ * Tests that invitations, codes, keys and webhooks stop working when their creator loses the role that allowed creating
+ * them.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
@@ -22,7 +25,7 @@ const { clock, world, broker, rest, admin, buildingId, unitId, manager, receiver
 const house = `/buildings/${buildingId}`;
 const buildingIds = [buildingId];
 const inDays = (days: number): Date => new Date(clock().getTime() + days * DAY_MS);
-const made = async (
+const create = async (
   by: { token: string },
   path: string,
   body: object = {},
@@ -32,9 +35,9 @@ const read = async (path: string): Promise<Body> =>
 const newPerson = (name: string) =>
   rest.newPerson(admin, `${name}-${newId().slice(-12)}`);
 
-/** @returns the function that ends their time */
+/** Makes the person a deputy, and returns a function that ends their term. */
 async function deputise(person: Person, by = admin): Promise<() => Promise<void>> {
-  const { id } = await made(by, "/deputies", {
+  const { id } = await create(by, "/deputies", {
     userId: person.id,
     buildingIds,
     to: inDays(7),
@@ -46,41 +49,41 @@ async function deputise(person: Person, by = admin): Promise<() => Promise<void>
     await rest.renew(person);
   };
 }
-const tokenOf = async (id: string): Promise<string> =>
+const fetchInvitationToken = async (id: string): Promise<string> =>
   ((await broker.call("iam.invitationToken", { id })) as Body).token;
-const opens = async (token: string): Promise<boolean> =>
+const isInvitationValid = async (token: string): Promise<boolean> =>
   (await rest.post("/auth/show-invitation", { token })).status === 200;
 const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
-const inviteHome = async (by: Person, email: string): Promise<string> => {
-  await made(by, `/units/${unitId}/contacts`, { email, invite: true });
+const inviteResident = async (by: Person, email: string): Promise<string> => {
+  await create(by, `/units/${unitId}/contacts`, { email, invite: true });
   const contact = await db("residency").collection("contacts").findOne({ email });
-  return tokenOf(contact?.invitation.id);
+  return fetchInvitationToken(contact?.invitation.id);
 };
 const inviteStaff = async (by: Person, email: string): Promise<string> => {
   const asked = rest.as(by).post(`${house}/staff-invitations`, { email, role: "staff" });
-  return tokenOf((await rest.ok(201, asked)).body.id);
+  return fetchInvitationToken((await rest.ok(201, asked)).body.id);
 };
-const hook = async (by: { token: string }): Promise<string> => {
+const createEndpoint = async (by: { token: string }): Promise<string> => {
   const asked = { url: receiver.url, buildingIds, eventTypes: ["ticket.created"] };
-  return `/webhook-endpoints/${(await made(by, "/webhook-endpoints", asked)).id}`;
+  return `/webhook-endpoints/${(await create(by, "/webhook-endpoints", asked)).id}`;
 };
-const whyDisabled = async (...paths: string[]) =>
+const readDisabledReasons = async (...paths: string[]) =>
   Promise.all(paths.map(async (path) => (await read(path)).disabledBecause));
 const newKey = (by: Person, scope: string) =>
-  made(by, "/api-keys", { name: "Monitor", buildingIds, scopes: [scope] });
+  create(by, "/api-keys", { name: "Monitor", buildingIds, scopes: [scope] });
 
 const dora = await setUp(() => newPerson("Dora"));
 
 describe("the end of a deputy's time", () => {
   it("disables the endpoints whose URL or secret they have set, and no others", async () => {
     const [redirected, rotated, touched] = [
-      await hook(manager),
-      await hook(manager),
-      await hook(manager),
+      await createEndpoint(manager),
+      await createEndpoint(manager),
+      await createEndpoint(manager),
     ];
     const end = await deputise(dora);
     const as = rest.as(dora);
-    const own = await hook(dora);
+    const own = await createEndpoint(dora);
     await rest.ok(200, as.patch(redirected, { url: `${receiver.url}/dora` }));
     await rest.ok(200, rest.as(manager).post(`${redirected}/secret`));
     await rest.ok(200, as.post(`${rotated}/secret`));
@@ -89,7 +92,7 @@ describe("the end of a deputy's time", () => {
       as.patch(touched, { url: receiver.url, eventTypes: ["ticket.closed"] }),
     );
     await end();
-    expect(await whyDisabled(own, redirected, rotated, touched)).toEqual([
+    expect(await readDisabledReasons(own, redirected, rotated, touched)).toEqual([
       "owner_not_manager",
       "owner_not_manager",
       "secret_exposed",
@@ -111,19 +114,29 @@ describe("the end of a deputy's time", () => {
     const end = await deputise(dora);
     const tokens = [
       await inviteStaff(dora, "friend@example.com"),
-      await inviteHome(dora, "cousin@example.com"),
+      await inviteResident(dora, "cousin@example.com"),
       await inviteStaff(manager, "caretaker@example.com"),
-      await inviteHome(manager, "tenant@example.com"),
+      await inviteResident(manager, "tenant@example.com"),
     ];
-    expect(await Promise.all(tokens.map(opens))).toEqual([true, true, true, true]);
+    expect(await Promise.all(tokens.map(isInvitationValid))).toEqual([
+      true,
+      true,
+      true,
+      true,
+    ]);
     await end();
-    expect(await Promise.all(tokens.map(opens))).toEqual([false, false, true, true]);
+    expect(await Promise.all(tokens.map(isInvitationValid))).toEqual([
+      false,
+      false,
+      true,
+      true,
+    ]);
   });
 
   it("revokes their codes, and not the manager's", async () => {
     const end = await deputise(dora);
     const codes = `/units/${unitId}/codes`;
-    const [theirs, kept] = [await made(dora, codes), await made(manager, codes)];
+    const [theirs, kept] = [await create(dora, codes), await create(manager, codes)];
     await end();
     const as = rest.as(await newPerson("Ned"));
     expect((await as.post("/residencies", { code: theirs.code })).body.code).toBe(
@@ -136,8 +149,8 @@ describe("the end of a deputy's time", () => {
 
   it("keeps their entries of the contact list, which verify nobody until a manager invites", async () => {
     const end = await deputise(dora);
-    const { id: flat } = await made(manager, `${house}/units`, { name: "B1" });
-    const { id } = await made(dora, `/units/${flat}/contacts`, { email: dora.email });
+    const { id: flat } = await create(manager, `${house}/units`, { name: "B1" });
+    const { id } = await create(dora, `/units/${flat}/contacts`, { email: dora.email });
     await end();
     expect(await read(`/contacts/${id}`)).toMatchObject({
       email: dora.email,
@@ -145,10 +158,12 @@ describe("the end of a deputy's time", () => {
     });
     const as = rest.as(dora);
     expect((await as.get("/residencies/offers")).body.items).toEqual([]);
-    expect((await made(dora, "/residencies", { unitId: flat })).status).toBe("pending");
+    expect((await create(dora, "/residencies", { unitId: flat })).status).toBe("pending");
     const invited = await rest.as(manager).post(`/contacts/${id}/invite`);
     expect(invited.body.lapsed).toBe(false);
-    expect((await made(dora, "/residencies", { unitId: flat })).status).toBe("verified");
+    expect((await create(dora, "/residencies", { unitId: flat })).status).toBe(
+      "verified",
+    );
   });
 
   it("withdraws their scheduled announcements, and not the manager's", async () => {
@@ -161,8 +176,8 @@ describe("the end of a deputy's time", () => {
       publishAt: inDays(30),
     };
     const posts = [
-      await made(dora, "/posts", notice),
-      await made(manager, "/posts", notice),
+      await create(dora, "/posts", notice),
+      await create(manager, "/posts", notice),
     ];
     await end();
     const [theirs, kept] = await Promise.all(posts.map(({ id }) => read(`/posts/${id}`)));
@@ -195,13 +210,13 @@ it("a former administrator's deputies, invitations, codes and keys end", async (
   await rest.renew(ada);
   await deputise(deputy, ada);
   const token = await inviteStaff(ada, "helper@example.com");
-  const { id } = await made(ada, `/units/${unitId}/codes`);
+  const { id } = await create(ada, `/units/${unitId}/codes`);
   await newKey(ada, "tickets:read");
   await rest.ok(204, rest.as(admin).delete(`/users/${ada.id}/roles/admin`));
   await rest.settled();
   await rest.renew(ada, deputy);
   await rest.ok(403, rest.as(deputy).get(`${house}/staff`));
-  expect(await opens(token)).toBe(false);
+  expect(await isInvitationValid(token)).toBe(false);
   expect((await read(`/units/${unitId}/codes`)).items[0]).toMatchObject({
     id,
     revoked: true,
@@ -214,12 +229,12 @@ it("the codes and invitations of a deleted account end", async () => {
   await deputise(gina);
   const tokens = [
     await inviteStaff(gina, "gardener@example.com"),
-    await inviteHome(gina, "guest@example.com"),
+    await inviteResident(gina, "guest@example.com"),
   ];
-  const { id } = await made(gina, `/units/${unitId}/codes`);
+  const { id } = await create(gina, `/units/${unitId}/codes`);
   await rest.ok(204, rest.as(gina).delete("/users/me"));
   await rest.settled();
-  expect(await Promise.all(tokens.map(opens))).toEqual([false, false]);
+  expect(await Promise.all(tokens.map(isInvitationValid))).toEqual([false, false]);
   expect((await read(`/units/${unitId}/codes`)).items[0]).toMatchObject({
     id,
     revoked: true,
@@ -228,15 +243,18 @@ it("the codes and invitations of a deleted account end", async () => {
 
 it("an endpoint ends with the API key that has set it up, unless somebody has taken it over", async () => {
   const { id, key: token } = await newKey(manager, "webhook-endpoints:write");
-  const [left, taken] = [await hook({ token }), await hook({ token })];
+  const [left, taken] = [
+    await createEndpoint({ token }),
+    await createEndpoint({ token }),
+  ];
   await rest.ok(200, rest.as(manager).patch(taken, { status: "active" }));
   await rest.ok(204, rest.as(manager).delete(`/api-keys/${id}`));
-  expect(await whyDisabled(left, taken)).toEqual(["key_ended", null]);
+  expect(await readDisabledReasons(left, taken)).toEqual(["key_ended", null]);
 });
 
 it("an unused invitation does not bring back a resident who was removed", async () => {
   const ann = await newPerson("Ann");
-  const token = await inviteHome(manager, ann.email);
+  const token = await inviteResident(manager, ann.email);
   await rest.moveIn(ann, manager, unitId);
   const [{ id }] = (await rest.as(ann).get("/residencies")).body.items;
   await rest.ok(
@@ -259,7 +277,7 @@ it("an unused invitation does not bring back a caretaker who was appointed and d
     204,
     rest.as(admin).delete(`/users/${sam.id}/roles/manager?buildingId=${buildingId}`),
   );
-  expect(await opens(token)).toBe(false);
+  expect(await isInvitationValid(token)).toBe(false);
 });
 
 it("administrators can't reset their own second factor", async () => {
@@ -276,7 +294,7 @@ it("the migration deletes only the stored invitations whose author is no manager
     .collection("staff_invitations")
     .updateOne({ email: emails[0] }, { $set: { invitedBy: dora.id } });
   await deleteOrphanedInvitations(db("iam"));
-  expect(await Promise.all(tokens.map(opens))).toEqual([false, true]);
+  expect(await Promise.all(tokens.map(isInvitationValid))).toEqual([false, true]);
 });
 
 describe("an invitation to manage a building", () => {
@@ -293,7 +311,7 @@ describe("an invitation to manage a building", () => {
     await rest.ok(403, rest.as(manager).post(path, { email: mia.email, role: "staff" }));
     await rest.ok(
       200,
-      rest.post("/auth/accept-invitation", { token: await tokenOf(id) }),
+      rest.post("/auth/accept-invitation", { token: await fetchInvitationToken(id) }),
     );
     await end();
     await rest.ok(200, rest.as(mia).get(`${house}/people`));
@@ -306,13 +324,13 @@ describe("an invitation to manage a building", () => {
     await rest.renew(ada);
     const { id } = (await rest.ok(201, invite(ada, "next@example.com"))).body;
     await rest.ok(204, rest.as(admin).delete(`/users/${ada.id}/roles/admin`));
-    expect(await opens(await tokenOf(id))).toBe(false);
+    expect(await isInvitationValid(await fetchInvitationToken(id))).toBe(false);
   });
 });
 
 describe("the notifications of somebody who loses a role", () => {
   const report = (by: Person, title: string) =>
-    made(by, "/tickets", { unitId, category: "other", title, description: title });
+    create(by, "/tickets", { unitId, category: "other", title, description: title });
   async function readEverything(person: Person): Promise<string> {
     await rest.settled();
     await rest.renew(person);
@@ -339,7 +357,7 @@ describe("the notifications of somebody who loses a role", () => {
     await rest.moveIn(ben, manager, unitId);
     const end = await deputise(dora);
     await rest.settled();
-    const { id: resourceId } = await made(manager, `${house}/resources`, {
+    const { id: resourceId } = await create(manager, `${house}/resources`, {
       name: "Orangery",
       kind: "room",
       unit: "hour",
@@ -349,7 +367,13 @@ describe("the notifications of somebody who loses a role", () => {
     const [from, to] = [12, 13].map(
       (hour) => new Date(inDays(2).setUTCHours(hour, 0, 0, 0)),
     );
-    await made(ben, "/booking-series", { resourceId, from, to, every: "day", count: 2 });
+    await create(ben, "/booking-series", {
+      resourceId,
+      from,
+      to,
+      every: "day",
+      count: 2,
+    });
     expect(await readEverything(dora)).toContain("Orangery");
     await end();
     expect(await readEverything(dora)).not.toContain("Orangery");
@@ -373,9 +397,9 @@ describe("the notifications of somebody who loses a role", () => {
     const [dan, claimant] = [await newPerson("Dan"), await newPerson("Zebulon")];
     const end = await deputise(dan);
     await rest.settled();
-    await made(claimant, "/residencies", { unitId });
+    await create(claimant, "/residencies", { unitId });
     const audience = { type: "role", roles: ["manager"] };
-    await made(manager, "/posts", {
+    await create(manager, "/posts", {
       buildingId,
       audience,
       kind: "announcement",

@@ -1,4 +1,4 @@
-/** E-mails in a building's own name, and the page that shows all messages. */
+/** Tests the branding of e-mails, and the page that previews all e-mail templates. */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
@@ -30,7 +30,7 @@ const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
 });
 
 describe("e-mails", () => {
-  const mailed = (subject: string): Promise<Mail> =>
+  const waitForMail = (subject: string): Promise<Mail> =>
     rest.whenSettled(
       () => peer.mails.find(({ raw }) => raw.includes(`Subject: ${subject}`)),
       `the mail ${subject}`,
@@ -93,7 +93,7 @@ describe("e-mails", () => {
       as.post("/bookings", { resourceId: resource.id, ...span }),
     );
 
-    const mail = await mailed("Your booking of Sauna is confirmed");
+    const mail = await waitForMail("Your booking of Sauna is confirmed");
     expect(headerOf(mail, "from")).toBe("Rose House management <no-reply@example.com>");
     expect(mail.raw.replaceAll("=\r\n", "")).toContain(
       `https://app.example.com/bookings/${booking.id}`,

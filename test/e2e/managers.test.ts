@@ -1,4 +1,6 @@
-/** What the manager of a building does without an administrator: staff, the audit log, deputies. */
+/**
+ * Tests what a building's manager can do without an administrator: manage staff, read the audit log, and name deputies.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { allServices, type Body, type Person } from "../../proof/world/product.ts";
@@ -40,7 +42,7 @@ describe("the manager's staff", () => {
       displayName: "Ann",
       roles: ["staff"],
     });
-    // The role counts with the token that she already has.
+    // The new role works with the token that Ann already has.
     expect((await rest.as(ann).get(path("units"))).status).toBe(200);
     expect(
       (await manager().get(path("staff"))).body.items.map(
@@ -104,8 +106,10 @@ describe("the manager's audit", () => {
     const entries = await rest.whenSettled(async () => {
       const { items } = (await manager().get(path("audit?limit=50"))).body;
       const since = items.filter(({ at }: { at: string }) => at >= unit.body.createdAt);
-      const told = new Set(since.map(({ action }: { action: string }) => action));
-      return wanted.every((action) => told.has(action)) && since;
+      const loggedActions = new Set(
+        since.map(({ action }: { action: string }) => action),
+      );
+      return wanted.every((action) => loggedActions.has(action)) && since;
     }, "the entries");
     for (const entry of entries)
       expect(entry).toMatchObject({
@@ -156,7 +160,7 @@ describe("the manager's audit", () => {
 describe("a deputy", () => {
   const inDays = (days: number): string =>
     new Date(clock().getTime() + days * DAY_MS).toISOString();
-  const isTold = (person: Person, template: string) =>
+  const waitForNotification = (person: Person, template: string) =>
     rest.whenSettled(
       async () =>
         (await rest.as(person).get("/notifications")).body.items.find(
@@ -180,7 +184,9 @@ describe("a deputy", () => {
     expect((await name({ to: inDays(200) })).body.code).toBe("DEPUTY_PERIOD");
     const { id } = (await rest.ok(201, name())).body;
     expect((await name()).body.code).toBe("DEPUTY_EXISTS");
-    expect((await isTold(dora, "deputy_named")).title).toContain("Fir, Lime");
+    expect((await waitForNotification(dora, "deputy_named")).title).toContain(
+      "Fir, Lime",
+    );
     expect(await manages(dora, fir.buildingId)).toBe(false);
 
     await clock.advance(DAY_MS + 1_000);
@@ -189,7 +195,7 @@ describe("a deputy", () => {
     const newcomer = await rest.newPerson(admin, "Nina");
     const asked = { buildingId: fir.buildingId, unitName: "A1" };
     const claim = await rest.ok(201, rest.as(newcomer).post("/residencies", asked));
-    await isTold(dora, "claim_to_decide");
+    await waitForNotification(dora, "claim_to_decide");
     await rest.ok(200, rest.as(dora).post(`/residencies/${claim.body.id}/verify`));
     const exported = await rest.ok(200, rest.as(dora).get("/users/me/export"));
     expect(exported.body.deputies).toMatchObject([{ id, status: "active" }]);
@@ -210,8 +216,8 @@ describe("a deputy", () => {
     for (const buildingId of buildingIds)
       expect(await manages(dora, buildingId)).toBe(false);
     expect((await rest.as(dora).get(path("units"))).status).toBe(200);
-    await isTold(dora, "deputy_ended");
-    await isTold(home.manager, "deputy_ended");
+    await waitForNotification(dora, "deputy_ended");
+    await waitForNotification(home.manager, "deputy_ended");
     const steps = await rest.whenSettled(async () => {
       const { items } = (
         await rest.as(fir.manager).get(`/buildings/${fir.buildingId}/audit`)
@@ -235,7 +241,7 @@ describe("a deputy", () => {
         from,
         to,
       });
-    // The timers of that moment run in any order.
+    // The timers that end the first term and start the second are due at the same time, and may run in either order.
     await rest.ok(201, name(between, inDays(2)));
     await rest.ok(201, name(inDays(0), between));
     await clock.advance(DAY_MS + 1_000);
@@ -260,7 +266,7 @@ describe("a deputy", () => {
       expect(named.body.status).toBe("active");
       ids.push(named.body.id);
     }
-    // The role counts with the tokens that they already have.
+    // The deputy role works with the tokens that the users already have.
     expect(await manages(eve, home.buildingId)).toBe(true);
     await grant(finn, "manager");
     for (const id of ids) await rest.ok(204, manager().delete(`/deputies/${id}`));

@@ -1,4 +1,6 @@
-/** Many at once over the same hours and quotes, on three nodes: money, jobs and hours agree whatever comes first. */
+/**
+ * Tests concurrent marketplace requests on three nodes: payments, jobs and reserved hours stay consistent in any order.
+ */
 import { describe, expect, it } from "@jest/globals";
 import type { Db } from "mongodb";
 import { checkDeals } from "../../proof/faults/lib/deals.ts";
@@ -58,8 +60,8 @@ const { world, till, market, nodes, olga, pat, listing } = await setUp(async (de
 describe("many at once", () => {
   const collection = (service: string, name: string) =>
     world.client.db(`${world.env.DB_PREFIX}_${service}`).collection<Body>(name);
-  /** Consecutive indexes use different nodes. */
-  const on = (index: number, person: Person): Rest =>
+  /** Returns a client for the person. Consecutive indexes use different nodes. */
+  const viaNode = (index: number, person: Person): Rest =>
     (nodes[index % nodes.length] as Rest).as(person);
 
   it("200 accepts over the same hours of one provider give one job; nobody else is charged", async () => {
@@ -67,17 +69,17 @@ describe("many at once", () => {
     const ids = await market.copies(world, id, 200);
     const answers = await Promise.all(
       ids.map((quoteId, index) =>
-        on(index, olga).post(`/quotes/${quoteId}/accept`, { offerVersion: 1 }),
+        viaNode(index, olga).post(`/quotes/${quoteId}/accept`, { offerVersion: 1 }),
       ),
     );
     const counted = Map.groupBy(
       answers,
       ({ status, body }: Answer) => `${status} ${body.code ?? body.status}`,
     );
-    const told = Object.fromEntries(
+    const outcomeCounts = Object.fromEntries(
       [...counted].map(([outcome, all]) => [outcome, all.length]),
     );
-    expect(told).toEqual({ "200 accepted": 1, "409 HOURS_TAKEN": 199 });
+    expect(outcomeCounts).toEqual({ "200 accepted": 1, "409 HOURS_TAKEN": 199 });
     expect(await collection("marketplace", "work").countDocuments()).toBe(1);
     const won = answers.find(({ status }) => status === 200)?.body;
     await market.paid(olga, { quoteId: won.id });
@@ -101,29 +103,33 @@ describe("many at once", () => {
     };
     const steps: ((quoteId: string, node: number) => Promise<unknown>)[] = [
       (quoteId, node) =>
-        on(node, pat).post(`/quotes/${quoteId}/offers`, {
+        viaNode(node, pat).post(`/quotes/${quoteId}/offers`, {
           lines: line(1_000),
           ...hours[random(4)],
         }),
       (quoteId, node) =>
-        on(node, olga).post(`/quotes/${quoteId}/counter`, { amount: 900 }),
+        viaNode(node, olga).post(`/quotes/${quoteId}/counter`, { amount: 900 }),
       (quoteId, node) =>
-        on(node, olga).post(`/quotes/${quoteId}/accept`, { offerVersion: 1 + random(2) }),
+        viaNode(node, olga).post(`/quotes/${quoteId}/accept`, {
+          offerVersion: 1 + random(2),
+        }),
       (quoteId, node) =>
-        on(node, olga).post(`/quotes/${quoteId}/accept`, { offerVersion: 1 }),
+        viaNode(node, olga).post(`/quotes/${quoteId}/accept`, { offerVersion: 1 }),
       (quoteId, node) =>
-        on(node, random(2) === 0 ? olga : pat).post(`/quotes/${quoteId}/withdraw`),
+        viaNode(node, random(2) === 0 ? olga : pat).post(`/quotes/${quoteId}/withdraw`),
       async (quoteId, node) => {
-        const [payment] = (await on(node, olga).get(`/payments?subjectId=${quoteId}`))
-          .body.items;
+        const [payment] = (
+          await viaNode(node, olga).get(`/payments?subjectId=${quoteId}`)
+        ).body.items;
         const confirmed =
-          payment && (await on(node, olga).post(`/payments/${payment.id}/confirm`)).body;
+          payment &&
+          (await viaNode(node, olga).post(`/payments/${payment.id}/confirm`)).body;
         if (confirmed?.payUrl) await till.pay(confirmed.payUrl);
       },
       async (_, node) => {
-        const { items } = (await on(node, olga).get("/jobs?status=booked")).body;
+        const { items } = (await viaNode(node, olga).get("/jobs?status=booked")).body;
         if (items[0])
-          await on(node, olga).post(`/jobs/${items[0].id}/transitions`, {
+          await viaNode(node, olga).post(`/jobs/${items[0].id}/transitions`, {
             to: "cancelled",
           });
       },
@@ -134,7 +140,7 @@ describe("many at once", () => {
           steps[random(steps.length)]?.(ids[random(ids.length)] as string, node),
         ),
       );
-    // Whoever has not paid by now does not get the hours.
+    // Advances the clock past the payment deadline, so that unpaid jobs release their hours.
     await clock.advance(30 * MINUTE);
     const settled = async (): Promise<boolean> => {
       const pending = await collection("marketplace", "work").countDocuments({

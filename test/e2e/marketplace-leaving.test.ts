@@ -1,13 +1,18 @@
-/** Deals in every state when one of the two sides goes, and tickets that providers work on. */
+/**
+ * Tests what happens to quotes and jobs in each state when the customer or provider leaves, and tickets that providers
+ * work on.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { line, Market, workTime } from "../../proof/world/market.ts";
 import { startTill } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const STATES = ["requested", "offered", "countered", "payment_pending", "booked"];
-/** These steps take a booked job to each state. */
-const WORK: Readonly<Record<string, readonly ["provider" | "customer", string][]>> = {
+const EARLY_STATES = ["requested", "offered", "countered", "payment_pending", "booked"];
+/** For each later state, the transitions that take a booked job there, and who makes them. */
+const STEPS_BY_STATE: Readonly<
+  Record<string, readonly ["provider" | "customer", string][]>
+> = {
   in_progress: [["provider", "in_progress"]],
   delivered: [["provider", "delivered"]],
   changes_requested: [
@@ -23,7 +28,7 @@ const WORK: Readonly<Record<string, readonly ["provider" | "customer", string][]
     ["customer", "completed"],
   ],
 };
-const ALL = [...STATES, ...Object.keys(WORK)];
+const ALL_STATES = [...EARLY_STATES, ...Object.keys(STEPS_BY_STATE)];
 
 const { world, rest, market, admin, manager, buildingId, unitId } = await setUp(
   async (defer) => {
@@ -46,20 +51,20 @@ describe("who leaves", () => {
     return workTime(new Date(), taken.hours);
   };
 
-  /** Makes a deal in each state. @returns the quote and any job, by state */
-  async function deals(
+  /** Creates one deal in each state, and returns the ids of its quote, job and payment by state. */
+  async function createDeals(
     customer: Person,
     provider: Person,
     listing: Body,
   ): Promise<Record<string, Body>> {
-    const made: Record<string, Body> = {};
-    for (const state of ALL) {
-      const level = ALL.indexOf(state);
+    const dealsByState: Record<string, Body> = {};
+    for (const state of ALL_STATES) {
+      const level = ALL_STATES.indexOf(state);
       const { id } = await market.ok(
         201,
         market.request(customer, listing, { description: `For ${state}.` }),
       );
-      made[state] = { quoteId: id };
+      dealsByState[state] = { quoteId: id };
       if (level >= 1)
         await market.ok(
           200,
@@ -76,44 +81,53 @@ describe("who leaves", () => {
         );
       if (level < 3) continue;
       const { jobId } = await market.ok(200, market.accept(customer, { id }));
-      made[state].jobId = jobId;
+      dealsByState[state].jobId = jobId;
       if (level < 4) continue;
       await market.paid(customer, { quoteId: id });
-      made[state].paymentId = (await market.becomes(customer, jobId, "booked")).paymentId;
-      for (const [who, to] of WORK[state] ?? [])
+      dealsByState[state].paymentId = (
+        await market.becomes(customer, jobId, "booked")
+      ).paymentId;
+      for (const [who, to] of STEPS_BY_STATE[state] ?? [])
         await market.ok(
           200,
           market.step(who === "provider" ? provider : customer, jobId, to, "So."),
         );
     }
-    return made;
+    return dealsByState;
   }
 
   /** Reads the deals' states from the database, because only the two parties can see a quote. */
-  async function outcome(made: Record<string, Body>): Promise<Record<string, string>> {
+  async function loadStates(
+    dealsByState: Record<string, Body>,
+  ): Promise<Record<string, string>> {
     const db = world.client.db(`${world.env.DB_PREFIX}_marketplace`);
-    const states = Object.entries(made).map(async ([state, { quoteId, jobId }]) => {
-      const quote = await db.collection<Body>("quotes").findOne({ _id: quoteId });
-      const job = jobId && (await db.collection<Body>("work").findOne({ _id: jobId }));
-      return [state, [quote.status, ...(job ? [job.status] : [])].join(" ")] as const;
-    });
+    const states = Object.entries(dealsByState).map(
+      async ([state, { quoteId, jobId }]) => {
+        const quote = await db.collection<Body>("quotes").findOne({ _id: quoteId });
+        const job = jobId && (await db.collection<Body>("work").findOne({ _id: jobId }));
+        return [state, [quote.status, ...(job ? [job.status] : [])].join(" ")] as const;
+      },
+    );
     return Object.fromEntries(await Promise.all(states));
   }
   const becomes = async (
-    made: Record<string, Body>,
+    dealsByState: Record<string, Body>,
     expected: Record<string, string>,
   ): Promise<void> => {
     let got = {};
     await rest.whenSettled(
       async () => {
-        got = await outcome(made);
+        got = await loadStates(dealsByState);
         return JSON.stringify(got) === JSON.stringify(expected);
       },
       () => `${JSON.stringify(expected)}; it is ${JSON.stringify(got)}`,
     );
   };
 
-  /** Deals that have not begun end. The others continue, and are settled as usual. */
+  /**
+   * The expected quote and job statuses after the customer has left. Deals whose work has not begun are ended, and the
+   * others continue.
+   */
   const CUSTOMER_GONE = {
     requested: "withdrawn",
     offered: "withdrawn",
@@ -134,25 +148,26 @@ describe("who leaves", () => {
     ];
     await rest.moveIn(olga, manager, unitId);
     const { listing } = await market.provider(pat, manager, buildingId);
-    const made = await deals(olga, pat, listing);
+    const dealsByState = await createDeals(olga, pat, listing);
     await rest.moveOut(olga);
-    await becomes(made, CUSTOMER_GONE);
+    await becomes(dealsByState, CUSTOMER_GONE);
     const refunded = async () =>
-      (await rest.as(olga).get(`/payments/${made.booked.paymentId}`)).body.refundedAmount;
+      (await rest.as(olga).get(`/payments/${dealsByState.booked.paymentId}`)).body
+        .refundedAmount;
     await rest.settled();
     expect(await refunded()).toBe(1_000);
     const { services } = (await rest.ok(200, rest.as(olga).get("/users/me/export"))).body;
-    expect(services.marketplace.quotes).toHaveLength(ALL.length);
-    expect(services.marketplace.jobs).toHaveLength(ALL.length - 3);
+    expect(services.marketplace.quotes).toHaveLength(ALL_STATES.length);
+    expect(services.marketplace.jobs).toHaveLength(ALL_STATES.length - 3);
 
     await rest.ok(204, rest.as(olga).delete("/users/me"));
     await rest.settled();
-    expect((await market.job(pat, made.delivered.jobId)).customerId).toBeNull();
+    expect((await market.job(pat, dealsByState.delivered.jobId)).customerId).toBeNull();
     const kept = JSON.stringify((await rest.as(pat).get("/quotes?limit=100")).body);
     expect(kept).not.toContain(olga.id);
     for (const written of ["For requested.", "third floor"])
       expect(kept).not.toContain(written);
-    expect((await market.job(pat, made.delivered.jobId)).contact).toBeNull();
+    expect((await market.job(pat, dealsByState.delivered.jobId)).contact).toBeNull();
   });
 
   it("as a customer who deletes the account at once, ends what has not begun, and only that", async () => {
@@ -162,14 +177,14 @@ describe("who leaves", () => {
     ];
     await rest.moveIn(eve, manager, unitId);
     const { listing } = await market.provider(jim, manager, buildingId, "Jim's Gardens");
-    const made = await deals(eve, jim, listing);
+    const dealsByState = await createDeals(eve, jim, listing);
     await rest.ok(204, rest.as(eve).delete("/users/me"));
-    await becomes(made, CUSTOMER_GONE);
+    await becomes(dealsByState, CUSTOMER_GONE);
     const payments = world.client
       .db(`${world.env.DB_PREFIX}_billing`)
       .collection<Body>("payments");
     const refunded = async () =>
-      (await payments.findOne({ _id: made.booked.paymentId })).refundedAmount;
+      (await payments.findOne({ _id: dealsByState.booked.paymentId })).refundedAmount;
     await rest.settled();
     expect(await refunded()).toBe(1_000);
   });
@@ -186,15 +201,16 @@ describe("who leaves", () => {
       buildingId,
       "Rob's Tools",
     );
-    const made = await deals(ann, rob, listing);
+    const dealsByState = await createDeals(ann, rob, listing);
     await rest.ok(204, rest.as(rob).delete("/users/me"));
-    await becomes(made, {
+    await becomes(dealsByState, {
       ...CUSTOMER_GONE,
       in_progress: "accepted disputed",
       changes_requested: "accepted disputed",
     });
     const refunded = async () =>
-      (await rest.as(ann).get(`/payments/${made.booked.paymentId}`)).body.refundedAmount;
+      (await rest.as(ann).get(`/payments/${dealsByState.booked.paymentId}`)).body
+        .refundedAmount;
     await rest.settled();
     expect(await refunded()).toBe(1_000);
     expect(
@@ -207,7 +223,7 @@ describe("who leaves", () => {
       expect(gone).not.toContain(personal);
     const decided = await market.ok(
       200,
-      market.step(manager, made.in_progress.jobId, "cancelled", "Nobody came."),
+      market.step(manager, dealsByState.in_progress.jobId, "cancelled", "Nobody came."),
     );
     expect(decided.refundAmount).toBe(1_000);
   });

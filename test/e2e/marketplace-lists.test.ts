@@ -1,4 +1,4 @@
-/** The filters with which an app shows what waits for somebody. */
+/** Tests the filters of the marketplace's lists, which apps use to show a user's pending items. */
 
 import { describe, expect, it } from "@jest/globals";
 import { WINDOWS } from "../../proof/world/market.ts";

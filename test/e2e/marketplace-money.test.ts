@@ -1,4 +1,4 @@
-/** Money for jobs, by REST: refunds, cancellation fees, disputes and payouts. */
+/** Tests the money side of marketplace jobs through the REST API: refunds, cancellation fees, disputes and payouts. */
 
 import { describe, expect, it } from "@jest/globals";
 import { publishEvents } from "../../proof/world/crowd.ts";
@@ -27,7 +27,7 @@ const {
   wait,
 } = await setUpMarketplace();
 
-const isRefunded = (paymentId: string, refundedAmount: number): Promise<Body> =>
+const waitForRefund = (paymentId: string, refundedAmount: number): Promise<Body> =>
   rest.whenSettled(
     async () =>
       (await rest.as(olga).get(`/payments/${paymentId}`)).body.refundedAmount ===
@@ -36,7 +36,7 @@ const isRefunded = (paymentId: string, refundedAmount: number): Promise<Body> =>
   );
 
 describe("a payment is turned back", () => {
-  const refused = (quoteId: string): Promise<Body> =>
+  const waitForRefusalEvent = (quoteId: string): Promise<Body> =>
     rest.whenSettled(async () => {
       const { items } = (
         await rest.as(admin).get("/ops/events?eventType=job.refused&limit=100")
@@ -74,7 +74,7 @@ describe("a payment is turned back", () => {
     await publishEvents(till.broker, "billing", "payment.succeeded", [
       { ...paid, paidAt: clock().toISOString() },
     ]);
-    await refused(ours.id);
+    await waitForRefusalEvent(ours.id);
     await market.paid(bob, { quoteId: theirs.id });
     await market.becomes(bob, won.jobId, "booked");
   });
@@ -89,7 +89,7 @@ describe("a payment is turned back", () => {
         .as(manager)
         .post(`/providers/${provider.id}/suspend`, { reason: "No insurance." }),
     );
-    await isRefunded(
+    await waitForRefund(
       await market.paid(olga, { quoteId: quote.id }),
       quote.offers[0].amount,
     );
@@ -127,7 +127,7 @@ it("a cancelled job is refunded by the policy that it has copied, as the preview
   );
   const cancelled = await market.ok(200, market.step(olga, job.id, "cancelled"));
   expect(cancelled).toMatchObject({ status: "cancelled", refundAmount: 5_000 });
-  await isRefunded(job.paymentId, 5_000);
+  await waitForRefund(job.paymentId, 5_000);
   const invoice = await rest.whenSettled(
     async () =>
       (await rest.as(olga).get(`/invoices?subjectId=${job.quoteId}`)).body.items[0],
@@ -178,7 +178,7 @@ it("the provider is paid once, two days after the end, less the commission, and 
     "the job to be payable",
   );
   expect(earning).toMatchObject({ amount: 10_001, commission: 1_000, net: 9_001 });
-  // The two days count from when billing has heard of the end.
+  // The two days start when billing receives the job's completion event, so the test waits a little longer.
   await wait(2 * DAY + 2 * HOUR);
   expect(await code(rest.as(manager).post(runs))).toBe("409 HOUSE_ACCOUNT_MISSING");
   await rest.ok(

@@ -1,4 +1,4 @@
-/** Providers by REST: admission, pictures, moderation and documents. */
+/** Tests marketplace providers through the REST API: admission, photos, moderation and documents. */
 
 import { describe, expect, it } from "@jest/globals";
 import { WINDOWS } from "../../proof/world/market.ts";
@@ -144,7 +144,7 @@ describe("the marketplace", () => {
     expect(file.headers.get("content-type")).toBe("image/png");
     await wait(11 * DAY);
     await rest.whenSettled(() => isTold(pat, "document_expiring"), "the document");
-    // Pat neither signs in nor asks, because he loses his role and with it his session.
+    // Pat makes no request from here on, because losing the provider role ends his session.
     await clock.advance(30 * DAY);
     await rest.renew(admin, manager);
     const status = async () =>

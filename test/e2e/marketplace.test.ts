@@ -1,4 +1,7 @@
-/** The marketplace by REST: from a search hit to a reviewed job and its invoice, and each wrong way. */
+/**
+ * Tests the marketplace through the REST API: from a search hit to a reviewed job and its invoice, and invalid
+ * requests.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { line, WINDOWS } from "../../proof/world/market.ts";
@@ -228,13 +231,13 @@ describe("the marketplace", () => {
       const quote = await market.offered(olga, pat, listing, time());
       expect(await code(market.accept(pat, quote))).toBe("403 QUOTE_OTHER_SIDE");
       expect(await code(market.accept(bob, quote))).toBe("404 NOT_FOUND");
-      const rivals = await market.twins(world, listing.id, 5);
+      const otherListings = await market.twins(world, listing.id, 5);
       const { requestId } = quote;
       expect(await code(market.request(olga, listing, { requestId }))).toBe(
         "409 PROVIDER_ASKED_TWICE",
       );
       const answers = await Promise.all(
-        rivals.map((rival) => market.request(olga, rival, { requestId })),
+        otherListings.map((rival) => market.request(olga, rival, { requestId })),
       );
       const codes = answers
         .map(({ status, body }) => (status === 201 ? "asked" : body.code))
@@ -249,7 +252,7 @@ describe("the marketplace", () => {
         "closed",
         "closed",
       ]);
-      expect(await code(market.request(olga, rivals[0], { requestId }))).toBe(
+      expect(await code(market.request(olga, otherListings[0], { requestId }))).toBe(
         "409 REQUEST_DECIDED",
       );
     });

@@ -1,4 +1,4 @@
-/** What AI's verdicts and summaries do to posts, comments and messages, by REST. */
+/** Tests how AI verdicts and summaries affect posts, comments and messages, through the REST API. */
 
 import { describe, expect, it } from "@jest/globals";
 import { setUpModeration } from "../support/fixtures/moderation.ts";
@@ -87,7 +87,7 @@ describe("AI", () => {
     const { id: commentId } = (
       await rest.ok(201, rest.as(bob).post(`/posts/${id}/comments`, { body: "Yes." }))
     ).body;
-    const sum = (summary: string, source = commentId, revision = 1) =>
+    const publishSummary = (summary: string, source = commentId, revision = 1) =>
       all.broker.backbone
         .store("ai", { actorId: "system:ai" })
         .inTransaction(async (tx) => {
@@ -100,29 +100,29 @@ describe("AI", () => {
           };
           tx.publish("ai.summary_ready", { ...about, summary, sources });
         });
-    const is = (text: string | null) =>
+    const waitForSummary = (text: string | null) =>
       rest.whenSettled(
         async () => ((await see(bob, id)).summary?.text ?? null) === text,
         `the summary ${text}`,
       );
-    await sum("They agree.");
-    await is("They agree.");
+    await publishSummary("They agree.");
+    await waitForSummary("They agree.");
     expect((await see(bob, id)).summary.sources).toEqual([
       { type: "comment", id: commentId },
     ]);
     await rest.ok(204, rest.as(bob).delete(`/comments/${commentId}`));
-    await is(null);
+    await waitForSummary(null);
     const { id: next } = (
       await rest.ok(201, rest.as(bob).post(`/posts/${id}/comments`, { body: "No." }))
     ).body;
-    await sum("Made before the removal.", commentId);
-    await sum("They disagree.", next);
-    await is("They disagree.");
+    await publishSummary("Made before the removal.", commentId);
+    await publishSummary("They disagree.", next);
+    await waitForSummary("They disagree.");
     await rest.ok(200, rest.as(bob).patch(`/comments/${next}`, { body: "Perhaps." }));
-    await is(null);
-    await sum("Once more.", next);
-    await is("Once more.");
+    await waitForSummary(null);
+    await publishSummary("Once more.", next);
+    await waitForSummary("Once more.");
     await rest.ok(200, rest.as(ann).patch(`/posts/${id}`, { body: "Another." }));
-    await is(null);
+    await waitForSummary(null);
   });
 });

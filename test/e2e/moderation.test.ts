@@ -1,4 +1,4 @@
-/** Flags, their weights, and the decisions of moderators, by REST. */
+/** Tests content flags, their weights, and moderators' decisions through the REST API. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -40,8 +40,8 @@ describe("flags", () => {
     });
     expect((await flag(bob, newId())).status).toBe(404);
     expect((await flag(bob, id, "because")).status).toBe(422);
-    const [told] = await all.eventsOf(id, "content.flagged");
-    expect(told).toMatchObject({
+    const [event] = await all.eventsOf(id, "content.flagged");
+    expect(event).toMatchObject({
       contentType: "post",
       contentId: id,
       reporterId: bob.id,
@@ -130,7 +130,7 @@ describe("flags", () => {
 });
 
 describe("decisions", () => {
-  const hidden = async (): Promise<{ id: string; case: Body }> => {
+  const createHiddenPost = async (): Promise<{ id: string; case: Body }> => {
     const { id } = await post(ann);
     await rest.ok(201, flag(all.staff, id, "hate"));
     return { id, case: await caseOf(id) };
@@ -141,7 +141,7 @@ describe("decisions", () => {
     ["rejected", "hidden", "upheld"],
     ["removed", "removed", "upheld"],
   ])("%s makes the content %s and the flags %s", async (decision, status, flags) => {
-    const one = await hidden();
+    const one = await createHiddenPost();
     const decided = await rest
       .as(manager)
       .post(`/moderation/cases/${one.case.id}/decision`, { decision, note: "So." });
@@ -160,7 +160,7 @@ describe("decisions", () => {
 
   it("only one of two simultaneous moderators decides; the other gets 409", async () => {
     for (let n = 0; n < 5; n++) {
-      const one = await hidden();
+      const one = await createHiddenPost();
       const answers = await Promise.all([
         decide(manager, one.case.id, "approved"),
         decide(deputy, one.case.id, "removed"),
@@ -174,7 +174,7 @@ describe("decisions", () => {
   });
 
   it("a decision with If-Match is 412 if a flag was added meanwhile", async () => {
-    const one = await hidden();
+    const one = await createHiddenPost();
     const tag = { "if-match": `"${one.case.version}"` };
     await rest.ok(201, flag(deputy, one.id, "spam"));
     expect((await decide(manager, one.case.id, "approved", tag)).status).toBe(412);
@@ -187,7 +187,7 @@ describe("decisions", () => {
   });
 
   it("an edit of what was rejected opens a new case: nobody sees it before a moderator has", async () => {
-    const one = await hidden();
+    const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "rejected"));
     await rest.ok(200, rest.as(ann).patch(`/posts/${one.id}`, { body: "Friendlier." }));
     const again = await caseOf(one.id);
@@ -205,7 +205,7 @@ describe("decisions", () => {
   });
 
   it("an edit that is hidden at once says so, and mentions nobody", async () => {
-    const one = await hidden();
+    const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "approved"));
     // An approved post stays visible despite this flag, until its text changes.
     await rest.ok(201, flag(all.staff, one.id, "hate"));
@@ -223,14 +223,14 @@ describe("decisions", () => {
     expect(Math.max(...steps.map(({ version }) => Number(version)))).toBeGreaterThan(
       Number(updated?.version),
     );
-    // A later mention is in the log, so a mention by the edit would be there too.
+    // Waits for a later mention's event, because any mention event of the edit would have been logged by then.
     const later = await post(ann, { mentions: [bob.id] });
     await all.eventsOf(later.id, "mention.created");
     expect(await all.eventsOf(one.id, "mention.created", 0)).toEqual([]);
   });
 
   it("a pending case is closed when the author deletes the post", async () => {
-    const one = await hidden();
+    const one = await createHiddenPost();
     expect((await rest.as(ann).delete(`/posts/${one.id}`)).status).toBe(204);
     const closed = await caseOf(one.id, "removed");
     expect(closed).toMatchObject({

@@ -1,11 +1,14 @@
-/** Moving out, and leaving for good, across the domains, by REST: what ends within a second, what stays readable. */
+/**
+ * Tests moving out and account deletion across services, through the REST API: which access ends, and what stays
+ * readable.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { comeAndGo, live } from "../../proof/world/leaving.ts";
 import { neighbours } from "../../proof/world/neighbours.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const LEFT_WITHIN_MS = 1_000;
+const MAX_ACCESS_END_MS = 1_000;
 
 const { world, all, rest, bob, manager } = await setUp(async (defer) => {
   const world = await createProductWorld();
@@ -16,12 +19,12 @@ const { world, all, rest, bob, manager } = await setUp(async (defer) => {
 });
 
 describe("leaving", () => {
-  const statusOf = async (person: Person, path: string): Promise<number> =>
+  const fetchStatus = async (person: Person, path: string): Promise<number> =>
     (await rest.as(person).get(path)).status;
 
   it("a building ends access everywhere within a second, for the token that was given out before", async () => {
     const { person: ann, ticket, post, talk, allowedMs } = await comeAndGo(all, "Anna");
-    expect(allowedMs).toBeLessThanOrEqual(LEFT_WITHIN_MS);
+    expect(allowedMs).toBeLessThanOrEqual(MAX_ACCESS_END_MS);
     for (const [path, body] of [
       ["/posts", { buildingId: all.buildingId, title: "Still here", body: "?" }],
       [`/posts/${post.id}/comments`, { body: "?" }],
@@ -99,7 +102,7 @@ describe("leaving", () => {
     const ann = await all.moveIn("Carla");
     const { post, talk } = await live(all, ann);
     await rest.moveOut(ann);
-    expect(await statusOf(ann, `/posts/${post.id}`)).toBe(404);
+    expect(await fetchStatus(ann, `/posts/${post.id}`)).toBe(404);
     await rest.whenSettled(
       async () =>
         (await rest.as(bob).get(`/conversations/${talk.id}`)).body.participants.some(
@@ -110,12 +113,12 @@ describe("leaving", () => {
     await rest.moveIn(ann, manager, all.unitId);
     await all.isKnown(ann);
     await rest.settled();
-    expect(await statusOf(ann, `/posts/${post.id}`)).toBe(200);
+    expect(await fetchStatus(ann, `/posts/${post.id}`)).toBe(200);
     expect((await rest.as(bob).get(`/posts/${post.id}`)).body).toMatchObject({
       authorId: ann.id,
       authorName: "Carla",
     });
-    expect(await statusOf(ann, `/conversations/${talk.id}`)).toBe(404);
+    expect(await fetchStatus(ann, `/conversations/${talk.id}`)).toBe(404);
     const fresh = await rest.ok(
       201,
       rest.as(bob).post("/conversations", { participantIds: [ann.id] }),
@@ -144,7 +147,7 @@ describe("leaving", () => {
         .delete(`/users/${staff.id}/roles/staff?buildingId=${all.buildingId}`),
     );
     await rest.renew(staff);
-    expect(await statusOf(staff, `/conversations/${talk.id}`)).toBe(404);
+    expect(await fetchStatus(staff, `/conversations/${talk.id}`)).toBe(404);
     await rest.whenSettled(
       async () =>
         (await rest.as(bob).get(`/conversations/${talk.id}`)).body.participants.some(
@@ -206,7 +209,7 @@ describe("leaving", () => {
     expect(
       (await rest.as(bob).get(`/conversations/${talk.id}/messages`)).body.items,
     ).toMatchObject([{ senderId: null, body: "Hi Bob." }]);
-    // Only the directory's tombstone may still hold the id in the database.
+    // The user's id may remain only in the records that mark the account as deleted.
     const db = world.client.db(`${world.env.DB_PREFIX}_community`);
     const found: string[] = [];
     for (const collection of await db.collections()) {

@@ -1,4 +1,4 @@
-/** Answers carry the current names of people, units and buildings, also of people who have left. */
+/** Tests that responses contain the current names of people, units and buildings, and a placeholder for deleted users. */
 import { describe, expect, it } from "@jest/globals";
 import { NAMES, type NameDoc } from "#shared/directory/name";
 import type { Body } from "../../proof/world/product.ts";
@@ -7,7 +7,7 @@ import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 /** A changed name must be visible everywhere within this time. */
-const SEEN_MS = 2_000;
+const RENAME_DEADLINE_MS = 2_000;
 
 const { broker, rest, manager, resident, buildingId, unitId, ticketId, booking, post } =
   await setUp(async (defer) => {
@@ -61,7 +61,10 @@ describe("names", () => {
         const found = (await rest.ok(200, rest.as(manager).get(path))).body;
         return Object.entries(expected).every(([field, value]) => found[field] === value);
       },
-      { deadlineMs: SEEN_MS, message: `${path} to have ${JSON.stringify(expected)}` },
+      {
+        deadlineMs: RENAME_DEADLINE_MS,
+        message: `${path} to have ${JSON.stringify(expected)}`,
+      },
     );
 
   it("stand in every answer about a ticket, for its reporter as for the staff", async () => {

@@ -1,4 +1,4 @@
-/** What is addressed to a flat belongs to those who lived there then. */
+/** Tests that content addressed to a flat is visible only to the people who lived there at the time. */
 import { describe, expect, it } from "@jest/globals";
 import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -49,7 +49,7 @@ const scene = await setUp(async (defer) => {
   const meanwhile = await announce("Damages");
   await rest.ok(200, rest.as(manager).post(`/residencies/${claim}/verify`));
   await rest.settled();
-  // An edit does not address a post anew.
+  // Editing the post after the next tenant has moved in must not make it visible to them.
   await rest.ok(200, rest.as(manager).patch(`/posts/${notice}`, { title: "Arrears!" }));
   const welcome = await announce("Deposits");
   await rest.settled();
@@ -58,11 +58,11 @@ const scene = await setUp(async (defer) => {
 });
 const { rest, world, manager, buildingId, old, mate, next, notice, welcome } = scene;
 
-const idsAt = async (who: Person, path: string): Promise<string[]> =>
+const listIds = async (who: Person, path: string): Promise<string[]> =>
   (await rest.ok(200, rest.as(who).get(path))).body.items.map(({ id }: Body) => id);
 
-/** Whether the person gets at the notice, by each way to it. */
-async function waysOf(who: Person): Promise<Record<string, boolean>> {
+/** Returns whether the person can reach the announcement through each feature that could reveal it. */
+async function checkAccessPaths(who: Person): Promise<Record<string, boolean>> {
   const as = rest.as(who);
   const question = { buildingId, question: "What do the arrears amount to?" };
   const mention = { body: `Please note, ${who.email}.`, mentions: [who.id] };
@@ -71,35 +71,35 @@ async function waysOf(who: Person): Promise<Record<string, boolean>> {
   const links = await rest.ok(200, as.post("/file-links", { ids: [scene.fileId] }));
   const answer = await rest.ok(200, as.post("/ai/questions", question));
   return {
-    feed: (await idsAt(who, "/posts")).includes(notice),
-    sync: (await idsAt(who, sync)).includes(notice),
+    feed: (await listIds(who, "/posts")).includes(notice),
+    sync: (await listIds(who, sync)).includes(notice),
     post: (await as.get(`/posts/${notice}`)).status !== 404,
     comments: (await as.get(comments)).status !== 404,
     file: links.body.items.length > 0,
-    search: (await idsAt(who, "/search?q=arrears")).includes(notice),
+    search: (await listIds(who, "/search?q=arrears")).includes(notice),
     answer: /arrears/i.test(JSON.stringify(answer.body)),
     summary:
       (await as.post("/ai/summaries", { type: "post", id: notice })).status !== 404,
     mention: (await rest.as(manager).post(comments, mention)).status === 201,
   };
 }
-const waysThat = async (who: Person, work: boolean): Promise<string[]> =>
-  Object.entries(await waysOf(who)).flatMap(([way, works]) =>
-    works === work ? way : [],
+const listAccessPaths = async (who: Person, isOpen: boolean): Promise<string[]> =>
+  Object.entries(await checkAccessPaths(who)).flatMap(([way, works]) =>
+    works === isOpen ? way : [],
   );
 
 describe("a notice to a flat", () => {
   it("is closed to the next tenant in every way", async () => {
-    expect(await waysThat(next, true)).toEqual([]);
+    expect(await listAccessPaths(next, true)).toEqual([]);
   });
 
   it("stays open in every way to who lived there then and still does", async () => {
-    expect(await waysThat(mate, false)).toEqual([]);
+    expect(await listAccessPaths(mate, false)).toEqual([]);
   });
 
   it("reaches the next tenant from the verification on, not from the claim", async () => {
-    expect(await idsAt(next, "/posts")).toEqual([welcome, scene.herPost]);
-    expect(await idsAt(next, "/search?q=amount")).toEqual([welcome]);
+    expect(await listIds(next, "/posts")).toEqual([welcome, scene.herPost]);
+    expect(await listIds(next, "/search?q=amount")).toEqual([welcome]);
   });
 
   it("is told apart in the same way for residencies that an earlier version has stored", async () => {
@@ -109,8 +109,8 @@ describe("a notice to a flat", () => {
       .updateMany({}, { $unset: { verifiedAt: "" } });
     const [{ id }] = (await rest.as(next).get("/residencies")).body.items;
     for (const relation of ["owner", "tenant"]) {
-      expect(await idsAt(next, "/posts")).toEqual([welcome, scene.herPost]);
-      expect(await idsAt(mate, "/posts")).toEqual(
+      expect(await listIds(next, "/posts")).toEqual([welcome, scene.herPost]);
+      expect(await listIds(mate, "/posts")).toEqual(
         expect.arrayContaining([notice, scene.meanwhile]),
       );
       await rest.ok(200, rest.as(manager).patch(`/residencies/${id}`, { relation }));
@@ -120,8 +120,8 @@ describe("a notice to a flat", () => {
 
 it("the next tenant sees an incident of the flat only if it was not over before", async () => {
   const path = `/buildings/${buildingId}/incidents`;
-  expect(await idsAt(next, path)).toEqual([scene.open]);
-  expect(await idsAt(mate, path)).toEqual([scene.open, scene.over]);
+  expect(await listIds(next, path)).toEqual([scene.open]);
+  expect(await listIds(mate, path)).toEqual([scene.open, scene.over]);
   expect((await rest.as(next).get(`/incidents/${scene.over}`)).status).toBe(404);
   expect((await rest.as(next).get(`/incidents/${scene.open}`)).status).toBe(200);
 });
@@ -134,8 +134,8 @@ it("a former resident is not sent new comments on their post", async () => {
   for (const id of [scene.herPost, own])
     await scene.create(next, `/posts/${id}/comments`, { body: `Call me about ${id}.` });
   await rest.settled();
-  const inboxOf = async (who: Person): Promise<string> =>
+  const readInbox = async (who: Person): Promise<string> =>
     JSON.stringify((await rest.ok(200, rest.as(who).get("/notifications"))).body);
-  expect(await inboxOf(mate)).toContain("Call me");
-  expect(await inboxOf(old)).not.toContain("Call me");
+  expect(await readInbox(mate)).toContain("Call me");
+  expect(await readInbox(old)).not.toContain("Call me");
 });

@@ -1,4 +1,4 @@
-/** Announcements of a building over their whole life: scheduled, pinned, read, expired, taken back. */
+/** Tests the life cycle of announcements: scheduling, pinning, read counts, expiry and undo. */
 import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
 import {
@@ -64,7 +64,7 @@ describe("announcements", () => {
     (
       await rest.ok(200, rest.as(person).get(`/posts?buildingId=${buildingId}${query}`))
     ).body.items.map(({ title }: Body) => title);
-  const shows = (person: Person, title: string, query = "") =>
+  const waitForInFeed = (person: Person, title: string, query = "") =>
     rest.whenSettled(
       async () => (await feed(person, query)).includes(title),
       `${title} in the feed`,
@@ -73,7 +73,7 @@ describe("announcements", () => {
     (
       await rest.as(admin).get(`/ops/deliveries?channel=email&to=${person.email}`)
     ).body.items.filter((one: Body) => one.subject.includes(subject));
-  const mailed = (person: Person, subject: string) =>
+  const waitForMail = (person: Person, subject: string) =>
     rest.whenSettled(
       async () => (await mails(person, subject)).length > 0,
       `the e-mail ${subject}`,
@@ -96,10 +96,10 @@ describe("announcements", () => {
     ).toBe("NOT_PUBLISHED");
     await announce("Written later");
     await wait(2 * HOUR + 1_000);
-    await shows(ann, "Chimney sweep at nine");
+    await waitForInFeed(ann, "Chimney sweep at nine");
     expect((await feed(ann))[0]).toBe("Chimney sweep at nine");
     await wait(16_000);
-    await mailed(ann, "Chimney sweep at nine");
+    await waitForMail(ann, "Chimney sweep at nine");
   });
 
   it("can be taken back for 15 seconds, before any e-mail has gone out", async () => {
@@ -112,11 +112,11 @@ describe("announcements", () => {
     await rest.whenSettled(isInApp, "the news in the app");
     await rest.ok(200, rest.as(manager).post(`/posts/${wrong.id}/undo`));
     expect(await feed(ann)).not.toContain("Wrong house");
-    // The e-mail must be dropped before the clock makes it due.
+    // Waits until the undo is processed, because the e-mail must be dropped before advancing the clock makes it due.
     await rest.whenSettled(async () => !(await isInApp()), "the news to go");
     const right = await announce("Right house");
     await wait(16_000);
-    await mailed(ann, "Right house");
+    await waitForMail(ann, "Right house");
     expect(await mails(ann, "Wrong house")).toEqual([]);
     expect((await rest.as(manager).post(`/posts/${right.id}/undo`)).body.code).toBe(
       "UNDO_TOO_LATE",
@@ -146,7 +146,7 @@ describe("announcements", () => {
     await rest.ok(204, rest.as(manager).delete(`/posts/${newer.id}/pin`));
     expect((await feed(ann))[0]).toBe("Newest");
     await wait(2 * HOUR);
-    await shows(ann, "Lift out of order", "&expired=true");
+    await waitForInFeed(ann, "Lift out of order", "&expired=true");
     expect(await feed(ann)).not.toContain("Lift out of order");
     await rest.settled();
     expect(await found()).toBe(0);
@@ -210,7 +210,7 @@ describe("announcements", () => {
       (await rest.as(person).get("/notifications")).body.items.filter(
         ({ title }: Body) => title === notice.title,
       ).length;
-    // Ann is told together with Bob, or with Cleo.
+    // Ann lives in both buildings, so she is notified along with either Bob's building or Cleo's.
     await rest.settled();
     expect((await inApp(bob)) + (await inApp(cleo))).toBe(2);
     expect(await inApp(ann)).toBe(1);
@@ -223,14 +223,16 @@ describe("announcements", () => {
       ),
     );
     expect([here.body, there.body]).toEqual([late.body, late.body]);
-    const opens = async (person: Person, post: Body): Promise<number> => {
+    const fetchFileStatus = async (person: Person, post: Body): Promise<number> => {
       const ids = post.files.map(({ id }: Body) => id);
       const { items } = (await rest.as(person).post("/file-links", { ids })).body;
       return items.length === 0 ? 0 : (await fetch(rest.url + items[0].url)).status;
     };
-    expect([await opens(bob, here), await opens(bob, there)]).toEqual([200, 0]);
+    expect([await fetchFileStatus(bob, here), await fetchFileStatus(bob, there)]).toEqual(
+      [200, 0],
+    );
     await rest.ok(204, rest.as(manager).delete(`/files/${here.files[0].id}`));
-    expect(await opens(cleo, there)).toBe(200);
+    expect(await fetchFileStatus(cleo, there)).toBe(200);
 
     const ids = [...sent.posts.map(({ id }: Body) => id), buildingId];
     const undone = await rest.ok(200, rest.as(manager).post("/posts/undo", { ids }));
@@ -257,6 +259,6 @@ describe("announcements", () => {
       201,
       rest.as(caretaker).post("/posts", { ...asked, kind: "emergency" }),
     );
-    await mailed(ann, "EMERGENCY: Gas");
+    await waitForMail(ann, "EMERGENCY: Gas");
   });
 });

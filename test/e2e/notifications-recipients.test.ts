@@ -1,4 +1,7 @@
-/** Who is notified and who no longer is, by REST: unsubscribing, broadcasts, internal comments, leaving. */
+/**
+ * Tests who gets notifications, through the REST API: unsubscribing, broadcasts, internal comments and account
+ * deletion.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -28,7 +31,7 @@ const {
 } = await setUpNotifications();
 
 describe("the link at the end of an e-mail", () => {
-  const linkOf = async (person: Person, subject: string): Promise<URL> =>
+  const getUnsubscribeLink = async (person: Person, subject: string): Promise<URL> =>
     new URL((await mailed(person, subject)).unsubscribeUrl as string);
   const wantsMail = async (person: Person): Promise<boolean> =>
     (await rest.as(person).get("/notifications/preferences")).body.types.tickets.email;
@@ -36,7 +39,7 @@ describe("the link at the end of an e-mail", () => {
   it("shows a page that changes nothing; its button or a mail program's one click unsubscribes", async () => {
     const uma = await newResident("Uma");
     await report(uma, "Ending tap");
-    const { pathname, search } = await linkOf(uma, "Ending tap");
+    const { pathname, search } = await getUnsubscribeLink(uma, "Ending tap");
     const path = `${pathname.slice("/api/v1".length)}${search}`;
     const page = await rest.get(path);
     expect(page).toMatchObject({
@@ -60,7 +63,7 @@ describe("the link at the end of an e-mail", () => {
       '--b\r\nContent-Disposition: form-data; name="List-Unsubscribe"\r\n\r\nOne-Click\r\n--b--\r\n';
     expect((await rest.call("POST", path, body, multipart)).status).toBe(200);
     expect(await wantsMail(uma)).toBe(false);
-    // The rest stays as it was.
+    // The other preferences are unchanged.
     const { types } = (await rest.as(uma).get("/notifications/preferences")).body;
     expect([types.tickets.in_app, types.bookings.email]).toEqual([true, true]);
     await report(uma, "Silent tap");
@@ -74,7 +77,7 @@ describe("the link at the end of an e-mail", () => {
 
   it("works for nobody else's token", async () => {
     await report(resident, "Loud tap");
-    const { searchParams } = await linkOf(resident, "Loud tap");
+    const { searchParams } = await getUnsubscribeLink(resident, "Loud tap");
     const token = (searchParams.get("token") as string).replace(resident.id, manager.id);
     for (const method of ["GET", "POST"])
       expect(
@@ -113,12 +116,12 @@ describe("for everybody of a building", () => {
     await post(manager, "announcement", "Your balcony", {
       audience: { type: "unit", unitIds: [unit.body.id] },
     });
-    // An announcement waits this long, so that the manager can take it back.
+    // An announcement's e-mail is delayed by 15 seconds, so that the manager can undo it.
     await clock.advance(15_000);
     await mailed(upstairs, "Your balcony");
     const reader = manager;
     await post(upstairs, "post", "Who lends a drill?");
-    // Each post is told by a job of its own, and those run in any order.
+    // Waits before writing the second post, because each post is broadcast by a separate job and jobs run in any order.
     await noted(reader, "Who lends a drill?");
     await post(upstairs, "post", "And a ladder?");
     await noted(reader, "And a ladder?");
