@@ -13,7 +13,10 @@ const sentFields = {
 };
 const failedFields = {
   ...sentFields,
-  reason: Type.String({ description: "Error code; see docs/developers/errors.md." }),
+  reason: Type.String({
+    description:
+      "The error code that says why the notification failed. The codes are listed in docs/developers/errors.md.",
+  }),
 };
 /** Defines an event together with its older versions, which differ only in the channels that they permit. */
 const defineChannelEvent = <P extends TProperties>(fields: P) =>

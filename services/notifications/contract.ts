@@ -193,7 +193,8 @@ export const notifications = defineContract({
       params: {},
       result: Type.Object({
         publicKey: Type.Union([Type.String(), Type.Null()], {
-          description: "null: push is not configured.",
+          description:
+            "The public VAPID key, or null if push messages are not configured.",
         }),
       }),
       rest: { method: "GET", path: "/push-subscriptions/key" },

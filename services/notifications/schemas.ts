@@ -43,11 +43,17 @@ export const DeliverySchema = Type.Object({
   to: Type.String(),
   subject: Type.String(),
   senderName: nullable(
-    Type.String({ description: "Name of the building. null: the platform's name." }),
+    Type.String({
+      description:
+        "The sender name that the building has chosen. If it is null, the platform's name is used.",
+    }),
   ),
   text: Type.String(),
   unsubscribeUrl: nullable(
-    Type.String({ description: "Also in the headers of the e-mail (RFC 8058)." }),
+    Type.String({
+      description:
+        "The URL that turns off e-mails of this topic. A sent e-mail also has it in its headers (RFC 8058).",
+    }),
   ),
   at: Time,
 });
@@ -68,12 +74,14 @@ const ClockTime = (description: string) =>
     },
   );
 const quietHoursFields = {
-  from: ClockTime("HH:MM in the account's time zone."),
-  to: ClockTime("HH:MM. If it is earlier than `from`, it means the next day."),
+  from: ClockTime("The start of the quiet hours, as HH:MM in the account's time zone."),
+  to: ClockTime(
+    "The end of the quiet hours, as HH:MM. A time earlier than `from` is on the next day.",
+  ),
 };
 const DigestAt = nullable(
   ClockTime(
-    "HH:MM. E-mails of low urgency (`posts`) are collected and sent then. null: they are sent individually.",
+    "The time of the daily digest, as HH:MM. E-mails of low urgency (the topic `posts`) are collected and sent together at this time. If it is null, they are sent individually.",
   ),
 );
 
@@ -94,22 +102,29 @@ const AddressSchema = nullable(
     address: Type.String(),
     state: described(
       oneOf("ok", "dead"),
-      "`dead`: nothing is sent there any more, after failures.",
+      "`dead` means that the address was disabled because messages to it failed. Nothing is sent to it until it is restored.",
     ),
     reason: nullable(Type.String()),
   }),
 );
 export const PreferencesSchema = Type.Object({
-  version: Type.Integer({ description: "0: nothing was set yet." }),
+  version: Type.Integer({
+    description: "The number of changes so far. It is 0 if nothing has been set yet.",
+  }),
   types: Type.Object(
     buildRecord(OPTIONAL_TOPICS, () => Choice),
-    { description: "Messages about the account and emergencies can't be disabled." },
+    {
+      description:
+        "For each topic, the channels that are turned on. Messages about the account and emergencies can't be turned off, so they are not listed.",
+    },
   ),
   quietHours: nullable(Type.Object(quietHoursFields)),
   digestAt: DigestAt,
   addresses: Type.Object({
     ...buildRecord(PERSONAL, () => AddressSchema),
-    push: Type.Integer({ description: "Devices." }),
+    push: Type.Integer({
+      description: "The number of devices that are registered for push messages.",
+    }),
   }),
   updatedAt: nullable(Time),
 });
@@ -120,7 +135,7 @@ const Base64Url = (minLength: number, maxLength: number) =>
     maxLength,
     format: "base64url",
     examples: ["A".repeat(minLength)],
-    description: "base64url or base64.",
+    description: "A key from the browser's subscription, in base64url or base64.",
   });
 export const subscriptionParams = {
   endpoint: patterned(

@@ -12,7 +12,7 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "Correlation id for everything that the request causes. Generated if absent.",
+      "An id that is attached to everything that the request causes, such as events and log lines. The server generates one if the header is absent.",
     schema: { type: "string", pattern: "^[A-Za-z0-9._-]{8,128}$" },
   },
   LastEventId: {
@@ -42,7 +42,7 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "For pages of this server: the refresh token travels in a cookie that scripts can't read, and the field `refreshToken` is empty.",
+      "With the value `cookie`, the refresh token is kept in a cookie that scripts can't read, and the field `refreshToken` is empty. Only pages that this server serves can use it.",
     schema: { type: "string", enum: ["cookie"] },
   },
   IdempotencyKey: {
@@ -50,7 +50,7 @@ export const HEADER_PARAMETERS: JsonObject = {
     in: "header",
     required: false,
     description:
-      "Repeating a request with the same key and body within 24 h returns the stored response with `Idempotency-Replayed: true`, and changes nothing. A response with a secret is not stored: the repeat changes nothing either, and gets 409 IDEMPOTENCY_ANSWER_SHOWN_ONCE.",
+      "If you repeat a request with the same key and body within 24 hours, nothing changes, and you get the stored response with `Idempotency-Replayed: true`. A response that contains a secret is not stored. Repeating such a request also changes nothing, but returns 409 IDEMPOTENCY_ANSWER_SHOWN_ONCE.",
     schema: { type: "string", pattern: "^[\\x21-\\x7e]{1,200}$" },
   },
 };
@@ -63,11 +63,15 @@ export const PROBLEM_SCHEMA: JsonObject = {
     title: { type: "string" },
     status: { type: "integer" },
     detail: { type: "string" },
-    code: { type: "string", description: "Error code for programs." },
+    code: {
+      type: "string",
+      description: "A fixed error code that your application can rely on.",
+    },
     requestId: { type: "string" },
     traceId: {
       type: "string",
-      description: "W3C Trace Context. Present if tracing is enabled.",
+      description:
+        "The id of the request's trace (W3C Trace Context). It is present if tracing is enabled.",
     },
     errors: {
       type: "array",
@@ -75,16 +79,18 @@ export const PROBLEM_SCHEMA: JsonObject = {
         type: "object",
         required: ["path", "message"],
         properties: {
-          path: { type: "string", description: "JSON pointer." },
+          path: { type: "string", description: "The invalid field, as a JSON pointer." },
           message: { type: "string" },
           code: {
             type: "string",
-            description: "For the errors of a file: the reason as a constant.",
+            description:
+              "A fixed code for the reason. It is given for errors in an uploaded file.",
           },
           values: {
             type: "object",
             additionalProperties: true,
-            description: "What a translation of the code needs.",
+            description:
+              "The values for the placeholders in a translated message for `code`.",
           },
         },
       },
@@ -92,21 +98,22 @@ export const PROBLEM_SCHEMA: JsonObject = {
     legal: {
       type: "array",
       items: { type: "string" },
-      description: "409: the permitted steps.",
+      description:
+        "With status 409: the steps that are permitted in the resource's current status.",
     },
     current: {
       type: "integer",
-      description: "409: the current version.",
+      description: "With status 409: the resource's current version.",
     },
     conflicts: {
       type: "array",
       items: { type: "object" },
-      description: "409: the conflicting items.",
+      description: "With status 409: the items that the request conflicts with.",
     },
     table: {
       type: "object",
       description:
-        "422 of an import: how the file was read, as in the answer of a dry run.",
+        "With status 422 from an import: how the file was interpreted, in the same form as in the response to a dry run.",
     },
   },
 };
@@ -117,7 +124,10 @@ export const PROBLEM_SCHEMA: JsonObject = {
  */
 const RETRYABLE_STATUSES = new Set(["409", "429", "503"]);
 const RETRY_AFTER: JsonObject = {
-  "Retry-After": { description: "Seconds.", schema: { type: "integer" } },
+  "Retry-After": {
+    description: "The number of seconds to wait before you repeat the request.",
+    schema: { type: "integer" },
+  },
 };
 
 export function buildProblemResponses(): JsonObject {
@@ -158,7 +168,7 @@ export const HEALTH_PATHS: Readonly<Record<string, JsonObject>> = {
     200: "Live",
   }),
   "/health/ready": buildHealthOperation("health.ready", "State of each dependency", {
-    200: "Requests are served (`ready`; `degraded`: a service is away, or some work does not move; `unavailable` if MongoDB confirms no writes). `problems` names each cause and remedy",
+    200: "The node serves requests. Its status is `ready`, `degraded` if a service is down or some work is stuck, or `unavailable` if MongoDB confirms no writes. `problems` lists each cause with its remedy.",
     503: "No request can be served",
   }),
 };

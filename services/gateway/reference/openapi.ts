@@ -247,7 +247,7 @@ const STREAM_DESCRIPTIONS = {
   changes:
     "The response stays open. The `data` of each event is a StreamEvent; its `id` identifies the position for resuming.",
   overview:
-    "The response stays open. Between `ready` and `end`, each event is named after a part. Its `data` is `{ value }`, or `{ problem }` if that part can't be read.",
+    "The response stays open. Between the events `ready` and `end`, each event has the name of one part of the overview. Its `data` is `{ value }`, or `{ problem }` if that part can't be read.",
 };
 
 function buildSuccessResponse(route: Route, { refer: withRefs }: Components): JsonObject {
@@ -261,7 +261,7 @@ function buildSuccessResponse(route: Route, { refer: withRefs }: Components): Js
   if (download || file)
     headers["Omitted-Count"] = {
       description:
-        "The number of entries beyond the file's limit. Absent: it is complete.",
+        "The number of entries that were left out because the file reached its limit. The header is absent if the file is complete.",
       schema: { type: "integer" },
     };
   if (download)

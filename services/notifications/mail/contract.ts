@@ -10,10 +10,15 @@ import { Page } from "../schemas.ts";
 const AppearanceSchema = Type.Object({
   buildingId: Id,
   senderName: nullable(
-    Type.String({ description: "Sender name in e-mails. null: the platform's name." }),
+    Type.String({
+      description:
+        "The sender name of the building's e-mails. If it is null, the platform's name is used.",
+    }),
   ),
   hasLogo: Type.Boolean(),
-  version: Type.Integer({ description: "0: nothing was set yet." }),
+  version: Type.Integer({
+    description: "The number of changes so far. It is 0 if nothing has been set yet.",
+  }),
 });
 const path = "/buildings/{id}/mail-appearance";
 
