@@ -18,8 +18,8 @@ const files = readdirSync(join(ROOT, "services"), { recursive: true, encoding: "
   .filter((file) => read(file).includes("implement("));
 const indexes = [...new Set(files.map((file) => join(dirname(file), "index.ts")))];
 
-describe("actions", () => {
-  it("lie in a folder named actions, whose index names them", () => {
+describe("layout of action files", () => {
+  it("every action file is in an `actions` folder and is imported by that folder's index.ts", () => {
     const isIndexed = (file: string): boolean =>
       basename(dirname(file)) === "actions" &&
       importsFile(join(dirname(file), "index.ts"), file);
@@ -27,14 +27,14 @@ describe("actions", () => {
     expect(files.filter((file) => !isIndexed(file))).toEqual([]);
   });
 
-  it("of a feature are named by the index of their domain", () => {
+  it("a domain's actions/index.ts imports the action index of each of its features", () => {
     const isImportedByDomain = (index: string): boolean =>
       index === getIndexPath(getDomain(index)) ||
       importsFile(getIndexPath(getDomain(index)), index);
     expect(indexes.filter((index) => !isImportedByDomain(index))).toEqual([]);
   });
 
-  it("reach the service through that index", () => {
+  it("every service file imports its domain's actions/index.ts", () => {
     const domains = [...new Set(files.map(getDomain))];
     expect(
       domains.filter(

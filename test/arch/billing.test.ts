@@ -19,11 +19,11 @@ const files = readdirSync(join(ROOT, BILLING), { recursive: true, encoding: "utf
   .filter((name) => name.endsWith(".ts"))
   .map((name) => join(BILLING, name));
 
-it("every folder of billing has its place in the order", () => {
+it("every billing folder is assigned to a layer", () => {
   expect(files.filter((file) => getLayerIndex(file) < 0)).toEqual([]);
 });
 
-it("no import in billing runs upwards", () => {
+it("no billing file imports from a higher layer", () => {
   const upwardImports = files
     .flatMap((file) => parseImports(file, readFileSync(join(ROOT, file), "utf8")))
     .filter(

@@ -41,14 +41,14 @@ const callsInDiagram = [
   callees.split(" & ").map((callee) => ({ caller, arrow, called: callee })),
 );
 
-it("a new pair of caller and called service needs its arrow in docs/contributors/architecture.md", () => {
+it("the calls between services in the code match the diagram in docs/contributors/architecture.md", () => {
   const pairs = callsInDiagram.map(
     ({ caller, called: callee }) => `${caller} calls ${callee}`,
   );
   expect([...callsInCode].sort()).toEqual(pairs.sort());
 });
 
-it("no core service needs a later one", () => {
+it("no core service requires a service outside the core", () => {
   const core = ["iam", "residency", "community", "tickets", "booking", "notifications"];
   const forbiddenCalls = callsInDiagram.filter(
     ({ caller, arrow, called: callee }) =>

@@ -74,9 +74,9 @@ const findImport = (file: string, text: string, from: string, name: string) =>
     .find(([imported]) => imported === name)
     ?.at(-1);
 
-describe.each([PORTAL, SERVICES])("%s", (folder) => {
+describe.each([PORTAL, SERVICES])("translations in %s", (folder) => {
   it.each(LANGUAGE_CODES.slice(1))(
-    "%s has the keys and placeholders of English",
+    "the language %s has the same keys and placeholders as English",
     (language) => {
       const outline = (code: string) =>
         listMessages(folder, code)
@@ -87,7 +87,7 @@ describe.each([PORTAL, SERVICES])("%s", (folder) => {
   );
 });
 
-it("the portal uses every message", () => {
+it("the portal uses every message of its catalogue", () => {
   const unused = Object.entries(readCatalog(join(ROOT, PORTAL), "en")).flatMap(
     ([section, messages]) => {
       const reads = findReads(section);
@@ -101,16 +101,16 @@ it("the portal uses every message", () => {
   expect(unused).toEqual([]);
 });
 
-describe("the messages of the services", () => {
+describe("the services' message catalogue", () => {
   const messages = listMessages(SERVICES);
 
-  it("have no section or key that the code does not name", () => {
+  it("every section and key appears in the source code", () => {
     expect(
       messages.filter(({ section, key }) => !isInSource(`${section}/${key}`)),
     ).toEqual([]);
   });
 
-  it("give each template a title and a body, which use only the values that it has", () => {
+  it("every notification template has a title and a body, and uses only placeholders that it has values for", () => {
     const problems = TEMPLATE_NAMES.flatMap((template) => {
       const templateMessages = messages.filter(
         ({ section }) => section === `notifications/${template}`,
@@ -128,7 +128,7 @@ describe("the messages of the services", () => {
     expect(problems).toEqual([]);
   });
 
-  it("translate every reason for a booking or a job: add a sentence to #shared/reasons", () => {
+  it("booking and marketplace code contains no untranslated sentence (add reasons to #shared/reasons)", () => {
     const sentences = readSources("services/{booking,marketplace}/**/*.ts")
       .filter(({ file }) => !/(contract|errors|schemas)[\w-]*\.ts$/.test(file))
       .flatMap(
@@ -138,7 +138,7 @@ describe("the messages of the services", () => {
     expect(sentences).toEqual([]);
   });
 
-  it("have current types: else run npm run messages", () => {
+  it("the generated message types are up to date (otherwise run npm run messages)", () => {
     expect(read(`${SERVICES}/messages.d.ts`)).toBe(declareMessages(join(ROOT, SERVICES)));
   });
 });

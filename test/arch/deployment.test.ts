@@ -18,7 +18,7 @@ const consumers = contracts.filter(({ consumes }) => consumes.length > 0);
 describe.each([
   ["today", readCurrent, []],
   ["after `npm run new:domain`", readWithNewDomain, ["meters"]],
-])("%s", (_, read, addedServices) => {
+])("deployment files %s", (_, read, addedServices) => {
   const manifests = (file) =>
     parseAllDocuments(read(`deploy/kubernetes/${file}.yaml`)).map((document) =>
       document.toJS(),
@@ -29,21 +29,24 @@ describe.each([
       .map(([name, { environment }]) => [name, environment.SERVICES.split(",")]),
   );
 
-  it("each service runs on one kind of node in Compose", () => {
+  it("Compose runs each service on exactly one type of node", () => {
     expect(Object.values(nodes).flat().sort()).toEqual(
       [...listServiceNames(ROOT), ...addedServices].sort(),
     );
   });
 
-  it.each(Object.keys(nodes))("%s runs the same services on Kubernetes", (node) => {
-    const [{ env }] = manifests(`base/${node}`)[0].spec.template.spec.containers;
-    expect(env.find(({ name }) => name === "SERVICES").value.split(",")).toEqual(
-      nodes[node],
-    );
-  });
+  it.each(Object.keys(nodes))(
+    "the node %s runs the same services in Kubernetes as in Compose",
+    (node) => {
+      const [{ env }] = manifests(`base/${node}`)[0].spec.template.spec.containers;
+      expect(env.find(({ name }) => name === "SERVICES").value.split(",")).toEqual(
+        nodes[node],
+      );
+    },
+  );
 
   it.each(["domains", "reactions"])(
-    "%s scales by its processor, and by each queue that every installation has",
+    "the node %s autoscales on CPU and on the queue of each of its non-optional services",
     (node) => {
       const { triggers } = manifests("production/scaling").find(
         ({ metadata }) => metadata.name === node,
@@ -58,7 +61,7 @@ describe.each([
   );
 });
 
-it("no pod takes settings from the Services of its namespace", () => {
+it("pods disable service links, so that Kubernetes injects no environment variables for Services", () => {
   for (const file of ["base/node", "base/setup", "production/backup"]) {
     const { spec } = parseAllDocuments(
       readCurrent(`deploy/kubernetes/${file}.yaml`),

@@ -119,18 +119,18 @@ const findLayerViolations = (candidates: readonly Import[]): Import[] =>
 const formatImports = (found: readonly Import[]): string[] =>
   found.map(({ from, to }) => `${from} imports ${to}`);
 
-describe("imports", () => {
-  it("other folders import only a domain's contract.ts", () => {
+describe("import rules", () => {
+  it("code outside a domain imports only that domain's contract.ts", () => {
     expect(formatImports(findCrossDomainImports(imports))).toEqual([]);
   });
 
-  it("the library imports nothing but itself", () => {
+  it("the library imports no file outside mixins/", () => {
     expect(
       formatImports(imports.filter(({ from, to }) => isLibrary(from) && !isLibrary(to))),
     ).toEqual([]);
   });
 
-  it("the product enters the library and services/shared by their names", () => {
+  it("the product imports the library and services/shared only through their # aliases", () => {
     const isDeep = ({ from, to, specifier }: Import): boolean =>
       to.startsWith("mixins/")
         ? !isLibrary(from) && !specifier.startsWith("#")
@@ -142,7 +142,7 @@ describe("imports", () => {
     ).toEqual([]);
   });
 
-  it("what the domains share knows no domain", () => {
+  it("services/shared imports no domain", () => {
     expect(
       formatImports(
         imports.filter(
@@ -152,7 +152,7 @@ describe("imports", () => {
     ).toEqual([]);
   });
 
-  it("the library has no word of the application, and does not read the environment", () => {
+  it("the library contains no product terms and does not read process.env", () => {
     const words =
       /building|\broles?\b|\biam\b|\bops\b|(?<!@)resident|ticket|process\.env/i;
     const found = listSources("mixins")
@@ -165,18 +165,18 @@ describe("imports", () => {
     expect(found).toEqual([]);
   });
 
-  it("no import in the library runs upwards", () => {
+  it("no library file imports from a higher layer of the library", () => {
     const isWrong = ({ from, to }) =>
       isLibrary(from) &&
       (getLibraryLayer(to) < 0 || getLibraryLayer(from) < getLibraryLayer(to));
     expect(formatImports(imports.filter(isWrong))).toEqual([]);
   });
 
-  it("domains form no circle", () => {
+  it("there is no import cycle between domains", () => {
     expect(findCycle(imports, getDomain)).toBeUndefined();
   });
 
-  it("a contract, and what it is made of, imports shared schemas and other contracts, nothing that runs", () => {
+  it("contract files import only schemas and other contracts, and no runtime code", () => {
     const isData = ({ from, to }: Import): boolean =>
       isContract(to) ||
       /^mixins\/internal\/(contracts|basics|operations|support)\.ts$/.test(to) ||
@@ -192,7 +192,7 @@ describe("imports", () => {
     expect(formatImports(runtimeImports)).toEqual([]);
   });
 
-  it("services import no command, and the product imports no tool of contributors", () => {
+  it("services import nothing from cli/ or scripts/, and cli/ and sandbox/ import nothing from scripts/", () => {
     expect(
       formatImports(imports.filter(({ to }) => /^(cli|scripts)\//.test(to))),
     ).toEqual([]);
@@ -202,7 +202,7 @@ describe("imports", () => {
     ).toEqual([]);
   });
 
-  it("no import in cli/ runs upwards", () => {
+  it("no file in cli/ imports from a higher layer of cli/", () => {
     const order =
       "terminal system installation servers demo model teams backup supervisor init doctor self-check commands";
     const rank = (file: string) => order.split(" ").indexOf(file.split("/")[1]);
@@ -211,14 +211,14 @@ describe("imports", () => {
     expect(formatImports(loadImports("cli").filter(isWrong))).toEqual([]);
   });
 
-  it("each command is also in scripts/, where units and jobs name it", () => {
+  it("every file in cli/commands has a one-line entry point in scripts/", () => {
     for (const name of readdirSync(join(ROOT, "cli/commands")))
       expect(readFileSync(join(ROOT, "scripts", name), "utf8")).toBe(
         `import "../cli/commands/${name}";\n`,
       );
   });
 
-  it("tests stand on proof, proof on its world, the world on the product, never the other way", () => {
+  it("imports run only from test/ to proof/ to proof/world to the product, never in reverse", () => {
     const allImports = [
       ...imports,
       ...loadImports("cli", "scripts", "sandbox", "proof", "test"),
@@ -226,7 +226,7 @@ describe("imports", () => {
     expect(formatImports(findLayerViolations(allImports))).toEqual([]);
   });
 
-  it("every import names a file that exists, with its extension", () => {
+  it("every import names an existing file, including its extension", () => {
     // The tests are not type-checked, so their imports are checked here too. Tests also contain code samples in
     // strings, so only imports at the start of a line count.
     const testImports = listSources("test")
@@ -242,8 +242,8 @@ describe("imports", () => {
   });
 });
 
-describe("the check itself", () => {
-  it("finds all kinds of imports", () => {
+describe("the import checker", () => {
+  it("parses default, type, dynamic and side-effect imports and re-exports, and skips packages", () => {
     const source =
       'import a from "../x.ts";\nimport type { B } from "./b.ts";\nexport * from "./c.ts";\nawait import("./d.ts");\nimport "./e.ts";\nimport z from "zod";';
     expect(parseImports("services/a/model.ts", source).map(({ to }) => to)).toEqual([
@@ -255,7 +255,7 @@ describe("the check itself", () => {
     ]);
   });
 
-  it("sees an import that goes up, or next door", () => {
+  it("detects an import from a higher layer or from another suite in proof/", () => {
     const sampleImports = [
       ...parseImports("services/a/x.ts", 'import "../../proof/world/waits.ts";'),
       ...parseImports("proof/world/x.ts", 'import "../bench/run.ts"; import "./y.ts";'),
@@ -272,7 +272,7 @@ describe("the check itself", () => {
     ]);
   });
 
-  it("sees a foreign inside and a circle", () => {
+  it("detects an import of another domain's internals, and a cycle between domains", () => {
     const internalImports = parseImports(
       "services/search/model.ts",
       'import { x } from "../tickets/model.ts";',
@@ -289,15 +289,15 @@ describe("the check itself", () => {
   });
 });
 
-describe("circles of files, in which imports of types count too", () => {
+describe("import cycles between files, including type imports", () => {
   const FOLDERS = ["services", "mixins"];
   const identity = (file: string): string => file;
 
-  it.each(FOLDERS)("%s has none", (folder) => {
+  it.each(FOLDERS)("%s/ has no import cycle", (folder) => {
     expect(findCycle(loadImports(folder), identity)).toBeUndefined();
   });
 
-  it("are found through types and re-exports, and two ways to one file are none", () => {
+  it("detects a cycle through type imports and re-exports, but accepts two paths to the same file", () => {
     const twoPaths = [
       ...parseImports("x/a.ts", 'import "./b.ts"; import "./c.ts";'),
       ...parseImports("x/b.ts", 'export * from "./c.ts";'),

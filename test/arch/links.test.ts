@@ -66,8 +66,8 @@ function exists(path: string): boolean {
   return paths.some((candidate) => pattern.test(candidate));
 }
 
-describe("every Markdown page", () => {
-  it("is found", () =>
+describe("Markdown pages", () => {
+  it("the check finds pages at the root and in nested folders", () =>
     expect(pages).toEqual(
       expect.arrayContaining([
         "README.md",
@@ -76,13 +76,13 @@ describe("every Markdown page", () => {
       ]),
     ));
 
-  it("links to files and headings that exist", () =>
+  it("every link points to an existing file and heading", () =>
     expect(findInvalid(linksOf, isValidLink)).toEqual([]));
 
-  it("names paths that exist", () =>
+  it("every path in a code span exists", () =>
     expect(findInvalid((text) => codeSpansOf(text).filter(isPath), exists)).toEqual([]));
 
-  it("names npm commands that exist", () => {
+  it("every mentioned npm script exists", () => {
     const scripts = paths
       .filter((path) => /(^|\/)package\.json$/.test(path))
       .flatMap((path) => Object.keys(JSON.parse(read(path)).scripts ?? {}));
@@ -93,7 +93,7 @@ describe("every Markdown page", () => {
 });
 
 it.each([".", "mixins"])(
-  "the package in %s has everything that its pages link to",
+  "the npm package in %s includes every file that its pages link to",
   (folder) => {
     const { files } = JSON.parse(read(join(folder, "package.json")));
     const isPacked = (path: string): boolean =>
@@ -108,7 +108,7 @@ it.each([".", "mixins"])(
   },
 );
 
-describe("the check", () => {
+describe("the link checker", () => {
   const page = [
     "# Fuzz tests: `npm run fuzz`",
     '[a](a.md#b) ![c](c.svg "C") [`d`](d/) [web](https://example.com) `[e](e.md)`',
@@ -120,10 +120,10 @@ describe("the check", () => {
     "## Twice",
   ].join("\n");
 
-  it("reads links, but not those in code", () =>
+  it("extracts relative links, and ignores links inside code", () =>
     expect(linksOf(page)).toEqual(["a.md#b", "c.svg", "d/", "g.md"]));
 
-  it("spells anchors as GitHub does", () =>
+  it("builds heading anchors as GitHub does", () =>
     expect(anchorsOf(page)).toEqual([
       "fuzz-tests-npm-run-fuzz",
       "rabbitmq-310-to-4",
@@ -132,12 +132,12 @@ describe("the check", () => {
     ]));
 
   it.each(["gone.md", "testing.md#gone", "#gone", "README.md", "../../../README.md"])(
-    "refuses the link %s",
+    "rejects the broken link %s",
     (link) => expect(isValidLink(link, "docs/contributors/testing.md")).toBe(false),
   );
 
   it.each(["mixins/gone", "gone.ts", "test/arch/gone*.test.ts", "inks.test.ts"])(
-    "refuses the path %s",
+    "rejects the nonexistent path %s",
     (path) => expect([isPath(path), exists(path)]).toEqual([true, false]),
   );
 });

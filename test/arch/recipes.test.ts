@@ -36,11 +36,11 @@ function findDeprecated(text: string): string[] {
 }
 
 it.each(["docs/contributors/recipes.md", ...find("scripts/new-domain/template/**/*.ts")])(
-  "%s teaches no name that the library marks as deprecated, and no old path",
+  "%s uses no deprecated library export and no old import path",
   (file) => expect(findDeprecated(read(file))).toEqual([]),
 );
 
-it("the product imports no name for which the manual teaches another", () => {
+it("the product imports no deprecated export of the library's internal entry points", () => {
   const replaced = find("mixins/internal/*.ts").flatMap((file) =>
     capture(read(file), /@deprecated \*\/ (?:type )?(?:\w+ as )?(\w+)/g),
   );
@@ -56,7 +56,7 @@ it("the product imports no name for which the manual teaches another", () => {
   expect(found).toEqual([]);
 });
 
-it("finds them in imports, declarations and sentences", () => {
+it("the check finds deprecated names in imports, interface declarations and prose", () => {
   const page = [
     '+import { type Handlers, type Tx } from "#backbone";',
     'import { newId } from "../../mixins/kit/ids.ts";',

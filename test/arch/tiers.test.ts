@@ -14,7 +14,7 @@ import {
   SUITES,
 } from "../../scripts/testing/suites.ts";
 
-it("every promoted file exists, so that none drops to a later tier by a new name", () => {
+it("every file in PROMOTED_TESTS exists, so a rename can't silently move it to a later tier", () => {
   const files = listTestFiles();
   expect(PROMOTED_TESTS.filter((file) => !files.includes(file))).toEqual([]);
   expect(new Set(files.map(findTier))).toEqual(new Set([1, 2, 3]));
@@ -37,7 +37,7 @@ it.each([
   ["--testPathPatterns=relay", true],
   ["--coverage", false],
   ["-t relay", false],
-])("`npm test -- %s` looks beyond the first tier: %s", async (line, expected) => {
+])("`npm test -- %s` selects files from all tiers: %s", async (line, expected) => {
   expect(await selectsFiles(line.split(" "))).toBe(expected);
 });
 
@@ -48,25 +48,28 @@ const getJobCommands = (job) => jobs[job].strategy.matrix.command;
 it.each([
   ["tiers-1-and-2", "test:extended", "--extended", [2]],
   ["tier-3", "test:all", "--all", [1, 2, 3]],
-])("the shards of the workflow's job %s are exactly %s", (job, script, flag, tiers) => {
-  const parts = getJobCommands(job)
-    .filter((command) => command.startsWith(`npm run ${script} `))
-    .map((command) => planTestRun(SUITES.get(flag), command.split(" -- --shard=")[1]));
-  expect(parts.flatMap(({ files }) => files).sort()).toEqual(
-    listTestFiles().filter((file) => tiers.includes(findTier(file))),
-  );
-  expect(parts.filter(({ faults }) => faults)).toHaveLength(1);
-  expect(parts.filter(({ checks }) => checks)).toHaveLength(flag === "--all" ? 1 : 0);
-});
+])(
+  "the shards of the CI job %s together run exactly the tests of %s",
+  (job, script, flag, tiers) => {
+    const parts = getJobCommands(job)
+      .filter((command) => command.startsWith(`npm run ${script} `))
+      .map((command) => planTestRun(SUITES.get(flag), command.split(" -- --shard=")[1]));
+    expect(parts.flatMap(({ files }) => files).sort()).toEqual(
+      listTestFiles().filter((file) => tiers.includes(findTier(file))),
+    );
+    expect(parts.filter(({ faults }) => faults)).toHaveLength(1);
+    expect(parts.filter(({ checks }) => checks)).toHaveLength(flag === "--all" ? 1 : 0);
+  },
+);
 
-it("the workflow calls the same commands as .ci/run", () => {
+it("the GitHub workflow runs the same commands as .ci/run", () => {
   const commands = getJobCommands("tiers-1-and-2").map(
     (command) => command.split(" -- ")[0],
   );
   expect([...new Set(commands)]).toEqual(read(".ci/run").match(/(?<=^suite )npm .*/gm));
 });
 
-it("without a shard, a run is the whole suite", () => {
+it("a run without --shard includes the whole suite", () => {
   expect(planTestRun(SUITES.get("--all"))).toEqual({
     files: listTestFiles(),
     checks: true,
@@ -74,6 +77,9 @@ it("without a shard, a run is the whole suite", () => {
   });
 });
 
-it.each(["", "2", "0/4", "5/4", "two/four"])('"%s" is refused as a shard', (shard) => {
-  expect(() => planTestRun(QUICK_SUITE, shard)).toThrow("is no shard");
-});
+it.each(["", "2", "0/4", "5/4", "two/four"])(
+  'rejects the invalid shard "%s"',
+  (shard) => {
+    expect(() => planTestRun(QUICK_SUITE, shard)).toThrow("is no shard");
+  },
+);

@@ -8,9 +8,9 @@ const SEED = 6;
 const MUTANT_SEED = 6;
 const TIMEOUT_MS = 240_000;
 
-describe("the simulated backbone", () => {
+describe("event delivery simulation", () => {
   it(
-    "breaks no invariant in 300 random interleavings of faults",
+    "all invariants hold in 300 random interleavings of faults",
     () => {
       const report = simulate({ runs: 300, seed: SEED });
       expect(report.failure).toBeUndefined();
@@ -39,7 +39,7 @@ describe("the simulated backbone", () => {
   );
 
   it.each(Object.keys(mutants))(
-    "catches the mutant: %s",
+    'detects the injected bug "%s"',
     (name) => {
       const report = simulate({
         runs: 400,
@@ -52,7 +52,7 @@ describe("the simulated backbone", () => {
     TIMEOUT_MS,
   );
 
-  it("tells the same story for the same seed", () => {
+  it("produces the same report for the same seed", () => {
     const runSimulation = () =>
       simulate({
         runs: 200,

@@ -8,7 +8,7 @@ const MARK = /@ts-expect-error (TS\d+)/;
 const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-it("a wrong event, payload, action or param fails for the reason that is named, and all else compiles", () => {
+it("wrong events, payloads, actions and params fail with the expected compiler errors, and the rest compiles", () => {
   const cwd = import.meta.dirname;
   const expected: string[] = [];
   for (const name of globSync("*.ts", { cwd, exclude: ["*.test.ts"] })) {

@@ -28,7 +28,7 @@ function createFakeChannel(count: number) {
   return { acks, fates, frames, at: (tag: number) => messages[tag] as Message };
 }
 
-it("acks travel as one up to the first message that is still being handled", async () => {
+it("combines acks into one frame, up to the first message that is still being handled", async () => {
   const { acks, frames, at } = createFakeChannel(7);
   acks.nack(at(1));
   acks.reject(at(2));
@@ -39,7 +39,7 @@ it("acks travel as one up to the first message that is still being handled", asy
   expect(frames).toEqual(["nack 1", "reject 2", "ack up to 3", "ack 5", "ack up to 6"]);
 });
 
-it("every message ends as its consumer has decided, in any order", async () => {
+it("every message is settled exactly as its consumer decided, whatever the order of the decisions", async () => {
   const decision = fc.record({
     tag: fc.nat(11),
     fate: fc.constantFrom("ack", "ack", "ack", "nack", "reject"),

@@ -10,7 +10,7 @@ const passage = (text: string, ...words: string[]) => ({
   matches: words.map((word) => ({ asked: word, words: [word] })),
 });
 
-it("a text that lacks a subject of the question is no answer, however much else it has", () => {
+it("gives no answer from a text that lacks a key term of the question, even if other terms match", () => {
   const question = {
     question: "Is the garage door lamp on?",
     asked: ["garage", "door", "lamp"],
@@ -20,7 +20,7 @@ it("a text that lacks a subject of the question is no answer, however much else 
   expect(answer({ ...question, general: ["lamp"] })).not.toBeNull();
 });
 
-it("a text that shares only the subject does not say when it is switched off", () => {
+it('does not answer "when does it end?" from a text that only gives a delivery date', () => {
   const ask = (verb: string) =>
     answer({
       question: `When does the gas ${verb}?`,
@@ -32,7 +32,7 @@ it("a text that shares only the subject does not say when it is switched off", (
   expect(ask("come")).not.toBeNull();
 });
 
-it("a question for a price is answered only with one", () => {
+it("answers a question about a price only from a text that contains a price", () => {
   const ask = (text: string) =>
     answer({
       question: "How much is the sauna?",
@@ -46,7 +46,7 @@ it("a question for a price is answered only with one", () => {
   );
 });
 
-it("a provider that is slow to rephrase is not waited for, and nothing is searched afterwards", async () => {
+it("stops waiting for a slow rephrasing at the timeout, and does not search for its late result", async () => {
   const timeout = new AbortController();
   const slowRephrasing = Promise.withResolvers<string[]>();
   const searches: string[] = [];

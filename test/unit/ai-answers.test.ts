@@ -13,7 +13,7 @@ describe("summaries", () => {
   const post = { type: "post", id: newId() } as const;
   const threadFields = { revision: 1, buildingId: newId(), authorId: null, people: [] };
 
-  it("are of long texts, in their own words, and of short ones not at all", () => {
+  it("summarises a long text with its own sentences, and returns null for a short text", () => {
     expect(summarise([{ source: post, text: "The tap drips." }])).toBeNull();
     const text = Array.from(
       { length: 20 },
@@ -26,7 +26,7 @@ describe("summaries", () => {
       expect(text).toContain(sentence);
   });
 
-  it("cut no character of a sentence that is too long", () => {
+  it("truncates an overlong sentence without splitting a Unicode character", () => {
     for (const length of [597, 598, 599, 600]) {
       const text = "boiler ".repeat(100).slice(0, length) + "💧".repeat(60);
       const summary = summarise([{ source: post, text }])?.text as string;
@@ -41,7 +41,7 @@ describe("summaries", () => {
     "Der Termin wurde auf den 9. März verschoben.",
     "Візит перенесли на 9 березня.",
     "He rang just now and it will be 9 March after all.",
-  ])("tell the subject and the latest outcome: %s", (outcome) => {
+  ])("a thread's summary gives the subject and the latest outcome: %s", (outcome) => {
     const comments = [
       "The chimney sweep was very quick last year, and left no dirt at all. ".repeat(6),
       outcome,
@@ -67,15 +67,18 @@ describe("summaries", () => {
     ["Dann am 14.3. um zehn.", "Gut.", "Ich bringe Kuchen und ein paar Teller mit."],
     ["Тоді у п'ятницю.", "Переносимо на середу.", "Дякую!"],
     ["It is moved to Thursday.", "Fine.", "I am away on Friday."],
-  ])("tell the new day among five short comments: %s", (outcome, before, after) => {
-    const parts = ["We meet on Tuesday.", "Yes.", before, outcome, after, after].map(
-      (text) => ({ source: post, text }),
-    );
-    expect(summarise(parts)?.text).toContain(outcome);
-    expect(summarise(parts.slice(0, -1))).toBeNull();
-  });
+  ])(
+    "the summary of five short comments includes the changed date: %s",
+    (outcome, before, after) => {
+      const parts = ["We meet on Tuesday.", "Yes.", before, outcome, after, after].map(
+        (text) => ({ source: post, text }),
+      );
+      expect(summarise(parts)?.text).toContain(outcome);
+      expect(summarise(parts.slice(0, -1))).toBeNull();
+    },
+  );
 
-  it("name the comments that they rest on, each once", () => {
+  it("lists each quoted comment once as a source", () => {
     const comments = Array.from({ length: 8 }, (_, n) => ({
       id: newId(),
       authorId: null,
@@ -115,7 +118,7 @@ describe("answers", () => {
       passages: texts.map(([title, text]) => passage(question, title, text)),
     });
 
-  it("are sentences of the text that is about it, with where they are from", () => {
+  it("quotes the matching sentence of the relevant text, and names its source", () => {
     const result = ask(
       "When is the heating repaired?",
       ["Barbecue", "We meet on Sunday. Bring salad."],
@@ -130,7 +133,7 @@ describe("answers", () => {
     });
   });
 
-  it("a question for a time is answered by the sentence that tells one", () => {
+  it('answers a "when" question with the sentence that contains a time', () => {
     const result = ask("When is the water turned off?", [
       "Water",
       "The water is turned off in the whole building. It begins on Tuesday at 9:00. Store some.",
@@ -140,7 +143,7 @@ describe("answers", () => {
     );
   });
 
-  it("quote a long sentence whole, or not at all", () => {
+  it("quotes a long sentence in full or not at all", () => {
     const rule = (times: number) =>
       `A dog ${"and any other animal ".repeat(times)}needs consent.`;
     expect(ask("Can I have a dog?", ["Pets", rule(40)])?.text).toBe(rule(40));
@@ -160,11 +163,13 @@ describe("answers", () => {
       "In the summer, all residents may grill on the balcony of their flat\nonly with an electric grill.",
       "In the summer, all residents may grill on the balcony of their flat only with an electric grill.",
     ],
-  ])("keep the words that turn a rule around: %s", (text, quoted) =>
-    expect(ask("Can I grill on the balcony?", ["Rules", text])?.text).toBe(quoted),
+  ])(
+    "keeps the lead-in or condition that reverses a rule's meaning: %s",
+    (text, quoted) =>
+      expect(ask("Can I grill on the balcony?", ["Rules", text])?.text).toBe(quoted),
   );
 
-  it("quote the paragraph of a document in which the words of the question meet", () => {
+  it("quotes a document's paragraph only if it contains the question's terms together", () => {
     const pets = "A dog may be kept. This needs our written consent.";
     const askRules = (question: string) =>
       answer({
@@ -181,7 +186,7 @@ describe("answers", () => {
     expect(askRules("Can a dog be in the sauna?")).toBeNull();
   });
 
-  it("a question is no source for its own answer, nor is who has asked the same before", () => {
+  it("does not use a text that merely asks the same question as a source", () => {
     const question = "When is the heating repaired?";
     for (const [title, text] of [
       ["Heating", question],
@@ -220,9 +225,11 @@ describe("answers", () => {
     ["Wann die Heizung ausfällt, ist unklar.", false],
     ["The heating is repaired on Monday.", false],
     ["Опалення полагодять у понеділок.", false],
-  ])("%s asks: %s", (sentence, expected) => expect(isQuestion(sentence)).toBe(expected));
+  ])('"%s" is recognised as a question: %s', (sentence, expected) =>
+    expect(isQuestion(sentence)).toBe(expected),
+  );
 
-  it("a text that only asks is known, whatever courtesy is around it", () => {
+  it("recognises a text that contains only questions, ignoring greetings and thanks", () => {
     expect(
       hasOnlyQuestions({
         title: "Heizung",
@@ -235,7 +242,7 @@ describe("answers", () => {
     expect(hasOnlyQuestions({ title: "Lift is out", text: "" })).toBe(false);
   });
 
-  it("there is none where no text has more than half of what is asked for", () => {
+  it("gives no answer if no text matches more than half of the question's terms", () => {
     expect(
       ask("What is the wifi password?", ["Wifi", "The wifi in the lobby is new."]),
     ).toBeNull();
@@ -243,11 +250,11 @@ describe("answers", () => {
   });
 });
 
-describe("masking", () => {
+describe("masking of personal data", () => {
   const text =
     "Ann Smith (ann.smith@example.com, +49 170 1234567, 030/1234-567) has IBAN DE44 5001 0517 5407 3249 31, card 4111 1111 1111 1111. Ask Ann or Smith; Annabel lives at 12 Rose Street since 2019.";
 
-  it("hides addresses, numbers, accounts and names, the same by the same, and puts them back", () => {
+  it("replaces e-mail addresses, phone and account numbers and names with stable placeholders, and restores them", () => {
     const mask = createMask(["Ann Smith"], "abc");
     const hidden = mask.hide(text);
     for (const secret of [
@@ -267,7 +274,7 @@ describe("masking", () => {
     expect(mask.show(hidden)).toBe(text);
   });
 
-  it("invisible signs and wide letters hide nothing", () => {
+  it("masks data that contains invisible or full-width characters", () => {
     const mask = createMask(["Ann Smith"]);
     for (const secret of [
       "ann\u200b.smith@exam\u00adple.com",
@@ -280,7 +287,7 @@ describe("masking", () => {
       );
   });
 
-  it("names may hold any sign", () => {
+  it("masks names that contain regular expression characters", () => {
     for (const name of ["Anna-Lena O'Neil", "J. (Jo) *Star* [x]\\", "Zoë/Bob+1?$^|{}"]) {
       const mask = createMask([name]);
       expect(mask.hide(`Ask ${name} for it.`)).not.toContain(name);
@@ -288,7 +295,7 @@ describe("masking", () => {
     }
   });
 
-  it("whatever is hidden comes back as it was", () => {
+  it("unmasking a masked text returns the original text", () => {
     const word = fc.constantFrom(
       "Ann",
       "a@b.example",
@@ -306,7 +313,7 @@ describe("masking", () => {
     );
   });
 
-  it("a placeholder that somebody writes into a text stands for nothing", () => {
+  it("leaves a forged placeholder unchanged when unmasking", () => {
     const mask = createMask(["Ann Smith"]);
     const hidden = mask.hide("Mail ann@example.com");
     expect(mask.show("[EMAIL_1] [EMAIL_1_000000] [NAME_1]")).toBe(

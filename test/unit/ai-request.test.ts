@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { detectLanguage, propose } from "../../services/ai/local/request.ts";
 import { categories } from "../../services/marketplace/schemas.ts";
 
-describe("a request for a service", () => {
+describe("classification of service requests", () => {
   it.each([
     ["Please clean six windows in the living room.", "cleaning"],
     ["The kitchen walls should be painted white.", "painting"],
@@ -20,11 +20,11 @@ describe("a request for a service", () => {
     ["Тече кран на кухні.", "plumbing"],
     ["Хто доглядає за дитиною ввечері?", "care"],
     ["Can somebody help me?", "other"],
-  ])("%s is %s", (text, category) => {
+  ])('"%s" gets the category %s', (text, category) => {
     expect(propose(text).category).toBe(category);
   });
 
-  it("is asked for what it leaves open, in its own language", () => {
+  it("asks follow-up questions about missing details, in the language of the request", () => {
     expect(propose("Please clean my windows.").questions).toEqual([
       "Are cleaning things there, and is it once or every week?",
       "How much is it: rooms, pieces, square metres?",
@@ -36,7 +36,7 @@ describe("a request for a service", () => {
     expect(detectLanguage("Тече кран.")).toBe("uk");
   });
 
-  it("gets a category that listings have, whatever it says", () => {
+  it("any text gets a valid listing category", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
         const { category, confidence } = propose(text);

@@ -14,4 +14,6 @@ it.each([
   [["We meet in flat 12.", "Bring salad."]],
   [["Es beginnt um 9:00.", "Der Saal ist in Haus B.", "Alle sind willkommen."]],
   [["Das war im Jahr 2026.", "März ist der nächste Termin."]],
-])("%j", (sentences) => expect(splitSentences(sentences.join(" "))).toEqual(sentences));
+])("splits at sentence ends, but not after abbreviations or ordinals: %j", (sentences) =>
+  expect(splitSentences(sentences.join(" "))).toEqual(sentences),
+);

@@ -88,8 +88,8 @@ const buildHistory = (records: Partial<EventRecords>) =>
 const getConsumerState = (records: Partial<EventRecords>, name: string) =>
   buildHistory(records)?.consumers.find((consumer) => consumer.service === name)?.state;
 
-describe("the history of an event", () => {
-  it("tells committed, published and each consumer's outcome", () => {
+describe("event history", () => {
+  it("reports the commit, the publication and each consumer's outcome", () => {
     const history = buildHistory({
       traces: [
         trace("tickets", { outbox: [row()] }),
@@ -129,7 +129,7 @@ describe("the history of an event", () => {
       { publishedAt: null, unroutable: { since: at(1), lastTriedAt: at(2), count: 3 } },
     ],
     ["failed", { publishedAt: null, failed: { at: at(1), reason: "too big" } }],
-  ])("says when it is %s", (state, extra) => {
+  ])("reports the publication state %s", (state, extra) => {
     expect(
       buildHistory({ traces: [trace("tickets", { outbox: [row(extra)] })] })?.published
         .state,
@@ -141,7 +141,7 @@ describe("the history of an event", () => {
     ["replaying", "replaying"],
     ["discarded", "discarded"],
     ["done", "resolved"],
-  ])("a consumer is %s while its dead letter is %s", (state, status) => {
+  ])("reports a consumer as %s while its dead letter is %s", (state, status) => {
     expect(
       getConsumerState(
         {
@@ -155,7 +155,7 @@ describe("the history of an event", () => {
     ).toBe(state);
   });
 
-  it("a consumer with failures and no outcome is retrying", () => {
+  it("reports a consumer with failures and no outcome as retrying", () => {
     expect(
       getConsumerState(
         {
@@ -169,7 +169,7 @@ describe("the history of an event", () => {
     ).toBe("retrying");
   });
 
-  it("a service that does not answer is named and its state unknown, not waiting", () => {
+  it("lists an unavailable service, and reports its state as unknown instead of waiting", () => {
     const records = {
       traces: [trace("tickets", { outbox: [row()] })],
       unavailable: ["ai"],
@@ -178,7 +178,7 @@ describe("the history of an event", () => {
     expect(buildHistory(records)?.unavailable).toEqual(["ai"]);
   });
 
-  it("tells edits and replays in order, by whom", () => {
+  it("lists edits and replays in order, with the user who made them", () => {
     const replay = row({
       _id: "01932b6e-7c00-7000-8000-0000000000ff",
       target: { queue: "ai.q", headers: {} },
@@ -206,7 +206,7 @@ describe("the history of an event", () => {
     expect(history?.committed?.service).toBe("tickets");
   });
 
-  it("tells who had it sent again, in the order of time", () => {
+  it("lists a republication with its user, in chronological order", () => {
     const republishedRow = row({
       publishedAt: null,
       republish: { at: at(59), by: "op-3" },
@@ -226,7 +226,7 @@ describe("the history of an event", () => {
     expect(history?.published.state).toBe("pending");
   });
 
-  it("rests on the log once the outbox row has expired", () => {
+  it("falls back to the event log after the outbox row has expired", () => {
     const logged = buildEventDoc(
       {
         eventId: ID,
@@ -246,7 +246,7 @@ describe("the history of an event", () => {
     });
   });
 
-  it("takes dates of another node, which arrive as text", () => {
+  it("accepts dates that arrive from another node as strings", () => {
     const remote = JSON.parse(
       JSON.stringify([
         trace("tickets", { outbox: [row()] }),
@@ -260,13 +260,13 @@ describe("the history of an event", () => {
     ).toBe("2026-01-31T09:30:02.000Z");
   });
 
-  it("is null when nobody knows the event", () => {
+  it("returns null if no service has a record of the event", () => {
     expect(buildHistory({ traces: [trace("tickets"), trace("ai")] })).toBeNull();
   });
 });
 
-describe("daily counts", () => {
-  it("count by the UTC day of the event, its building and its type", () => {
+describe("daily event counts", () => {
+  it("groups events by UTC day, building and event type", () => {
     const doc = buildEventDoc(
       {
         eventId: ID,

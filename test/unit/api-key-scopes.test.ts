@@ -20,11 +20,11 @@ it.each([
   ["GET /buildings/{id}/units", ["premises:read", "buildings:read"]],
   ["GET /invoices", []],
   ["POST /deputies", []],
-])("%s takes one of %j", (request, scopes) => {
+])("%s requires one of the scopes %j", (request, scopes) => {
   expect(findScopes(request)).toEqual(scopes);
 });
 
-it("only personal routes are closed to the scope that their path names", () => {
+it("only personal routes reject an API key that has the scope matching their path", () => {
   const excludedRoutes = routes.filter((route) => {
     const pathScope = scopeOf(route.method, route.path);
     return (

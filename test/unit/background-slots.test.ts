@@ -5,8 +5,8 @@ import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
 
 const NEVER_MS = 2_147_483_647;
 
-describe("slots", () => {
-  it("come in the order of those who wait, as many at a time as were agreed", () => {
+describe("BackgroundSlots", () => {
+  it("grants slots in waiting order, up to the concurrency limit", () => {
     const slots = new BackgroundSlots(2, NEVER_MS);
     const started: string[] = [];
     const ends: (() => void)[] = [];
@@ -28,7 +28,7 @@ describe("slots", () => {
     expect(slots.taken).toBe(false);
   });
 
-  it("pass by whoever wants none any more, or has to wait for something else", () => {
+  it("moves on to the next waiter if a waiter doesn't take the slot or queues again", () => {
     const slots = new BackgroundSlots(1, 0);
     const calledWaiters: string[] = [];
     const end = slots.begin();
@@ -48,7 +48,7 @@ describe("slots", () => {
     expect(slots.taken).toBe(true);
   });
 
-  it("are taken by those who wait for nothing else, too", async () => {
+  it("take() waits for a free slot, so tasks run one after the other", async () => {
     const slots = new BackgroundSlots(1, NEVER_MS);
     const end = await slots.take();
     const order: string[] = [];
@@ -65,7 +65,7 @@ describe("slots", () => {
     expect(slots.taken).toBe(false);
   });
 
-  it("are overdue when another one hangs", async () => {
+  it("calls a waiter once as overdue if the slot's holder hangs", async () => {
     const slots = new BackgroundSlots(1, 20);
     slots.begin();
     const overdue = await new Promise<boolean>((resolve) => slots.wait(resolve));

@@ -11,7 +11,7 @@ import { newFolder } from "../support/fixtures/package.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 describe("backups", () => {
-  it("are chosen by their moment", () => {
+  it("picks the latest finished backup at or before a given time", () => {
     const names = ["2026-12-18T20-15-03Z", "unfinished-a-1", "2026-12-17T20-15-03Z"];
     const [latest, earlier] = [names[0], names[2]];
     expect(toBackupName("2026-12-18T20:15:03.000Z")).toBe(latest);
@@ -21,7 +21,7 @@ describe("backups", () => {
     expect(findLatestBackupName(names, new Date("2026-12-17"))).toBeUndefined();
   });
 
-  it("know which version is later", () => {
+  it("compares version numbers numerically", () => {
     expect(isLater("0.10.0", "0.9.9")).toBe(true);
     expect(isLater("0.9.9", "0.10.0")).toBe(false);
     expect(isLater("1.0.0", "1.0.0")).toBe(false);
@@ -29,7 +29,7 @@ describe("backups", () => {
     expect(isLater("27.3.4.10", "27.3.4")).toBe(true);
   });
 
-  it("are read document by document, wherever their bytes are cut", async () => {
+  it("reads whole BSON documents at any chunk size, and rejects a truncated file", async () => {
     const document = (size: number): Buffer => {
       const bytes = Buffer.alloc(size, 7);
       bytes.writeInt32LE(size);
@@ -52,7 +52,7 @@ describe("backups", () => {
   });
 });
 
-describe("after a restore", () => {
+describe("instructions after a restore", () => {
   const backupTime = new Date("2026-12-01T12:00:00Z");
   const stepsAfter = (days: number, services?: string[]): string =>
     buildNextSteps({
@@ -63,7 +63,7 @@ describe("after a restore", () => {
       inboxDays: 30,
     }).join("\n");
 
-  it("events are sent again from an hour before the backup", () => {
+  it("tells the operator to republish events from one hour before the backup", () => {
     expect(stepsAfter(1)).toContain("outbox republish --from 2026-12-01T11:00:00.000Z");
     expect(stepsAfter(1)).not.toContain("The outboxes cover");
     expect(stepsAfter(1, ["search"])).toMatch(
@@ -71,13 +71,13 @@ describe("after a restore", () => {
     );
   });
 
-  it("no further back than the outboxes and inboxes do", () => {
+  it("warns about the outbox retention, and limits the republishing to the inbox retention", () => {
     expect(stepsAfter(10)).toContain("The outboxes cover 7 days");
     expect(stepsAfter(40)).toContain("outbox republish --from 2026-12-11T13:00:00.000Z");
   });
 });
 
-describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () => {
+describe("free space for a backup (disk of 4,000 bytes, of which 1,000 must stay free)", () => {
   const defer = deferPerTest();
 
   /**
@@ -118,5 +118,7 @@ describe("a backup on a disk of 4,000 bytes, of which 1,000 must stay free", () 
       { free: 990, written: 50, mayDelete: false },
       "1234: Not enough space for the backup",
     ],
-  ])("with %o leaves %s", (disk, expected) => expect(checkSpace(disk)).toBe(expected));
+  ])('with %o, the remaining backups and the error are "%s"', (disk, expected) =>
+    expect(checkSpace(disk)).toBe(expected),
+  );
 });

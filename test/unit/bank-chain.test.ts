@@ -21,7 +21,7 @@ const bankDay = (opening: number, closing: number, entries = 1): BankDay => ({
 const read = async (file: string): Promise<BankDay[]> =>
   (await readStatements(Buffer.from(file))).statements.flatMap(listBankDays);
 
-describe("the bank's balances of a day", () => {
+describe("daily bank balances", () => {
   it.each([
     ["pages", [bankDay(0, 5), bankDay(5, 9, 3), bankDay(9, 2)], bankDay(0, 2, 5)],
     ["exports of noon and evening", [bankDay(0, 5), bankDay(0, 9, 2)], bankDay(0, 9, 2)],
@@ -31,16 +31,16 @@ describe("the bank's balances of a day", () => {
       bankDay(0, 0, 2),
     ],
     ["two copies", [bankDay(0, 5), bankDay(0, 5)], bankDay(0, 5)],
-  ])("follow from %s in either order", (_, parts, merged) => {
+  ])("merges %s into one balance, in either order", (_, parts, merged) => {
     expect(mergeBankDays(parts)).toEqual([merged]);
     expect(mergeBankDays(parts.toReversed())).toEqual([merged]);
   });
 
-  it("follow from a statement without entries", async () => {
+  it("reads the balances of a statement without entries", async () => {
     expect(await read(mt940(7, [], 7))).toEqual([bankDay(700, 700, 0)]);
   });
 
-  it("follow from a closing balance alone", async () => {
+  it("computes the opening balance if a statement has only a closing balance", async () => {
     const closing = balance("CLBD", 9).replace(
       "</Bal>",
       `<Dt><Dt>${day}</Dt></Dt></Bal>`,
@@ -48,7 +48,7 @@ describe("the bank's balances of a day", () => {
     expect(await read(message(53, [closing, entry(2)]))).toEqual([bankDay(700, 900)]);
   });
 
-  it("are known only at the ends of a statement that does not add up", async () => {
+  it("reports one gap over the whole period of a statement that does not add up", async () => {
     const days = [day, "2026-03-03", "2026-03-04"];
     const file = message(53, [
       balance("OPBD", 0),
@@ -62,7 +62,7 @@ describe("the bank's balances of a day", () => {
   });
 });
 
-describe("the breaks of a chain", () => {
+describe("breaks in the chain of balances", () => {
   const history = fc.array(
     fc.record({
       amount: fc.integer({ min: -9, max: 9 }),
@@ -72,7 +72,7 @@ describe("the breaks of a chain", () => {
     { maxLength: 20 },
   );
 
-  it("add up to the difference on every day, and each contains a day that is missing or booked twice", () => {
+  it("the breaks sum to each day's balance difference, and each covers a missing or duplicated day", () => {
     fc.assert(
       fc.property(history, (steps) => {
         const days = steps.map((step, index) => {

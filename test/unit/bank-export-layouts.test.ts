@@ -18,7 +18,7 @@ async function read(lines: string[], columns?: string): Promise<Statement> {
 }
 const TABLE = ["Datum;Betrag;Text", "02.03.2026;50,00;Fee", "03.03.2026;-20,00;Water"];
 
-describe("the account of an export", () => {
+describe("account detection in a bank export", () => {
   it.each<[string, string[], string]>([
     [
       "in a title, in groups",
@@ -49,12 +49,12 @@ describe("the account of an export", () => {
       IBAN,
     ],
     ["not in the rest of a text", [...TABLE, `;;IBAN: ${BOB}`], IBAN],
-  ])("is found %s", async (_, lines, account) => {
+  ])("finds the export's own account: %s", async (_, lines, account) => {
     expect((await read(lines)).account).toBe(account);
   });
 });
 
-describe("the balances of a file", () => {
+describe("balances in a bank file", () => {
   const mt940 = (tag: string) => [
     ":20:1",
     `:25:${IBAN}`,
@@ -99,14 +99,17 @@ describe("the balances of a file", () => {
     ],
     ["the day of the download", ["Saldo;999,00", ...TABLE], null, null],
     ["a payment's text", [...TABLE, "04.03.2026;9,00;Saldo zum 04.03.2026"], null, null],
-  ])("from %s", async (_, lines, opening, end) => {
-    const { balances, closing } = await read(lines);
-    expect(balances?.opening ?? null).toBe(opening);
-    expect(closing ? `${closing.day} ${closing.amount}` : null).toBe(end);
-  });
+  ])(
+    "reads the opening and closing balances, if any, from %s",
+    async (_, lines, opening, end) => {
+      const { balances, closing } = await read(lines);
+      expect(balances?.opening ?? null).toBe(opening);
+      expect(closing ? `${closing.day} ${closing.amount}` : null).toBe(end);
+    },
+  );
 });
 
-describe("an export", () => {
+describe("unusual export layouts", () => {
   const ann = { name: "Ann", iban: ANN };
 
   it.each<[string, string, object]>([
@@ -137,7 +140,7 @@ describe("an export", () => {
         {},
       ],
     ),
-  ])("is read: %s, %s", async (header, row, expectedFields) => {
+  ])('reads the header "%s" with the row "%s"', async (header, row, expectedFields) => {
     expect((await read([header, row])).entries).toMatchObject([
       { day: "2026-03-02", amount: 500, ...expectedFields },
     ]);
@@ -147,17 +150,20 @@ describe("an export", () => {
     ["Date,Amount,Text", "2026-03-02,1,250.00,Fee"],
     ["Datum;Name;Text;Soll;Haben;Währung", "2.3.26;Roof;Ltd;;9,00;;EUR"],
     ["Datum;Name;Text;Betrag", "2.3.26;Roof;Ltd;;9,00"],
-  ])("is refused where a separator has moved the amount: %s", async (header, row) => {
-    await expect(read([header, row])).rejects.toThrow(/Line 2.*more cells/);
-  });
+  ])(
+    "rejects a row in which an extra separator has shifted the amount: %s",
+    async (header, row) => {
+      await expect(read([header, row])).rejects.toThrow(/Line 2.*more cells/);
+    },
+  );
 
-  it("asks about a column of plus and minus, and honours it", async () => {
+  it("rejects an unmapped column of + and -, and applies it once it is mapped as the direction", async () => {
     const file = ["Datum;Betrag;VZ", "2.3.26;5,00;+", "3.3.26;2,00;-"];
     await expect(read(file)).rejects.toThrow(/Line 3.*columns=direction:C/);
     expect((await read(file, "direction:C")).entries[1]?.amount).toBe(-200);
   });
 
-  it("asks about a direct debit without a minus, unless the balances prove it a credit", async () => {
+  it("rejects a direct debit without a minus sign, unless a mapped direction or balance decides its sign", async () => {
     const rows = ["2.3.26;Gutschrift;5,00;5,00", "3.3.26;Lastschrift;2,00;7,00"];
     const unsigned = ["Datum;Umsatzart;Betrag;Other", ...rows];
     await expect(read(unsigned)).rejects.toThrow(/not understood in D \(Other\)/);

@@ -31,9 +31,9 @@ const readTransferKeys = async (file: File): Promise<string[]> =>
   (await importFile(file)).transfers.map(({ key }) => key);
 const columns = (text: string) => ({ options: { columns: text } });
 
-describe("the export of a bank", () => {
+describe("bank exports", () => {
   it.each(Object.entries<BankExport>(EXPORTS))(
-    "is read as it is: %s",
+    "reads the export of %s without a column mapping",
     async (_, bank) => {
       const { own, currency, lines, payer, pending = 0, balanced = null } = bank;
       const booked = (await read(lines, { own, currency })).entries
@@ -51,7 +51,7 @@ describe("the export of a bank", () => {
     },
   );
 
-  it("has the same payments in Windows-1252 and as a workbook", async () => {
+  it("the same payment gets the same key in UTF-8, Windows-1252 and .xlsx", async () => {
     const head = ["Buchungstag", "Name", "IBAN", "Verwendungszweck", "Betrag"];
     const csv = [head.join(";"), `02.03.2026;Müller;${ANN};Fee  3;1.250,50`];
     const sheet = workbook({
@@ -63,7 +63,7 @@ describe("the export of a bank", () => {
     expect(await readTransferKeys(sheet)).toEqual(keys);
   });
 
-  it("has equal rows as two payments, under the same keys in a longer export", async () => {
+  it("identical rows count as two payments, and keep their keys in a longer export", async () => {
     const [head, row] = ["Datum;Text;Betrag", "02.03.2026;Fee;5,00"];
     const keys = await readTransferKeys([head, row, row]);
     expect(new Set(keys).size).toBe(2);
@@ -72,13 +72,16 @@ describe("the export of a bank", () => {
     ).toEqual(keys);
   });
 
-  it.each(["0226-03-02", "2036-03-02"])("is refused with an entry of %s", async (day) => {
-    await expect(importFile(["Date,Amount", `${day},5.00`])).rejects.toThrow(
-      `dated ${day}`,
-    );
-  });
+  it.each(["0226-03-02", "2036-03-02"])(
+    "rejects an entry with the implausible date %s",
+    async (day) => {
+      await expect(importFile(["Date,Amount", `${day},5.00`])).rejects.toThrow(
+        `dated ${day}`,
+      );
+    },
+  );
 
-  it("has a fee as a debit of its own, and marks what comes back", async () => {
+  it("reads a bank fee as a separate debit, and marks a returned debit as a reversal", async () => {
     const { entries } = await read([
       "Datum;Buchungstext;Verwendungszweck;Betrag;Fee",
       "02.03.2026;Gutschrift;Retoure der Schlüssel;5,00;0,20",
@@ -91,7 +94,7 @@ describe("the export of a bank", () => {
     ]);
   });
 
-  it("says which rows are no payments, and that rows are missing", async () => {
+  it("reports skipped rows with their reasons, and flags balances that don't add up", async () => {
     const { leftOut, reading } = await importFile([
       "Date,Description,Amount,Balance,Status",
       "2026-03-01,Opening balance,100.00,100.00,",
@@ -107,7 +110,7 @@ describe("the export of a bank", () => {
   });
 
   it.each(["Sparkasse", "DKB", "ING Germany", "Postbank"] as const)(
-    "is refused for another account: %s",
+    "rejects an export of another account: %s",
     async (bank) => {
       await expect(importFile(EXPORTS[bank].lines, ANN)).rejects.toMatchObject({
         code: "STATEMENT_OTHER_ACCOUNT",
@@ -116,7 +119,7 @@ describe("the export of a bank", () => {
   );
 });
 
-describe("what an export leaves open", () => {
+describe("ambiguous bank exports", () => {
   const unsigned = ["Datum;Betrag;Art", "02.03.2026;5,00;H", "03.03.2026;7,00;S"];
 
   it.each<[string, string[], RegExp]>([
@@ -159,19 +162,19 @@ describe("what an export leaves open", () => {
       ["Datum;Betrag", "2.3.26;5,00", "Datum;Betrag", "2.3.26;5,00"],
       /Line 4.*repeated header/,
     ],
-  ])("is asked: %s", async (_, lines, question) => {
+  ])("rejects the file with an explanation: %s", async (_, lines, question) => {
     await expect(read(lines)).rejects.toMatchObject({
       code: "STATEMENT_INVALID",
       message: expect.stringMatching(question),
     });
   });
 
-  it("is read as the manager answers", async () => {
+  it("applies the column mapping that the manager provides", async () => {
     expect((await read(unsigned, columns("direction:C"))).amounts).toEqual([500, -700]);
     expect((await read(unsigned, columns("ignore:C"))).amounts).toEqual([500, 700]);
   });
 
-  it("is remembered for the same headings only", async () => {
+  it("reuses a saved column mapping only for a file with the same headings", async () => {
     const { mapping: remembered } = await read(unsigned, columns("direction:C"));
     expect(await read(unsigned, { remembered })).toMatchObject({
       amounts: [500, -700],
@@ -181,7 +184,7 @@ describe("what an export leaves open", () => {
     expect([other.amounts, other.mapping]).toEqual([[500], undefined]);
   });
 
-  it("is remembered for a file without headings, but not applied to one that has them", async () => {
+  it("reuses a mapping saved for a file without headings, but not for a file with headings", async () => {
     const headerless = ["02.03.2026;Fee;5,00"];
     const options = { headerLine: 0, columns: "day:A,text:B,amount:C" };
     const { mapping: remembered } = await read(headerless, { options });

@@ -42,9 +42,9 @@ const errorMatching = (text: RegExp, code = "STATEMENT_INVALID") => ({
 });
 const fee = { iban: ANN, text: "Fee" };
 
-describe("a CAMT entry", () => {
+describe("CAMT entries", () => {
   it.each([52, 53, 54] as const)(
-    "is read from CAMT.0%i, and pays nothing while it is pending",
+    "imports booked credits from CAMT.0%i, and only counts pending entries and debits",
     async (kind) => {
       const entries = [
         entry(10, fee),
@@ -74,11 +74,14 @@ describe("a CAMT entry", () => {
       [3_000, 500, -100],
     ],
     ["the total repeated in each payment", batch(35, [35, 35]), [3_500]],
-  ])("adds up to what the bank has booked: %s", (_, xml, parts) => {
-    expect(parseEntries(xml).map(({ amount }) => amount)).toEqual(parts);
-  });
+  ])(
+    "splits a batch into amounts that add up to the booked total: %s",
+    (_, xml, parts) => {
+      expect(parseEntries(xml).map(({ amount }) => amount)).toEqual(parts);
+    },
+  );
 
-  it("waits for a person if it is a batch without amounts, a reversal, or reversed", async () => {
+  it("holds a batch without amounts, a reversal and a reversed credit for manual review", async () => {
     const file = message(53, [
       entry(1, { payments: [payment(fee), payment({ text: "Key" })] }),
       entry(2, { more: REVERSED }),
@@ -104,7 +107,7 @@ describe("a CAMT entry", () => {
     expect(reading.reversedCredits).toBe(1);
   });
 
-  it("names the payee of a debit, and has the bank's note if there is no text", () => {
+  it("reads the payee of a debit, and uses the bank's note if there is no remittance text", () => {
     const more =
       "<RltdPties><Dbtr><Nm>Owners</Nm></Dbtr><Cdtr><Nm>Water</Nm></Cdtr></RltdPties>";
     const xml = entry(-1, {
@@ -114,7 +117,7 @@ describe("a CAMT entry", () => {
     expect(parseEntries(xml)).toMatchObject([{ name: "Water", text: "March" }]);
   });
 
-  it("has a day that exists, or is refused", () => {
+  it("repairs an impossible booking date or uses the value date, and otherwise rejects the entry", () => {
     const valued = "<ValDt><Dt>2026-04-01</Dt></ValDt>";
     expect(parseEntries(entry(1, { day: "2028-02-30" }))[0]?.day).toBe("2028-02-29");
     expect(parseEntries(entry(1, { day: "2026-13-01", more: valued }))[0]?.day).toBe(
@@ -123,7 +126,7 @@ describe("a CAMT entry", () => {
     expect(() => parseEntries(entry(1, { day: "2026-13-01" }))).toThrow("on which day");
   });
 
-  it("is checked against the balances", async () => {
+  it("reports whether the booked entries add up to the balances", async () => {
     const balanced = async (closing: number) =>
       (
         await read(
@@ -139,7 +142,7 @@ describe("a CAMT entry", () => {
   });
 });
 
-describe("an MT940 entry", () => {
+describe("MT940 entries", () => {
   const PLAIN = ":61:2603020302C5,NTRFNONREF";
   const parseEntry = (...rows: string[]) => parseMt940(mt940(0, rows, 5))[0]?.entries[0];
 
@@ -233,7 +236,7 @@ describe("an MT940 entry", () => {
       null,
       "Fee March",
     ],
-  ])("has its payer and text: %s", (_, rows, name, iban, text) => {
+  ])("reads the payer and text in the dialect: %s", (_, rows, name, iban, text) => {
     expect(parseEntry(...rows)).toMatchObject({
       amount: 500,
       day: "2026-03-02",
@@ -243,22 +246,22 @@ describe("an MT940 entry", () => {
     });
   });
 
-  it("has a day that exists, or is refused", () => {
+  it("repairs an impossible day of the month, and rejects an impossible month", () => {
     expect(parseEntry(":61:260230C5,NINT")?.day).toBe("2026-02-28");
     expect(parseEntry(":61:2603020000C5,NINT")?.day).toBe("2026-03-02");
     expect(() => parseEntry(":61:261302C5,NINT")).toThrow("no possible date");
   });
 
-  it("is a debit if it takes back a credit", () => {
+  it("reads the reversal of a credit as a debit", () => {
     const [statement] = parseMt940(mt940(5, [":61:260302RCR0000000000000005,NMSC"], 0));
     expect(statement?.entries).toMatchObject([{ amount: -500, reversal: true }]);
   });
 
-  it("may follow the envelope on the same line", async () => {
+  it("reads a statement that starts on the same line as its SWIFT envelope", async () => {
     expect(await readAmounts(`{1:F01X}{2:I940X}{4:${mt940(0, [PLAIN], 5)}`)).toEqual([5]);
   });
 
-  it("is refused in a withdrawn currency, unless that is another account's", async () => {
+  it("rejects a withdrawn currency, unless the statement belongs to another account", async () => {
     const marks = mt940(0, [PLAIN], 5).replaceAll("EUR", "DEM");
     await expect(read(marks)).rejects.toMatchObject(
       errorMatching(/DEM, which is no currency/),
@@ -269,7 +272,7 @@ describe("an MT940 entry", () => {
   });
 });
 
-describe("the account of a statement", () => {
+describe("account matching", () => {
   const [AT, GB, CH] = [
     "AT611904300234573201",
     "GB29NWBK60161331926819",
@@ -312,13 +315,16 @@ describe("the account of a statement", () => {
     ],
     [CH, ["30-12345-6", "9000/300123456"], ["30-12345-7"]],
     ["BE68539007547034", ["539-0075470-34"], ["0075470"]],
-  ])("is %s only if the whole number and the bank fit", (iban, matching, others) => {
-    expect(
-      [...matching, ...others].filter((written) => matchesIban(written, iban)),
-    ).toEqual(matching);
-  });
+  ])(
+    "matches %s only if the whole account number and the bank agree",
+    (iban, matching, others) => {
+      expect(
+        [...matching, ...others].filter((written) => matchesIban(written, iban)),
+      ).toEqual(matching);
+    },
+  );
 
-  it("decides what is imported from a file with several", async () => {
+  it("imports only the building's account from a file with several, and rejects a file without it", async () => {
     const reserve = [account(`<IBAN>${ANN}</IBAN>`), entry(9)];
     const ownAccount = [account("<Othr><Id>532013000</Id></Othr>"), entry(1)];
     expect(await read(message(53, reserve, ownAccount))).toMatchObject({
@@ -331,10 +337,10 @@ describe("the account of a statement", () => {
   });
 });
 
-describe("a ZIP archive", () => {
+describe("ZIP archives", () => {
   const day = message(53, [entry(1)]);
 
-  it("is read file by file, and names those that are no statements", async () => {
+  it("reads every statement in the archive, and lists the other files", async () => {
     const files = {
       "10.xml": message(53, [entry(2)]),
       "9.xml": day,
@@ -349,7 +355,7 @@ describe("a ZIP archive", () => {
     });
   });
 
-  it("is refused beyond its limits, before it is unpacked", async () => {
+  it("rejects an archive with too many files or too large a declared size", async () => {
     const tooManyFiles = Array.from({ length: MAX_ARCHIVE_FILES + 1 }, (_, n) => [
       `${n}`,
       "",
@@ -360,7 +366,7 @@ describe("a ZIP archive", () => {
   });
 });
 
-describe("a refusal", () => {
+describe("unreadable bank files", () => {
   const day = message(53, [entry(1)]);
 
   it.each([
@@ -377,15 +383,15 @@ describe("a refusal", () => {
     ["a cut archive", zip({ day }).subarray(0, 99), /damaged/],
     ["an archive in an archive", zip({ inner: zip({ day }) }), /no statement in it/],
     ["both forms", zip({ day, other: mt940(0, [], 0) }), /both CAMT and MT940/],
-  ])("names its cause: %s", async (_, file, cause) => {
+  ])("the error message names the cause: %s", async (_, file, cause) => {
     await expect(read(file)).rejects.toMatchObject(errorMatching(cause));
   });
 });
 
-describe("a payment counts once", () => {
+describe("duplicate payments", () => {
   const row = (day: string, amount = "C5") => `:61:2603${day}${amount},NTRF`;
 
-  it("in statements that overlap, and twice if the balance has grown by both", async () => {
+  it("counts a payment in overlapping statements once, but twice if the balances show two", async () => {
     const first = mt940(0, [row("01", "C1"), row("02")], 6);
     expect(
       await readAmounts(first + first + mt940(1, [row("02"), row("03", "C2")], 8)),
@@ -400,7 +406,7 @@ describe("a payment counts once", () => {
     });
   });
 
-  it("in statements without balances, unless one is the next page", async () => {
+  it("counts a payment repeated in statements without balances once, unless it is on a following page", async () => {
     const [feeEntry, page] = [entry(5, fee), "<StmtPgntn><PgNb>2</PgNb></StmtPgntn>"];
     expect(await readAmounts(message(53, [feeEntry], [feeEntry, feeEntry]))).toEqual([
       5, 5,
@@ -449,7 +455,7 @@ describe("a payment counts once", () => {
       [5, 5],
     ],
   ])(
-    "in a notification and a statement: %s",
+    "decides whether a notification and a statement show the same payment: %s",
     async (_, notified, stated, expectedAmounts) => {
       expect(
         await readAmounts(zip({ a: message(53, [stated]), b: message(54, [notified]) })),
@@ -457,7 +463,7 @@ describe("a payment counts once", () => {
     },
   );
 
-  it("but twice if a report and a notification give it two references", async () => {
+  it("counts two payments if a report and a notification give different references", async () => {
     const entriesWithReference = (reference: string) => [entry(5, { ...fee, reference })];
     expect(
       await readAmounts(
@@ -470,7 +476,7 @@ describe("a payment counts once", () => {
   });
 });
 
-describe("the key of a transfer is what earlier releases stored", () => {
+describe("transfer keys", () => {
   const computeKey = (fields: unknown[]): string =>
     `${createHash("sha256").update(JSON.stringify(fields)).digest("base64url")}/1`;
   const plain = ":61:260302C5,NTRFNONREF";
@@ -523,9 +529,12 @@ describe("the key of a transfer is what earlier releases stored", () => {
       ]),
       [DAY, 200, "EUR", "A", "Ann", ANN, "Fee"],
     ],
-  ])("although more is read of it: %s", async (_, file, fields) => {
-    expect((await read(file)).transfers.map(({ key }) => key)).toEqual([
-      computeKey(fields),
-    ]);
-  });
+  ])(
+    "the key equals the key that earlier releases stored: %s",
+    async (_, file, fields) => {
+      expect((await read(file)).transfers.map(({ key }) => key)).toEqual([
+        computeKey(fields),
+      ]);
+    },
+  );
 });

@@ -16,8 +16,8 @@ const catchError = (read: () => unknown) => {
   throw new Error("It was read.");
 };
 
-describe("a CAMT.053 file", () => {
-  it("gives every entry with its sign, day, payer and text", () => {
+describe("CAMT.053 parser", () => {
+  it("reads each entry's signed amount, day, payer and text", () => {
     const entry = {
       amount: "250.5",
       text: "Hausgeld RF18 5390 0754 7034",
@@ -42,7 +42,7 @@ describe("a CAMT.053 file", () => {
     });
   });
 
-  it("tells several payments apart that the bank has booked as one entry", () => {
+  it("splits a batch entry into its payments", () => {
     const details = ["10.00", "20.00"].map(
       (amount) =>
         `<TxDtls><Amt Ccy="EUR">${amount}</Amt><RmtInf><Strd><CdtrRefInf><Ref>RF${amount}</Ref></CdtrRefInf></Strd></RmtInf></TxDtls>`,
@@ -58,7 +58,7 @@ describe("a CAMT.053 file", () => {
     ]);
   });
 
-  it("may have 10,000 entries", () => {
+  it("parses 10,000 entries within 20 seconds", () => {
     const xml = camt(
       Array.from({ length: 10_000 }, (_, index) => ({ amount: `${index + 1}.00` })),
     );
@@ -69,7 +69,7 @@ describe("a CAMT.053 file", () => {
     expect(performance.now() - startedAt).toBeLessThan(20_000);
   });
 
-  it("is refused where it is something else, with the line that says so", () => {
+  it("rejects a malformed file or another format, and names the line", () => {
     const validXml = camt([{ amount: "1.00" }, { amount: "2.00" }]);
     const cases: [string, number, RegExp][] = [
       ["day;amount\n2026-12-20;1.00", 1, /Line 1/],
@@ -88,7 +88,7 @@ describe("a CAMT.053 file", () => {
     }
   });
 
-  it("can't declare entities: none that read a file, none that grow", () => {
+  it("rejects DOCTYPE declarations, which prevents external and expanding entities", () => {
     const [head = "", ...rest] = camt([{ amount: "1.00", text: "&a;" }]).split("\n");
     const parseError = (lines: string[]) => catchError(() => parseCamt(lines.join("\n")));
     const external = '<!DOCTYPE d [<!ENTITY a SYSTEM "file:///etc/passwd">]>';
@@ -99,7 +99,7 @@ describe("a CAMT.053 file", () => {
     expect(parseError([head, ...rest]).message).toContain("entity");
   });
 
-  it("is read by the encoding that it names, and refused when it is a broken archive", async () => {
+  it("uses the file's declared encoding, and rejects a broken archive", async () => {
     const xml = camt([{ amount: "1.00", name: "Müller" }]).replace("UTF-8", "ISO-8859-1");
     const { form, statements } = await readStatements(Buffer.from(xml, "latin1"));
     expect([form, statements[0]?.entries[0]?.name]).toEqual(["camt", "Müller"]);
@@ -110,7 +110,7 @@ describe("a CAMT.053 file", () => {
   });
 });
 
-describe("an MT940 file", () => {
+describe("MT940 parser", () => {
   /** A sample with a bank's line breaks: lines wrap at 65 characters and subfields at 27, even within a word. */
   const sparkasse = [
     ":20:STARTUMS",
@@ -136,7 +136,7 @@ describe("an MT940 file", () => {
     iban: null,
   };
 
-  it("gives every entry, as German banks tell it", () => {
+  it("reads the entries of a German bank's statement", () => {
     expect(parseMt940(sparkasse)).toMatchObject([
       {
         account: "37040044/0532013000",
@@ -165,7 +165,7 @@ describe("an MT940 file", () => {
     ]);
   });
 
-  it("joins words that a part has broken, and no others", () => {
+  it("rejoins a word split across subfields, and keeps other words apart", () => {
     const text = "?20SVWZ+Hausgeld fuer die Wohn?21ung 4?22Haus B";
     const file = sparkasse.replace(/\?20EREF\+NOT.*danke/s, text);
     expect(parseMt940(file)[0]?.entries[0]?.text).toBe(
@@ -173,7 +173,7 @@ describe("an MT940 file", () => {
     );
   });
 
-  it("may come in the envelope of SWIFT, in several messages, with text as it is", async () => {
+  it("reads several messages in SWIFT envelopes, and finds a reference split across lines", async () => {
     const message = (from: string, entry: string, to: string) =>
       [
         "{1:F01INGBNL2ABXXX0000000000}{2:I940INGBNL2AXXXN}{4:",
@@ -206,7 +206,7 @@ describe("an MT940 file", () => {
     );
   });
 
-  it("is refused with the line where it is cut, does not add up, or can't be read", () => {
+  it("rejects a truncated, unbalanced or malformed file, and names the line", () => {
     const cases: [string, string, number, RegExp][] = [
       ["250,5N", "250,6N", 14, /do not add up/],
       [":62F:", ":64:", 14, /closing balance/],
@@ -224,11 +224,11 @@ describe("an MT940 file", () => {
   });
 });
 
-describe("transfers", () => {
+describe("transfer keys", () => {
   const keys = async (entries: Parameters<typeof camt>[0]) =>
     (await deduplicateEntries(parseCamt(camt(entries)))).map(({ key }) => key);
 
-  it("have the same key in every file that tells of them, and two equal ones of a day have two", async () => {
+  it("a transfer has the same key in every file, and two identical transfers of one day have different keys", async () => {
     const rent = { amount: "5.00", text: "Rent" };
     const [firstKey, secondKey] = await keys([rent, rent]);
     expect(firstKey).not.toBe(secondKey);

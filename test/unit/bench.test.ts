@@ -29,15 +29,15 @@ import { ROOT } from "../../proof/world/root.ts";
 const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const knownIds = ["B1", "B2"];
 
-describe("what the benchmarks are asked for", () => {
-  it("may name a benchmark as an earlier release did, and another commit", () => {
+describe("benchmark arguments", () => {
+  it("accepts a benchmark's former id, and a commit to compare against", () => {
     const options = parseArguments(["b5", "--against", "HEAD~1"], ["tracing"], {
       B5: "tracing",
     });
     expect(options).toMatchObject({ ids: ["tracing"], against: "HEAD~1" });
   });
 
-  it("is everything in full length unless told otherwise", () => {
+  it("defaults to all benchmarks at full size", () => {
     expect(parseArguments([], knownIds)).toEqual({
       ids: [],
       save: false,
@@ -51,7 +51,7 @@ describe("what the benchmarks are asked for", () => {
     expect(parseArguments(["--save"], knownIds).rounds).toBe(5);
   });
 
-  it("may be short, and any size may be given on top of that", () => {
+  it("--quick shortens the run, and an explicit size overrides it", () => {
     const { ids, rounds, minutes, backlog } = parseArguments(
       ["b2", "--quick", "--backlog", "5000"],
       knownIds,
@@ -76,19 +76,19 @@ describe("what the benchmarks are asked for", () => {
     ],
     [["--backlog", "10000,"], "--backlog must be a whole number from 1000 to 100000000"],
     [["--fast"], "Unknown option '--fast'"],
-  ])("%j is refused with what would be right", (args, message) => {
+  ])("rejects %j and says what is allowed", (args, message) => {
     expect(() => parseArguments(args, knownIds)).toThrow(message);
   });
 });
 
-it("refuses to measure against what is neither a commit nor a copy of the product", () => {
+it("rejects a comparison target that is neither a commit nor a copy of the product", () => {
   expect(() => resolveCode("no such thing")).toThrow(
     "neither a commit of this repository nor",
   );
 });
 
-describe("a load at a steady rate", () => {
-  it("is over when all have ended", async () => {
+describe("runAtSteadyRate", () => {
+  it("resolves after all started operations have finished", async () => {
     let ended = 0;
     await runAtSteadyRate(100, 0.1, async () => {
       await delay(30);
@@ -97,7 +97,7 @@ describe("a load at a steady rate", () => {
     expect(ended).toBe(10);
   });
 
-  it("ends at once when one fails, with its error", async () => {
+  it("stops early with the error of the first failed operation", async () => {
     let begun = 0;
     const load = runAtSteadyRate(100, 60, async () => {
       if (++begun === 3) throw new Error("401");
@@ -107,14 +107,16 @@ describe("a load at a steady rate", () => {
   });
 });
 
-describe("the middle of many", () => {
+describe("benchmark statistics", () => {
   it.each([
     [[3, 1, 2], 2],
     [[4, 1, 2, 3], 2.5],
     [[7], 7],
-  ])("of %j is %d", (values, expected) => expect(median(values)).toBe(expected));
+  ])("the median of %j is %d", (values, expected) =>
+    expect(median(values)).toBe(expected),
+  );
 
-  it("and the rank near the end", () => {
+  it("computes percentiles by rank", () => {
     const values = Array.from({ length: 200 }, (_, n) => n + 1);
     expect([
       percentile(values, 0.5),
@@ -167,8 +169,8 @@ function createBench(order: string[], beforeB = async () => {}): Bench {
   };
 }
 
-describe("a benchmark", () => {
-  it("measures in alternation after a round that does not count, and is closed", async () => {
+describe("BenchRunner", () => {
+  it("alternates the variants after a warm-up round, and closes the benchmark", async () => {
     const order: string[] = [];
     const result = await new BenchRunner(createBench(order)).run(OPTIONS, () => {});
     expect(order.join(" ")).toBe("a b a b b a a b closed");
@@ -178,7 +180,7 @@ describe("a benchmark", () => {
     ]);
   });
 
-  it("that breaks is closed, and what it had measured can still be had", async () => {
+  it("closes a failing benchmark, and keeps the rounds measured so far", async () => {
     const order: string[] = [];
     let turns = 0;
     const failingBench = createBench(order, async () => {
@@ -192,7 +194,7 @@ describe("a benchmark", () => {
   });
 });
 
-describe("the report", () => {
+describe("benchmark report", () => {
   const result = (): Promise<BenchResult> =>
     new BenchRunner(createBench([])).run(OPTIONS, () => {});
   const createReport = async (): Promise<Report> => ({
@@ -205,7 +207,7 @@ describe("the report", () => {
     results: [await result()],
   });
 
-  it("tells figures, ratios, what was left out, what limits, and where, but no goals", async () => {
+  it("the Markdown page shows figures, ratios, notes, bottlenecks and the machine, but no goals", async () => {
     const text = formatAsMarkdown(mergeResults([], await createReport(), ["B1"]));
     for (const part of [
       "> The machine was busy.",
@@ -221,7 +223,7 @@ describe("the report", () => {
     for (const part of ["≥ 20", "missed"]) expect(text).not.toContain(part);
   });
 
-  it("of some benchmarks renews these in the reference; the others stay with the run that measured them", async () => {
+  it("a partial run replaces only its own results, and the others keep their original commit", async () => {
     const first = await createReport();
     const [b1] = first.results as [BenchResult];
     const order = ["B1", "B2", "B10"];
@@ -255,27 +257,30 @@ describe("the report", () => {
     ["abc1234", "79d39ae", "abc1234", "1.4.0"],
     ["0749da82", "2eaa5db9", "1.5.0", "2eaa5db9"],
     ["abc1234", "abc1234", "this commit", "abc1234"],
-  ])("calls %s and %s by the names %s and %s", async (commit, otherCommit, ...names) => {
-    const rounds = [{ "this commit": { rate: 1 }, [otherCommit]: { rate: 2 } }];
-    const results = [summarizeRounds(createBench([]), rounds, [])];
-    const page = formatAsMarkdown(
-      mergeResults([], { ...(await createReport()), commit, results }, ["B1"]),
-    );
-    expect(page).toContain(`| ${names[0]} | 1.00 |\n| ${names[1]} | 2.00 |`);
-  });
+  ])(
+    "labels the commits %s and %s as %s and %s",
+    async (commit, otherCommit, ...names) => {
+      const rounds = [{ "this commit": { rate: 1 }, [otherCommit]: { rate: 2 } }];
+      const results = [summarizeRounds(createBench([]), rounds, [])];
+      const page = formatAsMarkdown(
+        mergeResults([], { ...(await createReport()), commit, results }, ["B1"]),
+      );
+      expect(page).toContain(`| ${names[0]} | 1.00 |\n| ${names[1]} | 2.00 |`);
+    },
+  );
 
-  it("of the saved results is the manual's page: else run npm run bench -- --page", () =>
+  it("the manual's performance page matches the saved results (otherwise run npm run bench -- --page)", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/performance.md"), "utf8")).toBe(
       formatAsMarkdown(readSavedResults()),
     ));
 
-  it("is shown in the terminal too", async () => {
+  it("the terminal output shows a missed goal", async () => {
     expect(formatAsText(await result())).toContain(
       "✗ b of a: 10.0 (goal ≥ 20, missed; rounds 10.0 to 10.0)",
     );
   });
 
-  it("has a breakdown in the terminal only, largest first; a part that a round lacks counts as 0", async () => {
+  it("only the terminal shows the breakdown, largest part first, counting a missing part as 0", async () => {
     const rounds = [{ a: { rate: 1, find: 2 } }, { a: { rate: 1, find: 2, insert: 8 } }];
     const results = [summarizeRounds(createBench([]), rounds, [])];
     expect(results.map(formatAsText).join()).toContain(
@@ -287,7 +292,7 @@ describe("the report", () => {
     expect(page).not.toContain("insert");
   });
 
-  it("has a picture: a bar a variant, a mark a round, nothing that could be taken for markup", async () => {
+  it("the SVG chart has a bar per variant and a mark per round, and escapes labels", async () => {
     const benchResult = await result();
     expect(plot(benchResult).match(/<rect /g)).toHaveLength(2);
     expect(plot(benchResult).match(/<line /g)).toHaveLength(6);
@@ -297,17 +302,17 @@ describe("the report", () => {
   });
 });
 
-describe("a shared machine", () => {
+describe("CPU steal warnings", () => {
   const stat = (user: number, steal: number) =>
     `cpu  ${user} 0 0 100 0 0 0 ${steal} 0 0\ncpu0 1 2 3 4 5 6 7 8 0 0\n`;
 
-  it("is noted with the share of time that its neighbours took", () => {
+  it("warns with the share of CPU time that other virtual machines took", () => {
     expect(buildStealWarnings(stat(500, 500), stat(575, 525))).toEqual([
       "Other virtual machines took 25 % of the processor time.",
     ]);
   });
 
-  it("is not noted while it is quiet, or where nothing is counted", () => {
+  it("does not warn if little time was stolen or no statistics exist", () => {
     expect(buildStealWarnings(stat(500, 500), stat(599, 501))).toEqual([]);
     expect(buildStealWarnings("", "")).toEqual([]);
   });

@@ -25,7 +25,7 @@ const amounts = fc.integer({ min: -MAX_AMOUNT, max: MAX_AMOUNT });
 const rates = fc.integer({ min: 0, max: 10_000 });
 
 describe("money", () => {
-  it("has the digits of its currency: two of EUR, none of JPY, three of KWD", () => {
+  it("uses each currency's decimal places: two for EUR, none for JPY, three for KWD", () => {
     expect(["EUR", "JPY", "KWD"].map(getCurrencyDigits)).toEqual([2, 0, 3]);
     const format = (amount: number, currency: string) =>
       toDecimalString({ amount, currency });
@@ -39,7 +39,7 @@ describe("money", () => {
     expect(() => getCurrencyDigits("XXQ")).toThrow(RangeError);
   });
 
-  it("is told with the digits of ISO 4217, whatever Intl thinks of forints", async () => {
+  it("formats amounts with the decimal places of ISO 4217, even where Intl differs (HUF)", async () => {
     const sums: [number, string, string][] = [
       [1_250_050, "HUF", "HUF 12,500.50"],
       [1250, "EUR", "€12.50"],
@@ -61,7 +61,7 @@ describe("money", () => {
       );
   });
 
-  it("is split so that the parts are whole, add up, and differ by less than one from their exact share", () => {
+  it("splits an amount into whole parts that add up and are within one unit of their exact share", () => {
     const weights = fc.array(fc.integer({ min: 0, max: 10_000 }), {
       minLength: 1,
       maxLength: 40,
@@ -88,14 +88,14 @@ describe("money", () => {
     );
   });
 
-  it("in thirds gives the cent that is left to the first", () => {
+  it("gives the leftover cent to the largest remainder, or to the first of equal parts", () => {
     expect(splitByWeights(100, [1, 1, 1])).toEqual([34, 33, 33]);
     expect(splitByWeights(-100, [1, 1, 1])).toEqual([-34, -33, -33]);
     expect(splitByWeights(1, [250, 9_750])).toEqual([0, 1]);
     expect(() => splitByWeights(100, [0, 0])).toThrow(RangeError);
   });
 
-  it("rounds a share once, halves away from zero, without floating point", () => {
+  it("rounds a share exactly, with halves away from zero", () => {
     expect([
       computeShare(1, 1, 2),
       computeShare(-1, 1, 2),
@@ -117,9 +117,9 @@ describe("money", () => {
   });
 });
 
-describe("an entry of the ledger", () => {
+describe("ledger entries", () => {
   const cause = "payment.succeeded/1";
-  it("adds up to zero, with one line an account and none of nothing", () => {
+  it("merges the lines of each account, and drops zero lines", () => {
     const lines = [
       debit(receivable("ann"), 119),
       credit(revenue("house"), 100),
@@ -135,7 +135,7 @@ describe("an entry of the ledger", () => {
     ]);
   });
 
-  it("that does not, or that holds a fraction, is refused", () => {
+  it("rejects an entry that is unbalanced or has a fractional amount", () => {
     const lines = [debit(receivable("ann"), 2), credit(revenue("house"), 1)];
     expect(() => normalizeLines({ cause, lines })).toThrow(UnbalancedEntryError);
     const halves = [debit(receivable("ann"), 0.5), credit(revenue("house"), 0.5)];

@@ -66,8 +66,8 @@ const remotePayment = (
   ...overrides,
 });
 
-describe("a payment", () => {
-  it("never goes backwards, whatever is shown, and in whatever order", () => {
+describe("payment status", () => {
+  it("only legal transitions happen, whatever states the provider reports and in whatever order", () => {
     const remoteState = fc.record({
       status: fc.constantFrom("requires_action", "processing", "succeeded", "cancelled"),
       declines: fc.integer({ min: 0, max: 9 }),
@@ -106,7 +106,7 @@ describe("a payment", () => {
     );
   });
 
-  it("is cancelled at the provider when it has expired, was withdrawn, or was declined too often; else it waits", () => {
+  it("cancels an unpaid payment that has expired, was withdrawn or was declined too often", () => {
     const waitingRemote = remotePayment("requires_action");
     expect(findCancelReason(startedPayment, waitingRemote, later(14))).toBeUndefined();
     expect(findCancelReason(startedPayment, waitingRemote, later(15))).toBe("expired");
@@ -139,7 +139,7 @@ describe("a payment", () => {
     ).toBeUndefined();
   });
 
-  it("that was paid in the moment of its end is paid", () => {
+  it("a payment that succeeds just as it expires counts as paid, and an unpaid one is cancelled", () => {
     expect(
       applyRemoteState(startedPayment, remotePayment("succeeded"), "expired", later(15)),
     ).toMatchObject({
@@ -157,7 +157,7 @@ describe("a payment", () => {
     });
   });
 
-  it("is looked at after 1, 5 and 30 minutes, then hourly, and before and when it expires", () => {
+  it("polls after 1, 5 and 30 minutes, then hourly, and shortly before and at the expiry", () => {
     const withoutExpiry = { expiresAt: null };
     expect(
       [0, 1, 2, 3, 9].map((pollCount) =>
@@ -171,7 +171,7 @@ describe("a payment", () => {
     expect(computeNextPollTime(startedPayment, 0, later(15))).toEqual(later(16));
   });
 
-  it("is looked at after its end as long as a fee or the end of a dispute is to come", () => {
+  it("keeps polling a paid payment while its fee is unknown or a dispute is open", () => {
     const [known, unknown] = [{ fee: 12 }, { fee: null }];
     expect(decideNextPoll(startedPayment, unknown, 0, now)).toEqual(later(1));
     expect(decideNextPoll(paidPayment, known, 0, now)).toBeUndefined();
@@ -187,10 +187,10 @@ describe("a payment", () => {
   });
 });
 
-describe("polling", () => {
+describe("long-running payments", () => {
   const [open, day] = [{ ...startedPayment, expiresAt: null }, 24 * 60];
 
-  it("is daily after the first day, and ends", () => {
+  it("polls daily after the first day, and stops after the maximum number of polls", () => {
     const processingPayment: PaymentDoc = { ...open, status: "processing" };
     expect(decideNextPoll(processingPayment, { fee: null }, 27, now)).toEqual(later(day));
     for (const payment of [
@@ -200,7 +200,7 @@ describe("polling", () => {
       expect(decideNextPoll(payment, { fee: 12 }, MAX_POLLS, now)).toBeUndefined();
   });
 
-  it("gives up a payment without a deadline after two weeks, unless it is on its way", () => {
+  it("cancels a payment without an expiry after two weeks, unless it is processing", () => {
     expect(
       findCancelReason(open, remotePayment("requires_action"), later(14 * day - 1)),
     ).toBeUndefined();
@@ -213,8 +213,8 @@ describe("polling", () => {
   });
 });
 
-describe("a refund", () => {
-  it("takes what is left at most, of what was paid", () => {
+describe("refunds", () => {
+  it("allows at most the unrefunded amount, and rejects unpaid and disputed payments", () => {
     const requestRefund = (payment: PaymentDoc, amount?: number) =>
       newRefund("r", payment, { key: "k", amount, reason: "goodwill" }, now);
     expect(requestRefund(paidPayment).amount).toBe(1_200);
@@ -237,8 +237,8 @@ describe("a refund", () => {
   });
 });
 
-describe("a dispute", () => {
-  it("goes through the states that were missed, once, and follows a revised decision", () => {
+describe("disputes", () => {
+  it("lists each missed dispute state once, and follows a revised decision", () => {
     expect(listDisputeSteps(null, "lost")).toEqual(["opened", "lost"]);
     expect(listDisputeSteps("opened", "won")).toEqual(["won"]);
     expect(listDisputeSteps("opened", "opened")).toEqual([]);
@@ -247,8 +247,8 @@ describe("a dispute", () => {
   });
 });
 
-describe("what a bank keeps", () => {
-  it("is divided without loss, and the payer never owes more than was not refunded", () => {
+describe("chargebacks", () => {
+  it("splits a lost amount into debt and write-off, and the debt never exceeds the unrefunded amount", () => {
     const sum = fc.integer({ min: 0, max: 1_200 });
     fc.assert(
       fc.property(sum, sum, (refundedAmount, lostAmount) => {
@@ -273,8 +273,8 @@ describe("what a bank keeps", () => {
   });
 });
 
-describe("the reconciliation", () => {
-  it("names each field that differs, with both values", () => {
+describe("reconciliation with the provider", () => {
+  it("lists each differing field with both values", () => {
     expect(findDifferences(paidPayment, 0, remotePayment("succeeded"))).toEqual([]);
     const theirs = remotePayment("requires_action", { amount: 1_300, refundedAmount: 5 });
     expect(findDifferences(paidPayment, 0, theirs)).toEqual([

@@ -23,7 +23,7 @@ it.each([
   "&amp; &amp;amp; &lt;b&gt;",
   "&#65; &#x41; &#0; &#99999999;",
   '<b a="1">]]></b>',
-])("%s arrives unchanged in elements, lists and attributes", (text) => {
+])("the text %s survives a round trip through elements, lists and attributes", (text) => {
   const xml = buildXml({
     root: { one: text, many: [{ "@name": text, "#": text }, text] },
   });

@@ -33,7 +33,7 @@ describe("cancellation", () => {
     { hoursBefore: 48, refundPercent: 100 },
   ];
   const paid = booking({ amount: 1_001, cancellation });
-  it("pays back by the booking's own policy, to the minute", () => {
+  it("the refund follows the booking's cancellation policy, exactly at each deadline", () => {
     const preview = (ms: number) =>
       previewCancel(paid, ann, new Date(span.from.getTime() - ms));
     expect(preview(48 * HOUR)).toEqual({
@@ -54,7 +54,7 @@ describe("cancellation", () => {
       previewCancel({ ...paid, status: "pending_payment" }, ann, now).refundAmount,
     ).toBe(0);
   });
-  it("is what the preview said", () => {
+  it("the refund equals the previewed amount", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 72 * 60 }),
@@ -69,7 +69,7 @@ describe("cancellation", () => {
       ),
     );
   });
-  it("by the house pays back all, and says why", () => {
+  it("a manager's cancellation refunds everything and requires a reason", () => {
     const afterStart = new Date(span.from.getTime() + MINUTE);
     expect(previewCancel(paid, manager, afterStart)).toMatchObject({
       refundPercent: 100,
@@ -85,13 +85,13 @@ describe("cancellation", () => {
       reason: "A leak.",
     });
   });
-  it("is too late for a resident once it has begun, and impossible at its end", () => {
+  it("a resident can't cancel a booking that has started or is completed", () => {
     expect(codeOf(() => cancel(paid, ann, undefined, span.from))).toBe("BOOKING_STARTED");
     expect(
       codeOf(() => cancel({ ...paid, status: "completed" }, ann, undefined, now)),
     ).toBe("ILLEGAL_BOOKING_STEP");
   });
-  it("a refund never grows with time under a policy that falls, and lies between nothing and all", () => {
+  it("under a decreasing policy, the refund never rises over time and stays between 0 and the price", () => {
     const tiers = fc.array(
       fc.record({ hoursBefore: fc.nat(100), refundPercent: fc.nat(100) }),
       { maxLength: 5 },
@@ -119,9 +119,9 @@ describe("cancellation", () => {
   });
 });
 
-describe("a move", () => {
+describe("moving a booking", () => {
   const newSpan = { from: inMs(72 * HOUR), to: inMs(74 * HOUR), slots: 2 };
-  it("keeps the booking, at another time of the same price", () => {
+  it("moves a booking to a time with the same price, and rejects a move that changes the price", () => {
     const moved = move(booking(), bookable(), newSpan, ann, now);
     expect(moved).toMatchObject({
       from: newSpan.from,
@@ -136,11 +136,14 @@ describe("a move", () => {
       ),
     ).toBe("MOVE_CHANGES_PRICE");
   });
-  it.each([0, 20])("keeps the amount %d after the price has changed", (amount) => {
-    const moved = move(booking({ amount }), bookable({ price: 15 }), newSpan, ann, now);
-    expect(moved).toMatchObject({ from: newSpan.from, amount });
-  });
-  it("counts days, which differ in length when the clocks change", () => {
+  it.each([0, 20])(
+    "keeps the original amount %d after the resource's price has changed",
+    (amount) => {
+      const moved = move(booking({ amount }), bookable({ price: 15 }), newSpan, ann, now);
+      expect(moved).toMatchObject({ from: newSpan.from, amount });
+    },
+  );
+  it("compares daily bookings by their number of days, even across a daylight saving change", () => {
     const flat = bookable({ unit: "day", openingHours: ALWAYS_OPEN, price: 5_000 });
     const days = (first, last) => ({
       from: new Date(first),
@@ -156,7 +159,7 @@ describe("a move", () => {
     expect(moveTo("2027-03-29T00:00+02:00").amount).toBe(8_000);
     expect(codeOf(() => moveTo("2027-03-30T00:00+02:00"))).toBe("MOVE_CHANGES_PRICE");
   });
-  it("of a resident is approved anew, where that is needed", () => {
+  it("a resident's move needs a new approval, but a manager's does not", () => {
     const approvalResource = bookable({ needsApproval: true });
     expect(move(booking(), approvalResource, newSpan, ann, now).status).toBe(
       "pending_approval",
@@ -165,7 +168,7 @@ describe("a move", () => {
       "confirmed",
     );
   });
-  it("of a resident before paying is approved too, although staff have booked it", () => {
+  it("a resident's move of an unpaid booking made by staff needs approval after the payment", () => {
     const approvalResource = bookable({ needsApproval: true });
     const unpaidBooking = booking({ status: "pending_payment", needsApproval: false });
     const statusWhenPaid = (actor) =>
@@ -174,7 +177,7 @@ describe("a move", () => {
     expect(statusWhenPaid(ann)).toBe("pending_approval");
     expect(statusWhenPaid(manager)).toBe("confirmed");
   });
-  it("leaves the refund to the new time, also if it is made late", () => {
+  it("the refund deadline follows the new time, even after a late move", () => {
     const cancellation = [{ hoursBefore: 48, refundPercent: 100 }];
     const paid = booking({ cancellation, paymentId: "p" });
     const moveTime = inMs(47 * HOUR);
@@ -184,7 +187,7 @@ describe("a move", () => {
     );
     expect(refunds).toEqual([0, 100]);
   });
-  it("is for what has not begun and not ended", () => {
+  it("rejects moving a booking that has started or ended", () => {
     expect(codeOf(() => checkMovable(booking(), now))).toBe("");
     expect(codeOf(() => checkMovable(booking(), span.from))).toBe("BOOKING_STARTED");
     expect(codeOf(() => checkMovable(booking({ status: "checked_in" }), now))).toBe(

@@ -52,7 +52,7 @@ const toReservations = (
 ): Reservation[] =>
   spans.map((span) => newClaim("id", resource._id, span, addBuffers(resource, span), []));
 
-describe("claims", () => {
+describe("booking claims", () => {
   const hours = fc
     .tuple(fc.integer({ min: 0, max: 48 }), fc.integer({ min: 1, max: 6 }))
     .map(([start, length]) => ({
@@ -65,7 +65,7 @@ describe("claims", () => {
     bufferAfterMinutes: fc.constantFrom(0, 30, 120),
   });
 
-  it("are all different, in ascending order, and let in as many as fit at every moment, no fewer", () => {
+  it("claims are unique and sorted, and a booking is rejected only if the capacity is reached", () => {
     fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 40 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule });
@@ -98,7 +98,7 @@ describe("claims", () => {
     );
   });
 
-  it("are refused where more are there than now fit", () => {
+  it("finds no place if existing bookings already fill a reduced capacity", () => {
     const span = { from: utc("2027-03-02T10:00"), to: utc("2027-03-02T11:00") };
     const resource = bookable({ capacity: 3 });
     const claims = book(resource, [span, span]).flatMap(
@@ -111,7 +111,7 @@ describe("claims", () => {
     expect(chooseFreePlaces(span, 1, second)).toBeUndefined();
   });
 
-  it("what availability calls free can be claimed, and what it calls taken or kept free can't", () => {
+  it("a slot can be claimed exactly if availability shows it as free", () => {
     fc.assert(
       fc.property(rules, fc.array(hours, { maxLength: 25 }), (rule, spans) => {
         const resource = bookable({ openingHours: ALWAYS_OPEN, ...rule }, "UTC");
@@ -170,7 +170,7 @@ describe("availability", () => {
     days.map(({ slots }) => slots.map(({ reason }) => reason));
   const short = { openingHours: [{ days: [1, 2, 3, 4, 5], from: "08:00", to: "13:00" }] };
 
-  it("says why: past, too soon, taken, kept free, too short a gap, too far ahead, used up, closed", () => {
+  it("gives the reason why each slot or day is unavailable", () => {
     const rules = {
       ...short,
       noticeMinutes: 60,
@@ -215,7 +215,7 @@ describe("availability", () => {
     expect(reasons(soon)).toEqual([["past", "past", "past", "too_soon", "too_soon"]]);
   });
 
-  it("counts what is left, and looks over the edge of what was asked", () => {
+  it("counts the free places, and considers slots beyond the requested range for the minimum length", () => {
     const [day] = getAvailability(
       { capacity: 3 },
       { from: "2027-03-02T09:00", to: "2027-03-02T11:00" },
@@ -233,7 +233,7 @@ describe("availability", () => {
     expect(last?.slots.map(({ reason }) => reason)).toEqual([null, null]);
   });
 
-  it("looks as far over the edge as something is kept free", () => {
+  it("widens the queried range by the buffers", () => {
     const hour = 3_600_000;
     const range = { from: +utc("2027-03-02T01:00"), to: +utc("2027-03-02T23:00") };
     const { from, to } = widenRange(
@@ -244,7 +244,7 @@ describe("availability", () => {
     expect(to).toBeGreaterThanOrEqual(range.to + 13 * hour);
   });
 
-  it("is asked for at most 31 days, from an earlier to a later time", () => {
+  it("rejects a range that exceeds 31 days, ends before it starts or has an invalid time", () => {
     const getErrorCode = (query: { from?: string; to?: string }) => {
       try {
         parseRange(query, "Europe/Berlin", now);
@@ -263,7 +263,7 @@ describe("availability", () => {
     expect(getErrorCode({ from: "2027-03-28T02:30" })).toBe("TIME_IN_DST_GAP");
   });
 
-  it("of an inactive resource says so", () => {
+  it("marks all slots of an inactive resource as inactive", () => {
     const resource: BookableDoc = { ...bookable(short), status: "inactive" };
     const range = parseRange(
       { from: "2027-03-02", to: "2027-03-02" },

@@ -39,7 +39,7 @@ describe("slots", () => {
     })
     .filter(({ a, b }) => a !== b && a < "24:00");
 
-  it("lie within the opening hours, one after the other, each one bookable, in every zone and on every day", () => {
+  it("slots are bookable, don't overlap and lie within the opening hours, in any time zone and on any day", () => {
     fc.assert(
       fc.property(
         rules,
@@ -77,7 +77,7 @@ describe("slots", () => {
     );
   });
 
-  it("an asked time is read as it is written, or refused with one of three codes", () => {
+  it("parses a local time exactly, or rejects it as skipped or ambiguous at a daylight saving change", () => {
     const moment = fc.date({
       min: new Date("2027-01-01"),
       max: new Date("2028-01-01"),
@@ -100,7 +100,7 @@ describe("slots", () => {
   });
 });
 
-describe("hours over midnight", () => {
+describe("opening hours past midnight", () => {
   const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
   const night = (rules: Partial<RulesParams> = {}): BookableDoc =>
     bookable({
@@ -163,11 +163,14 @@ describe("hours over midnight", () => {
       "2027-10-31T02:00+02:00",
       4,
     ],
-  ])("%s", (_, rules, from, to, expected) => {
-    expect(verdict(night(rules), from, to)).toBe(expected);
-  });
+  ])(
+    "returns the slot count or error code for a booking: %s",
+    (_, rules, from, to, expected) => {
+      expect(verdict(night(rules), from, to)).toBe(expected);
+    },
+  );
 
-  it("of a guest room let by the night: from the afternoon to the morning, one night after the other", () => {
+  it("a guest room can be booked for whole nights, from the afternoon to the morning", () => {
     const room = bookable({
       unit: "day",
       maxSlots: 5,
@@ -178,7 +181,7 @@ describe("hours over midnight", () => {
     expect(verdict(room, "2027-03-02T15:00", "2027-03-02T20:00")).toBe("NOT_A_SLOT");
   });
 
-  it("end where those of the next day begin, if an exception makes them meet", () => {
+  it("special hours past midnight end where the next day's hours begin", () => {
     const always = { days: [6], from: "00:00", to: "24:00" };
     const party = {
       exceptions: [{ date: "2027-03-05", hours: [{ from: "20:00", to: "04:00" }] }],
@@ -192,7 +195,7 @@ describe("hours over midnight", () => {
     expect(verdict(resource, "2027-03-05T22:00", "2027-03-06T02:00")).toBe(4);
   });
 
-  it("are told by availability on the day on which each slot begins", () => {
+  it("availability lists each slot on the day on which it begins", () => {
     const at = (text: string) =>
       DateTime.fromISO(text, { zone: "Europe/Berlin" }).toMillis();
     const query = {
@@ -223,10 +226,10 @@ describe("hours over midnight", () => {
   });
 });
 
-describe("rules that contradict themselves", () => {
+describe("contradictory booking rules", () => {
   const getErrorCode = (rules: Partial<RulesParams>) => codeOf(() => bookable(rules));
   const days = [1];
-  it("are refused, each with its code", () => {
+  it("rejects empty or overlapping hours, duplicate exceptions and invalid lengths, each with its code", () => {
     expect(getErrorCode({ openingHours: [{ days, from: "10:00", to: "10:00" }] })).toBe(
       "OPENING_EMPTY",
     );

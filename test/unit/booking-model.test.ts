@@ -31,7 +31,7 @@ import {
 const TRANSITIONS = bookingStates.steps;
 
 describe("a new booking", () => {
-  it("is confirmed where it is free, waits for approval or payment where it has to", () => {
+  it("a free booking is confirmed at once, and others wait for approval or payment", () => {
     const status = (rules: object, by = booker) =>
       newBooking("id", bookable(rules), by, span, now).status;
     expect(status({})).toBe("confirmed");
@@ -39,7 +39,7 @@ describe("a new booking", () => {
     expect(status({ needsApproval: true }, toBooker(manager, "house"))).toBe("confirmed");
     expect(status({ price: 500, needsApproval: true })).toBe("pending_payment");
   });
-  it("costs what its hours, half-days or days do, and is held for 15 minutes, but not into its own time", () => {
+  it("prices a booking by its length, and holds it for 15 minutes or until it starts", () => {
     const createBooking = (rules: object, bookedSpan = span) =>
       newBooking("id", bookable(rules), booker, bookedSpan, now);
     expect(createBooking({ price: 999, slotMinutes: 30 }).amount).toBe(999);
@@ -53,9 +53,9 @@ describe("a new booking", () => {
   });
 });
 
-describe("the state machine", () => {
+describe("booking state machine", () => {
   const statuses = Object.keys(TRANSITIONS) as BookingStatus[];
-  it("takes every step of the table, refuses every other one with the legal ones, and ends", () => {
+  it("allows exactly the transitions in the table, and lists the legal ones in the error", () => {
     for (const from of statuses)
       for (const to of statuses) {
         const applyTransition = () =>
@@ -80,7 +80,7 @@ describe("the state machine", () => {
     ]);
     for (const status of RELEASED_STATUSES) expect(finalStatuses).toContain(status);
   });
-  it("what goes by itself is a step of the table, and everything that is not final goes by itself", () => {
+  it("every non-final status has a legal automatic transition", () => {
     for (const status of statuses)
       for (const window of [null, { opensAt: now, closesAt: span.to }]) {
         const transition = getNextTransition(booking({ status, checkIn: window }));
@@ -88,7 +88,7 @@ describe("the state machine", () => {
         if (transition) expect(TRANSITIONS[status]).toContain(transition.to);
       }
   });
-  it("a quota is given back by what did not take place", () => {
+  it("a cancelled, rejected or expired booking frees its weekly quota, but a no-show does not", () => {
     const getQuotaAfter = (to: BookingStatus, from: BookingStatus) =>
       changeStatus(booking({ status: from, quota: "q" }), to, null, now).quota;
     expect(getQuotaAfter("cancelled", "confirmed")).toBeUndefined();
@@ -105,7 +105,7 @@ describe("the state machine", () => {
       "sauna/ann/2026-W53/",
     ]);
   });
-  it("a quota of the household counts by the flat; who lives in none there has one of their own", () => {
+  it("a household quota is counted per unit, or per user for a user without a unit", () => {
     const prefix = (unitId: string | null) =>
       computeQuotaWeek(
         bookable({ quotaPer: "household" }),
@@ -120,7 +120,7 @@ describe("the state machine", () => {
 });
 
 describe("approval", () => {
-  it("is for what waits for it only", () => {
+  it("only a booking that waits for approval can be approved or rejected", () => {
     const waiting = booking({ status: "pending_approval" });
     expect(decideApproval(waiting, "confirmed", null, now).status).toBe("confirmed");
     expect(decideApproval(waiting, "rejected", "Closed.", now)).toMatchObject({
@@ -138,7 +138,7 @@ describe("check-in", () => {
   const rules = bookable({ checkIn: { opensMinutesBefore: 10, closesMinutesAfter: 20 } });
   const booked = newBooking("id", rules, booker, span, now);
   const at = (minutes: number) => new Date(span.from.getTime() + minutes * MINUTE);
-  it("is possible within its window, and never after the end", () => {
+  it("check-in is possible only within its window, which closes at the booking's end at the latest", () => {
     expect(codeOf(() => checkIn(booked, at(-11)))).toBe("CHECK_IN_TOO_EARLY");
     expect(checkIn(booked, at(-10)).status).toBe("checked_in");
     expect(codeOf(() => checkIn(booked, at(20)))).toBe("CHECK_IN_CLOSED");
@@ -151,7 +151,7 @@ describe("check-in", () => {
     });
     expect(newBooking("id", long, booker, span, now).checkIn?.closesAt).toEqual(span.to);
   });
-  it("that does not come gives the time to others", () => {
+  it("a booking without the required check-in becomes a no-show when the window closes", () => {
     expect(getNextTransition(booked)).toMatchObject({ to: "no_show", at: at(20) });
     expect(getNextTransition(checkIn(booked, at(0)))).toMatchObject({
       to: "completed",
@@ -162,7 +162,7 @@ describe("check-in", () => {
 });
 
 describe("the calendar file", () => {
-  it("is RFC 5545: CRLF, lines of 75 octets, escaped text, UTC", () => {
+  it("follows RFC 5545: CRLF, lines of at most 75 bytes, escaped text and UTC times", () => {
     const text = renderIcs(
       booking({ resourceName: `Sauna; with, ${"ä".repeat(80)}`, version: 3 }),
     );

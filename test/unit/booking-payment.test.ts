@@ -29,8 +29,8 @@ const paidBooking = (status: BookingStatus): BookingDoc => ({
   paymentId: "p",
 });
 
-describe("a payment", () => {
-  it("confirms the booking that it was held for, or lets managers decide", () => {
+describe("payment of a booking", () => {
+  it("a payment confirms the held booking, or passes it on for approval", () => {
     expect(applyPayment(unpaidBooking(), "p", now)).toMatchObject({
       late: false,
       booking: { status: "confirmed", paymentId: "p" },
@@ -42,7 +42,7 @@ describe("a payment", () => {
     });
   });
 
-  it("that is handled after a pause confirms only what can still be used", () => {
+  it("a delayed payment event expires the booking if its check-in window or its time has passed", () => {
     const checkIn = { opensMinutesBefore: 10, closesMinutesAfter: 15 };
     const paidAfter = (minutes, rules) =>
       applyPayment(
@@ -59,7 +59,7 @@ describe("a payment", () => {
     expect(paidAfter(60)).toMatchObject({ status: "expired", paymentId: "p" });
   });
 
-  it("that comes when the booking has ended is late, and is told once", () => {
+  it("a payment for a booking that has ended or is already paid is marked as late, only once", () => {
     for (const status of ["expired", "cancelled", "rejected"] as const) {
       const lateResult = applyPayment({ ...unpaidBooking(), status }, "p", now);
       expect(lateResult).toMatchObject({
@@ -73,7 +73,7 @@ describe("a payment", () => {
     });
   });
 
-  it("that has failed frees the time, unless somebody has paid by then", () => {
+  it("a failed payment expires the booking, unless the booking is already paid", () => {
     expect(applyPaymentFailure(unpaidBooking(), "No.", now)).toMatchObject({
       status: "expired",
       reason: "No.",
@@ -82,7 +82,7 @@ describe("a payment", () => {
   });
 });
 
-describe("the end of a booking", () => {
+describe("refunds when a booking ends", () => {
   /** Changes the booking's status, and returns the refunds that the published events announce. */
   const listRefunds = (before: BookingDoc, to: BookingStatus): unknown[] => {
     const refunds: unknown[] = [];
@@ -106,7 +106,7 @@ describe("the end of a booking", () => {
     return refunds;
   };
 
-  it("pays back all where the house is the reason, what the policy says where the booker is, nothing after a no-show", () => {
+  it("refunds in full on rejection or expiry, by policy on cancellation, and nothing after a no-show", () => {
     expect(listRefunds(paidBooking("pending_approval"), "rejected")).toEqual([
       ["all of it", 500],
     ]);

@@ -8,7 +8,7 @@ import type { RulesParams } from "../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../support/bookable.ts";
 import { verdict } from "../support/fixtures/booking-period.ts";
 
-describe("a time of a booking", () => {
+describe("validation of booking times", () => {
   const closedEaster: Partial<RulesParams> = {
     exceptions: [
       { date: "2027-03-28", hours: [], note: "Easter" },
@@ -158,11 +158,11 @@ describe("a time of a booking", () => {
       "2027-02-30T11:00",
       "TIME_INVALID",
     ],
-  ])("%s", (_, rules, from, to, expected) => {
+  ])("returns the slot count or error code for: %s", (_, rules, from, to, expected) => {
     expect(verdict(bookable(rules), from, to)).toBe(expected);
   });
 
-  it("of half-days and days: whole ones, one after the other", () => {
+  it("half-day and daily bookings must cover whole, consecutive slots", () => {
     const days = bookable({
       unit: "day",
       maxSlots: 5,
@@ -190,25 +190,25 @@ describe("a time of a booking", () => {
   });
 });
 
-describe("a day on which the clock changes", () => {
+describe("daylight saving changes", () => {
   const countSlots = (date: string, rules: Partial<RulesParams> = {}): number => {
     const start = DateTime.fromISO(date, { zone: "Europe/Berlin" });
     return computeDay(bookable({ openingHours: ALWAYS_OPEN, ...rules }), start).slots
       .length;
   };
-  it("has as many slots as hours", () => {
+  it("a day has 23 or 25 hourly slots when the clock changes", () => {
     expect([
       countSlots("2027-03-27"),
       countSlots("2027-03-28"),
       countSlots("2027-10-31"),
     ]).toEqual([24, 23, 25]);
   });
-  it("opens as usual by the clock", () => {
+  it("opening hours follow the local clock on the day of the change", () => {
     const open = parseTime("2027-03-28T08:00", "Europe/Berlin", "from");
     expect(open.toISOString()).toBe("2027-03-28T06:00:00.000Z");
     expect(verdict(bookable(), "2027-03-28T08:00", "2027-03-28T09:00")).toBe(1);
   });
-  it("hours within the gap are none, and across it an hour less", () => {
+  it("opening hours lose the skipped hour and gain the repeated hour", () => {
     const night = (from: string, to: string) => ({
       openingHours: [{ days: [7], from, to }],
     });
@@ -216,7 +216,7 @@ describe("a day on which the clock changes", () => {
     expect(countSlots("2027-03-28", night("01:00", "04:00"))).toBe(2);
     expect(countSlots("2027-10-31", night("01:00", "04:00"))).toBe(4);
   });
-  it("the hour that comes twice can be booked twice, by its offset", () => {
+  it("both occurrences of the repeated hour can be booked by their UTC offsets", () => {
     const alwaysOpen = bookable({ openingHours: ALWAYS_OPEN });
     expect(verdict(alwaysOpen, "2027-10-31T02:00+02:00", "2027-10-31T02:00+01:00")).toBe(
       1,
@@ -227,7 +227,7 @@ describe("a day on which the clock changes", () => {
   });
 });
 
-it("the days after one whose midnight the clock skips begin at midnight again", () => {
+it("after a day whose midnight is skipped by daylight saving, the next days start at midnight again", () => {
   const alwaysOpen = bookable({ openingHours: ALWAYS_OPEN }, "Africa/Cairo");
   expect(verdict(alwaysOpen, "2027-04-30T01:00", "2027-04-30T02:00")).toBe(1);
   expect(verdict(alwaysOpen, "2027-05-01T00:00", "2027-05-01T01:00")).toBe(1);
