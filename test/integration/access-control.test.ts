@@ -8,14 +8,14 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
 
-it("warns of a MongoDB without access control, although the URL has a user", async () => {
+it("warns if MongoDB has no access control, even though the URL contains a user", async () => {
   const url = testServers().mongoUrl.replace("//", "//app-relay:secret@");
   const finding = await checkAccessControl(url, "app").catch((error) => error);
   expect(finding).toBeInstanceOf(Advice);
   expect(finding.message).toMatch(/can read the accounts without a login/);
 });
 
-it("is content with a MongoDB that has a key file", async () => {
+it("passes the check if MongoDB enforces access control with a key file", async () => {
   const { urlOf } = await guardedMongod(defer);
   expect(await checkAccessControl(urlOf("root"), "app")).toMatch(/rejects/);
 });
@@ -25,6 +25,6 @@ it.each([
   ["mongodb+srv://u:p@a.example.com/db", "mongodb+srv://a.example.com/db"],
   ["mongodb://a/?authMechanism=MONGODB-X509&tls=true", "mongodb://a/?tls=true"],
   ["mongodb://a/?appName=me@home", "mongodb://a/?appName=me@home"],
-])("removes the login from %s", (url, expected) =>
+])("removes the credentials from the connection string %s", (url, expected) =>
   expect(removeLogin(url)).toBe(expected),
 );

@@ -35,12 +35,12 @@ const actAsReasoningModel =
   };
 const lastRequestBody = () => JSON.parse(server.requests.at(-1)?.text ?? "");
 
-describe("a reasoning model", () => {
+describe("reasoning models", () => {
   it.each([
     ["directly", rejectDirectly],
     ["through a proxy", rejectThroughProxy],
   ])(
-    "that is asked %s answers, and is not offered again what it refused",
+    "retries without the unsupported parameters and omits them from then on, when calling the model %s",
     async (_, refuse) => {
       server.behave = actAsReasoningModel(refuse);
       const ai = provider();
@@ -57,7 +57,7 @@ describe("a reasoning model", () => {
     },
   );
 
-  it("that goes on naming the same parameter is given up", async () => {
+  it("stops retrying if the model rejects the same parameter again", async () => {
     server.behave = () =>
       rejectDirectly(NO_MAX_TOKENS, "max_tokens", "unsupported_parameter");
     await failure(provider().moderate("Hello.", nobody));
@@ -66,7 +66,7 @@ describe("a reasoning model", () => {
 });
 
 it.each(["json_schema", undefined])(
-  "a server that takes only the format %s gets it",
+  "switches to the response format %s if the server supports no other",
   async (supportedFormat) => {
     server.behave = (request) =>
       JSON.parse(request.text).response_format?.type === supportedFormat
@@ -80,8 +80,8 @@ it.each(["json_schema", undefined])(
   },
 );
 
-describe("any other refusal", () => {
-  it("is logged, leaves the work to the built-in rules at once, and changes no later request", async () => {
+describe("other rejected requests", () => {
+  it("logs the rejection, schedules no retry, and leaves the parameters of later requests unchanged", async () => {
     const message = "max_tokens is too large: 200.";
     server.behave = () => rejectDirectly(message, "max_tokens", "invalid_value");
     const ai = provider();
@@ -93,7 +93,7 @@ describe("any other refusal", () => {
     expect(lastRequestBody()).toMatchObject({ max_tokens: 200, temperature: 0 });
   });
 
-  it("reaches the log as one short line without the key", async () => {
+  it("logs the provider's error as one short line with the API key removed", async () => {
     server.behave = () => fault(401, `Incorrect key:\nsk-test. ${"x".repeat(1_000)}`);
     await failure(provider().moderate("Hello.", nobody));
     expect(logged).toEqual([expect.stringMatching(/^.{0,40}key: …\. x{1,300}…$/)]);
@@ -101,7 +101,7 @@ describe("any other refusal", () => {
   });
 
   it.each(["<html>Bad request</html>", "null", '{"error":"No."}', '{"error":7}'])(
-    "may have the body %s",
+    "logs and counts a 400 response whose body has an unexpected form: %s",
     async (body) => {
       server.behave = () => ({ status: 400, body });
       await failure(provider().moderate("Hello.", nobody));

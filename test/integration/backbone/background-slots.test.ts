@@ -51,7 +51,7 @@ const broker = await setUp(async (defer) => {
   return broker;
 });
 
-describe("slots of a node's consumers", () => {
+describe("transaction slots shared by a node's consumers", () => {
   const create = (n: number, mode = "note") => broker.call("tickets.create", { n, mode });
   const waitUntilHandled = (n: number) =>
     waitFor(() => handledAt.has(n), { message: `event ${n} to be handled` });
@@ -60,7 +60,7 @@ describe("slots of a node's consumers", () => {
     handledAt.clear();
   });
 
-  it("a small one waits while they are taken, and no longer than it may", async () => {
+  it("a small transaction waits while all slots are taken, then runs after the maximum wait", async () => {
     const { slots } = broker.backbone;
     const releaseSlots: (() => void)[] = [];
     while (!slots.taken) releaseSlots.push(slots.begin());
@@ -88,7 +88,7 @@ describe("slots of a node's consumers", () => {
     for (const end of releaseSlots) end();
   });
 
-  it("what hangs in one service does not stop another one", async () => {
+  it("a hanging handler in one service does not block another service", async () => {
     await create(10, "hang");
     for (let n = 11; n < 16; n++) {
       await create(n);

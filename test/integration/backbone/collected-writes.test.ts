@@ -77,8 +77,8 @@ beforeEach(async () => {
   commands.length = 0;
 });
 
-describe("collected writes", () => {
-  it("are one command, or one for each collection before MongoDB 8", async () => {
+describe("batched writes in a transaction", () => {
+  it("sends all writes as one command, or as one command per collection before MongoDB 8", async () => {
     await store.inTransaction(async (tx) => {
       things(tx).later.insertMany([{ _id: "a" }, { _id: "b" }]);
       await tx.schedule(job("1"));
@@ -95,7 +95,7 @@ describe("collected writes", () => {
     expect(row?.arrived.t).toBeGreaterThan(0);
   });
 
-  it("keep their order, and the values that they had when they were made", async () => {
+  it("keeps the order of the writes, and the values that they had when they were queued", async () => {
     await store.inTransaction(async (tx) => {
       const { later } = things(tx);
       const data = { _id: "", n: 0 };
@@ -117,7 +117,7 @@ describe("collected writes", () => {
     expect(jobs.map(({ data }) => data.n)).toEqual([1, 2]);
   });
 
-  it("are seen by every way to read their collection, also by several at once", async () => {
+  it("every kind of read sees the queued writes of its collection, even when reads run concurrently", async () => {
     const direct = service.broker.backbone.database("shop").collection("things");
     const joined = [
       { $lookup: { from: "things", pipeline: [], as: "all" } },
@@ -144,7 +144,7 @@ describe("collected writes", () => {
     });
   });
 
-  it("stay together during reads of other collections, and in a loop over a cursor", async () => {
+  it("keeps writes batched during reads of other collections and in a loop over a cursor", async () => {
     await db.collection<Thing>("things").insertMany([{ _id: "a" }, { _id: "b" }]);
     await store.inTransaction(async (tx) => {
       for await (const { _id } of things(tx).find({})) {
@@ -155,7 +155,7 @@ describe("collected writes", () => {
     expect(commands).toEqual(["find", "find", "find", "update"]);
   });
 
-  it("stay together during reads of other documents by their ids, unless a collation makes them the same", async () => {
+  it("keeps writes batched during a read of another id, unless a collation makes the ids equal", async () => {
     await db.createCollection("things");
     await db.createCollection("names", { collation: { locale: "en", strength: 1 } });
     await refreshCatalog(db);
@@ -172,7 +172,7 @@ describe("collected writes", () => {
     expect(commands).toEqual(["find", "insert", "find", "insert", "find"]);
   });
 
-  it("may be more than one command holds", async () => {
+  it("commits a batch that is too large for one command", async () => {
     const text = "x".repeat(200_000);
     await store.inTransaction(async (tx) => {
       things(tx).later.insertMany(
@@ -183,14 +183,14 @@ describe("collected writes", () => {
     expect([await count("things"), await count("outbox")]).toEqual([1_200, 90]);
   });
 
-  it("are refused after the end of their transaction", async () => {
+  it("rejects writes after the transaction has ended", async () => {
     const tx = await store.inTransaction(async (tx) => tx);
     expect(() => things(tx).later.insertOne({ _id: "a" })).toThrow("outside of its");
     await expect(tx.schedule(job("1"))).rejects.toThrow("outside of its");
   });
 });
 
-describe("a collected write that fails", () => {
+describe("failures of batched writes", () => {
   const insertDuplicates = (tx: Tx): void => {
     tx.publish("thing.made", {});
     things(tx).later.insertMany(["a", "b"].map((_id) => ({ _id, code: "same" })));
@@ -200,7 +200,7 @@ describe("a collected write that fails", () => {
     things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
   };
 
-  it("ends the transaction with a duplicate key that names its index", async () => {
+  it("a duplicate key aborts the transaction with an error that names the index", async () => {
     const error = await store
       .inTransaction(async (tx) => insertDuplicates(tx))
       .catch((e) => e);
@@ -216,7 +216,7 @@ describe("a collected write that fails", () => {
     ["swallows", () => null],
     ["replaces", () => Promise.reject(new Error("The name is taken."))],
   ])(
-    "does so even if the operation that waited for it %s the error",
+    "a duplicate key aborts the transaction even if the operation that flushed the batch %s the error",
     async (_, react) => {
       const transaction = store.inTransaction(async (tx) => {
         insertDuplicates(tx);
@@ -227,7 +227,7 @@ describe("a collected write that fails", () => {
     },
   );
 
-  it("commits nothing if the driver refuses it, which MongoDB does not notice", async () => {
+  it("commits nothing if the driver rejects a write before it reaches MongoDB", async () => {
     const transaction = store.inTransaction(async (tx) => {
       await things(tx).insertOne({ _id: "a" });
       tx.publish("thing.made", {});
@@ -240,14 +240,14 @@ describe("a collected write that fails", () => {
     expect([await count("things"), await count("outbox")]).toEqual([0, 0]);
   });
 
-  it("is tried again after a conflict", async () => {
+  it("retries the transaction after a write conflict", async () => {
     await Promise.all(
       Array.from({ length: 6 }, () => store.inTransaction(incrementAndPublish)),
     );
     expect([await stored(), await count("outbox")]).toEqual([[{ _id: "a", n: 6 }], 6]);
   });
 
-  it("is tried again after a step-down, and is an outage on a full disk", async () => {
+  it("retries after the primary steps down, and treats a full disk as an outage", async () => {
     await failing(10_107, () => store.inTransaction(incrementAndPublish));
     const error = await failing(14_031, () =>
       store.inTransaction(incrementAndPublish).catch((e) => e),
@@ -257,7 +257,7 @@ describe("a collected write that fails", () => {
   });
 });
 
-describe("simultaneous transactions that only collect writes", () => {
+describe("concurrent transactions with only batched writes", () => {
   const make = (thing: Thing) =>
     store.inTransaction(async (tx) => {
       things(tx).later.insertOne(thing);
@@ -270,13 +270,13 @@ describe("simultaneous transactions that only collect writes", () => {
   const published = async () =>
     (await service.published()).map(({ payload }) => payload._id).sort();
 
-  it("share their commands", async () => {
+  it("the transactions share their commands", async () => {
     await Promise.all(twentyThings.map(make));
     expect(commands.length).toBeLessThan(20);
     expect(await published()).toEqual(twentyThings.map(({ _id }) => _id).sort());
   });
 
-  it("stay together if all of them change one counter", async () => {
+  it("the transactions still share commands if all of them update the same counter", async () => {
     const countUp = async (tx) =>
       things(tx).later.updateOne({ _id: "all" }, { $inc: { n: 1 } }, { upsert: true });
     await Promise.all(twentyThings.map(() => store.inTransaction(countUp)));
@@ -284,7 +284,7 @@ describe("simultaneous transactions that only collect writes", () => {
     expect(commands.length).toBeLessThan(10);
   });
 
-  it("fail alone", async () => {
+  it("a duplicate key fails only the transaction that caused it", async () => {
     await make({ _id: "first", code: "7" });
     const results = await Promise.allSettled(twentyThings.map(make));
     expect(
@@ -295,7 +295,7 @@ describe("simultaneous transactions that only collect writes", () => {
     expect(await count("things")).toBe(20);
   });
 
-  it("do not wait for one that meets a conflict", async () => {
+  it("a transaction with a write conflict does not delay the others", async () => {
     await using session = db.client.startSession();
     session.startTransaction();
     await db.collection<Thing>("things").insertOne({ _id: "7" }, { session });
@@ -306,7 +306,7 @@ describe("simultaneous transactions that only collect writes", () => {
     expect(await count("things")).toBe(20);
   });
 
-  it("are not sent again after a commit whose result is unknown", async () => {
+  it("the writes are not sent again after a commit with an unknown result", async () => {
     const unknown = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
     const results = await failingCommits(unknown, () =>
       Promise.allSettled(
@@ -321,7 +321,7 @@ describe("simultaneous transactions that only collect writes", () => {
     expect(await count("outbox")).toBe(20);
   });
 
-  it("do not include one that has used its session", async () => {
+  it("a transaction that has used its session directly is rolled back as a whole when a write fails", async () => {
     await make({ _id: "first" });
     const own = db.client.db(db.databaseName).collection<Thing>("things");
     const transaction = store.inTransaction(async (tx) => {
@@ -334,7 +334,7 @@ describe("simultaneous transactions that only collect writes", () => {
 });
 
 describe("awaited inserts", () => {
-  it("share a command, and are taken as they are at their call", async () => {
+  it("consecutive inserts share a command, and store each document as it was at the call", async () => {
     const [firstDoc, secondDoc] = [{ n: 1 }, { n: 2 }];
     const results = await store.inTransaction(async (tx) => {
       const first = await things(tx).insertOne(firstDoc);
@@ -349,7 +349,7 @@ describe("awaited inserts", () => {
     ]);
   });
 
-  it("are sent at once if they hold what can't be copied", async () => {
+  it("an insert is sent immediately if its document contains a value that can't be copied", async () => {
     const bytes = Buffer.from("a");
     await store.inTransaction(async (tx) => {
       await things(tx).insertOne({ bytes });
@@ -362,18 +362,21 @@ describe("awaited inserts", () => {
     ["returns", () => {}],
     ["reads", (tx) => things(tx).findOne({})],
     ["throws", () => Promise.reject(new Error("Something else."))],
-  ])("fail at their await, also if the function then %s", async (_, next) => {
-    await db.collection("things").insertOne({ _id: "a" });
-    const transaction = store.inTransaction(async (tx) => {
-      await things(tx)
-        .insertOne({ _id: "a" })
-        .catch(() => Promise.reject(new Error("It is taken.")));
-      await next(tx);
-    });
-    await expect(transaction).rejects.toThrow("It is taken.");
-  });
+  ])(
+    "a duplicate key is thrown at the insert's await, even if the function then %s",
+    async (_, next) => {
+      await db.collection("things").insertOne({ _id: "a" });
+      const transaction = store.inTransaction(async (tx) => {
+        await things(tx)
+          .insertOne({ _id: "a" })
+          .catch(() => Promise.reject(new Error("It is taken.")));
+        await next(tx);
+      });
+      await expect(transaction).rejects.toThrow("It is taken.");
+    },
+  );
 
-  it("in code that nobody awaits commit nothing", async () => {
+  it("the transaction commits nothing if code that nobody awaits continues after an insert", async () => {
     const transaction = store.inTransaction(async (tx) => {
       void things(tx)
         .insertOne({ _id: "a" })
@@ -383,7 +386,7 @@ describe("awaited inserts", () => {
     expect(await count("things")).toBe(0);
   });
 
-  it("are seen through the session, for which only a service's first function runs twice", async () => {
+  it("reads through the raw session see the inserts, and only a service's first such function runs twice", async () => {
     let runs = 0;
     const insertAndCount = async (tx) => {
       runs++;
@@ -415,11 +418,11 @@ const secondNode = await setUp(start);
   },
 );
 
-describe("the inbox entry", () => {
+describe("inbox entries", () => {
   const eventId = "0198c0de-0000-7000-8000-000000000001";
   const deliver = (eventType: string) => service.deliver(eventType, {}, { eventId });
 
-  it("comes before a handler, which therefore never runs for a duplicate", async () => {
+  it("the entry is written before the handler runs, so the handler never runs for a duplicate", async () => {
     let runs = 0;
     handle = () => runs++;
     expect([await deliver("plain.came"), await deliver("plain.came"), runs]).toEqual([
@@ -429,7 +432,7 @@ describe("the inbox entry", () => {
     ]);
   });
 
-  it("goes with the writes of a pure handler, whose duplicate has no effect", async () => {
+  it("a pure handler's writes are batched with the entry, and a duplicate event has no effect", async () => {
     let hooks = 0;
     handle = (tx) => {
       things(tx).later.updateOne({ _id: "a" }, { $inc: { n: 1 } }, { upsert: true });
@@ -455,15 +458,18 @@ describe("the inbox entry", () => {
         things(tx).later.insertOne({ _id: "a" });
       },
     ],
-  ])("shows a duplicate although a pure handler fails on %s", async (_, handler) => {
-    handle = handler;
-    expect([await deliver("pure.came"), await deliver("pure.came")]).toEqual([
-      "handled",
-      "duplicate",
-    ]);
-  });
+  ])(
+    "a duplicate event is recognised even if the pure handler fails on %s",
+    async (_, handler) => {
+      handle = handler;
+      expect([await deliver("pure.came"), await deliver("pure.came")]).toEqual([
+        "handled",
+        "duplicate",
+      ]);
+    },
+  );
 
-  it("is an outage if MongoDB refuses it, whatever the code", async () => {
+  it("any MongoDB error while writing the entry counts as an outage", async () => {
     handle = () => {};
     const error = await failing(2, () => deliver("plain.came").catch((e) => e));
     expect([error.name, isInfrastructureFailure(error)]).toEqual([
@@ -472,7 +478,7 @@ describe("the inbox entry", () => {
     ]);
   });
 
-  it("is not written if a pure handler fails for a new event", async () => {
+  it("no entry is written if a pure handler fails for a new event", async () => {
     handle = (tx) => things(tx).later.insertMany([{ _id: "a" }, { _id: "a" }]);
     await expect(deliver("pure.came")).rejects.toMatchObject({ code: 11_000 });
     expect(await count("inbox")).toBe(0);

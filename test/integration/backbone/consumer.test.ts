@@ -25,8 +25,8 @@ const {
 const describeWithState = (awaited: string) => () =>
   `${awaited}; ${consumer().busy() ?? "idle"}, ${JSON.stringify(consumer().counts)}`;
 
-describe("a consumer", () => {
-  it("does one thing once when the same event is delivered 100 times at once", async () => {
+describe("event consumer", () => {
+  it("applies an event once when it is delivered 100 times at once", async () => {
     const event = envelope(1);
     for (let i = 0; i < 100; i++) publish(event);
     await waitFor(() => consumer().counts.duplicates === 99, {
@@ -39,7 +39,7 @@ describe("a consumer", () => {
     expect(await effects("ai").countDocuments({ n: 1 })).toBe(1);
   });
 
-  it("leaves out what it has done before, and handles the rest of the batch together", async () => {
+  it("skips the duplicates in a batch, and handles the new events together", async () => {
     const { duplicates, fallbacks, handled } = consumer().counts;
     const done = Array.from({ length: 100 }, () => envelope(11));
     for (const event of done) publish(event);
@@ -63,7 +63,7 @@ describe("a consumer", () => {
     expect((await channel.checkQueue("search.q")).messageCount).toBe(0);
   });
 
-  it("makes no dead letters of a stream that MongoDB refuses to write, with a code that is on no list", async () => {
+  it("pauses instead of dead-lettering events when MongoDB rejects writes with an unknown error code", async () => {
     const { pauses, deadLettered } = consumer().counts;
     const events = Array.from({ length: 20 }, () => envelope(13));
     const failing = {
@@ -81,7 +81,7 @@ describe("a consumer", () => {
     expect(consumer().counts.deadLettered).toBe(deadLettered);
   });
 
-  it("asks for a queue that nobody may use a few times, not hundreds of times a second", async () => {
+  it("backs off between attempts to subscribe to a queue that is locked by another connection", async () => {
     const owner = await connection.createChannel();
     const { queue } = await owner.assertQueue("", { exclusive: true });
     let channels = 0;
@@ -106,7 +106,7 @@ describe("a consumer", () => {
     await owner.close();
   });
 
-  it("tries a failing event at 0, 0, 1, 2, 4 and 8 s, then dead-letters it; another consumer sees it once", async () => {
+  it("retries a failing event after 0, 1, 2, 4 and 8 s, then dead-letters it; other consumers handle it once", async () => {
     /**
      * Lets one event fail until it becomes a dead letter, and measures how late its retries were.
      * @returns the most milliseconds by which a retry exceeded 1.5 times its planned delay
@@ -143,7 +143,7 @@ describe("a consumer", () => {
     expect(await bestOf(1_000, measureLateness)).toBeLessThanOrEqual(1_000);
   });
 
-  it("succeeds at the second attempt without a retry queue when the first one failed", async () => {
+  it("retries immediately after the first failure, without using a retry queue", async () => {
     const { retried } = consumer().counts;
     const event = envelope(4, {}, { mode: "once" });
     publish(event);
@@ -153,7 +153,7 @@ describe("a consumer", () => {
     expect(consumer().counts.retried).toBe(retried);
   });
 
-  it("keeps the neighbours of a failing event flowing in the same batch", async () => {
+  it("handles the other events of a batch when one event fails", async () => {
     publish(envelope(30, {}, { mode: "fail" }));
     const good = Array.from({ length: 50 }, () => envelope(31));
     for (const event of good) publish(event);
@@ -182,7 +182,7 @@ describe("a consumer", () => {
       () =>
         Buffer.from(JSON.stringify(envelope(5, {}, { blob: "x".repeat(1024 * 1024) }))),
     ],
-  ])("dead-letters a broken message at once: %s", async (code, body) => {
+  ])("dead-letters a malformed message immediately: %s", async (code, body) => {
     publish(body());
     await waitFor(() => deadLetters().findOne({ code }), {
       message: `a dead letter ${code}`,
@@ -194,7 +194,7 @@ describe("a consumer", () => {
     });
   });
 
-  it("waits while a service that it asks is away, burns no attempt, and goes on by itself", async () => {
+  it("postpones events without using attempts while a called service is down, and resumes automatically", async () => {
     iam.away = true;
     const events = Array.from({ length: 20 }, () => envelope(7));
     for (const event of events) publish(event);
@@ -220,7 +220,7 @@ describe("a consumer", () => {
     expect(entries.map((entry) => entry.attempt)).toEqual(Array(20).fill(1));
   });
 
-  it("lets a question that never gets its answer fail by itself in the end, while its neighbours flow", async () => {
+  it("dead-letters an event whose dependency has been unavailable for a day, without blocking other events", async () => {
     const { pauses } = consumer().counts;
     // The header makes the event look as if it had already waited for a day.
     const body = envelope(14, {}, { mode: "never answered" });
@@ -244,7 +244,7 @@ describe("a consumer", () => {
     expect(consumer().counts.pauses).toBe(pauses);
   });
 
-  it("finds out which of a batch has such a question, and lets only that one wait", async () => {
+  it("postpones only the event of a batch whose dependency is unavailable", async () => {
     const { deadLettered } = consumer().counts;
     unanswered.add(17);
     const body = envelope(17);
@@ -262,7 +262,7 @@ describe("a consumer", () => {
     expect(consumer().counts.deadLettered).toBe(deadLettered);
   });
 
-  it("consumes again after its channel was closed by the broker and after its queue was deleted", async () => {
+  it("resumes consuming after its queue was deleted", async () => {
     await channel.deleteQueue("search.q");
     const event = envelope(8);
     await waitFor(

@@ -30,7 +30,7 @@ const [cups, pots] = [db.collection<Thing>("cups"), db.collection<Thing>("pots")
 beforeEach(() => void commands.splice(0));
 
 describe("readTogether", () => {
-  it("answers several queries with one command", async () => {
+  it("runs queries on several collections with one command", async () => {
     const found = await readTogether(
       { db },
       {
@@ -47,7 +47,7 @@ describe("readTogether", () => {
     expect(commands).toEqual(["aggregate"]);
   });
 
-  it("sees what its transaction has collected, and leaves other collections' writes waiting", async () => {
+  it("sees the transaction's queued writes, and does not flush those of other collections", async () => {
     await withTransaction(client, async (session) => {
       const read = (name: string) =>
         readTogether({ db, session }, { found: matching<Thing>(name, { _id: "new" }) });
@@ -60,7 +60,7 @@ describe("readTogether", () => {
 });
 
 describe("reads by id", () => {
-  it("share a command across collections, which keep their own documents", async () => {
+  it("reads from different collections share one command, and each gets its own collection's document", async () => {
     const reads = [
       createIdLoader(cups)("1"),
       createIdLoader(pots)("1"),
@@ -74,7 +74,7 @@ describe("reads by id", () => {
     expect(commands).toEqual(["aggregate"]);
   });
 
-  it("need no second command for more than a hundred", async () => {
+  it("reading more than 100 ids takes only one command", async () => {
     const ids = Array.from({ length: 150 }, (_, n) => `${n}`);
     const found = await Promise.all(ids.map(createIdLoader(cups)));
     expect(found.map((doc) => doc?._id)).toEqual(ids);
@@ -85,7 +85,7 @@ describe("reads by id", () => {
   });
 });
 
-it("the relay reads a quiet outbox only when a row came, or if it can't know", async () => {
+it("the relay reads an idle outbox only after a new row, or if it may have missed one", async () => {
   const sentAt = new Date();
   const databases = [db.databaseName];
   const monitor = new BacklogAge({

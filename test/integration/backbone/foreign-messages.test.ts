@@ -53,8 +53,8 @@ const publish = (event: { eventType: string }, options: Options.Publish = {}) =>
     options,
   );
 
-describe("another team's event type that matches a wildcard", () => {
-  it("is skipped and counted, and the event log keeps it", async () => {
+describe("unknown event types that match a wildcard", () => {
+  it("the consumer skips and counts another application's event, and the event log stores it", async () => {
     const userId = newId();
     const parcel = envelope(1, { eventType: "parcel.created" }, { userId });
     const { eventId } = parcel;
@@ -74,28 +74,31 @@ describe("another team's event type that matches a wildcard", () => {
   });
 });
 
-describe("a message that can't be copied as it is", () => {
+describe("messages whose headers can't be copied", () => {
   let deep = {};
   for (let depth = 0; depth < 9_000; depth++) deep = { a: deep };
   it.each<[string, Options.Publish]>([
     ["thousands of nested tables", { headers: { deep } }],
     ["no room for ours", { headers: { large: "x".repeat(65_500) } }],
-  ])("becomes a dead letter with its real cause: headers with %s", async (_, options) => {
-    const event = envelope(2, { version: "v9" });
-    publish(event, { ...options, correlationId: "request-1" });
-    expect(
-      await waitForDocument("search", "dead_letters", { eventId: event.eventId }),
-    ).toMatchObject({
-      code: "UNKNOWN_VERSION",
-      properties: {
-        correlationId: "request-1",
-        headers: { "x-headers-dropped": expect.any(String) },
-      },
-    });
-  });
+  ])(
+    "dead-letters the message with its original error and drops the headers: %s",
+    async (_, options) => {
+      const event = envelope(2, { version: "v9" });
+      publish(event, { ...options, correlationId: "request-1" });
+      expect(
+        await waitForDocument("search", "dead_letters", { eventId: event.eventId }),
+      ).toMatchObject({
+        code: "UNKNOWN_VERSION",
+        properties: {
+          correlationId: "request-1",
+          headers: { "x-headers-dropped": expect.any(String) },
+        },
+      });
+    },
+  );
 });
 
-it("a message whose header has a table with the key ! keeps it as a dead letter", async () => {
+it('a dead letter keeps a header table that has the key "!"', async () => {
   // Without the wrapper, amqplib would take the key for the name of a type.
   const odd = { "!": "table", value: { "!": "nothing" } };
   const event = envelope(2, { version: "v9" });

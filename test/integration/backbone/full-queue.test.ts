@@ -22,8 +22,8 @@ async function bindFullQueue(): Promise<void> {
   await lab.channel.bindQueue("partner.q", "app.events", "ticket.created");
 }
 
-describe("events that a full queue refuses", () => {
-  it("reach the other queues, wait in the outbox across a restart, and are sent when it is gone", async () => {
+describe("events that a full queue rejects", () => {
+  it("the events reach other queues, stay in the outbox across a restart, and are sent once the queue is deleted", async () => {
     await bindFullQueue();
     await lab.channel.assertQueue("witness.q");
     await lab.channel.bindQueue("witness.q", "app.events", "#");
@@ -68,7 +68,7 @@ describe("events that a full queue refuses", () => {
     expect(await lab.outbox().countDocuments({ refused: { $exists: true } })).toBe(0);
   });
 
-  it("are given up before the inboxes forget them", async () => {
+  it("a rejected row is marked as failed when it is as old as the inbox retention period", async () => {
     await bindFullQueue();
     const id = await lab.create(100);
     await waitFor(() => areRefused([id]), { message: "the mark" });

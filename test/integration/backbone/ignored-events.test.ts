@@ -51,8 +51,8 @@ async function waitForInboxResult(eventId: string): Promise<InboxEntry["result"]
     .result;
 }
 
-describe("a handler with a condition", () => {
-  it("runs for the events it selects; the others are in the inbox as ignored", async () => {
+describe("handlers with a `when` condition", () => {
+  it("the handler runs for matching events, and the inbox records the others as ignored", async () => {
     expect(
       await waitForInboxResult(
         await publish("ticket.created", { n: 1, mode: "foreign" }),
@@ -64,15 +64,15 @@ describe("a handler with a condition", () => {
     expect(handled).toEqual([2]);
   });
 
-  it("runs if the condition throws", async () => {
+  it("the handler runs if its condition throws", async () => {
     expect(
       await waitForInboxResult(await publish("ticket.created", { n: 3, mode: "breaks" })),
     ).toBe("handled");
   });
 });
 
-describe("an event that waits for others to share its transaction", () => {
-  it("does not hold up an urgent one that arrives after it", async () => {
+describe("events that linger to share a transaction", () => {
+  it("a lingering event does not delay a later event whose handler does not linger", async () => {
     const lingeringId = await publish("ticket.closed", { n: 4 });
     const tickets = backbone.database("tickets");
     await waitFor(
@@ -85,7 +85,7 @@ describe("an event that waits for others to share its transaction", () => {
     expect(handled.slice(-2)).toEqual([4, 5]);
   });
 
-  it("stops waiting when the prefetch permits no more of them", async () => {
+  it("lingering ends when the prefetch limit is reached", async () => {
     const eventIds = await Promise.all(
       Array.from({ length: PREFETCH }, () => publish("ticket.closed", { n: 6 })),
     );

@@ -30,7 +30,7 @@ const broker = await setUp(async (defer) => {
   return broker;
 });
 
-describe("jobs in lanes", () => {
+describe("job lanes and rate limits", () => {
   const runners: JobRunner<"tickets">[] = [];
   const db = () => broker.backbone.database("tickets");
   const jobs = () => db().collection<JobDoc<Data>>(JOBS);
@@ -78,7 +78,7 @@ describe("jobs in lanes", () => {
     await jobs().deleteMany({});
   });
 
-  it("an urgent job goes before the rest of a long queue in another lane of its pool", async () => {
+  it("urgent jobs overtake a long queue in another lane of the same pool", async () => {
     const ran: string[] = [];
     const jobRunner = createRunner(
       async (name) => void ran.push(name),
@@ -101,7 +101,7 @@ describe("jobs in lanes", () => {
     ).toBeLessThanOrEqual(1);
   });
 
-  it("a pool whose jobs hang keeps no other pool waiting", async () => {
+  it("hanging jobs in one pool do not block another pool", async () => {
     const ran: string[] = [];
     let release = () => {};
     const hanging = new Promise<void>((resolve) => {
@@ -124,14 +124,14 @@ describe("jobs in lanes", () => {
     await waitFor(() => ran.length === 25, { message: "the slow ones" });
   });
 
-  it("a lane that no pool has is refused: its jobs would never run", async () => {
+  it("rejects a job for a lane that belongs to no pool", async () => {
     const jobRunner = createRunner(nothing, [{ concurrency: 1, lanes: LANES }]);
     await expect(schedule(jobRunner, "nowhere", ["lost"])).rejects.toThrow(
       "no pool has the lane nowhere",
     );
   });
 
-  it("two runners behind one gate together keep to its rate", async () => {
+  it("two runners that share a rate gate stay within its rate together", async () => {
     const perSecond = 40;
     const name = newId();
     const startTimes: number[] = [];
@@ -153,7 +153,7 @@ describe("jobs in lanes", () => {
     });
   });
 
-  it("a pause shuts the gate: the claimed job is given back untouched, and runs when the pause is over", async () => {
+  it("pausing the gate releases a claimed job without using an attempt, and the job runs after the pause", async () => {
     const gate = new RateGate(db(), newId(), 0);
     const ran: number[] = [];
     const jobRunner = createRunner(
@@ -173,7 +173,7 @@ describe("jobs in lanes", () => {
     expect((ran[0] as number) - startedAt).toBeGreaterThan(10_900);
   });
 
-  it("at the end of what a job may wait nobody gets a slot that another one has", async () => {
+  it("the gate grants no overlapping start times, even when requests exceed the maximum wait", async () => {
     const intervalMs = 2_000;
     const gate = new RateGate(db(), newId(), 1_000 / intervalMs);
     const turns: { granted: boolean; inMs: number; at: number }[] = [];
@@ -190,7 +190,7 @@ describe("jobs in lanes", () => {
     ).toBe(true);
   });
 
-  it("a server's clock that goes back does not shut the gate until it has caught up", async () => {
+  it("the gate does not stay closed when the server's clock is set back", async () => {
     const name = newId();
     const ahead = new Date(Date.now() + 3_600_000);
     const gates = db().collection<{ _id: string; next: Date; at: Date }>("gates");
@@ -199,7 +199,7 @@ describe("jobs in lanes", () => {
     expect(await gate.take()).toEqual({ granted: true, inMs: 0 });
   });
 
-  it("what waits for its turn when the runner stops is given back", async () => {
+  it("stopping the runner releases the jobs that are waiting at the gate", async () => {
     // The gate lets one job start every 3 s. That is long enough for a slow machine, and short enough that all four
     // jobs are granted a start time.
     const gate = new RateGate(db(), newId(), 1 / 3);
@@ -220,7 +220,7 @@ describe("jobs in lanes", () => {
     ]);
   });
 
-  it("a free retry burns no attempt", async () => {
+  it("a retry that is marked as free does not count as an attempt", async () => {
     const attempts: number[] = [];
     const jobRunner = createRunner(nothing, [], {
       run: async (job) => {

@@ -59,7 +59,7 @@ it("a replaced run gets an aborted signal, and renews its lease until it returns
   await waitForEffect(2);
 });
 
-it("a replaced run that hangs holds up the new job only until its time limit", async () => {
+it("a replaced run that hangs delays the new job only until the run's timeout", async () => {
   const run = async (job) => {
     if (job.data.n === 1) await reschedule(2).then(() => new Promise(() => {}));
     return settles(job);
@@ -70,7 +70,7 @@ it("a replaced run that hangs holds up the new job only until its time limit", a
   await waitForEffect(2);
 });
 
-it("the replacement of a dead node's job can be claimed when the lease has ended", async () => {
+it("a job that replaces a dead node's job can be claimed once the lease has expired", async () => {
   await reschedule(1);
   await claim();
   await reschedule(2);
@@ -79,7 +79,7 @@ it("the replacement of a dead node's job can be claimed when the lease has ended
   expect(await claim()).toMatchObject([{ data: { n: 2 }, attempts: 1, lapses: 0 }]);
 });
 
-it("a claim that is returned unused frees its replacement, but not the next claim", async () => {
+it("releasing a claim makes the replacement job claimable, and releasing it again has no effect", async () => {
   await reschedule(1);
   const [first] = await claim();
   await reschedule(2);
@@ -89,7 +89,7 @@ it("a claim that is returned unused frees its replacement, but not the next clai
   expect(await claim()).toEqual([]);
 });
 
-it("a replacement starts without waiting for the retry of a failed run", async () => {
+it("a rescheduled job starts without waiting for the retry delay of its failed run", async () => {
   const { end } = await startFirstRun({ retryAfter: () => 3_600_000 });
   end.reject(new Error("The provider is down."));
   await waitFor(() => jobs().findOne({ failures: 1 }), { message: "the failure" });
@@ -97,7 +97,7 @@ it("a replacement starts without waiting for the retry of a failed run", async (
   await waitForEffect(2);
 });
 
-it("a job can reschedule its own key during its run, and with its result", async () => {
+it("a job can reschedule itself, both while it runs and in its result transaction", async () => {
   const run = async (job) => {
     if (job.data.n === 1) await reschedule(2);
     return job.data.n === 2 ? (tx) => tx.reschedule(replacement(3)) : settles(job);
@@ -108,7 +108,7 @@ it("a job can reschedule its own key during its run, and with its result", async
   await waitForEffect(3);
 });
 
-it("reschedule replaces the whole data, and stores texts that begin with $ unchanged", async () => {
+it("reschedule replaces all of the job's data, and stores strings that begin with $ unchanged", async () => {
   await reschedule({ old: true });
   await reschedule({ price: "$token", $where: 1 });
   expect((await jobs().findOne()).data).toEqual({ n: { price: "$token", $where: 1 } });

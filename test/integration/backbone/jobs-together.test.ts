@@ -10,7 +10,7 @@ import { type Data, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { jobs, effects, store, runner } = await setUpJobs();
 
-describe("jobs whose ends are written together", () => {
+describe("batched job results", () => {
   /** Each transaction that reaches `endTogether` records its jobs' numbers and correlation ids here. */
   const transactions: { ns: number[]; causes: string[] }[] = [];
   const buildJobKind = (
@@ -71,7 +71,7 @@ describe("jobs whose ends are written together", () => {
     transactions.length = 0;
   });
 
-  it("runs that come to an end together are one transaction, and each has its own cause", async () => {
+  it("jobs that finish together share one transaction, and each keeps its own correlation id", async () => {
     await runTogether(async (job) => job.data.n, 21, 22, 23, 24);
     expect(await loadEffectNumbers()).toEqual([21, 22, 23, 24]);
     expect(transactions[0]?.ns).toHaveLength(4);
@@ -79,7 +79,7 @@ describe("jobs whose ends are written together", () => {
       expect(causes).toEqual(ns.map((n) => `request-${n}`));
   });
 
-  it("a job that another runner has taken over settles nothing; its neighbours do", async () => {
+  it("a job that another runner has taken over writes no result, while the rest of the batch does", async () => {
     const run = async ({ _id, data }: JobDoc<Data>) => {
       if (data.n === 32)
         await jobs().updateOne({ _id }, { $set: { token: "somebody else's" } });
@@ -90,7 +90,7 @@ describe("jobs whose ends are written together", () => {
     expect(await jobs().countDocuments({ _id: "probe/32" })).toBe(1);
   });
 
-  it("a job whose end fails is given up; its neighbours are not", async () => {
+  it("a job whose result can't be written fails permanently, while the rest of the batch succeeds", async () => {
     await runTogether(async ({ data }) => (data.n === 42 ? 666 : data.n), 41, 42, 43);
     expect(await loadEffectNumbers()).toEqual([-42, 41, 43]);
   });

@@ -11,7 +11,7 @@ import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { clock, jobs, effects, store, runner, schedule } = await setUpJobs();
 
-it("a job exists if and only if its change commits, and runs at once after it", async () => {
+it("a job is stored only if its transaction commits, and then runs without waiting for a poll", async () => {
   const ran: number[] = [];
   const jobRunner = runner(
     kind(async (job) => {
@@ -38,7 +38,7 @@ it("a job exists if and only if its change commits, and runs at once after it", 
   expect(ran).toEqual(ns);
 });
 
-it("the same key is scheduled once while its job is there", async () => {
+it("scheduling the same key twice creates one job", async () => {
   const jobRunner = runner(kind(async (job) => settles(job)));
   await schedule(jobRunner, 3);
   await schedule(jobRunner, 3);
@@ -70,7 +70,7 @@ it("a rescheduled job replaces the old one, and an unscheduled job does not run"
   expect((await effects().find().toArray()).map(({ n }) => n).sort()).toEqual([55, 7]);
 });
 
-it("a failed run is tried again when its kind says so, and given up when it says that", async () => {
+it("a failed job is retried as retryAfter says, and fails permanently when it returns null", async () => {
   const attempts: number[] = [];
   const jobRunner = runner(
     kind(
@@ -90,7 +90,7 @@ it("a failed run is tried again when its kind says so, and given up when it says
   expect(await jobs().countDocuments({})).toBe(0);
 });
 
-it("a run that died with its process counts as begun, and not as failed", async () => {
+it("a run whose process died counts as an attempt, but not as a failure", async () => {
   const retryCalls: [attempts: number, failures: number][] = [];
   const jobRunner = runner(
     kind(
@@ -118,7 +118,7 @@ it("a run that died with its process counts as begun, and not as failed", async 
   ]);
 });
 
-it("an outage of a dependency costs no attempt", async () => {
+it("an outage of a dependency does not use up a job's attempts", async () => {
   const attempts: number[] = [];
   const jobRunner = runner(
     kind(async (job) => {
@@ -135,7 +135,7 @@ it("an outage of a dependency costs no attempt", async () => {
   expect(attempts).toEqual([1, 1, 1]);
 });
 
-it("what has been away for a day costs attempts, so that a question that is never answered has its end", async () => {
+it("an outage that lasts over a day counts as a failure, so that the job can't wait forever", async () => {
   const day = 24 * 3_600_000;
   const jobRunner = runner(
     kind(async () => {
@@ -158,7 +158,7 @@ it("what has been away for a day costs attempts, so that a question that is neve
   await clock.setAhead(0);
 });
 
-it("an unavailable dependency is asked less and less often, finally once a minute", () => {
+it("the retry delay during an outage grows from one second to one minute", () => {
   const now = new Date();
   const pauseAfter = (ms: number) =>
     unavailablePauseMs({ awaySince: new Date(now.getTime() - ms) }, now);
@@ -172,7 +172,7 @@ it.each([
   ["an outage", 9, new UnavailableError("MongoDB is away")],
   ["a conflict", 12, new MongoServerError({ code: 112, errmsg: "WriteConflict" })],
 ])(
-  "%s while a job settles is no failure: the job runs again soon, as its second attempt",
+  "%s while a job's result is written causes a prompt second attempt instead of a failure",
   async (_, n, error) => {
     const attempts: number[] = [];
     const jobRunner = runner(
@@ -189,7 +189,7 @@ it.each([
   },
 );
 
-it("scheduling a job while it ends conflicts, and the retry makes a new job", async () => {
+it("scheduling a job while the same job finishes causes a conflict, and the retry creates a new job", async () => {
   const jobRunner = runner(kind(async (job) => settles(job)));
   await schedule(jobRunner, 10, new Date(Date.now() + 3_600_000));
   let tries = 0;
@@ -204,7 +204,7 @@ it("scheduling a job while it ends conflicts, and the retry makes a new job", as
   expect(await jobs().countDocuments({ _id: "probe/10" })).toBe(1);
 });
 
-it("a run whose lease somebody else has taken settles nothing", async () => {
+it("a run writes no result if another runner has taken over its lease", async () => {
   const jobRunner = runner(
     kind(async (job) => {
       await jobs().updateOne({ _id: job._id }, { $set: { token: "somebody else's" } });
@@ -221,7 +221,7 @@ it("a run whose lease somebody else has taken settles nothing", async () => {
   expect(await jobs().countDocuments({})).toBe(1);
 });
 
-it("two runners share the work, and a timer waits for its time and survives a restart", async () => {
+it("two runners run each job once, and a timer survives a restart and runs only when due", async () => {
   const ran: number[] = [];
   const work = kind(async (job) => {
     ran.push(job.data.n);
@@ -248,7 +248,7 @@ it("two runners share the work, and a timer waits for its time and survives a re
   expect(ran).toHaveLength(41);
 });
 
-it("a dead runner's job is taken when its lease has run out", async () => {
+it("a dead runner's job is taken over when its lease expires", async () => {
   const jobRunner = runner(kind(async (job) => settles(job)));
   await schedule(jobRunner, 8);
   const deadRunnerClaim = { token: "of a dead one", attempts: 1 };
@@ -261,7 +261,7 @@ it("a dead runner's job is taken when its lease has run out", async () => {
   await waitFor(() => effects().findOne({ n: 8 }), { message: "the takeover" });
 });
 
-it("a long run renews its lease, and is told when it has lost its job", async () => {
+it("a long run renews its lease, and its signal is aborted when the job is unscheduled", async () => {
   const signals = [];
   const hang = (_, { signal }) => new Promise(() => signals.push(signal));
   const jobRunner = runner(kind(hang), { renewMs: 20 });
@@ -277,7 +277,7 @@ it("a long run renews its lease, and is told when it has lost its job", async ()
   await waitFor(() => signals[0].aborted, { message: "the signal" });
 });
 
-it("a run that hangs fails at its time limit", async () => {
+it("a run that hangs fails with JOB_TIMEOUT", async () => {
   const codes = [];
   const retryAfter = (_, { code }) => void codes.push(code);
   const jobRunner = runner(

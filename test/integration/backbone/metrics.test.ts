@@ -24,7 +24,7 @@ const { port, metrics, rest } = await setUp(async (defer) => {
   return { port, metrics, rest };
 });
 
-describe("metrics", () => {
+describe("Prometheus metrics", () => {
   /** Fetches the metrics page, and returns its lines grouped by metric name. */
   const scrape = async (): Promise<Map<string, string[]>> => {
     await metrics.sampleNow();
@@ -49,14 +49,14 @@ describe("metrics", () => {
     return Number(line?.split(" ").at(-1) ?? Number.NaN);
   };
 
-  it("looks at outboxes and dead letters because the page is read", async () => {
+  it("a scrape triggers the sampling of the outbox and dead-letter gauges", async () => {
     const page = async () => (await fetch(`http://127.0.0.1:${port}/metrics`)).text();
     const hasBoth = (text: string): boolean =>
       text.includes("outbox_pending{") && text.includes("deadletters_open{");
     await waitFor(async () => hasBoth(await page()), { message: "both gauges" });
   });
 
-  it("has every metric of the table, except those of failures, payments and providers, which did not happen", async () => {
+  it("exposes every declared metric, except those for failures, payments and providers, which did not occur", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();
@@ -89,7 +89,7 @@ describe("metrics", () => {
     ]);
   });
 
-  it("has the names that Moleculer's dashboards read", async () => {
+  it("exposes the metric names that Moleculer's dashboards use", async () => {
     const page = await scrape();
     expect(page.get("moleculer_request_total")).toContainEqual(
       expect.stringMatching(/action="tickets\.create".* 1$/),
@@ -102,7 +102,7 @@ describe("metrics", () => {
     expect(names.filter((name) => !page.has(name))).toEqual([]);
   });
 
-  it("does not count a request as a success if its client has left", async () => {
+  it("records status 499 for a request whose client has disconnected", async () => {
     const sent = request(`${rest.url}/api/v1/auth/refresh`, {
       method: "POST",
       headers: {
@@ -122,7 +122,7 @@ describe("metrics", () => {
     expect(line).toContain('status="499"');
   });
 
-  it("tells nothing of the machine: its name, its user, its addresses, its folders", async () => {
+  it("does not reveal the machine's host name, user, network addresses or folders", async () => {
     const page = [...(await scrape()).values()].flat().join("\n");
     expect(page.includes("process_resident_memory_bytes")).toBe(true);
     const { username, homedir } = userInfo();
@@ -143,7 +143,7 @@ describe("metrics", () => {
     );
   });
 
-  it("counts what was handled, times requests by route and not by id, and knows who holds the lease", async () => {
+  it("reports handled messages and the relay's lease, and labels requests by route instead of by id", async () => {
     const page = await waitFor(
       async () => {
         const found = await scrape();

@@ -42,7 +42,7 @@ const waitForSettledCount = (count: number) =>
   waitFor(() => states().findOne({ settled: count }), { message: `${count} settled` });
 
 describe("migrations", () => {
-  it("run once and in order, however many nodes start", async () => {
+  it("each migration runs once and in order, however many nodes start", async () => {
     await Promise.all([
       start([migrationA, migrationB]),
       start([migrationA, migrationB]),
@@ -52,7 +52,7 @@ describe("migrations", () => {
     expect(ran).toEqual(["a", "b"]);
   });
 
-  it("keep other nodes waiting, also for longer than one lease", async () => {
+  it("other nodes wait for a running migration, even if it outlasts one lease period", async () => {
     const slow: Migration = async () => {
       ran.push("slow");
       const later = { leasedUntil: { $gt: new Date(Date.now() + 6_500) } };
@@ -63,7 +63,7 @@ describe("migrations", () => {
     expect(ran).toEqual(["slow", "done", "serves", "serves"]);
   });
 
-  it("go on within seconds where a node has died with the lease", async () => {
+  it("another node resumes within seconds if a node dies while it holds the lease", async () => {
     const dies = () => Promise.reject(new Error("died"));
     await expect(start([migrationA, dies])).rejects.toThrow("died");
     const expectedState = { version: 1, holder: expect.any(String) };
@@ -74,7 +74,7 @@ describe("migrations", () => {
     expect(ran).toEqual(["a", "b"]);
   });
 
-  it("are repeated after the last node without them has gone", async () => {
+  it("a migration is repeated after the last node that lacks it has stopped", async () => {
     let oldest = 2;
     await start([migrationA, migrationB], () => oldest);
     await waitForSettledCount(2);
@@ -87,14 +87,14 @@ describe("migrations", () => {
     expect(ran).toEqual(["b"]);
   });
 
-  it("never go back when an old node starts, but are due to be repeated", async () => {
+  it("an older node does not lower the stored version, but marks newer migrations for repetition", async () => {
     await start([migrationA, migrationB], () => 2);
     await waitForSettledCount(2);
     await start([migrationA]);
     expect(await states().findOne()).toMatchObject({ version: 2, settled: 1 });
   });
 
-  it("are declared by a domain, whose nodes see who lacks them", async () => {
+  it("a service runs its declared migrations, and its nodes see how many the oldest node has", async () => {
     const contract = consumerContract("things", []);
     const contracts = [contract];
     const node = (nodeID: string, migrations: Migration[]) =>

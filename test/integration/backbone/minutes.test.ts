@@ -15,7 +15,7 @@ import { viewMinute } from "../../../services/ops/minutes.ts";
 
 const toDate = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);
 
-describe("the minutes of a cluster", () => {
+describe("per-minute metrics of a cluster", () => {
   const client = new MongoClient(testServers().mongoUrl);
   const db = client.db(uniquePrefix());
   const time = { now: toDate("00:05") };
@@ -48,7 +48,7 @@ describe("the minutes of a cluster", () => {
     await client.close();
   });
 
-  it("add up what each node has counted, and hold once what all of them see", async () => {
+  it("sums the counters of all nodes, and stores cluster-wide gauges only once", async () => {
     const [firstNode, secondNode] = [createNode("one"), createNode("two")];
     for (const { metrics } of [firstNode, secondNode]) {
       metrics.set("queue.messages", 7, { queue: "search.q" });
@@ -83,7 +83,7 @@ describe("the minutes of a cluster", () => {
     ]);
   });
 
-  it("each hold what was counted in them, also when a relay has begun anew", async () => {
+  it("attributes counts to the right minute, even after a relay restart resets its counter", async () => {
     const { metrics, keeper } = createNode("one");
     metrics.set("relay.published", 100, {});
     await keeper.keep();
@@ -100,7 +100,7 @@ describe("the minutes of a cluster", () => {
     ).toEqual([160, 5]);
   });
 
-  it("tell what people wait for, not what operators ask", async () => {
+  it("request figures include API requests, but not those of operators or the console", async () => {
     const { metrics, keeper } = createNode("one");
     for (let n = 0; n < 99; n++) recordRequest(metrics, 0.004);
     recordRequest(metrics, 0.4, { status: "503" });
@@ -112,7 +112,7 @@ describe("the minutes of a cluster", () => {
     expect(minute?.p99Seconds).toBeCloseTo(0.005, 3);
   });
 
-  it("are kept for as many days as the setting says", async () => {
+  it("the TTL index follows a change of the retention setting", async () => {
     await ensureMinuteIndexes(db, 7);
     await ensureMinuteIndexes(db, 2);
     const [index] = (await minuteMetrics(db).indexes()).filter(

@@ -58,11 +58,11 @@ const { world, connection } = await setUp(async (defer) => {
   return { world, connection };
 });
 
-describe("a service in order, on two nodes", () => {
+describe("ordered service on two nodes", () => {
   const seen = () =>
     world.client.db(`${world.env.DB_PREFIX}_search`).collection<HandledOrder>("seen");
 
-  it("keeps it while something is away for a moment, and when the other node takes over", async () => {
+  it("keeps each aggregate's event order during a brief outage and when the other node takes over", async () => {
     const channel = await connection.createConfirmChannel();
     const order = Array.from({ length: EVENTS }, (_, n) => n);
     for (const n of order)

@@ -42,7 +42,7 @@ const buildRow = (n: number, publishedAt: Date | null): Omit<OutboxRow, "arrived
   return { _id: eventId, ...head, body, meta: { producer: "tickets" }, publishedAt };
 };
 
-it("is taken over: what was published stays so, what was not is sent once", async () => {
+it("after an upgrade, the relay sends an old outbox's unpublished rows once and skips the published ones", async () => {
   const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
   const outbox = db.collection<Omit<OutboxRow, "arrived">>(OUTBOX);
   await outbox.createIndex({ publishedAt: 1 }, { expireAfterSeconds: 604_800 });

@@ -36,7 +36,7 @@ const { world, broker } = await setUp(async (defer) => {
   return { world, broker };
 });
 
-describe("the outbox and its relay", () => {
+describe("outbox and relay", () => {
   const effects = () =>
     world.client
       .db(`${world.env.DB_PREFIX}_search`)
@@ -58,7 +58,7 @@ describe("the outbox and its relay", () => {
     await world.whenSettled(() => isPublished(id), "the receipt");
   });
 
-  it("leaves neither the business document nor the event when the transaction fails after both writes", async () => {
+  it("stores neither the document nor the event if the transaction fails after both writes", async () => {
     await expect(
       broker.call("tickets.create", { n: 2, failAfterWrite: true }),
     ).rejects.toThrow("after the write");
@@ -69,7 +69,7 @@ describe("the outbox and its relay", () => {
     expect(await things().countDocuments({})).toBe(rows.length);
   });
 
-  it("refuses a payload over 256 KiB at the write with a 413, and writes nothing", async () => {
+  it("rejects a payload over 256 KiB with 413, and writes nothing", async () => {
     const before = await outbox().countDocuments({});
     const failing = broker.call("tickets.create", { n: 3, blob: "x".repeat(257 * 1024) });
     await expect(failing).rejects.toMatchObject({
@@ -99,7 +99,7 @@ describe("the outbox and its relay", () => {
     expect(await unpublished(broker.backbone.database("tickets"))).toHaveLength(0);
   });
 
-  it("sends a row that the change stream never saw, by the sweep", async () => {
+  it("the sweep publishes a row that the change stream has missed", async () => {
     const { id } = (await broker.call("tickets.create", { n: 7 })) as { id: string };
     await world.whenSettled(() => effects().findOne({ _id: id }), "the first effect");
     await world.whenSettled(() => isPublished(id), "the receipt");
@@ -119,7 +119,7 @@ describe("the outbox and its relay", () => {
     expect(await effects().countDocuments({ _id: id })).toBe(1);
   });
 
-  describe("works of one group", () => {
+  describe("grouped transactions", () => {
     interface Counter {
       _id: string;
       value: number;
@@ -133,7 +133,7 @@ describe("the outbox and its relay", () => {
     const store = () =>
       broker.backbone.store("tickets" as never, { correlationId: "c", actorId: "a" });
 
-    it("commit together, each with its own result, in the order in which they came", async () => {
+    it("functions of a group share transactions, run in order of arrival, and each get their own result", async () => {
       const sessions = new Set<unknown>();
       const runTransaction = (n: number) =>
         store().inTransaction(
@@ -151,7 +151,7 @@ describe("the outbox and its relay", () => {
       expect(sessions.size).toBeLessThanOrEqual(10);
     });
 
-    it("that are slow are not late for their neighbours' sake", async () => {
+    it("slow functions succeed even if their total time exceeds the limit of one transaction", async () => {
       const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
@@ -168,7 +168,7 @@ describe("the outbox and its relay", () => {
       expect(results).toEqual(Array.from({ length: 12 }, (_, n) => [n, n + 1]));
     });
 
-    it("are written once, also where a hook after the commit fails", async () => {
+    it("each function commits once, even if an afterCommit hook throws", async () => {
       const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {
@@ -185,7 +185,7 @@ describe("the outbox and its relay", () => {
       expect(results).toEqual(Array.from({ length: 10 }, (_, n) => [n, n + 1]));
     });
 
-    it("fail each for itself, and leave no hole", async () => {
+    it("a function that throws is rolled back alone, and leaves no gap in a shared counter", async () => {
       const runTransaction = (n: number) =>
         store().inTransaction(
           async (tx) => {

@@ -40,7 +40,7 @@ const TWO_ACCOUNTS = [
   { _id: "b", n: 2 },
 ];
 
-it("reads the documents of all members with one command", async () => {
+it("preload reads the documents of all group members with one command", async () => {
   const ids = ["a", 7, new ObjectId()];
   await db.command({ profile: 2 });
   const results = await runGroup(
@@ -81,12 +81,15 @@ it.each([
     async (accounts) => Object.assign(await accounts.findOne({ _id: "b" }), { n: 5 }),
     2,
   ],
-])("a member reads the right value after %s", async (_, write, n) => {
-  const first = ["a", async (accounts, tx) => void (await write(accounts, tx))];
-  expect(await runGroup(TWO_ACCOUNTS, [first, read("b")])).toEqual([undefined, n]);
-});
+])(
+  "a group member reads the correct value of a preloaded document after %s",
+  async (_, write, n) => {
+    const first = ["a", async (accounts, tx) => void (await write(accounts, tx))];
+    expect(await runGroup(TWO_ACCOUNTS, [first, read("b")])).toEqual([undefined, n]);
+  },
+);
 
-it("answers only the very read that was announced", async () => {
+it("uses a preloaded document only for a plain read of exactly the announced id", async () => {
   const results = await runGroup(
     [...TWO_ACCOUNTS, { _id: 1, n: 3 }, { _id: "c", n: 4 }],
     [
@@ -104,7 +107,7 @@ it("answers only the very read that was announced", async () => {
   expect(results).toEqual([null, null, { _id: "b" }, undefined, 6, 4]);
 });
 
-it("warns of a filter in the place of an id, and still runs the function", async () => {
+it("warns if preload is given a filter instead of an id, and still runs the function", async () => {
   const warning = once(process, "warning");
   const options = { group: "all", preload: { accounts: { _id: "a" } } };
   expect(await service.transaction(null, async () => 1, options)).toBe(1);

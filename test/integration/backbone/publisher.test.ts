@@ -49,7 +49,7 @@ describe("publishing with confirms", () => {
     return newPublisher;
   };
 
-  it("a message that a queue refuses (nack) is reported alone, and its neighbours are sent once", async () => {
+  it("reports only the messages that a full queue nacks as refused, and sends the others once", async () => {
     await channel.assertQueue("full.q", {
       arguments: { "x-max-length": 1, "x-overflow": "reject-publish" },
     });
@@ -74,7 +74,7 @@ describe("publishing with confirms", () => {
     await publisher.stop();
   });
 
-  it("a message that makes the broker close the channel fails alone", async () => {
+  it("fails only the message that makes RabbitMQ close the channel", async () => {
     await channel.assertQueue("strict.q");
     const publisher = startPublisher();
     const outcomes = await Promise.all(
@@ -91,7 +91,7 @@ describe("publishing with confirms", () => {
     await publisher.stop();
   });
 
-  it("tells for each of many whether a queue had it, also when routed and unroutable ones are mixed", async () => {
+  it("reports the right outcome for each message when routed and unroutable messages are mixed", async () => {
     await channel.assertQueue("some.q");
     const publisher = startPublisher({ window: 50 });
     const outcomes = await Promise.all(
@@ -108,7 +108,7 @@ describe("publishing with confirms", () => {
     await publisher.stop();
   });
 
-  it("what can't be encoded fails alone", async () => {
+  it("fails only the message that can't be encoded", async () => {
     await channel.assertQueue("other.q");
     const publisher = startPublisher();
     const huge = { ...message("other.q", 1), options: { messageId: "x".repeat(400) } };
@@ -121,7 +121,7 @@ describe("publishing with confirms", () => {
     await publisher.stop();
   });
 
-  it("a channel that the broker closes is replaced, and nothing that was on its way is lost", async () => {
+  it("reopens a channel that RabbitMQ closes, and loses no message in flight", async () => {
     await channel.assertQueue("steady.q");
     const publisher = startPublisher();
     const settled: Outcome[] = [];
@@ -143,7 +143,7 @@ describe("publishing with confirms", () => {
     await publisher.stop();
   });
 
-  it("sends no message again over a link that is only slow, however long all of them take", async () => {
+  it("does not resend messages over a slow link, even if sending all of them exceeds the confirm timeout", async () => {
     await channel.assertQueue("slow.q");
     const proxy = await TcpProxy.to(vhost.amqpUrl);
     proxy.slow({ bytesPerSecond: 64_000 });
@@ -171,7 +171,7 @@ describe("publishing with confirms", () => {
     await proxy.close();
   });
 
-  it("settles whoever waits for one message when it is stopped", async () => {
+  it("rejects a pending publishAndWait when the publisher is stopped", async () => {
     const disconnected = {
       connected: false,
       blocked: false,
@@ -185,7 +185,7 @@ describe("publishing with confirms", () => {
     await expect(waiting).rejects.toThrow("stopped");
   });
 
-  it("a queue with other arguments stops the start: its name, the difference and the remedy, and nothing is deleted", async () => {
+  it("a queue with different arguments fails the start with its name, the difference and a remedy, and is kept", async () => {
     const topology = buildTopology(
       createRegistry([producer, consumerContract("search")]),
     );

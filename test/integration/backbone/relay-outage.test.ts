@@ -18,11 +18,11 @@ const { lab, proxy } = await setUp(async (defer) => {
   return { lab, proxy };
 });
 
-describe("the relay and an outage of the broker", () => {
+describe("relay during a RabbitMQ outage", () => {
   const isAllPublished = async (): Promise<boolean> =>
     (await unpublished(databaseOf(lab.world))).length === 0;
 
-  it("writes go on while the broker is gone, and travel once it is back, each effect once", async () => {
+  it("writes succeed while RabbitMQ is down, and each event takes effect once after it returns", async () => {
     const before = await many(20, lab.create);
     proxy.cut();
     const during = await many(100, lab.create);
@@ -35,7 +35,7 @@ describe("the relay and an outage of the broker", () => {
     await waitFor(isAllPublished, { message: "120 marks" });
   });
 
-  it("a connection that swallows everything is given up after the confirm's own deadline", async () => {
+  it("the relay recovers and publishes all events after a connection has silently dropped all traffic", async () => {
     proxy.swallow();
     const ids = await many(10, lab.create);
     await delay(6_000);

@@ -15,7 +15,7 @@ import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay();
 
-describe("the relay", () => {
+describe("relay change stream and sweep", () => {
   const publishedCount = async (): Promise<number> =>
     (await lab.relay.status()).tenure?.published ?? Number.NaN;
 
@@ -35,7 +35,7 @@ describe("the relay", () => {
   const isStreaming = async (): Promise<boolean> =>
     (await lab.relay.status()).tenure?.streamStalledSeconds === 0;
 
-  it("does not see a foreign document, however large, that only shares a field with a row", async () => {
+  it("ignores an oversized unrelated document that shares only some fields with an outbox row", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const before = await countLostPositions();
     await insertOversized({ meta: {}, publishedAt: null });
@@ -44,7 +44,7 @@ describe("the relay", () => {
     expect(await countLostPositions()).toBe(before);
   });
 
-  it("goes on behind a document that ends the change stream each time it is read", async () => {
+  it("skips past an oversized document that breaks the change stream every time it is read", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const before = await countLostPositions();
     const ids = await many(5, lab.create);
@@ -67,7 +67,7 @@ describe("the relay", () => {
     });
   });
 
-  it("publishes by the sweep what a change stream does not bring that fails for ever", async () => {
+  it("publishes through the sweep while the change stream keeps failing", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const failing = {
       ...CHANGE_STREAM,
@@ -90,7 +90,7 @@ describe("the relay", () => {
     });
   });
 
-  it("publishes by the change stream while the sweep fails for ever", async () => {
+  it("publishes through the change stream while the sweep keeps failing", async () => {
     await waitFor(isHolder, { message: "the lease" });
     await waitFor(isStreaming, { message: "the stream" });
     const namespace = `${lab.world.env.DB_PREFIX}_tickets.outbox`;
@@ -109,7 +109,7 @@ describe("the relay", () => {
     });
   });
 
-  it("goes on with all others when one database takes no marks, and marks its rows when it does again", async () => {
+  it("keeps serving other databases while one rejects receipts, and catches up when it recovers", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const first = await lab.create(0);
     const templateRow = (await lab.outbox().findOne({ _id: first })) as OutboxRow;
@@ -157,7 +157,7 @@ describe("the relay", () => {
     );
   });
 
-  it("leaves alone what only looks like its rows: in another collection, in a database that is not ours", async () => {
+  it("ignores documents that look like outbox rows but are in another collection or an unrelated database", async () => {
     const row = (await lab.outbox().findOne({ failed: { $exists: false } })) as OutboxRow;
     const lookalikeRow = { ...row, _id: newId(), arrived: SET_BY_SERVER };
     const { client, env } = lab.world;
@@ -172,7 +172,7 @@ describe("the relay", () => {
     expect((await publishedCount()) - before).toBe(1);
   });
 
-  it("a backup that is restored while it works: what was published stays so, what was not is sent", async () => {
+  it("publishes only the unpublished rows when a backup is restored while the relay runs", async () => {
     const ids = await many(2, lab.create);
     await waitFor(async () => (await published(ids)) && (await lab.effects(ids)) === 2, {
       message: "both",
@@ -200,7 +200,7 @@ describe("the relay", () => {
     expect(await lab.effects(ids)).toBe(2);
   });
 
-  it("a stop keeps the place that an idle relay has saved, and does not go back to the last event", async () => {
+  it("stopping an idle relay keeps its latest resume token instead of reverting to the last event's", async () => {
     const tokens = new Set<string>();
     const recordToken = async (): Promise<string> => {
       const { token } = (await leases().findOne({})) ?? {};
@@ -229,7 +229,7 @@ describe("the relay", () => {
       },
     ],
   ])(
-    "a resume token that %s: the sweep finds what was written meanwhile",
+    "publishes the rows written while the relay was stopped, if its resume token %s",
     async (_, withBrokenToken) => {
       await lab.relay.stop();
       const ids = await many(20, lab.create);

@@ -16,7 +16,7 @@ const LEASE_MS = 1_000;
 
 const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
 
-describe("the relay", () => {
+describe("relay lease and unsendable rows", () => {
   const createLease = (holder: string): Lease =>
     new Lease({
       client: lab.world.client,
@@ -25,7 +25,7 @@ describe("the relay", () => {
       leaseMs: LEASE_MS,
     });
 
-  it("starts and stops any number of times, in the middle of writes, and loses and doubles nothing", async () => {
+  it("loses and duplicates no effects when the relay restarts repeatedly during writes", async () => {
     const writing = many(200, async (n) => {
       await delay(n * 5);
       return lab.create(n);
@@ -42,7 +42,7 @@ describe("the relay", () => {
     await waitFor(() => published(ids), { message: "200 marks" });
   });
 
-  it("takes over within two lease times from a holder that says nothing any more", async () => {
+  it("takes over within two lease periods from a holder that has stopped renewing", async () => {
     const takeover = async (n: number): Promise<number> => {
       await lab.relay.stop();
       const silent = createLease("a process that was killed");
@@ -61,7 +61,7 @@ describe("the relay", () => {
     expect(await bestOf(2 * LEASE_MS, takeover)).toBeLessThanOrEqual(2 * LEASE_MS);
   });
 
-  it("fences a holder that slept: it can't renew, save a token, or settle what was requested since", async () => {
+  it("a former lease holder can't renew, save a resume token, or clear a newer request to publish a row", async () => {
     await lab.relay.stop();
     const sleeper = createLease("sleeper");
     await waitFor(() => sleeper.acquire(), { message: "the lease" });
@@ -126,7 +126,7 @@ describe("the relay", () => {
     }
   }
 
-  it("goes on after its lease had lapsed for a moment and was renewed too late", async () => {
+  it("keeps publishing after its lease expired briefly because of a late renewal", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const writing = many(40, async (n) => {
       await delay((n * LEASE_MS) / 20);
@@ -137,7 +137,7 @@ describe("the relay", () => {
     await waitFor(() => published(ids), { message: "all events published" });
   });
 
-  it("writes the receipt that was due while its lease had lapsed, although no other row follows", async () => {
+  it("writes a receipt that became due while the lease was expired, even if no other row follows", async () => {
     // Restarts the relay, so that the lease expires between two sweeps. A sweep would notice the expiry.
     await lab.relay.stop();
     lab.relay.start();
@@ -155,7 +155,7 @@ describe("the relay", () => {
     await waitFor(async () => (await lab.effects([id])) === 1, { message: "the effect" });
   });
 
-  it("takes a lapsed lease again without waiting for the answer to its release", async () => {
+  it("reacquires an expired lease without waiting for the response to its release", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const { release } = Lease.prototype;
     const [asked, answered] = [Promise.withResolvers(), Promise.withResolvers()];
@@ -173,7 +173,7 @@ describe("the relay", () => {
     }
   });
 
-  it("marks what no queue wants, and sends it when a binding appears", async () => {
+  it("marks rows that no queue is bound for as unroutable, and sends them when a binding appears", async () => {
     await waitFor(isHolder, { message: "the lease" });
     await lab.channel.unbindQueue("search.q", "app.events", "ticket.created");
     const ids = await many(5, lab.create);
@@ -194,7 +194,7 @@ describe("the relay", () => {
     expect(await unroutable()).toBe(0);
   });
 
-  it("marks a row that can never be sent as failed, with the reason, and the next ones flow", async () => {
+  it("marks an unsendable row as failed with a reason, and keeps publishing later rows", async () => {
     const meta = { correlationId: "x".repeat(300) };
     const broken = {
       _id: newId(),

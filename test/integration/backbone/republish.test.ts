@@ -36,7 +36,7 @@ const {
 } = await setUpRepublish();
 
 describe("republishing", () => {
-  it("restores what a broker has lost with its queues: each event takes effect once", async () => {
+  it("restores the events that RabbitMQ lost with its queues, and each takes effect once", async () => {
     const from = await moment();
     const handledIds = await Promise.all([1, 2, 3].map(create));
     await waitFor(async () => (await handled(handledIds)).length === 3, {
@@ -94,7 +94,7 @@ describe("republishing", () => {
     });
   });
 
-  it("a service with the database of a backup gets what has happened since", async () => {
+  it("a service that was restored from a backup receives the events since that backup", async () => {
     const before = await create(11);
     await waitFor(
       async () => (await handled([before])).length === 1 && (await published([before])),
@@ -150,14 +150,17 @@ describe("republishing", () => {
       404,
       /nobody/,
     ],
-  ])("refuses %s, and says why", async (_, params, status, message) => {
-    await expect(ask(params)).rejects.toMatchObject({
-      status,
-      message: expect.stringMatching(message),
-    });
-  });
+  ])(
+    "rejects an invalid request with an explanation: %s",
+    async (_, params, status, message) => {
+      await expect(ask(params)).rejects.toMatchObject({
+        status,
+        message: expect.stringMatching(message),
+      });
+    },
+  );
 
-  it("ends at the moment of the question, where no end is given, and tells it", async () => {
+  it("uses the current time if `to` is omitted, and returns that time", async () => {
     const id = await create(21);
     await waitFor(() => published([id]), { message: "the mark" });
     const requestedAt = Date.now();
@@ -169,7 +172,7 @@ describe("republishing", () => {
     expect(Date.parse(to)).toBeGreaterThanOrEqual(requestedAt);
   });
 
-  it("needs a signed-in administrator", async () => {
+  it("requires a signed-in administrator", async () => {
     const interval = {
       from: new Date(Date.now() - 60_000).toISOString(),
       to: new Date().toISOString(),
@@ -208,7 +211,7 @@ describe("republishing", () => {
   };
   const audits = () => database("tickets").collection<OutboxAuditEntry>(OUTBOX_AUDIT);
 
-  it("lists a failed row, retries it on request, and audits who asked", async () => {
+  it("an operator can list and retry a failed outbox row, and the retry is audited", async () => {
     const id = await insertFailedRow();
     expect((await callOps("listFailedRows", { service: "tickets" })).items).toEqual([
       expect.objectContaining({
@@ -232,7 +235,7 @@ describe("republishing", () => {
     ).rejects.toMatchObject({ status: 409 });
   });
 
-  it("discards a failed row with a reason, and can still retry it", async () => {
+  it("an operator can discard a failed outbox row with a reason, and still retry it later", async () => {
     const id = await insertFailedRow();
     await callOps("discardFailedRow", {
       service: "tickets",
@@ -264,7 +267,7 @@ describe("republishing", () => {
     ).toEqual(["discarded", "retried"]);
   });
 
-  it("refuses to retry a published row, and answers 404 for an unknown one", async () => {
+  it("retrying returns 409 for a published row, and 404 for an unknown row or service", async () => {
     const id = await create(41);
     await waitFor(() => published([id]), { message: "the mark" });
     await expect(

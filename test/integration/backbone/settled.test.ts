@@ -100,8 +100,8 @@ const listPendingWork = () =>
     (error) => error.busy,
   );
 
-describe("settled", () => {
-  it("names an outbox that nobody publishes, also if the row is older than its first call", async () => {
+describe("settled()", () => {
+  it("times out and names an outbox with an unpublished row, even if the row predates the first call", async () => {
     await relaying.stop();
     await create(1);
     await expect(settled(brokers, { deadlineMs: 500 })).rejects.toThrow(
@@ -112,7 +112,7 @@ describe("settled", () => {
     expect(await effects(1)).toBe(1);
   });
 
-  it("follows every event through outbox, queue, a handler that would wait an hour for others, and its job", async () => {
+  it("waits until each event has passed the outbox, the queue, a lingering handler and its job", async () => {
     for (let n = 100; n < 130; n++) {
       await create(n);
       await settled(brokers);
@@ -123,7 +123,7 @@ describe("settled", () => {
   it.each([
     ["handler 2", 2, "search handles ticket.created"],
     ["job 3", 3, "search runs jobs: effect/3"],
-  ])("waits while the %s runs, and names it", async (name, n, sentence) => {
+  ])("waits while the %s runs, and reports it as pending", async (name, n, sentence) => {
     const { reached, open } = createGate(name);
     await create(n);
     const effectsWhenSettled = settled(brokers).then(() => effects(n));
@@ -140,7 +140,7 @@ describe("settled", () => {
     expect([await effects(4), failuresLeft.get(4)]).toEqual([1, -1]);
   });
 
-  it("waits for a retry also after one that an earlier process had sent", async () => {
+  it("still waits for a retry after handling a retry that an earlier process had sent", async () => {
     await sendToQueue(envelope(9), { "x-attempt": 1 });
     await settled(brokers);
     failuresLeft.set(10, 1);
@@ -149,7 +149,7 @@ describe("settled", () => {
     expect([await effects(9), await effects(10)]).toEqual([1, 1]);
   });
 
-  it("does not wait for a timer, which a move of the clock runs", async () => {
+  it("does not wait for a future timer, which runs when the test clock is advanced", async () => {
     await create(5, "later");
     await clock.advance(MINUTE / 2);
     expect(await effects(5)).toBe(0);
@@ -180,7 +180,7 @@ describe("settled", () => {
   });
 });
 
-it("a world also waits for its outsiders, and for what they cause", async () => {
+it("world.settled() also waits for registered external systems and for the work that they cause", async () => {
   let isSending = true;
   world.outsiders.set("a provider", () => isSending);
   const effectsWhenSettled = world.settled().then(() => effects(7));

@@ -8,7 +8,7 @@ import { isServerUnreachable } from "../../../mixins/util/errors/failure.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 
-describe("reads of a service's database", () => {
+describe("default time limit of database reads", () => {
   const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
   const things = withTimedReads(client.db(uniquePrefix())).collection<{ _id: string }>(
     "things",
@@ -22,7 +22,7 @@ describe("reads of a service's database", () => {
     ["aggregate", () => things.aggregate([]).toArray()],
     ["aggregate", () => things.countDocuments({}, { limit: 5 })],
     ["distinct", () => things.distinct("_id")],
-  ])("%s has its deadline: %s", async (command, read) => {
+  ])("sends the %s command with maxTimeMS: %s", async (command, read) => {
     const sent: unknown[] = [];
     const recordCommand = (event: { commandName: string; command: object }) =>
       sent.push([event.commandName, Reflect.get(event.command, "maxTimeMS")]);
@@ -32,21 +32,21 @@ describe("reads of a service's database", () => {
     expect(sent).toEqual([[command, MAX_TIME_MS]]);
   });
 
-  it("a read in a transaction ends with that, and has none of its own", () =>
+  it("a read with a session gets no time limit of its own", () =>
     client.withSession((session) => {
       const read = things.find({}, { session });
       expect(Reflect.get(read, "findOptions")).not.toHaveProperty("maxTimeMS");
       return read.close();
     }));
 
-  it("a read that names its own keeps it", () => {
+  it("a read keeps an explicit maxTimeMS", () => {
     expect(Reflect.get(things.find({}, { maxTimeMS: 5 }), "findOptions")).toMatchObject({
       maxTimeMS: 5,
     });
   });
 });
 
-it("a deadline also ends while the server is silent", async () => {
+it("a lease renewal times out on the client if MongoDB does not respond", async () => {
   const proxy = await TcpProxy.to(testServers().mongoUrl);
   const client = await MongoClient.connect(proxy.through(testServers().mongoUrl), {
     directConnection: true,

@@ -33,7 +33,7 @@ const { jobs, things } = await setUp(async (defer) => {
   return { jobs, things };
 });
 
-describe("in one command", () => {
+describe("batched job claims and reads by id", () => {
   beforeEach(async () => {
     await jobs.deleteMany({});
     await jobs.insertMany(Array.from({ length: 10 }, (_, n) => job(n)));
@@ -54,7 +54,7 @@ describe("in one command", () => {
   const claim = { lane: DEFAULT_LANE, kinds: ["probe"], now: new Date() };
   const ids = (jobDocs: readonly JobDoc[]) => jobDocs.map(({ _id }) => _id);
 
-  it("several jobs are claimed by a read and a write, those first that have been due longest", async () => {
+  it("claims several jobs with one read and one write, the longest overdue first", async () => {
     const claimed = await claimJobs(jobs, claim, 4);
     expect(commands).toEqual(["find", "update"]);
     expect(ids(claimed)).toEqual(["probe/0", "probe/1", "probe/2", "probe/3"]);
@@ -77,7 +77,7 @@ describe("in one command", () => {
     expect(await claimJobs(jobs, claim, 20)).toEqual([]);
   });
 
-  it("nobody gets a job that another one has, however many ask at the same time", async () => {
+  it("concurrent claims never return the same job twice", async () => {
     const claimedJobs = (
       await Promise.all([4, 4, 1, 4, 1, 4].map((limit) => claimJobs(jobs, claim, limit)))
     ).flat();
@@ -97,7 +97,7 @@ describe("in one command", () => {
     [13, 14, 16],
     [40, 41, 60],
   ])(
-    "of a job whose lease has lapsed %s times before, this one being number %s, it is %s minutes",
+    "the lease grows with repeated expiries: %s earlier ones, %s including this one, a lease of %s minutes",
     async (before, lapses, minutes) => {
       const lapsed = {
         token: "somebody's",
@@ -118,7 +118,7 @@ describe("in one command", () => {
     },
   );
 
-  it("a job that was given back has not lapsed", async () => {
+  it("a released job does not count as an expired lease", async () => {
     const [claimedJob] = (await claimJobs(jobs, claim, 1)) as [JobDoc];
     await releaseJob(jobs, claimedJob);
     expect((await claimJobs(jobs, claim, 1))[0]).toMatchObject({
@@ -128,7 +128,7 @@ describe("in one command", () => {
     });
   });
 
-  it("a job that becomes another one between the read and the claim is left, and the others are claimed", async () => {
+  it("skips a job that changes between the read and the claim, and claims the others", async () => {
     const meanwhile = async (): Promise<void> =>
       void (await jobs.updateOne({ _id: "probe/1" }, { $set: { data: { n: 100 } } }));
     const interrupted = Object.create(jobs, {
@@ -151,14 +151,14 @@ describe("in one command", () => {
     });
   });
 
-  it("reads from separate callbacks, like those of two requests, share a query", async () => {
+  it("reads by id from separate callbacks, as in two requests, share one query", async () => {
     const request = (id: string) => setImmediate().then(() => createIdLoader(things)(id));
     const found = await Promise.all([request("a"), request("b")]);
     expect(found.map((doc) => doc?._id)).toEqual(["a", "b"]);
     expect(commands).toEqual(["find"]);
   });
 
-  it("reads by id that come together are one query, and nothing is kept of it", async () => {
+  it("concurrent reads by id share one query, and the results are not cached", async () => {
     const read = createIdLoader(things);
     const found = await Promise.all([read("a"), read("none"), read("b"), read("a")]);
     expect(found.map((doc) => doc?.n ?? null)).toEqual([1, null, 2, 1]);

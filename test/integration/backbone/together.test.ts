@@ -76,7 +76,7 @@ const { broker, channel } = await setUp(async (defer) => {
   return { broker, channel };
 });
 
-describe("what comes together", () => {
+describe("batch handlers", () => {
   const db = () => broker.backbone.database("search");
   const kept = () => db().collection<{ _id: string; n: number }>("kept");
   const rows = () => db().collection<OutboxRow>(OUTBOX);
@@ -106,7 +106,7 @@ describe("what comes together", () => {
     failing.clear();
   });
 
-  it("is handled by few calls, and what each has caused names it", async () => {
+  it("handles many events in a few calls, and each published event has its own causation id", async () => {
     const sent = sendAll(100, 30, BATCHED_EVENT_TYPE);
     await waitFor(
       async () => (await kept().countDocuments({ n: { $gte: 100, $lt: 130 } })) === 30,
@@ -123,7 +123,7 @@ describe("what comes together", () => {
     expect(await db().collection("inbox").countDocuments({})).toBe(30);
   });
 
-  it("one that comes alone waits no longer than it may", async () => {
+  it("handles a single event after the linger time has passed", async () => {
     const startedAt = performance.now();
     send(200);
     await waitFor(() => kept().findOne({ n: 200 }), { message: "it" });
@@ -131,7 +131,7 @@ describe("what comes together", () => {
     expect(calls).toEqual([[200]]);
   });
 
-  it("a bad one leaves the others alone", async () => {
+  it("a failing event does not block the rest of its batch, and is retried later", async () => {
     failing.add(305);
     sendAll(300, 10);
     await waitFor(
@@ -145,7 +145,7 @@ describe("what comes together", () => {
     await waitFor(() => kept().findOne({ n: 305 }), { message: "its next try" });
   });
 
-  it("what is there already stays as it is, and its neighbours get through", async () => {
+  it("insertMissing leaves an existing document unchanged, and the rest of the batch is stored", async () => {
     const existingId = newId();
     await kept().insertOne({ _id: existingId, n: 599 });
     sendAll(500, 9, BATCHED_EVENT_TYPE);

@@ -31,10 +31,10 @@ const { vhost, bare, channel, releases } = await setUp(async (defer) => {
   return { vhost, bare, channel, releases };
 });
 
-describe("the topology", () => {
+describe("RabbitMQ topology", () => {
   const topology = buildTopology(createRegistry(contracts));
 
-  it("a dead-letter queue of an earlier version stays as it is, with what it holds, and the remedy is told", async () => {
+  it("keeps an earlier release's dead-letter queue with its messages, and prints how to upgrade it", async () => {
     const earlier = { durable: true, arguments: { "x-queue-type": "quorum" } };
     await channel.assertQueue("ai.dlq", earlier);
     channel.publish("", "ai.dlq", Buffer.from("kept"), { persistent: true });
@@ -48,7 +48,7 @@ describe("the topology", () => {
     );
   });
 
-  it("a dead letter that comes to its limit all the same is parked, and not dropped", async () => {
+  it("parks a dead letter that reaches the delivery limit, instead of dropping it", async () => {
     expect(await assertTopology(bare, topology)).toEqual(["ai.dlq"]);
     channel.publish("", "community.dlq", Buffer.from("again and again"), {
       persistent: true,
@@ -66,7 +66,7 @@ describe("the topology", () => {
     await channel.cancel(consumerTag);
   });
 
-  it("the runbook's script returns that parked letter to its queue", async () => {
+  it("the runbook's unpark script returns a parked message to its dead-letter queue", async () => {
     const page = readFileSync(join(ROOT, "docs/operators/operations.md"), "utf8");
     const [, script] = /unpark\.cjs.*?```js\n(.*?)```/s.exec(page);
     await promisify(execFile)(process.execPath, ["--input-type=commonjs", "-e", script], {
@@ -80,7 +80,7 @@ describe("the topology", () => {
     ]);
   });
 
-  it("a queue that is there is not made one of a service in order, or back: the start stops and says the remedy", async () => {
+  it("the start fails if ORDERED_SERVICES conflicts with an existing queue or names an unknown service", async () => {
     const registry = createRegistry(contracts);
     await assertTopology(bare, topology);
     await expect(
@@ -94,7 +94,7 @@ describe("the topology", () => {
     );
   });
 
-  it("what an earlier version has bound is shown, and removed only when told to; bindings of others stay", async () => {
+  it("the bindings script lists obsolete bindings, removes them only with --remove, and keeps foreign ones", async () => {
     await assertTopology(bare, topology);
     const removedQueues = buildQueueSpecs("gone").map(
       ({ name, arguments: args }) => [name, { durable: true, arguments: args }] as const,

@@ -80,7 +80,7 @@ describe("tracing", () => {
       },
     ) as Promise<TakenSpan[]>;
 
-  it("goes from the caller by the relay to the consumer", async () => {
+  it("continues the caller's trace through the relay to the consumer", async () => {
     const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 1 }]);
     const spans = await waitForSpans(traceId, /^process/, 1);
@@ -107,7 +107,7 @@ describe("tracing", () => {
     });
   });
 
-  it("shows each try of a handler, and what went wrong without its words", async () => {
+  it("records a span for each attempt, with the error's type but not its message", async () => {
     const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 2, mode: "once" }]);
     const spans = await waitForSpans(traceId, /^process/, 2);
@@ -120,7 +120,7 @@ describe("tracing", () => {
     expect(JSON.stringify(spans)).not.toContain("Olga");
   });
 
-  it("follows a message through the retry queues to the dead letters", async () => {
+  it("traces a message through the retry queues to the dead-letter queue", async () => {
     const { traceId, traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 3, mode: "fail" }]);
     const spans = await waitForSpans(traceId, /dlq$/, 1);
@@ -136,7 +136,7 @@ describe("tracing", () => {
     expect(new Set(attempts.map(({ parentId }) => parentId)).size).toBe(1);
   });
 
-  it("links those that share a transaction", async () => {
+  it("links the spans of events that share a transaction", async () => {
     const callers = Array.from({ length: BATCH }, createCallerTrace);
     const publishing = callers.map(({ traceparent }, index) =>
       publish(traceparent, [{ n: 10 + index }], { type: "ticket.closed" }),
@@ -151,7 +151,7 @@ describe("tracing", () => {
     expect(others.map(({ links }) => links)).toEqual([[first?.id], [first?.id]]);
   });
 
-  it("begins a trace of its own for what is sent long after it happened", async () => {
+  it("starts a new, linked trace for an event that is published long after it happened", async () => {
     const { traceparent } = createCallerTrace();
     await publish(traceparent, [{ n: 20 }], {
       timestamp: new Date(Date.now() - HOUR_MS),
@@ -166,7 +166,7 @@ describe("tracing", () => {
     });
   });
 
-  it("leaves out what whoever has begun the trace does not keep", async () => {
+  it("exports no spans if the caller's trace is not sampled", async () => {
     const [sampled, unsampled] = [createCallerTrace(), createCallerTrace()];
     await publish(unsampled.traceparent.replace(/01$/, "00"), [{ n: 30 }]);
     await waitFor(() => seen.has(30), { message: "the effect" });

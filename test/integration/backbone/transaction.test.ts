@@ -32,8 +32,8 @@ beforeEach(async () => {
   await stock.insertMany(LINES.map((_id) => ({ _id, taken: 0, bins: [{ bin: 1 }] })));
 });
 
-describe("operations that are not awaited one by one", () => {
-  it("take effect once, although a branch outlives an attempt that met a conflict", async () => {
+describe("parallel and unawaited operations", () => {
+  it("each operation takes effect once, even if a branch outlives an attempt that hit a conflict", async () => {
     const second = Promise.withResolvers();
     const branches = [];
     await inTransaction(async (tx) => {
@@ -47,14 +47,14 @@ describe("operations that are not awaited one by one", () => {
     await expect(branches[0]).rejects.toBeInstanceOf(TransactionEndedError);
   });
 
-  it("are committed if only the await is missing", async () => {
+  it("writes are committed if only their await is missing", async () => {
     await inTransaction(async (tx) => {
       for (const line of LINES) take(tx, line);
     });
     expect(await loadTakenCounts()).toEqual([1, 1, 1]);
   });
 
-  it("commit nothing if code still waits for them", async () => {
+  it("nothing is committed if an unawaited promise chain is still running when the function returns", async () => {
     const transaction = inTransaction(async (tx) => {
       await take(tx, "bolt");
       take(tx, "nut")
@@ -66,7 +66,7 @@ describe("operations that are not awaited one by one", () => {
     expect(await loadTakenCounts()).toEqual([0, 0, 0]);
   });
 
-  it("in a forEach are refused without an unhandled rejection", async () => {
+  it("an async forEach fails the transaction without an unhandled rejection", async () => {
     const transaction = inTransaction(async (tx) =>
       LINES.forEach(async (line) => {
         await take(tx, line);
@@ -77,7 +77,7 @@ describe("operations that are not awaited one by one", () => {
     expect([await loadTakenCounts(), await service.published()]).toEqual([[0, 0, 0], []]);
   });
 
-  it("may be made in a cursor's loop and in its map", async () => {
+  it("writes work inside a loop over a cursor and inside a cursor's map", async () => {
     await inTransaction(async (tx) => {
       const all = () => tx.collection("stock").find({}, { batchSize: 2 });
       for await (const { _id } of all()) await take(tx, _id);
@@ -95,19 +95,19 @@ it.each([
   ["a cursor", (tx) => tx.collection("stock").find({}).toArray()],
   ["afterCommit", (tx) => tx.afterCommit(() => {})],
   ["the session", (tx) => tx.session],
-])("%s throws after the transaction", async (_, use) => {
+])("using %s after the transaction throws TransactionEndedError", async (_, use) => {
   const tx = await inTransaction(async (tx) => tx);
   await expect(async () => use(tx)).rejects.toBeInstanceOf(TransactionEndedError);
 });
 
-it("an heir or a proxy of tx has its session", async () => {
+it("an object that inherits from tx or proxies it has the same session", async () => {
   await inTransaction(async (tx) => {
     for (const derived of [Object.create(tx), new Proxy(tx, {})])
       expect(derived.session).toBe(tx.session);
   });
 });
 
-it("a copy of tx has all its members, and they belong to the transaction", async () => {
+it("a spread copy of tx has all its members, and its writes belong to the transaction", async () => {
   const transaction = inTransaction(async (tx) => {
     const copy = { ...tx, user: "ann" };
     const { session } = copy;
@@ -125,7 +125,7 @@ it("a copy of tx has all its members, and they belong to the transaction", async
   expect([await loadTakenCounts(), await service.published()]).toEqual([[0, 0, 0], []]);
 });
 
-describe("a function that ends the transaction through its session", () => {
+describe("ending a transaction through its session", () => {
   const takeAnd = (end, options) => (line) =>
     inTransaction(async (tx) => {
       await take(tx, line);
@@ -139,7 +139,7 @@ describe("a function that ends the transaction through its session", () => {
     ["abortTransaction", { group: "one" }, [1, 1, 0], 2],
     ["commitTransaction", { group: "one" }, [1, 1, 1], 3],
   ])(
-    "with %s and %j decides for its own data and events",
+    "%s with the options %j affects only the calling function's data and events",
     async (end, options, ...expectedState) => {
       expect(await Promise.all(LINES.map(takeAnd(end, options)))).toEqual(LINES);
       expect([await loadTakenCounts(), (await service.published()).length]).toEqual(
@@ -148,14 +148,14 @@ describe("a function that ends the transaction through its session", () => {
     },
   );
 
-  it("inside another one makes that fail", async () => {
+  it("aborting in a nested transaction makes the outer transaction fail", async () => {
     const outer = inTransaction(() => takeAnd("abortTransaction")("washer"));
     await expect(outer).rejects.toThrow("in the outermost function");
   });
 });
 
-describe("a caught error", () => {
-  it("of a duplicate key ends the transaction at once, with the remedy", async () => {
+describe("errors that the function catches", () => {
+  it("a swallowed duplicate key error still fails the transaction, with a message that gives the remedy", async () => {
     let runs = 0;
     const transaction = inTransaction(async (tx) => {
       runs++;
@@ -173,7 +173,7 @@ describe("a caught error", () => {
     expect([runs, await loadTakenCounts()]).toEqual([2, [0, 0, 0]]);
   });
 
-  it("may be replaced by the function's own, unless another attempt can succeed", async () => {
+  it("the function may throw its own error instead, but a write conflict is still retried", async () => {
     const refuse = () => Promise.reject(new Error("It is taken."));
     await expect(
       inTransaction((tx) =>
@@ -186,7 +186,7 @@ describe("a caught error", () => {
     expect(await loadTakenCounts()).toEqual([3, 0, 0]);
   });
 
-  it("does no harm if the driver has sent nothing", async () => {
+  it("the transaction commits if the caught error arose before the driver sent anything", async () => {
     await inTransaction(async (tx) => {
       await tx
         .collection("stock")
@@ -198,11 +198,11 @@ describe("a caught error", () => {
   });
 });
 
-describe("undefined", () => {
+describe("undefined values", () => {
   const undefinedFilter = { _id: undefined };
   const increment = { $inc: { taken: 1 } };
 
-  it("in a filter matches no other rows, in a transaction and outside", async () => {
+  it("undefined in a filter matches no documents and causes a warning, inside and outside a transaction", async () => {
     using warnings = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
     const before = await stock.find().toArray();
     const tryAll = async (rows) => {
@@ -243,7 +243,7 @@ describe("undefined", () => {
     expect(warnings.mock.calls[0][0]).toContain("on stock has undefined for _id");
   });
 
-  it("is left out of documents, however they are written", async () => {
+  it("undefined fields are omitted from inserted and updated documents", async () => {
     await inTransaction(async (tx) => {
       const rows = tx.collection("stock");
       await rows.deleteMany({});
@@ -259,7 +259,7 @@ describe("undefined", () => {
   });
 });
 
-describe("a commit that fails", () => {
+describe("failed commits", () => {
   const withFailingCommit = (mode, failure, work) =>
     withFailCommand(
       client,
@@ -276,15 +276,18 @@ describe("a commit that fails", () => {
   it.each([
     ["has taken effect", { writeConcernError: { code: 64, errmsg: "Timed out" } }],
     ["has no label", { errorCode: 8 }],
-  ])("and %s ends as committed, once", async (_, failure) => {
-    await withFailingCommit({ times: 3 }, failure, place);
-    expect([await loadTakenCounts(), (await service.published()).length]).toEqual([
-      [1, 0, 0],
-      1,
-    ]);
-  });
+  ])(
+    "the transaction commits exactly once if the failed commit %s",
+    async (_, failure) => {
+      await withFailingCommit({ times: 3 }, failure, place);
+      expect([await loadTakenCounts(), (await service.published()).length]).toEqual([
+        [1, 0, 0],
+        1,
+      ]);
+    },
+  );
 
-  it("and was aborted ends as committed, once", async () => {
+  it("the transaction is retried and commits once if the server aborted it before the commit", async () => {
     let runs = 0;
     await inTransaction(async (tx) => {
       const { session } = tx;
@@ -302,7 +305,7 @@ describe("a commit that fails", () => {
     ]);
   });
 
-  it("without a certain outcome says so, and no member of a group runs again", async () => {
+  it("an uncertain commit throws CommitUnknownError, and no member of the group runs again", async () => {
     const failure = { writeConcernError: { code: 100, errmsg: "Not enough nodes" } };
     const errors = await withFailingCommit("alwaysOn", failure, () =>
       Promise.all(LINES.map(() => place({ group: "one" }).catch((error) => error))),
@@ -318,7 +321,7 @@ describe("a commit that fails", () => {
   });
 });
 
-it("a signal ends a function that hangs, and frees its documents", async () => {
+it("an abort signal ends a hanging transaction and releases its locks", async () => {
   const stop = new AbortController();
   const hang = async (session) => {
     await stock.updateOne({ _id: "bolt" }, { $inc: { taken: 10 } }, { session });

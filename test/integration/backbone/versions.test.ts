@@ -80,7 +80,7 @@ const { world, oldNode, newNode } = await setUp(async (defer) => {
   return { world, oldNode, newNode };
 });
 
-describe("versions of one event side by side", () => {
+describe("event versions during a rolling upgrade", () => {
   const db = (name: string) => world.client.db(`${world.env.DB_PREFIX}_${name}`);
   const effect = (consumerName: string, eventId: string) =>
     world.whenSettled(
@@ -96,7 +96,7 @@ describe("versions of one event side by side", () => {
       ).publish("thing.made", payload, { aggregateId: newId(), aggregateVersion: 1 }),
     );
 
-  it("an event of the old producer reaches the new consumer as the newest version, the old one as it is", async () => {
+  it("an old event is upgraded for the new consumer, and reaches the old consumer unchanged", async () => {
     const id = await publish(oldNode, { size: 3 });
     expect(await effect("annex", id)).toMatchObject({
       payload: { size: 3, colour: "unknown" },
@@ -107,7 +107,7 @@ describe("versions of one event side by side", () => {
     });
   });
 
-  it("a new producer's event is kept for an old consumer, and handled when that one has been upgraded", async () => {
+  it("an old consumer dead-letters a new event, and handles its replay after being upgraded", async () => {
     const id = await publish(newNode, { size: 4, colour: "red" });
     expect(await effect("annex", id)).toMatchObject({
       version: "v2",
@@ -153,7 +153,7 @@ describe("versions of one event side by side", () => {
     ).toBe(1);
   });
 
-  it("a payload that fits another version only is refused at the write, with the field's name", async () => {
+  it("publishing a payload that fits only an older version fails with the missing field's name", async () => {
     await expect(publish(newNode, { size: 5 })).rejects.toThrow(/colour/);
   });
 });

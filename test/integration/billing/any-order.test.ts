@@ -10,6 +10,6 @@ import { setUpBilling } from "../../support/services/billing.ts";
 const billing = await setUpBilling();
 
 it.each(fc.sample(story, { seed: 1, numRuns: 3 }))(
-  "the same facts give the same balances in any order, story %#",
+  "the same billing events give the same balances in any order, scenario %#",
   (scenario) => playInAnyOrder(billing, scenario),
 );

@@ -68,7 +68,7 @@ const loadBalance = async (buildingId: string, account: string): Promise<number>
   (await loadTrialBalance(db, buildingId)).find((line) => line.account === account)
     ?.balance ?? 0;
 
-describe("any history of a building", () => {
+describe("random payment histories", () => {
   const steps = fc.array(
     fc.record({
       what: fc.constantFrom(
@@ -91,7 +91,7 @@ describe("any history of a building", () => {
     { minLength: 6, maxLength: 12 },
   );
 
-  it("keeps accounts, debtors and the bank account equal to the ledger", async () => {
+  it("the payer accounts always satisfy their invariants and agree with the ledger", async () => {
     const history = fc.asyncProperty(steps, async (historySteps) => {
       const { buildingId, numbered, charge, store, match } = await house();
       const first = await charge([numbered("Ann", 300), numbered("Bob", 300)]);
@@ -160,7 +160,7 @@ describe("any history of a building", () => {
   });
 });
 
-describe("what an earlier release has stored", () => {
+describe("migration of an earlier release's billing data", () => {
   const migrate = () => openAccounts(db, { info() {}, warn() {} });
   const raw = (name: string) =>
     db.collection<{ _id: string; [field: string]: unknown }>(name);
@@ -222,7 +222,7 @@ describe("what an earlier release has stored", () => {
     await transact((tx) => postEntries(tx, invoiceDocs.map(buildInvoiceEntry)));
   };
 
-  it("gets accounts, receipts and allocations, without a change to the ledger", async () => {
+  it("creates payer accounts, receipts and allocations without changing the ledger", async () => {
     const { buildingId, numbered, charge } = await house();
     const [sold, over, bought] = [
       numbered("Sam", 900, "A1"),
@@ -283,7 +283,7 @@ describe("what an earlier release has stored", () => {
     ]);
   });
 
-  it("is caught up with after its nodes have paid and reversed during the upgrade", async () => {
+  it("a repeated migration picks up payments and reversals that old nodes made during the upgrade", async () => {
     const { buildingId, numbered } = await house();
     const invoice = numbered("Ida", 900);
     await storeInvoices(invoice);
@@ -314,7 +314,7 @@ describe("what an earlier release has stored", () => {
     expect(await items(db).findOne({ _id })).toMatchObject({ takenBack: 300 });
   });
 
-  it("keeps its references, which no new invoice gets", async () => {
+  it("a new invoice never gets the payment reference of an old invoice", async () => {
     const [elm, oak] = [await house(), await house()];
     const [old, fresh] = [elm.numbered("Ida", 100), oak.numbered("Otto", 100)];
     await storeInvoices(old);
@@ -328,7 +328,7 @@ describe("what an earlier release has stored", () => {
   });
 });
 
-describe("a statement", () => {
+describe("bank statement matching", () => {
   /**
    * Matches a statement with `count` entries, and returns how many commands and documents that took. There are twenty
    * payers, each entry refers to one invoice, and every tenth entry is a debit.
@@ -366,7 +366,7 @@ describe("a statement", () => {
     return cost;
   }
 
-  it("of ten times the entries costs at most twelve times the commands and documents", async () => {
+  it("ten times as many entries take at most twelve times as many commands and documents", async () => {
     const [few, many] = [
       await measureMatchingCost(100),
       await measureMatchingCost(1_000),

@@ -62,8 +62,8 @@ const close = (buildingId: string) =>
     }),
   );
 
-describe("an entry", () => {
-  it("has the day of its building, and the caption that it brings", async () => {
+describe("ledger entries", () => {
+  it("an entry is dated in its building's time zone, and stores its caption", async () => {
     const buildingId = await newBuilding();
     await transact((tx) =>
       postEntry(tx, buildEntry(buildingId, { caption: { name: "Ann" } })),
@@ -78,7 +78,7 @@ describe("an entry", () => {
     );
   });
 
-  it("is late if its period is closed while its transaction runs", async () => {
+  it("an entry moves to the next open day if its period is closed during its transaction", async () => {
     const buildingId = await newBuilding();
     let closing: Promise<unknown> | undefined;
     await transact(async (tx) => {
@@ -92,7 +92,7 @@ describe("an entry", () => {
     expect(await postings.find({ buildingId }).toArray()).toMatchObject([late, late]);
   });
 
-  it("of an earlier release gets its day once, and stays in its daily balance", async () => {
+  it("an earlier release's entry is given its day only once, and the daily balances stay correct", async () => {
     const buildingId = await newBuilding();
     await transact((tx) =>
       postEntry(tx, buildEntry(buildingId, { movedOn: "2026-03-31" })),
@@ -118,7 +118,7 @@ describe("an entry", () => {
 });
 
 describe("closing a period", () => {
-  it("happens once when several managers ask at the same time", async () => {
+  it("only one of several concurrent requests closes the period", async () => {
     const buildingId = await newBuilding();
     const results = await Promise.all(
       [1, 2, 3].map(() =>
@@ -131,7 +131,7 @@ describe("closing a period", () => {
     expect(results.sort()).toEqual(["PERIOD_CLOSED", "PERIOD_CLOSED", "closed"]);
   });
 
-  it("waits for a statement that is still being booked", async () => {
+  it("closing is rejected while a bank statement of the period is still being booked", async () => {
     const buildingId = await newBuilding();
     await db
       .collection(TRANSFERS)
