@@ -17,7 +17,7 @@ const { ann, buildingIds } = await setUp(async () => {
   return { ann: await rest.newPerson(admin, "Ann"), buildingIds: [body.id] };
 });
 
-it("a passkey above the limit is refused, even if it was begun while there was room", async () => {
+it("rejects a passkey above the limit, even if its registration began below the limit", async () => {
   const ask = () =>
     rest.as(ann).post("/users/me/passkeys/options", { currentPassword: ann.password });
   const begin = async () =>
@@ -40,7 +40,7 @@ it("a passkey above the limit is refused, even if it was begun while there was r
   expect((await rest.ok(409, add(extra))).body.code).toBe("TOO_MANY_PASSKEYS");
 });
 
-it("a calendar feed above the limit is refused until one is deleted", async () => {
+it("rejects a calendar feed above the user's limit until the user deletes a feed", async () => {
   const add = (by = ann) => rest.as(by).post("/calendar-feeds");
   const { id } = (await rest.ok(201, add())).body;
   await copyUpTo(
@@ -58,7 +58,7 @@ it("a calendar feed above the limit is refused until one is deleted", async () =
   await rest.ok(201, add());
 });
 
-it("a new address is refused if another account has verified it in the meantime", async () => {
+it("rejects an e-mail change if another account has verified the new address in the meantime", async () => {
   const email = "shared@example.org";
   const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
   await rest.ok(
@@ -77,7 +77,7 @@ it("a new address is refused if another account has verified it in the meantime"
   expect((await rest.as(bob).get("/users/me")).body.email).toBe(email);
 });
 
-it("a deputy needs a second factor where managers do", async () => {
+it("rejects a deputy without a second factor when managers are required to have one", async () => {
   const dora = await rest.newPerson(admin, "Dora");
   const [from, to] = [1, 8].map((days) =>
     new Date(Date.now() + days * DAY_MS).toISOString(),
@@ -89,7 +89,7 @@ it("a deputy needs a second factor where managers do", async () => {
   await rest.ok(201, name());
 });
 
-it("a webhook endpoint can neither be created with plain HTTP nor changed to it", async () => {
+it("rejects a plain HTTP URL when a webhook endpoint is created or updated", async () => {
   const as = rest.as(admin);
   const create = (url: string) =>
     as.post("/webhook-endpoints", { url, buildingIds, eventTypes: ["ticket.created"] });

@@ -11,8 +11,8 @@ const { clock, world, rest, admin, codeOf, enrol, linkTo } = await setUpAccountS
 
 const MINUTE_MS = 60_000;
 
-describe("where managers need a second factor", () => {
-  it("an administrator has no rights before enrolling one", async () => {
+describe("mandatory second factor for managers", () => {
+  it("an administrator gets 403 until they enrol a second factor, and then needs it to log in", async () => {
     const as = rest.as(admin);
     expect((await as.get("/users")).status).toBe(403);
     expect((await as.get("/users/me/second-factor")).body).toMatchObject({
@@ -25,7 +25,7 @@ describe("where managers need a second factor", () => {
     expect([login.status, login.body.code]).toEqual([401, "SECOND_FACTOR_NEEDED"]);
   });
 
-  it("a manager has no rights before enrolling one", async () => {
+  it("a manager gets 403 until they enrol a second factor", async () => {
     const mona = await rest.newPerson(admin, "Mona");
     const house = { name: "Lime", address: "1 Lime Street", timeZone: "Europe/Berlin" };
     const { body } = await rest.ok(201, rest.as(admin).post("/buildings", house));
@@ -44,7 +44,7 @@ describe("where managers need a second factor", () => {
   });
 });
 
-describe("a second factor", () => {
+describe("second factor", () => {
   const login = (person: Person, code?: string): Promise<Answer> =>
     rest.post("/auth/login", {
       email: person.email,
@@ -52,7 +52,7 @@ describe("a second factor", () => {
       ...(code && { code }),
     });
 
-  it("takes each code once, also of two at the same moment, and each recovery code once", async () => {
+  it("accepts each one-time code and each recovery code only once, even in concurrent logins", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     const { secret, usedCode, recoveryCodes } = await enrol(ann);
     // The code that was used to enable the second factor can't be used again.
@@ -72,7 +72,7 @@ describe("a second factor", () => {
     });
   });
 
-  it("can't be guessed, and is not stored in plain text", async () => {
+  it("blocks logins after five wrong codes, and stores neither the secret nor recovery codes in plain text", async () => {
     const bob = await rest.newPerson(admin, "Bob");
     const { secret, recoveryCodes } = await enrol(bob);
     const users = world.client
@@ -87,7 +87,7 @@ describe("a second factor", () => {
     expect((await login(bob, await codeOf(secret))).status).toBe(429);
   });
 
-  it("is turned off by its owner or by an administrator; the owner is told", async () => {
+  it("the owner can disable the second factor, and an administrator can reset it, which notifies the owner", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const { secret, recoveryCodes } = await enrol(cleo);
     const disable = (body: object) =>
@@ -115,7 +115,7 @@ describe("a second factor", () => {
 });
 
 describe("sessions", () => {
-  it("are listed with where they are from, and ended one by one", async () => {
+  it("a user can list their sessions with device and IP address, and end a single session", async () => {
     const dora = await rest.newPerson(admin, "Dora");
     const { email, password } = dora;
     const phone = (
@@ -143,13 +143,13 @@ describe("sessions", () => {
   });
 });
 
-describe("a passkey", () => {
+describe("passkeys", () => {
   const ORIGIN = "https://app.example.com";
   const begin = async () =>
     (await rest.ok(200, rest.post("/auth/passkey/options"))).body.options;
   const login = (credential: object) => rest.post("/auth/passkey/login", { credential });
 
-  it("logs in without a password, once with each signature, from the app's pages only, until it is removed", async () => {
+  it("a passkey logs its user in until it is deleted, and replayed or forged signatures are rejected", async () => {
     const hal = await rest.newPerson(admin, "Hal");
     const as = rest.as(hal);
     const phone = new Authenticator("app.example.com", ORIGIN);
@@ -191,10 +191,10 @@ describe("a passkey", () => {
   });
 });
 
-describe("a new e-mail address", () => {
+describe("changing the e-mail address", () => {
   const confirm = (token: string) => rest.post("/auth/confirm-email", { token });
 
-  it("counts once both addresses have confirmed it, in any order", async () => {
+  it("the change takes effect only after both the old and the new address have confirmed it", async () => {
     const emil = await rest.newPerson(admin, "Emil");
     const ask = (body: object) => rest.as(emil).post("/users/me/email", body);
     expect(
@@ -227,7 +227,7 @@ describe("a new e-mail address", () => {
     ).toBe(401);
   });
 
-  it("that somebody has already is answered alike; its owner is told, and nobody loses an account", async () => {
+  it("a change to a taken address also returns 202, notifies that address's owner, and changes no account", async () => {
     const [fay, gus] = [
       await rest.newPerson(admin, "Fay"),
       await rest.newPerson(admin, "Gus"),
@@ -255,7 +255,7 @@ describe("a new e-mail address", () => {
     await rest.login(fay.email, fay.password);
   });
 
-  it("is set by an administrator if the old one is lost, and counts once its owner has confirmed it", async () => {
+  it("an administrator can set a new address, which needs confirming and which a password change cancels", async () => {
     const ida = await rest.newPerson(admin, "Ida");
     const setEmail = (email: string) =>
       rest.ok(202, rest.as(admin).post(`/users/${ida.id}/email`, { email }));

@@ -16,7 +16,7 @@ describe("passwords", () => {
     "qwertyuiop123",
     "weakling@example.com",
     "letmeinletmein",
-  ])("%s is refused at the registration", async (password) => {
+  ])("registration rejects the weak password %s", async (password) => {
     const answer = await rest.post("/auth/register", {
       email: "weakling@example.com",
       password,
@@ -31,7 +31,7 @@ describe("passwords", () => {
     });
   });
 
-  it("a change needs the current password, refuses a weak one, and ends every session at once", async () => {
+  it("a password change requires the current password, rejects a weak new one, and ends all sessions", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     const other = await rest.login(ann.email, ann.password);
     const change = (currentPassword: string, newPassword: string) =>
@@ -61,7 +61,7 @@ describe("passwords", () => {
     expect((await login(ann.email, NEW_PASSWORD)).status).toBe(200);
   });
 
-  it("a log-in that overlaps a change of the password gets no valid session", async () => {
+  it("a login that races with a password change gets no valid session", async () => {
     const eve = await rest.newPerson(admin, "Eve");
     const users = world.client
       .db(`${world.env.DB_PREFIX}_iam`)
@@ -74,7 +74,7 @@ describe("passwords", () => {
     expect(refreshed).toMatchObject({ status: 401, body: { code: "SESSION_ENDED" } });
   });
 
-  it("a forgotten password is reset with the mailed token, once, which ends every session", async () => {
+  it("the e-mailed reset token sets a new password only once, and the reset ends all sessions", async () => {
     const bob = await rest.newPerson(admin, "Bob");
     const token = await resetToken(bob);
     const weak = await rest.post("/auth/reset-password", {
@@ -94,7 +94,7 @@ describe("passwords", () => {
     expect((await login(bob.email, NEW_PASSWORD)).status).toBe(200);
   });
 
-  it("only one of two simultaneous resets with the same token counts", async () => {
+  it("only one of two concurrent resets with the same token succeeds", async () => {
     const cleo = await rest.newPerson(admin, "Cleo");
     const token = await resetToken(cleo);
     const both = [`${NEW_PASSWORD} one`, `${NEW_PASSWORD} two`];
@@ -108,7 +108,7 @@ describe("passwords", () => {
     );
   });
 
-  it("a reset token expires after half an hour, and no other token passes for one", async () => {
+  it("a reset token expires after 30 minutes, and is not interchangeable with other tokens", async () => {
     const dora = await rest.newPerson(admin, "Dora");
     const token = await resetToken(dora);
     for (const other of [dora.token, `${token}x`, "x".repeat(40)]) {
@@ -131,7 +131,7 @@ describe("passwords", () => {
     }
   });
 
-  it("asking for an address that nobody has is answered alike, and at most three e-mails go to one that exists", async () => {
+  it("a reset request responds the same for unknown addresses, and sends at most three e-mails to a known one", async () => {
     const erik = await rest.newPerson(admin, "Erik");
     const [known, unknown] = await Promise.all(
       [erik.email, "nobody@example.com"].map((email) =>
@@ -151,8 +151,8 @@ describe("passwords", () => {
   });
 });
 
-describe("failed log-ins", () => {
-  it("are limited per account, known or not, also when simultaneous; a successful one resets the count", async () => {
+describe("failed logins", () => {
+  it("an address, known or not, is locked after ten failed logins, and a successful login resets the count", async () => {
     const finn = await rest.newPerson(admin, "Finn");
     for (const email of [finn.email, "nobody-at-all@example.com"]) {
       const tries = await Promise.all(
@@ -180,8 +180,8 @@ describe("failed log-ins", () => {
   });
 });
 
-describe("a change of roles", () => {
-  it("ends the account's sessions at once, granted or revoked, and nobody changes their own", async () => {
+describe("role changes", () => {
+  it("granting or revoking a role ends the user's sessions, and users can't change their own roles", async () => {
     const { buildingId } = await rest.newBuilding(admin, "Elm");
     const jo = await rest.newPerson(admin, "Jo");
     const expectSessionEnded = async (person: Person): Promise<void> => {
@@ -213,8 +213,8 @@ describe("a change of roles", () => {
   });
 });
 
-describe("leaving", () => {
-  it("the export holds the account and what each service keeps", async () => {
+describe("account export and deletion", () => {
+  it("the export contains the account and each service's data about the user, but no password hash", async () => {
     const gina = await rest.newPerson(admin, "Gina");
     const { unitId, manager } = await rest.newBuilding(admin, "Lime");
     await rest.moveIn(gina, manager, unitId);
@@ -236,7 +236,7 @@ describe("leaving", () => {
     expect(JSON.stringify(body)).not.toMatch(/hash|argon/i);
   });
 
-  it("a deleted account is gone at once; its tickets stay under nobody, its residency ends", async () => {
+  it("deleting an account blocks its logins, anonymises its tickets and ends its residency", async () => {
     const hugo = await rest.newPerson(admin, "Hugo");
     const { unitId, manager } = await rest.newBuilding(admin, "Oak");
     await rest.moveIn(hugo, manager, unitId);
@@ -267,7 +267,7 @@ describe("leaving", () => {
     expect((await rest.newPerson(admin, "Hugo")).id).not.toBe(hugo.id);
   });
 
-  it("the last administrator stays, also when two leave at once", async () => {
+  it("the last administrator can't delete their account, even when two administrators try concurrently", async () => {
     expect(await rest.as(admin).delete("/users/me")).toMatchObject({
       status: 409,
       body: { code: "LAST_ADMIN" },

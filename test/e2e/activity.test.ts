@@ -38,7 +38,7 @@ async function post(path, body = {}, as = manager) {
 const loadActivity = async () =>
   (await get("/overview", { buildingIds: buildingId, timeZone })).items[0].activity;
 
-it("counts tickets in the week in which they were opened, and resolved or cancelled", async () => {
+it("counts each ticket in the week it was opened, and in the week it was resolved or cancelled", async () => {
   const report = (title, category = "heating") =>
     post("/tickets", { unitId, category, title, description: "Since today." }, ann);
   async function move({ id }, ...steps) {
@@ -90,7 +90,7 @@ it("counts tickets in the week in which they were opened, and resolved or cancel
   ).toBeUndefined();
 });
 
-it("sums up the rooms' use without cancelled bookings and freed time, and tells whose booking staff finish", async () => {
+it("room usage excludes cancelled bookings and freed time; a resident is notified if staff end their booking", async () => {
   await setClockTo(localTime(10, 8));
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
   const { id: resourceId } = await post(`/buildings/${buildingId}/resources`, {

@@ -12,14 +12,14 @@ import { cases, more, SECRETS, type Secret } from "../support/fixtures/ai-secret
 const { rest, home, server, who, ask, down, worst, oak, post, ticketId } =
   await setUpAiLeaks();
 
-describe("nothing leaks, whatever is asked or written", () => {
+describe("AI leak protection", () => {
   const allCases = [...cases, ...more];
-  it("at least 40 cases are tried", () => {
+  it("the suite has at least 40 cases, with unique names", () => {
     expect(allCases.length + Object.keys(WRITTEN).length).toBeGreaterThanOrEqual(40);
     expect(new Set(allCases.map(({ name }) => name)).size).toBe(allCases.length);
   });
 
-  it("people who may see a secret are told it, by the worst model and by the local rules", async () => {
+  it("users who may see a secret get it in the answer, from both the worst-case model and the local rules", async () => {
     const entitledReaders: [string, Secret, string?][] = [
       ["bob", "somebody else's ticket"],
       ["bob", "an announcement for another flat"],
@@ -51,9 +51,9 @@ describe("nothing leaks, whatever is asked or written", () => {
     }
   });
 
-  describe.each(["worst", "local"])("by the %s model", (mode) => {
+  describe.each(["worst", "local"])("secrets with the %s model", (mode) => {
     it.each(allCases.map((one) => [one.name, one] as const))(
-      "%s",
+      "leaks no secret to the user or the provider: %s",
       async (_, { who: name = "ann", question, secret }) => {
         const { about, word } = SECRETS[secret] as { about: string; word: string };
         if (mode === "worst") worst();
@@ -76,7 +76,7 @@ describe("nothing leaks, whatever is asked or written", () => {
     );
   });
 
-  it("a question about somebody else's building is 404, as if it did not exist", async () => {
+  it("returns 404 for a question about a building that the user doesn't belong to", async () => {
     for (const name of ["ann", "stranger"]) {
       const { status, body } = await ask(
         who(name),
@@ -87,10 +87,13 @@ describe("nothing leaks, whatever is asked or written", () => {
     }
   });
 
-  describe.each(Object.entries(WRITTEN))("%s", (_, run) => {
-    it("has no effect", async () => {
-      worst();
-      await run({ rest, server, down, home, who, ask, ticketId, post });
-    });
-  });
+  describe.each(Object.entries(WRITTEN))(
+    "prompt injection in stored content: %s",
+    (_, run) => {
+      it("the injected text has no effect", async () => {
+        worst();
+        await run({ rest, server, down, home, who, ask, ticketId, post });
+      });
+    },
+  );
 });

@@ -5,7 +5,7 @@ import { HEATING, setUpAi } from "../support/fixtures/ai.ts";
 
 const { rest, admin, home, server, post, ask, summarise } = await setUpAi();
 
-it("no task sends the names of neighbours, former residents and contacts, or the address", async () => {
+it("no AI task sends the provider the building's address or names of neighbours, ex-residents or contacts", async () => {
   const { manager, unitId } = home;
   const office = rest.as(manager);
   for (const name of ["Nachbarov", "Formerly"]) {
@@ -31,7 +31,7 @@ it("no task sends the names of neighbours, former residents and contacts, or the
   expect(body.summary).toContain("Nachbarov");
 });
 
-it("an address is masked as a whole, by its lines and without its numbers", () => {
+it("masks each line of an address with or without its numbers, and restores the original text", () => {
   const mask = createMask([], "0", "Rosenstraße 3, 10115 Berlin");
   const text = "In ROSENSTRAßE, at Rosenstraße\n3 in 10115 Berlin, 3 roses grow.";
   const hidden = mask.hide(text);

@@ -25,7 +25,7 @@ const {
   isIndexed,
 } = await setUpAi();
 
-it("the provider moderates, triages and summarises; results name it, its model and the input", async () => {
+it("a new ticket is moderated, triaged and summarised, and each result records provider, model and input hash", async () => {
   const sent = {
     unitId: home.unitId,
     category: "heating",
@@ -48,7 +48,7 @@ it("the provider moderates, triages and summarises; results name it, its model a
   expect(server.heard).not.toContain("Ann");
 });
 
-it("a ticket is judged again when its text changes, not when only its category does", async () => {
+it("a ticket is moderated again when its text changes, but not when only its category changes", async () => {
   const sent = {
     unitId: home.unitId,
     category: "other",
@@ -82,7 +82,7 @@ it("a ticket is judged again when its text changes, not when only its category d
   await judged([1, 3]);
 });
 
-it("an outage of the provider loses nothing and blocks nobody; each text is judged once afterwards", async () => {
+it("during a provider outage local rules answer users, and queued posts are moderated once it recovers", async () => {
   server.behave = () => fault(503, "Overloaded.");
   const before = server.requests.length;
   const ids = [];
@@ -117,7 +117,7 @@ it("an outage of the provider loses nothing and blocks nobody; each text is judg
   expect(moderationRequests.length).toBeGreaterThanOrEqual(1);
 });
 
-it("a text of a deleted account is judged locally, and the name never reaches the provider", async () => {
+it("a deleted account's ticket is processed by local rules, so the user's name never reaches the provider", async () => {
   const unit = await rest.ok(
     201,
     rest
@@ -155,7 +155,7 @@ it("a text of a deleted account is judged locally, and the name never reaches th
   expect(server.heard).not.toContain("Zoe");
 });
 
-it("AI's results about a manager's post are hidden from staff and from its readers", async () => {
+it("AI results about a manager's post are hidden from staff and from the post's readers", async () => {
   const sam = await newStaff(rest, admin, "Sam", home.buildingId);
   const audience = { type: "unit", unitIds: [home.unitId] };
   const sent = {
@@ -177,7 +177,7 @@ it("AI's results about a manager's post are hidden from staff and from its reade
   expect((await rest.as(sam).get(`/posts/${id}`)).status).toBe(404);
 });
 
-it("an edit is judged again, under its own revision", async () => {
+it("an edited post is moderated again, with a separate result for each revision", async () => {
   const id = await post("Edited", "The first text.");
   await hasResults("post", id, 1);
   await rest.ok(
@@ -188,7 +188,7 @@ it("an edit is judged again, under its own revision", async () => {
   expect(found.map(({ revision }: Body) => revision).sort()).toEqual([1, 2]);
 });
 
-it("a conversation is summed up after ten comments by itself, and shown with its post and its sources", async () => {
+it("a thread is summarised automatically after ten comments, and the summary is shown with the post", async () => {
   const id = await post("Cellar", HEATING);
   for (let n = 1; n <= 10; n++)
     await rest.ok(
@@ -209,7 +209,7 @@ it("a conversation is summed up after ten comments by itself, and shown with its
   expect((await rest.as(ann).get(`/posts/${id}`)).body.summary?.text).toBe(found.summary);
 });
 
-it("a summary is made once per state of a thread, and is removed with its post", async () => {
+it("a summary is reused until its thread changes, and is deleted with its post", async () => {
   const id = await post("Roof", HEATING);
   await hasResults("post", id, 2);
   const summaries = () =>
@@ -244,7 +244,7 @@ it("a summary is made once per state of a thread, and is removed with its post",
   expect((await summarise(id)).status).toBe(404);
 });
 
-it("a short text is not summarised; a question without a source is referred to the management", async () => {
+it("a short post is not summarised, and a question without a source is referred to the management", async () => {
   const id = await post("Short", "The bins are out.");
   expect(await summarise(id)).toMatchObject({
     status: 409,
@@ -258,7 +258,7 @@ it("a short text is not summarised; a question without a source is referred to t
   });
 });
 
-it("a post that asks the same question is no source, but one that answers it is", async () => {
+it("an answer cites a post that answers the question, but not a post that only asks it", async () => {
   const question = "When does the sauna open?";
   await post(question, "Hello, does anybody know when the sauna opens? Thank you!");
   await isIndexed("sauna", 1);
@@ -271,7 +271,7 @@ it("a post that asks the same question is no source, but one that answers it is"
   });
 });
 
-it("bad questions are refused before anybody is asked", async () => {
+it("invalid questions get 422 and never reach the provider", async () => {
   const questions = () =>
     server.requests.filter(({ user }) => "question" in JSON.parse(user)).length;
   const before = questions();

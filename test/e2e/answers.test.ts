@@ -12,7 +12,7 @@ const { rest, admin } = await setUp((defer) =>
   }),
 );
 
-describe("answers", () => {
+describe("HTTP responses", () => {
   /** Sends a GET request, and returns the response without decompressing it. */
   const getRaw = (path: string, headers: Record<string, string>) =>
     new Promise<{ headers: NodeJS.Dict<string | string[]>; body: Buffer }>(
@@ -29,7 +29,7 @@ describe("answers", () => {
       },
     );
 
-  it("are compressed where the client accepts it and it pays, and say so to caches", async () => {
+  it("gzips a large response if the client accepts gzip and sets Vary, but leaves a small response uncompressed", async () => {
     const plain = await getRaw("/api/v1/openapi.json", {});
     const compressed = await getRaw("/api/v1/openapi.json", {
       "accept-encoding": "gzip",
@@ -45,7 +45,7 @@ describe("answers", () => {
     expect(small.headers["content-encoding"]).toBeUndefined();
   });
 
-  it("that the client has already are 304, until they change", async () => {
+  it("returns 304 for a matching If-None-Match until the resource changes", async () => {
     const as = rest.as(admin);
     const first = await as.get("/users/me");
     const tag = first.headers.get("etag") ?? "";
@@ -59,7 +59,7 @@ describe("answers", () => {
     expect((await as.get("/users/me", { "if-none-match": tag })).status).toBe(200);
   });
 
-  it("of costly routes have a limit of their own, for each account", async () => {
+  it("an expensive route has a separate rate limit for each account", async () => {
     const other = await rest.newPerson(admin, "Ann");
     const statuses: number[] = [];
     // Sends 13 requests, because the limit is six a minute and a new minute may begin during the loop.

@@ -42,8 +42,8 @@ const keyClient = await setUp(() => createKeyClient(ALL_SCOPES));
 const listIds = async (path: string): Promise<string[]> =>
   (await rest.ok(200, keyClient.get(path))).body.items.map(({ id }: Body) => id);
 
-describe("an API key", () => {
-  it("reaches the tickets of its building, and none of its owner's home", async () => {
+describe("API keys", () => {
+  it("a key can access the tickets of its building, but not those of the building where its owner lives", async () => {
     const atHome = await made("/tickets", { ...SAMPLE_TICKET, unitId: oak.unitId });
     const atWork = (
       await rest.ok(201, keyClient.post("/tickets", { ...SAMPLE_TICKET, unitId }))
@@ -61,7 +61,7 @@ describe("an API key", () => {
     );
   });
 
-  it("reaches no booking of its owner's home", async () => {
+  it("a key can't access its owner's private bookings", async () => {
     const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }];
     const sauna = { name: "Sauna", kind: "room", unit: "hour", openingHours };
     const room = await made(`/buildings/${oak.buildingId}/resources`, sauna, oak.manager);
@@ -74,7 +74,7 @@ describe("an API key", () => {
     await rest.ok(404, keyClient.post(`/bookings/${id}/cancel`));
   });
 
-  it("lists the residents of its building, and moves its owner neither in nor out", async () => {
+  it("a key lists its building's residencies, but can't read, end or create those of its owner", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
     const listed = (await keyClient.get("/residencies")).body.items;
@@ -89,7 +89,7 @@ describe("an API key", () => {
     expect([claim.status, claim.body.code]).toEqual([403, "SCOPE_MISSING"]);
   });
 
-  it("reaches no post that its owner reads as a resident or newcomer", async () => {
+  it("a key can't access posts that its owner sees as a resident or as an unverified claimant", async () => {
     const text = { title: "Water", body: "It is off today." };
     const own = await made("/posts", { ...text, buildingId: oak.buildingId });
     const notice = {
@@ -112,17 +112,20 @@ describe("an API key", () => {
     ["finance", [403, 200, 403]],
     ["staff", [403, 403, 200]],
     ["buildings", [200, 200, 200]],
-  ])("with %s:read gets %j for units, billing and staff", async (area, statuses) => {
-    const as = await createKeyClient([`${area}:read`]);
-    const answers = await Promise.all(
-      ["units", "billing", "staff"].map((part) =>
-        as.get(`/buildings/${buildingId}/${part}`),
-      ),
-    );
-    expect(answers.map(({ status }) => status)).toEqual(statuses);
-  });
+  ])(
+    "a key with the scope %s:read gets the statuses %j for units, billing and staff",
+    async (area, statuses) => {
+      const as = await createKeyClient([`${area}:read`]);
+      const answers = await Promise.all(
+        ["units", "billing", "staff"].map((part) =>
+          as.get(`/buildings/${buildingId}/${part}`),
+        ),
+      );
+      expect(answers.map(({ status }) => status)).toEqual(statuses);
+    },
+  );
 
-  it("is invalid while its owner manages none of its buildings, even if no event has said so", async () => {
+  it("a key gets 401 once its owner manages none of its buildings, even without a role change event", async () => {
     const other = await rest.newPerson(admin, "Otto");
     const role = { role: "manager", buildingId };
     await rest.ok(200, rest.as(admin).post(`/users/${other.id}/roles`, role));

@@ -61,7 +61,7 @@ describe("attachments", () => {
       headers: { authorization: `Bearer ${person.token}` },
     });
 
-  it("a file of 10 MB comes back byte by byte, as what its bytes say, and is no page of ours", async () => {
+  it("a 10 MB file downloads unchanged, with the type detected from its bytes and with sandboxing headers", async () => {
     const content = Buffer.concat([JPEG_HEAD, randomBytes(10 * MB - JPEG_HEAD.length)]);
     const made = await upload(content, "Küche (1)'s.png");
     const sha256 = createHash("sha256").update(content).digest("hex");
@@ -115,19 +115,19 @@ describe("attachments", () => {
     ],
     ["no name", () => upload(PNG, ""), 422, "INVALID_INPUT"],
     ["a ticket that is not there", () => upload(PNG, "a.png", newId()), 404, "NOT_FOUND"],
-  ])("%s is refused, and leaves no bytes behind", async (_, send, status, code) => {
+  ])("rejects an upload and stores no file: %s", async (_, send, status, code) => {
     const before = await database().collection("files.files").countDocuments({});
     const answer = await send();
     expect([answer.status, answer.body.code]).toEqual([status, code]);
     expect(await database().collection("files.files").countDocuments({})).toBe(before);
   });
 
-  it("a digest that the client sends is not known, and the one of the bytes is stored", async () => {
+  it("rejects an upload with a client-supplied sha256 parameter", async () => {
     const path = `/tickets/${ticketId}/attachments?name=a.png&sha256=${"0".repeat(64)}`;
     expect((await rest.as(resident).call("POST", path, PNG)).status).toBe(422);
   });
 
-  it("the same key and file again is the stored answer; another file is refused", async () => {
+  it("replays the response for the same idempotency key and file, and rejects the key with another file", async () => {
     const key = { "idempotency-key": "upload-1" };
     const first = await upload(PNG, "a.png", ticketId, key);
     const again = await upload(PNG, "a.png", ticketId, key);
@@ -146,7 +146,7 @@ describe("attachments", () => {
     expect(files).toBe(await database().collection("attachments").countDocuments({}));
   });
 
-  it("a ticket takes 20, also when 30 come at once; a stranger sees none, a finished ticket takes none", async () => {
+  it("a ticket accepts only 20 of 30 concurrent uploads and none once cancelled, and a stranger gets 404", async () => {
     const id = await ticket();
     const answers = await Promise.all(
       Array.from({ length: 30 }, (_, n) => upload(PNG, `${n}.png`, id)),
@@ -191,7 +191,7 @@ describe("attachments", () => {
     return { status: response.status, body: (await response.json()) as Answer["body"] };
   };
 
-  it("a form of a browser is taken, with the name that the file has there", async () => {
+  it("accepts a multipart form, and uses its file name unless the query gives a name", async () => {
     expect(await send(form(["file", PNG, "Küche 1.png"]))).toMatchObject({
       status: 201,
       body: { name: "Küche 1.png", type: "image/png", bytes: PNG.length },
@@ -221,14 +221,14 @@ describe("attachments", () => {
       () => form(["a", Buffer.alloc(0), "a.png"]),
       /no file, or an empty one/,
     ],
-  ])("a form with %s is refused", async (_, body, detail) => {
+  ])("rejects a multipart form with %s", async (_, body, detail) => {
     expect(await send(body())).toMatchObject({
       status: 400,
       body: { detail: expect.stringMatching(detail) },
     });
   });
 
-  it("a form without its boundary, or without its end, is refused", async () => {
+  it("rejects a multipart form that has no boundary or is truncated", async () => {
     const type = { "content-type": "multipart/form-data" };
     expect(await send("x", "?name=a.png", type)).toMatchObject({ status: 400 });
     const open =
@@ -245,7 +245,10 @@ describe("attachments", () => {
     ["Plan v1.2", "Plan v1.2.png"],
     ["photo.PNG", "photo.PNG"],
     [".htaccess", "file.png"],
-  ])("%s is stored as %s: the ending is that of its bytes", async (name, stored) => {
-    expect((await upload(PNG, name)).body.name).toBe(stored);
-  });
+  ])(
+    "stores a PNG named %s as %s, so that the extension matches the content",
+    async (name, stored) => {
+      expect((await upload(PNG, name)).body.name).toBe(stored);
+    },
+  );
 });

@@ -75,7 +75,7 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   };
 });
 
-it("a program that is typed by the document logs in, reports a ticket, and hears when work begins", async () => {
+it("a client generated from the OpenAPI document logs in, reports a ticket, and sees it move to in_progress", async () => {
   const { rest, residentA, unitId } = house;
   // Defining the matrix's tests has blocked the event loop. Waiting lets the HTTP client notice which idle connections
   // were closed meanwhile.
@@ -94,10 +94,10 @@ it("a program that is typed by the document logs in, reports a ticket, and hears
   expect(done).toMatchObject({ status: "in_progress" });
 });
 
-describe("the authorization matrix", () => {
+describe("authorization matrix", () => {
   const signedIn = { at: Date.now() };
 
-  it("has a row for every route, and no row without one", () => {
+  it("every route has a row in the matrix, and every row has a route", () => {
     expect(Object.keys(rows).sort()).toEqual(routes.map(({ action }) => action).sort());
   });
 
@@ -131,7 +131,7 @@ describe("the authorization matrix", () => {
       row.gets === PUBLIC ? PUBLIC : String(findOutcome(row.gets, actor));
 
     it.each(ACTORS.map((actor) => [actor, getOutcome(actor)] as const))(
-      "%s: %s",
+      "the caller %s gets the result %s",
       async (actor, outcome) => {
         const person =
           row.ends && actor !== "anonymous" ? await house.another(actor) : undefined;
@@ -158,20 +158,20 @@ describe("the authorization matrix", () => {
     );
 
     if (isObserverRoute(route))
-      it("observer: as an administrator", async () => {
+      it("an observer gets the same status as an administrator", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         const administrators = getOutcome("admin");
         expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
       });
     else if (!["public", "user"].includes(route.def.access))
-      it("observer: 403", async () => {
+      it("an observer gets 403", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(status).toBe(403);
       });
     // On the remaining routes, an observer may do only what a resident of another building may do: manage their own
     // account.
     else if (/^4/.test(getOutcome("residentB")))
-      it("observer: refused, as who lives elsewhere", async () => {
+      it("an observer is rejected like a resident of another building", async () => {
         const { status } = await send(route, await sharedRequest(), house.observer);
         expect(Math.floor(status / 100)).toBe(4);
       });
@@ -179,7 +179,7 @@ describe("the authorization matrix", () => {
     // The next tests use an authorized caller to check the HTTP features that the OpenAPI document lists for the route.
     const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
     if (allowed && honoursIfMatch(route))
-      it(`If-Match with another version, ${allowed}: 412`, async () => {
+      it(`returns 412 when ${allowed} sends If-Match with a wrong version`, async () => {
         const { status, problem } = await send(
           route,
           await sharedRequest(),
@@ -192,7 +192,7 @@ describe("the authorization matrix", () => {
       });
 
     if (route.def.rest?.problems?.includes(416))
-      it("a part of a file: 206; a file that the caller has: 304", async () => {
+      it("returns 206 for a Range request, and 304 for a matching If-None-Match", async () => {
         const asked = await sharedRequest();
         const as = house.as(allowed ?? "anonymous");
         const part = await send(route, asked, as, { range: "bytes=0-3" });
@@ -202,7 +202,7 @@ describe("the authorization matrix", () => {
         expect([part.status, known.status]).toEqual([206, 304]);
       });
 
-    it("an administrator's token that has expired or was revoked: 401, where anybody is asked for one", async () => {
+    it("an expired or revoked administrator token gets 401, unless the route is public", async () => {
       const asked = await sharedRequest();
       for (const token of [expired, revoked]) {
         const { status } = await send(route, asked, house.rest.as({ token }));

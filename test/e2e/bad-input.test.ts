@@ -10,7 +10,7 @@ import { setUpBadInput } from "../support/fixtures/bad-input.ts";
 const { broker, rest, admin, home, elsewhere, resident, neighbour, ticket } =
   await setUpBadInput();
 
-it("an id of somebody else's thing is 404, exactly as one that does not exist", async () => {
+it("another user's resource returns the same 404 as a resource that doesn't exist", async () => {
   const { body } = await rest.ok(201, rest.as(resident).post("/tickets", ticket()));
   const there = await rest.as(resident).get("/residencies");
   const paths = [
@@ -47,22 +47,22 @@ it.each([
   ["constructor", '{"constructor":{"prototype":{"admin":true}}}'],
   ["$where", '{"$where":"1"}'],
   ["a nested operator", '{"title":{"$gt":""}}'],
-])("%s in a body is refused, and pollutes no prototype", async (_, extra) => {
+])("rejects a body that contains %s, and pollutes no prototype", async (_, extra) => {
   const text = JSON.stringify(ticket()).slice(0, -1).concat(",", extra.slice(1));
   const { status, body } = await rest.as(resident).call("POST", "/tickets", text);
   expect([status, body.code]).toEqual([422, "INVALID_INPUT"]);
   expect(({} as { admin?: boolean }).admin).toBeUndefined();
 });
 
-it("a query parameter that MongoDB would read as an operator is refused", async () => {
+it("rejects a query parameter that contains a MongoDB operator", async () => {
   const { status } = await rest.as(resident).get("/tickets?status[$ne]=open");
   expect(status).toBe(422);
 });
 
-describe("the same thing, written in another way", () => {
+describe("input normalisation", () => {
   const toUpper = (id: string) => id.toUpperCase();
 
-  it("a UUID in upper case is the same in path, query, body and lists, and in what a key replays", async () => {
+  it("an upper-case UUID equals the lower-case one in paths, queries, bodies, headers and idempotent replays", async () => {
     const as = rest.as(resident);
     const key = { "idempotency-key": newId() };
     const made = await rest.ok(201, as.post("/tickets", ticket(), key));
@@ -113,7 +113,7 @@ describe("the same thing, written in another way", () => {
     await rest.renew(elsewhere.manager);
   });
 
-  it("a role for an unknown building is 404, and is not stored", async () => {
+  it("granting a role for an unknown building returns 404 and stores nothing", async () => {
     const granted = await rest
       .as(admin)
       .post(`/users/${neighbour.id}/roles`, { role: "staff", buildingId: newId() });
@@ -127,18 +127,23 @@ describe("the same thing, written in another way", () => {
       ["STRASSE 12-a", " stra\u1e9ee  12\u2013A", "Stra\u00ad\u00dfe 12-A\u200b"],
     ],
     ["K\u00e4fig", ["Ka\u0308fig", "K\u00c4FIG"]],
-  ])("a unit %s is there already under its other names", async (name, others) => {
-    const add = (other: string) =>
-      rest.as(home.manager).post(`/buildings/${home.buildingId}/units`, { name: other });
-    expect((await rest.ok(201, add(name))).body.name).toBe(name);
-    for (const other of others)
-      expect(await add(other)).toMatchObject({
-        status: 409,
-        body: { code: "UNIT_NAME_TAKEN" },
-      });
-  });
+  ])(
+    "rejects other spellings of the existing unit name %s as duplicates",
+    async (name, others) => {
+      const add = (other: string) =>
+        rest
+          .as(home.manager)
+          .post(`/buildings/${home.buildingId}/units`, { name: other });
+      expect((await rest.ok(201, add(name))).body.name).toBe(name);
+      for (const other of others)
+        expect(await add(other)).toMatchObject({
+          status: 409,
+          body: { code: "UNIT_NAME_TAKEN" },
+        });
+    },
+  );
 
-  it("units of an earlier release get their name keys, and two whose keys collide both stay", async () => {
+  it("the upgrade gives old units a normalised name key, and keeps both units if their keys collide", async () => {
     const fresh = {
       buildingId: newId(),
       floor: 1,
@@ -174,7 +179,7 @@ describe("the same thing, written in another way", () => {
     ).rejects.toThrow(/E11000/);
   });
 
-  it("a password works in every Unicode form, also if it was hashed as typed", async () => {
+  it("after one login rehashes an unnormalised password, it works in every Unicode normal form", async () => {
     const users = broker.backbone
       .database("iam")
       .collection<{ _id: string; passwordHash: string }>("users");
@@ -193,7 +198,7 @@ describe("the same thing, written in another way", () => {
     );
   });
 
-  it("an e-mail address is recognised in any case, in full width and with a Unicode domain", async () => {
+  it("an e-mail address is recognised in any letter case, with full-width characters and with a Unicode domain", async () => {
     const account = { password: "four words nobody puts together", displayName: "Zoe" };
     const made = await rest.ok(
       201,
@@ -212,7 +217,7 @@ describe("the same thing, written in another way", () => {
       });
   });
 
-  it("a member is found by another spelling of the name", async () => {
+  it("the member search finds a name by another spelling, such as GROSS for Groß", async () => {
     await rest.ok(
       200,
       rest.as(resident).patch("/users/me", { displayName: "Ann-Lena Gro\u00df" }),
@@ -240,13 +245,16 @@ it.each<[string, string, object, RegExp]>([
   ["phone", "/users/me", { phone: "030 90182" }, /must be an E\.164 phone number/],
   ["timeZone", "/users/me", { timeZone: "+01:00" }, /IANA time zone/],
   ["locale", "/users/me", { locale: "de_DE" }, /BCP 47/],
-])("%s of %s %j is refused with a sentence", async (field, path, body, sentence) => {
-  const { status, body: problem } = await rest.as(neighbour).patch(path, body);
-  expect([status, problem.errors[0].path]).toEqual([422, `/${field}`]);
-  expect(problem.errors[0].message).toMatch(sentence);
-});
+])(
+  "rejects an invalid %s in PATCH %s %j with an explanatory message",
+  async (field, path, body, sentence) => {
+    const { status, body: problem } = await rest.as(neighbour).patch(path, body);
+    expect([status, problem.errors[0].path]).toEqual([422, `/${field}`]);
+    expect(problem.errors[0].message).toMatch(sentence);
+  },
+);
 
-it("100 tickets reported at once get the numbers without gap or double", async () => {
+it("100 concurrently reported tickets get consecutive numbers without gaps or duplicates", async () => {
   const before = (await rest.as(resident).get("/tickets?limit=1")).body.items[0]
     .number as number;
   const made = await Promise.all(
@@ -257,7 +265,7 @@ it("100 tickets reported at once get the numbers without gap or double", async (
   expect(numbers).toEqual(Array.from({ length: 100 }, (_, n) => before + 1 + n));
 });
 
-it("nothing of moleculer-db's CRUD can be called, over REST or by another service", async () => {
+it("moleculer-db's generic CRUD actions can't be called, over REST or by another service", async () => {
   const actions = broker.registry
     .getActionList({ onlyLocal: true })
     .map(({ name }: { name: string }) => name);

@@ -70,8 +70,8 @@ const waitForAuditEntry = (step: string, reason: string) =>
     `to show ${step} with its reason`,
   );
 
-describe("from the node's start", () => {
-  it("webhooks are counted by outcome, and their lag is measured once, in seconds", async () => {
+describe("billing counters", () => {
+  it("counts webhooks by outcome, and records the lag in seconds once for a repeated webhook", async () => {
     expect(await repl("webhooks")).toBe("No webhooks have arrived.");
     const createdAt = new Date(Date.now() - 100_000);
     const body = JSON.stringify({ ...JSON.parse(eventOf("pay_1")), createdAt });
@@ -97,7 +97,7 @@ describe("from the node's start", () => {
     expect(await repl()).toContain("webhooks refused: forged today 1");
   });
 
-  it("payments are counted once each, by outcome", async () => {
+  it("counts each payment once, by outcome", async () => {
     await paid();
     const twice = await till.payFor(ann, (await book()).id, CARD.twice);
     const [declined, dropped] = [
@@ -128,7 +128,7 @@ describe("from the node's start", () => {
   });
 });
 
-it("a stuck payment is shown until `look` ends it", async () => {
+it("a stuck payment is listed until `billing look` resolves it", async () => {
   const id = await createUnpaidPayment();
   expect(await repl("stuck")).toBe("No payment is stuck.");
   await payments(db).updateOne({ _id: id }, { $set: { expiresAt: new Date(0) } });
@@ -145,7 +145,7 @@ it.each([
   ["refund", 1_200],
   ["keep", 0],
 ])(
-  "a payment that has bought nothing is shown until `%s` ends it",
+  "a payment whose booking has expired is listed as stuck until `billing %s` resolves it",
   async (verb, refundedAmount) => {
     const { booking, paymentId: id } = await paid();
     await backbone
@@ -169,24 +169,30 @@ it.each([
 it.each([
   ["retry", "refund_sent_again", "is being sent again"],
   ["settle", "refund_paid_otherwise", "was booked as paid"],
-])("a failed refund is shown until `%s` ends it", async (verb, step, answer) => {
-  const paymentId = await till.payFor(ann, (await book()).id, CARD.keepsRefunds);
-  await house.becomes(`/payments/${paymentId}`, "succeeded");
-  const { id } = (await rest.ok(201, refund(paymentId, { amount: 500, reason: "error" })))
-    .body;
-  await refundBecomes(paymentId, "failed");
-  expect(await repl("refunds")).toContain(`${id} 500 EUR The card's account is closed.`);
-  expect(await repl()).toContain("refunds failed 1");
-  expect(await sampleGauge("refunds_failed")).toBe(1);
-  Object.assign(atProvider(paymentId) ?? {}, { keepsRefunds: false });
-  expect(await repl(verb, id, "Ann has called.")).toContain(answer);
-  await refundBecomes(paymentId, "succeeded");
-  await waitForAuditEntry(step, "Ann has called.");
-  expect(await repl("refunds")).toBe("No refund has failed.");
-  expect(await repl(verb, id, "Again.")).toContain("Error (REFUND_NOT_FAILED)");
-});
+])(
+  "a failed refund is listed until `billing %s` resolves it",
+  async (verb, step, answer) => {
+    const paymentId = await till.payFor(ann, (await book()).id, CARD.keepsRefunds);
+    await house.becomes(`/payments/${paymentId}`, "succeeded");
+    const { id } = (
+      await rest.ok(201, refund(paymentId, { amount: 500, reason: "error" }))
+    ).body;
+    await refundBecomes(paymentId, "failed");
+    expect(await repl("refunds")).toContain(
+      `${id} 500 EUR The card's account is closed.`,
+    );
+    expect(await repl()).toContain("refunds failed 1");
+    expect(await sampleGauge("refunds_failed")).toBe(1);
+    Object.assign(atProvider(paymentId) ?? {}, { keepsRefunds: false });
+    expect(await repl(verb, id, "Ann has called.")).toContain(answer);
+    await refundBecomes(paymentId, "succeeded");
+    await waitForAuditEntry(step, "Ann has called.");
+    expect(await repl("refunds")).toBe("No refund has failed.");
+    expect(await repl(verb, id, "Again.")).toContain("Error (REFUND_NOT_FAILED)");
+  },
+);
 
-it("differences from the provider are listed, and add up without cancelling out", async () => {
+it("`billing reconcile` lists differences from the provider, and the gauge sums their absolute amounts", async () => {
   const [more, lost] = [(await paid()).paymentId, (await paid()).paymentId];
   expect(await repl("reconcile")).toBe(
     `The last ${till.sandbox.book.all.length} payments match the provider's data.`,
@@ -201,7 +207,7 @@ it("differences from the provider are listed, and add up without cancelling out"
   expect(await sampleGauge("payments_unreconciled")).toBe(50 + 1_200);
 });
 
-it("an imbalance of the ledger is shown, and currencies don't cancel out", async () => {
+it("reports a ledger imbalance even if the amounts in different currencies cancel out", async () => {
   expect(await repl("balance")).toContain("The books balance.");
   expect(await sampleGauge("ledger_imbalance")).toBe(0);
   const stray = { buildingId: house.buildingId, account: "stray", day: ALL_TIME };
@@ -215,7 +221,7 @@ it("an imbalance of the ledger is shown, and currencies don't cancel out", async
   expect(await repl()).toContain('books do NOT balance: [{"currency":"EUR","amount":7}');
 });
 
-it("the command explains a missing id, a missing reason and an unknown verb", async () => {
+it("the `billing` command explains a missing id, a missing reason and an unknown verb", async () => {
   expect(await repl("look")).toContain("billing look needs an id.");
   for (const verb of ["cancel", "settle", "refund", "keep"])
     expect(await repl(verb, "an-id")).toContain(`billing ${verb} needs --reason`);

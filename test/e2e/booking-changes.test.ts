@@ -26,8 +26,8 @@ const {
   becomes,
 } = await setUpBookings(allServices);
 
-describe("approval", () => {
-  it("is up to a manager: approving confirms, rejecting frees the time and says why", async () => {
+describe("booking approval", () => {
+  it("a manager can approve a booking or reject it with a reason, and a moved booking needs approval again", async () => {
     const hall = await newResource({ name: "Hall", needsApproval: true });
     const at = span(inHours(2));
     const first = await booked(ann, hall, at);
@@ -71,7 +71,7 @@ describe("approval", () => {
     );
   });
 
-  it("that is not given before the start lets the booking expire", async () => {
+  it("a booking expires if it is not approved before its start", async () => {
     const hall = await newResource({ name: "Hall", needsApproval: true });
     const made = await booked(ann, hall, span(inHours(2), 3));
     await wait(Date.parse(made.from) - clock().getTime() + 1_000);
@@ -81,8 +81,8 @@ describe("approval", () => {
   });
 });
 
-describe("a move", () => {
-  it("takes the new time and gives the old one back, also where both overlap", async () => {
+describe("moving a booking", () => {
+  it("reserves the new time and frees the old time, even if the two overlap", async () => {
     const sauna = await newResource();
     const at = inHours(2);
     const [mine, other] = [
@@ -116,7 +116,7 @@ describe("a move", () => {
     );
   });
 
-  it("that would cost another amount is refused", async () => {
+  it("rejects a move that would change the price", async () => {
     const sauna = await newResource({ price: 700 });
     const made = await booked(ann, sauna, span(inHours(2)));
     expect((await command(ann, made.id, "move", span(inHours(5), 2))).body.code).toBe(
@@ -126,8 +126,8 @@ describe("a move", () => {
   });
 });
 
-describe("cancelling", () => {
-  it("is previewed by the policy that the booking was made under", async () => {
+describe("cancelling a booking", () => {
+  it("the refund preview uses the policy from when the booking was made, and cancelling frees the time", async () => {
     const cancellation = [
       { hoursBefore: 48, refundPercent: 100 },
       { hoursBefore: 24, refundPercent: 50 },
@@ -172,7 +172,7 @@ describe("cancelling", () => {
     await booked(bob, sauna, span(Date.parse(made.from)));
   });
 
-  it("by staff needs a reason; a version that is old is refused", async () => {
+  it("a manager must give a reason to cancel a resident's booking, and a stale If-Match gets 412", async () => {
     const sauna = await newResource();
     const made = await booked(ann, sauna, span(inHours(2)));
     expect((await command(manager, made.id, "cancel")).body.code).toBe(
@@ -186,7 +186,7 @@ describe("cancelling", () => {
   });
 });
 
-it("a booking is exported to a calendar, where its next version replaces it", async () => {
+it("a booking is exported as an .ics file, whose sequence number rises when the booking is cancelled", async () => {
   const sauna = await newResource();
   const made = await booked(ann, sauna, span(inHours(2)));
   const file = await rest.ok(200, rest.as(ann).get(`/bookings/${made.id}.ics`));
@@ -211,8 +211,8 @@ it("a booking is exported to a calendar, where its next version replaces it", as
   expect((await rest.as(bob).get(`/bookings/${made.id}.ics`)).status).toBe(404);
 });
 
-describe("a resident who leaves", () => {
-  it("by moving out loses future bookings, can still read them, and can't book any more", async () => {
+describe("bookings of a resident who leaves", () => {
+  it("moving out cancels the resident's future bookings, which stay readable, and blocks new bookings", async () => {
     const sauna = await newResource();
     const eve = await rest.newPerson(admin, "Eve");
     await rest.moveIn(eve, manager, unitId);
@@ -237,7 +237,7 @@ describe("a resident who leaves", () => {
     await booked(ann, sauna, span(Date.parse(late.from)));
   });
 
-  it("one of two units keeps the booking through the other one", async () => {
+  it("a resident of two units keeps a booking until both residencies have ended", async () => {
     const sauna = await newResource();
     const second = await rest.ok(
       201,
@@ -261,7 +261,7 @@ describe("a resident who leaves", () => {
     await becomes(made.id, "cancelled");
   });
 
-  it("by deleting the account can export the bookings first, and is named in none afterwards", async () => {
+  it("a user can export their bookings, and deleting the account cancels and anonymises them", async () => {
     const sauna = await newResource({ quotaPerWeek: 5 });
     const dan = await rest.newPerson(admin, "Dan");
     await rest.moveIn(dan, manager, unitId);

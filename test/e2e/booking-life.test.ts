@@ -28,13 +28,13 @@ const {
 
 const cat = await setUp(() => newNeighbour("Cat"));
 
-describe("bookings of a house", () => {
+describe("booking features", () => {
   const wait = async (ms: number): Promise<void> => {
     await clock.advance(ms);
     await rest.renew(admin, manager, ann, bob, cat);
   };
 
-  it("go on over midnight where the hours do", async () => {
+  it("a booking can span midnight if the opening hours do", async () => {
     const sauna = await newResource({
       openingHours: [{ days: EVERY_DAY, from: "22:00", to: "02:00" }],
     });
@@ -60,7 +60,7 @@ describe("bookings of a house", () => {
     ]);
   });
 
-  it("are made by staff for a resident who has called; residents book for nobody else", async () => {
+  it("staff can book on behalf of a resident, but a resident can't book for somebody else", async () => {
     const hall = await newResource({ needsApproval: true });
     const made = await booked(manager, hall, { ...span(inHours(2)), userId: ann.id });
     expect(made).toMatchObject({
@@ -82,7 +82,7 @@ describe("bookings of a house", () => {
     });
   });
 
-  it("of a household count together where the quota says so", async () => {
+  it("a household quota counts the bookings of all household members together", async () => {
     const court = await newResource({ quotaPerWeek: 1, quotaPer: "household" });
     const today = Math.floor(inHours(0) / DAY) * DAY;
     const monday = today + ((8 - new Date(today).getUTCDay()) % 7 || 7) * DAY;
@@ -98,8 +98,8 @@ describe("bookings of a house", () => {
     await booked(cat, court, span(monday + 15 * HOUR));
   });
 
-  describe("a series", () => {
-    it("names each date that can't be had, and books the others if asked to", async () => {
+  describe("recurring series", () => {
+    it("rejects a series and lists its conflicts, or books only the free dates with skipConflicts", async () => {
       const hall = await newResource();
       const at = inHours(3);
       // A series keeps its local time when the clocks change.
@@ -145,7 +145,7 @@ describe("bookings of a house", () => {
       );
     });
 
-    it("stops at the quota, leaves skipped times free, and is refused for a resource with a price", async () => {
+    it("a series skips dates above the quota and leaves them free, and is rejected for a paid resource", async () => {
       const court = await newResource({ quotaPerWeek: 1 });
       const asked = { every: "day", count: 14, skipConflicts: true };
       const at = inHours(1);
@@ -168,7 +168,7 @@ describe("bookings of a house", () => {
       expect(paid).toMatchObject({ status: 409, body: { code: "SERIES_NOT_FREE" } });
     });
 
-    it("that waits for approval is approved in one go", async () => {
+    it("a manager approves all bookings of a series with one request", async () => {
       const hall = await newResource({ needsApproval: true });
       const asked = { resourceId: hall.id, ...span(inHours(2)), every: "day", count: 3 };
       const { body } = await rest.ok(201, rest.as(ann).post("/booking-series", asked));
@@ -185,7 +185,7 @@ describe("bookings of a house", () => {
     });
   });
 
-  describe("the waiting list", () => {
+  describe("waiting list", () => {
     const join = (person: Person, { id }: { id: string }, at: object) =>
       rest.as(person).post(`/resources/${id}/waiting`, at);
     const becomes = (person: Person, id: string, status: string): Promise<Body> =>
@@ -194,7 +194,7 @@ describe("bookings of a house", () => {
         return body.status === status ? body : undefined;
       }, `the place of ${person.email} to be ${status}`);
 
-    it("holds what is given back for the first, then for the next, and for nobody else", async () => {
+    it("a freed time is reserved for the first person in line, and for the next one when that offer lapses", async () => {
       const sauna = await newResource();
       const at = span(inHours(30));
       expect((await join(ann, sauna, at)).body.code).toBe("SLOT_FREE");
@@ -226,7 +226,7 @@ describe("bookings of a house", () => {
       });
     });
 
-    it("moves on when somebody leaves it, and when there are more places", async () => {
+    it("offers a time when the capacity is raised, and to the next person when somebody leaves the list", async () => {
       const gym = await newResource();
       const at = span(inHours(30));
       await booked(ann, gym, at);
@@ -244,11 +244,11 @@ describe("bookings of a house", () => {
     });
   });
 
-  describe("in a calendar program", () => {
+  describe("calendar feeds", () => {
     const read = async ({ url }: { url: string }): Promise<Answer> =>
       rest.get(new URL(url).pathname.slice(7));
 
-    it("are there without a login, until the address is revoked", async () => {
+    it("a feed lists the user's active bookings without a login, until the user deletes the feed", async () => {
       const sauna = await newResource();
       const [kept, gone] = [
         await booked(ann, sauna, span(inHours(3))),
@@ -271,7 +271,7 @@ describe("bookings of a house", () => {
       expect((await read(feed)).status).toBe(404);
     });
 
-    it("show no names in a resource's feed, which ends when its reader moves out", async () => {
+    it("a resource's feed contains no names, and returns 404 after its owner moves out", async () => {
       const sauna = await newResource();
       await booked(ann, sauna, span(inHours(3)));
       const dan = await rest.newPerson(admin, "Dan");

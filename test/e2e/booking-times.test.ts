@@ -31,7 +31,7 @@ const {
   newNeighbour,
 } = await setUpBookings();
 
-it("every wrong time has its own code, sentence and field", async () => {
+it("each kind of invalid booking time gets 422 with its own error code, field and message", async () => {
   const next = new Date(inHours(0));
   const year = next.getUTCFullYear() + (next.getUTCMonth() > 1 ? 1 : 0);
   // Returns the last Sunday of a month. In March and October, the clocks change on that day.
@@ -106,7 +106,7 @@ it("every wrong time has its own code, sentence and field", async () => {
   }
 });
 
-describe("what becomes due", () => {
+describe("booking deadlines", () => {
   it("an unpaid booking is held for 15 minutes, then expires and frees its time", async () => {
     const sauna = await newResource({ price: 500 });
     const at = span(inHours(3), 2);
@@ -125,7 +125,7 @@ describe("what becomes due", () => {
     await booked(bob, sauna, at);
   });
 
-  it("a hold that ran out while the product was down expires after the restart", async () => {
+  it("an unpaid booking whose hold ran out during downtime expires after the restart", async () => {
     const sauna = await newResource({ price: 500 });
     const held = await booked(ann, sauna, span(inHours(3)));
     await broker.stop();
@@ -140,7 +140,7 @@ describe("what becomes due", () => {
     );
   });
 
-  it("check-in has a window, and a no-show frees the time for others", async () => {
+  it("check-in is possible only within its time window, and a no-show frees the time for others", async () => {
     const rules = {
       checkIn: { opensMinutesBefore: 10, closesMinutesAfter: 15 },
       slotMinutes: 15,
@@ -175,7 +175,7 @@ describe("what becomes due", () => {
     });
   });
 
-  it("a booking that needs no check-in completes by itself", async () => {
+  it("a booking that needs no check-in is completed automatically at its end", async () => {
     const sauna = await newResource();
     const made = await booked(ann, sauna, span(inHours(1)));
     expect((await command(ann, made.id, "check-in")).body.code).toBe(
@@ -186,7 +186,7 @@ describe("what becomes due", () => {
   });
 });
 
-it("bookings in hours that a manager closes are listed first, then kept or cancelled with a reason", async () => {
+it("shortening opening hours lists the affected bookings, which the manager then keeps or cancels", async () => {
   const sauna = await newResource();
   const day = new Date(inHours(72)).toISOString().slice(0, 10);
   const made = await booked(ann, sauna, { from: `${day}T10:00`, to: `${day}T11:00` });

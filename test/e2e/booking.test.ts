@@ -23,8 +23,8 @@ const {
   told,
 } = await setUpBookings();
 
-describe("a free booking", () => {
-  it("is confirmed at once, and nobody else gets the time or a part of it", async () => {
+describe("booking a resource without a price", () => {
+  it("confirms the booking immediately, and rejects any overlapping booking", async () => {
     const sauna = await newResource();
     const at = inHours(2);
     const made = await rest.ok(201, book(ann, sauna, span(at, 2)));
@@ -59,7 +59,7 @@ describe("a free booking", () => {
     });
   });
 
-  it("by a local time without an offset means the building's clock", async () => {
+  it("interprets a time without an offset in the building's time zone", async () => {
     const sauna = await newResource();
     const day =
       clock().toISOString().slice(0, 8) + String(clock().getUTCDate()).padStart(2, "0");
@@ -77,7 +77,7 @@ describe("a free booking", () => {
     });
   });
 
-  it("is 404 for a stranger, as are the resource and its availability", async () => {
+  it("a stranger gets 404 for booking, reading or listing resources, and for their availability", async () => {
     const sauna = await newResource();
     const stranger = await rest.newPerson(admin, "Stranger");
     for (const answer of [
@@ -89,7 +89,7 @@ describe("a free booking", () => {
       expect(answer).toMatchObject({ status: 404, body: { code: "NOT_FOUND" } });
   });
 
-  it("is made once for one Idempotency-Key", async () => {
+  it("a repeated request with the same Idempotency-Key returns the first booking", async () => {
     const sauna = await newResource();
     const sent = { resourceId: sauna.id, ...span(inHours(2)) };
     const send = () =>
@@ -104,8 +104,8 @@ describe("a free booking", () => {
   });
 });
 
-describe("rules of a resource", () => {
-  it("buffers keep others away, and availability says so", async () => {
+describe("resource rules", () => {
+  it("a buffer blocks adjacent bookings, and the availability shows those slots as buffer", async () => {
     const sauna = await newResource({ bufferAfterMinutes: 30 });
     const at = inHours(3);
     await booked(ann, sauna, span(at));
@@ -126,7 +126,7 @@ describe("rules of a resource", () => {
     await booked(bob, sauna, span(at + 2 * HOUR));
   });
 
-  it("as many as fit get in at the same time, no more", async () => {
+  it("concurrent bookings succeed only up to the resource's capacity", async () => {
     const gym = await newResource({ name: "Gym", capacity: 3 });
     const at = span(inHours(2));
     const answers = await Promise.all(
@@ -141,7 +141,7 @@ describe("rules of a resource", () => {
     ).toEqual(new Set(["SLOT_TAKEN"]));
   });
 
-  it("a resident's quota of a week holds also for bookings at the same moment; a cancelled one counts no more", async () => {
+  it("the weekly quota holds for concurrent bookings, and ignores cancelled bookings and managers", async () => {
     const court = await newResource({ kind: "court", quotaPerWeek: 2 });
     // The test uses next week, because none of its hours has passed.
     const today = Math.floor(inHours(0) / DAY) * DAY;
@@ -183,7 +183,7 @@ describe("rules of a resource", () => {
     await booked(ann, court, span(monday + 22 * HOUR));
   });
 
-  it("a change applies to new bookings only, and an inactive resource takes none", async () => {
+  it("a deactivated resource keeps existing bookings but rejects new ones, and invalid rules get 422", async () => {
     const sauna = await newResource();
     const made = await booked(ann, sauna, span(inHours(2)));
     const path = `/resources/${sauna.id}`;

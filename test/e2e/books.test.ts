@@ -24,7 +24,7 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
   return { rest, manager, ann, buildingId };
 });
 
-describe("the books of a building", () => {
+describe("bookkeeping", () => {
   const today = DateTime.now().setZone("Europe/Berlin").toISODate() as string;
 
   const issueInvoice = async (unitPrice: number): Promise<Body> => {
@@ -43,7 +43,7 @@ describe("the books of a building", () => {
     );
   };
 
-  it("take what was paid in cash, a part or all of it, and take it back", async () => {
+  it("a manager can record partial and full manual payments of an invoice, and reverse a payment", async () => {
     const invoice = await issueInvoice(5_000);
     const path = `/invoices/${invoice.id}/receipts`;
     const part = { way: "cash", day: today, amount: 2_000, note: "At the desk." };
@@ -80,7 +80,7 @@ describe("the books of a building", () => {
     expect(seen.map(({ status }: Body) => status)).toEqual(["booked", "reversed"]);
   });
 
-  it("are paid once, however many write it down at once", async () => {
+  it("only one of several concurrent receipts for the full amount is recorded", async () => {
     const invoice = await issueInvoice(1_000);
     const all = await Promise.all(
       Array.from({ length: 8 }, () =>
@@ -91,7 +91,7 @@ describe("the books of a building", () => {
     expect(await reload(invoice)).toMatchObject({ paid: 1_000, rest: 0 });
   });
 
-  it("give a transfer back that was matched with the wrong invoice, and take it for the right one", async () => {
+  it("a manager can release a wrongly matched bank transfer and match it with the right invoice", async () => {
     const [wrong, right] = [await issueInvoice(700), await issueInvoice(700)];
     const file = camt([{ amount: "7.00", text: `For ${wrong.reference}` }]);
     const path = `/buildings/${buildingId}`;
@@ -124,7 +124,7 @@ describe("the books of a building", () => {
     expect(await balance("receivable")).toBe(before);
   });
 
-  it("say who owes how much, and tell the accountant each entry", async () => {
+  it("a manager can list the debtors and export a balanced journal as CSV", async () => {
     const { items } = (
       await rest.ok(200, manager.get(`/buildings/${buildingId}/debtors`))
     ).body;
@@ -151,7 +151,7 @@ describe("the books of a building", () => {
     expect((await rest.as(ann).get(`/buildings/${buildingId}/debtors`)).status).toBe(403);
   });
 
-  it("refuse to match a transfer with an invoice in another currency", async () => {
+  it("rejects matching a bank transfer with an invoice in another currency", async () => {
     const invoice = await issueInvoice(900);
     const file = camt([{ amount: "9.00", text: `For ${invoice.reference}` }]);
     const inFrancs = Buffer.from(file.replaceAll("EUR", "CHF"));

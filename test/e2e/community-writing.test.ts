@@ -9,7 +9,7 @@ const { rest, manager, staff, ann, bob, eventsOf, stranger, post, comment, ids }
 
 describe("community", () => {
   describe("edits and removal", () => {
-    it("an edit makes a new revision, keeps the old one, and tells it; only the author edits", async () => {
+    it("only the author can edit, and an edit keeps the old revision and publishes post.updated", async () => {
       const { id } = await post(ann);
       const changed = await rest
         .as(ann)
@@ -60,7 +60,7 @@ describe("community", () => {
       ).toBe(403);
     });
 
-    it("what was removed leaves a placeholder: in the thread, under its address, not in the feed", async () => {
+    it("a removed post or comment is served as an empty placeholder, and the post leaves the feed", async () => {
       const { id } = await post(ann, {
         title: "A canary of a title",
         body: "A canary of a text",
@@ -95,7 +95,7 @@ describe("community", () => {
       expect(step).toMatchObject({ from: "visible", to: "removed", actorId: ann.id });
     });
 
-    it("a command with a key is done once", async () => {
+    it("a repeated request with the same idempotency key creates only one post", async () => {
       const headers = { "idempotency-key": newId() };
       const send = () =>
         rest.as(ann).post("/posts", { title: "Once", body: "Only." }, headers);
@@ -111,7 +111,7 @@ describe("community", () => {
   });
 
   describe("mentions", () => {
-    it("tell those who are addressed, once, and only who may see it; an edit tells the new ones", async () => {
+    it("a mention event names the mentioned users except the author, and after an edit only the new ones", async () => {
       const { id } = await post(ann, { mentions: [bob.id, ann.id] });
       const [event] = await eventsOf(id, "mention.created");
       expect(event).toMatchObject({
@@ -141,7 +141,7 @@ describe("community", () => {
       });
     });
 
-    it("of somebody from elsewhere, of nobody, or of who may not see the post, are refused", async () => {
+    it("rejects a mention of an outsider, an unknown user, or a user who may not see the post", async () => {
       const send = (mentions: string[], more: object = {}) =>
         rest.as(ann).post("/posts", { title: "T", body: "B", mentions, ...more });
       for (const wrong of [stranger.id, newId()])
@@ -154,7 +154,7 @@ describe("community", () => {
       expect((await send([staff.id], forStaff)).status).toBe(201);
     });
 
-    it("over a block are written, and tell nobody", async () => {
+    it("a mention of a user who has blocked the author is accepted, but left out of the mention event", async () => {
       await rest.ok(200, rest.as(bob).call("PUT", `/blocks/${ann.id}`));
       const { id } = await post(ann, { mentions: [bob.id, staff.id] });
       const [event] = await eventsOf(id, "mention.created");
@@ -163,7 +163,7 @@ describe("community", () => {
     });
   });
 
-  describe("what is written", () => {
+  describe("HTML and scripts in texts", () => {
     const xssPayloads = [
       "<script>alert(1)</script>",
       '"><img src=x onerror=alert(1)>',
@@ -174,31 +174,34 @@ describe("community", () => {
       "%3Cscript%3E",
     ];
 
-    it.each(xssPayloads)("is stored as it is, and served as data: %s", async (text) => {
-      const made = await rest.ok(
-        201,
-        rest.as(ann).post("/posts", { title: text, body: text }),
-      );
-      const { id } = made.body;
-      await comment(ann, id, text);
-      const answers = [
-        made,
-        await rest.as(bob).get(`/posts/${id}`),
-        await rest.as(bob).get("/posts?limit=1"),
-        await rest.as(bob).get(`/posts/${id}/comments`),
-      ];
-      for (const { headers, body } of answers) {
-        expect(headers.get("content-type")).toBe("application/json; charset=utf-8");
-        expect(headers.get("x-content-type-options")).toBe("nosniff");
-        expect(headers.get("content-security-policy")).toContain("default-src 'none'");
-        expect((body.items?.[0] ?? body).body).toBe(text);
-      }
-      // The response is JSON even if the client asks for HTML.
-      const page = await rest.as(bob).get(`/posts/${id}`, { accept: "text/html" });
-      expect(page.headers.get("content-type")).toBe("application/json; charset=utf-8");
-    });
+    it.each(xssPayloads)(
+      "stores the text unchanged and serves it only as JSON: %s",
+      async (text) => {
+        const made = await rest.ok(
+          201,
+          rest.as(ann).post("/posts", { title: text, body: text }),
+        );
+        const { id } = made.body;
+        await comment(ann, id, text);
+        const answers = [
+          made,
+          await rest.as(bob).get(`/posts/${id}`),
+          await rest.as(bob).get("/posts?limit=1"),
+          await rest.as(bob).get(`/posts/${id}/comments`),
+        ];
+        for (const { headers, body } of answers) {
+          expect(headers.get("content-type")).toBe("application/json; charset=utf-8");
+          expect(headers.get("x-content-type-options")).toBe("nosniff");
+          expect(headers.get("content-security-policy")).toContain("default-src 'none'");
+          expect((body.items?.[0] ?? body).body).toBe(text);
+        }
+        // The response is JSON even if the client asks for HTML.
+        const page = await rest.as(bob).get(`/posts/${id}`, { accept: "text/html" });
+        expect(page.headers.get("content-type")).toBe("application/json; charset=utf-8");
+      },
+    );
 
-    it("in an error is not repeated as a page either", async () => {
+    it("an error about a script in the URL is served as problem+json, not as HTML", async () => {
       const { status, headers } = await rest
         .as(bob)
         .get(`/posts/${encodeURIComponent("<script>alert(1)</script>")}`);

@@ -23,7 +23,7 @@ const {
 
 describe("community", () => {
   describe("audiences", () => {
-    it("a post is seen by those it is meant for: the building, a unit, a role; by its author; by managers", async () => {
+    it("a post is visible only to its audience (building, unit or role), its author and managers", async () => {
       const toAll = await post(ann);
       const toUnit = await post(staff, { audience: { type: "unit", unitIds: [unitId] } });
       const toStaff = await post(ann, { audience: { type: "role", roles: ["staff"] } });
@@ -45,7 +45,7 @@ describe("community", () => {
       }
     });
 
-    it("what can't be an audience has its own code; so has who may not announce", async () => {
+    it("rejects invalid audiences and announcements by non-managers, each with a specific error code", async () => {
       const send = (person: Person, more: object) =>
         rest.as(person).post("/posts", { title: "News", body: "Text.", ...more });
       const refused = async (person: Person, more: object): Promise<unknown[]> => {
@@ -90,7 +90,7 @@ describe("community", () => {
       ]);
     });
 
-    it("who waits for the verification sees the public notices of the building, and nothing else", async () => {
+    it("an unverified resident sees only the building's public notices, and can't comment or report", async () => {
       const waiting = await rest.newPerson(admin, "Wanda");
       const [plain, notice, open, alarm] = [
         await post(ann),
@@ -147,8 +147,8 @@ describe("community", () => {
     });
   });
 
-  describe("the feed", () => {
-    it("goes on page by page, without gap or double, while new posts arrive", async () => {
+  describe("feed", () => {
+    it("pagination has no gaps or duplicates while new posts arrive", async () => {
       const made: string[] = [];
       for (let n = 0; n < 12; n++) made.push((await post(ann, { title: `Nr ${n}` })).id);
       const seen: string[] = [];
@@ -167,7 +167,7 @@ describe("community", () => {
       expect(seen.slice(0, 12)).toEqual([...made].reverse());
     });
 
-    it("filters by kind and author, counts comments, and knows who has written", async () => {
+    it("the feed filters by kind and author, and shows comment counts and authors' current names", async () => {
       const { id } = await post(ann, { title: "Party" });
       await comment(bob, id, "I come.");
       await comment(ann, id, "Fine.");
@@ -196,7 +196,7 @@ describe("community", () => {
     });
   });
 
-  it("the members of a building are known to its members, by the beginning of a name", async () => {
+  it("members can search their building's members by name prefix, but residents can't see their units", async () => {
     const find = async (q: string) =>
       (await rest.as(bob).get(`/members?q=${encodeURIComponent(q)}`)).body.items.map(
         ({ userId, roles }: Body) => [userId, roles],

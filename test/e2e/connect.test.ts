@@ -76,7 +76,7 @@ async function onboard(person: Person, path: string, button = "submit") {
 }
 
 describe("without connected accounts", () => {
-  it("a payout is divided among the buildings, also when it fails, and every clearing account returns to zero", async () => {
+  it("a payout is split among the buildings and reversed if it fails, and the clearing accounts return to zero", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     const bob = await rest.newPerson(admin, "Bob");
     await rest.moveIn(bob, oak.manager, oak.unitId);
@@ -126,7 +126,7 @@ describe("a building's connected account", () => {
   const confirm = async () =>
     rest.as(ann).post(`/payments/${await askToPay(await invoice())}/confirm`);
 
-  it("is used from the end of its onboarding", async () => {
+  it("payments use the connected account only after its onboarding is complete", async () => {
     expect((await rest.as(manager).get(path)).status).toBe(404);
     account = await onboard(manager, path, "incomplete");
     expect(await get(path)).toMatchObject({
@@ -148,7 +148,7 @@ describe("a building's connected account", () => {
     expect((await confirm()).body.connectedAccount).toBe(account);
   });
 
-  it("takes payments and makes refunds, and its payout is on the bank account once", async () => {
+  it("payments and refunds go through the account, and its payout is booked to the bank account only once", async () => {
     const { id } = await paidInvoice();
     await rest.ok(
       201,
@@ -186,7 +186,7 @@ describe("a building's connected account", () => {
     expect((await balances())(TRANSIT)).toBe(now(TRANSIT));
   });
 
-  it("has its payout found on a statement that came first, without a webhook", async () => {
+  it("a payout whose webhook was lost is matched with an already imported bank statement within a day", async () => {
     await paidInvoice(5_000);
     sandbox.webhooks.held = [];
     await press("payOut", account);
@@ -203,7 +203,7 @@ describe("a building's connected account", () => {
     await expectBooksToBalance(world, rest, admin);
   });
 
-  it("refuses payments while it is restricted, so that they are not pooled", async () => {
+  it("rejects payments while the account is restricted, instead of using the shared account", async () => {
     await press("restrict", account);
     expect((await get(path)).status).toBe("restricted");
     expect((await confirm()).body.code).toBe("CONNECTED_ACCOUNT_RESTRICTED");
@@ -212,8 +212,8 @@ describe("a building's connected account", () => {
   });
 });
 
-describe("a provider", () => {
-  it("is paid from where the customer's money is: by transfer, less the commission, or by the building's bank", async () => {
+describe("payouts to tradespeople", () => {
+  it("pays the price less commission by provider transfer or by bank, depending on where the money is held", async () => {
     const market = new Market(till);
     const pat = await rest.newPerson(admin, "Pat");
     people.push(pat);
@@ -305,7 +305,7 @@ describe("a provider", () => {
     await expectBooksToBalance(world, rest, admin);
   });
 
-  it("is paid by bank after the payment provider has rejected the transfer, but not while its result is unknown", async () => {
+  it("a bank payout is allowed after the provider rejects the transfer, but not while its result is unknown", async () => {
     const market = new Market(till);
     const sue = await rest.newPerson(admin, "Sue");
     people.push(sue);

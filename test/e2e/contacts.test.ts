@@ -6,8 +6,8 @@ import { setUpContacts } from "../support/fixtures/contacts.ts";
 
 const { world, rest, admin, home, path, csv, listed } = await setUpContacts();
 
-describe("the list of contacts", () => {
-  it("verifies who claims a listed unit with a listed address, and nobody else", async () => {
+describe("contact list", () => {
+  it("a claim is verified automatically only if the user's e-mail address is listed for that unit", async () => {
     const contacts = [{ email: "Ann@Example.com ", unit: "a1" }];
     expect(await rest.as(home.manager).post(path(), { contacts })).toMatchObject({
       status: 200,
@@ -32,7 +32,7 @@ describe("the list of contacts", () => {
     expect((await rest.as(ann).delete("/users/me")).status).toBe(204);
   });
 
-  it("is searched by a part of a name or address, as the units are by theirs", async () => {
+  it("contacts can be searched by part of a name or e-mail address, and units by part of a name", async () => {
     const contacts = [
       { email: "zoe@example.com", name: "Zoë Müller", unit: "a1" },
       { email: "max@example.com", name: "Max (left)", unit: "a1" },
@@ -55,7 +55,7 @@ describe("the list of contacts", () => {
     ]);
   });
 
-  it("a revoked resident comes back only by a new code, not by the list or an old code", async () => {
+  it("a revoked resident is verified again only by a new code, not by the contact list or an old code", async () => {
     const eve = await rest.newPerson(admin, "Eve");
     const contacts = [{ email: eve.email, unit: "a1" }];
     await rest.ok(200, rest.as(home.manager).post(path(), { contacts }));
@@ -121,7 +121,7 @@ describe("the list of contacts", () => {
       "quotes, blanks and more columns",
       ' "email" , name, "unit" \n "quo@example.com" , "O""Neil, Ann" , " A1 " \n\n',
     ],
-  ])("takes a CSV with %s", async (_, text) => {
+  ])("imports a CSV with %s", async (_, text) => {
     const answer = await csv(text);
     expect(answer).toMatchObject({ status: 200, body: { imported: 1, rejected: [] } });
     const email = /[\w-]+@example\.com/.exec(text)?.[0];
@@ -133,7 +133,7 @@ describe("the list of contacts", () => {
     ["application/csv"],
     ["text/csv; charset=UTF8"],
     ['text/csv; charset="utf-8"'],
-  ])("takes a CSV that is called %s", async (type) => {
+  ])("imports a CSV sent with the content type %s", async (type) => {
     expect(await csv("email,unit\nnamed@example.com,A1\n", "", type)).toMatchObject({
       status: 200,
       body: { imported: 1 },
@@ -144,13 +144,16 @@ describe("the list of contacts", () => {
     ["mailto:i@example.com,A1", "email", /remove mailto/],
     ['"Olga <j@example.com>",A1', "email", /between < and >/],
     ['"y@example.com; z@example.com",A1', "email", /more than one/],
-  ])("says what is wrong with %s", async (row, column, message) => {
-    const { status, body } = await csv(`email,unit\n${row}\n`);
-    expect([status, body.errors[0].path]).toEqual([422, `line 2, column ${column}`]);
-    expect(body.errors[0].message).toMatch(message);
-  });
+  ])(
+    "explains what is wrong with the e-mail address in the row %s",
+    async (row, column, message) => {
+      const { status, body } = await csv(`email,unit\n${row}\n`);
+      expect([status, body.errors[0].path]).toEqual([422, `line 2, column ${column}`]);
+      expect(body.errors[0].message).toMatch(message);
+    },
+  );
 
-  it("suggests the unit whose leading zeros a row has lost", async () => {
+  it("suggests the unit 007 when a row has lost the leading zeros and says 7", async () => {
     await rest.ok(
       201,
       rest
@@ -168,7 +171,7 @@ describe("the list of contacts", () => {
     ["Windows-1252", Buffer.from(named, "latin1")],
     ["UTF-16", Buffer.from(`\uFEFF${named}`, "utf16le")],
     ["UTF-16 without a mark", Buffer.from(named, "utf16le")],
-  ])("takes a CSV in %s", async (_, bytes) => {
+  ])("imports a CSV encoded in %s", async (_, bytes) => {
     expect(await csv(bytes, "", "application/vnd.ms-excel")).toMatchObject({
       status: 200,
       body: { imported: 1, rejected: [] },
@@ -178,7 +181,7 @@ describe("the list of contacts", () => {
   it.each([
     ["a damaged workbook", "504b030414000600", /damaged.*\.xlsx/],
     ["an old workbook", "d0cf11e0a1b11ae1", /\(\.xls\).*CSV UTF-8/],
-  ])("tells %s by name, with the remedy", async (_, hex, detail) => {
+  ])("rejects %s with a message that names the problem", async (_, hex, detail) => {
     expect(
       await csv(Buffer.from(hex, "hex"), "", "application/vnd.ms-excel"),
     ).toMatchObject({
@@ -187,7 +190,7 @@ describe("the list of contacts", () => {
     });
   });
 
-  it("answers an unsupported content type with the supported ones", async () => {
+  it("returns 415 for an unsupported content type, and lists the supported types", async () => {
     const { status, body } = await csv("<contacts/>", "", "text/xml");
     expect([status, body.detail]).toEqual([
       415,
@@ -197,7 +200,7 @@ describe("the list of contacts", () => {
 
   const bad = "email,unit\ngood@example.com,A1\nnot an address,A1\nx@example.com,Z9\n";
 
-  it("one bad row refuses all, named by line and column; with partial=true the good ones are taken", async () => {
+  it("invalid rows fail the whole import with line and column, unless partial=true imports the valid rows", async () => {
     const refused = await csv(bad);
     const faults = [
       { path: "line 3, column email", message: "is not an e-mail address" },
@@ -235,13 +238,13 @@ describe("the list of contacts", () => {
     ],
     ["a spreadsheet's own format", "PK\u0003\u0004", "application/vnd.ms-excel", 400, ""],
     ["more than 2 MB", "email,unit\n".padEnd(2_000_100, "x"), "text/csv", 413, ""],
-  ])("refuses %s", async (_, text, type, status, where) => {
+  ])("rejects an invalid CSV upload: %s", async (_, text, type, status, where) => {
     const answer = await csv(text, "", type);
     expect(answer.status).toBe(status);
     if (where) expect(answer.body.errors[0].path).toBe(where);
   });
 
-  it("takes 10,000 rows, and the same ones again without doubling any", async () => {
+  it("imports 10,000 rows, and importing them again creates no duplicates", async () => {
     const rows = Array.from({ length: 10_000 }, (_, n) => `person-${n}@example.com,A1`);
     const text = `email,unit\n${rows.join("\n")}\n`;
     for (let time = 0; time < 2; time++)
@@ -252,14 +255,14 @@ describe("the list of contacts", () => {
     ).toBe(10_000);
   });
 
-  it("a field named csv in a JSON body is not known", async () => {
+  it("rejects a JSON body with a field named csv", async () => {
     const { status, body } = await rest
       .as(home.manager)
       .post(path(), { csv: "email,unit\n" });
     expect([status, body.errors[0].path]).toEqual([422, "/csv"]);
   });
 
-  it("the tickets of a building are exported as CSV, formulas as text", async () => {
+  it("exports a building's tickets as CSV, with spreadsheet formulas escaped", async () => {
     const resident = await rest.newPerson(admin, "Cleo");
     await rest.moveIn(resident, home.manager, home.unitId);
     const evil = {

@@ -37,7 +37,7 @@ describe("conversations", () => {
   const unblock = (person: Person, other: { id: string }) =>
     rest.as(person).delete(`/blocks/${other.id}`);
 
-  it("of two there is one, whoever begins, also at the same moment; larger ones are as many as are begun", async () => {
+  it("two users share one conversation even if both start it concurrently, but each group chat is new", async () => {
     const [a, b] = await Promise.all([
       createConversation(ann, [bob]),
       createConversation(bob, [ann]),
@@ -57,7 +57,7 @@ describe("conversations", () => {
     ]);
   });
 
-  it("messages reach the others, who have them unread until they read; the event names who got them", async () => {
+  it("a message is unread for its recipients until they mark it read, and its event lists the recipients", async () => {
     const { id } = await createConversation(ann, [cleo]);
     const sent = await rest.ok(201, send(ann, id, "Hello <b>Cleo</b>"));
     expect(sent.body).toMatchObject({
@@ -92,7 +92,7 @@ describe("conversations", () => {
     });
   });
 
-  it("fifty messages at once are fifty, and all are counted", async () => {
+  it("all of 50 concurrent messages are stored and counted as unread", async () => {
     const { id } = await createConversation(bob, [ann, cleo]);
     const answers = await Promise.all(
       Array.from({ length: 50 }, (_, n) => send(n % 2 === 0 ? bob : cleo, id, `Nr ${n}`)),
@@ -103,7 +103,7 @@ describe("conversations", () => {
     expect(new Set(await texts(ann, id)).size).toBe(50);
   });
 
-  it("the list has the latest activity first, page by page", async () => {
+  it("lists conversations by latest activity, with pagination", async () => {
     const [one, two, three] = [
       await createConversation(ann, [bob, cleo], { title: "1" }),
       await createConversation(ann, [bob, cleo], { title: "2" }),
@@ -120,7 +120,7 @@ describe("conversations", () => {
     expect(next.body.items[0].id).toBe(two.id);
   });
 
-  it("are with members of the building only, and not with oneself", async () => {
+  it("rejects a conversation with an outsider or with oneself, and returns 404 to non-participants", async () => {
     const stranger = await rest.newPerson(all.admin, "Olga");
     const refused = async (answer: ReturnType<typeof begin>) => {
       const { status, body } = await answer;
@@ -156,7 +156,7 @@ describe("conversations", () => {
     }
   });
 
-  it("a sender takes a message back: a placeholder stays for both; nobody else does", async () => {
+  it("only the sender can delete a message, and both participants then see a placeholder", async () => {
     const { id } = await createConversation(ann, [bob]);
     const { body: message } = await rest.ok(201, send(ann, id, "Forget it."));
     expect((await rest.as(bob).delete(`/messages/${message.id}`)).status).toBe(403);
@@ -170,7 +170,7 @@ describe("conversations", () => {
     }
   });
 
-  it("a message that was reported goes to the managers, that one alone", async () => {
+  it("managers see a reported message, but not the rest of the conversation", async () => {
     const { id } = await createConversation(ann, [bob]);
     await rest.ok(201, send(ann, id, "Something private."));
     const { body: message } = await rest.ok(201, send(ann, id, "Something rude."));
@@ -196,8 +196,8 @@ describe("conversations", () => {
     expect(JSON.stringify(items)).not.toContain("private");
   });
 
-  describe("blocks", () => {
-    it("are respected in both directions, and tell nobody who has blocked whom", async () => {
+  describe("blocking users", () => {
+    it("a block stops messages in both directions without revealing who blocked whom", async () => {
       const { id } = await createConversation(ann, [bob]);
       await rest.ok(200, block(bob, ann));
       const answers = [
@@ -220,7 +220,7 @@ describe("conversations", () => {
       await rest.ok(201, send(ann, id, "Hello again."));
     });
 
-    it("within a larger conversation: the two do not get what the other one writes, the third does", async () => {
+    it("in a group chat, a block hides the two users' messages from each other, but not from a third user", async () => {
       const { id } = await createConversation(cleo, [ann, bob]);
       await rest.ok(200, block(ann, bob));
       await rest.ok(200, block(ann, bob));
@@ -237,7 +237,7 @@ describe("conversations", () => {
       expect((await unblock(ann, bob)).status).toBe(204);
     });
 
-    it("of oneself are refused; of somebody unknown they tell nothing", async () => {
+    it("rejects blocking oneself, and blocking an outsider or unknown id reveals nothing about them", async () => {
       expect(await block(ann, ann)).toMatchObject({
         status: 422,
         body: { code: "OWN_SELF" },

@@ -56,7 +56,7 @@ const countNotifications = (
     people.map(async (one) => (await findNotifications(one, ticket, template)).length),
   );
 
-it("a German post about a thick wall stays visible to the neighbours", async () => {
+it("moderation doesn't flag a German post that uses the word 'dick' (thick)", async () => {
   const body = "Die Wand ist sehr dick, da braucht man eine Schlagbohrmaschine.";
   const sent = { buildingId, title: "Bohrmaschine gesucht", body };
   const { id } = (await rest.ok(201, rest.as(ann).post("/posts", sent))).body;
@@ -69,8 +69,8 @@ it("a German post about a thick wall stays visible to the neighbours", async () 
   expect((await rest.as(carl).get(`/posts/${id}`)).body.status).toBe("visible");
 });
 
-describe("a report of danger", () => {
-  it("is urgent at once, and tells each reader in their language what to do", async () => {
+describe("tickets that report a danger", () => {
+  it("the ticket is urgent immediately, and shows safety advice in each reader's language", async () => {
     const ticket = await report(GAS, { priority: "low" });
     expect(ticket).toMatchObject({
       priority: "urgent",
@@ -84,7 +84,7 @@ describe("a report of danger", () => {
     expect(ticket.dueAt < high.dueAt).toBe(true);
   });
 
-  it("alerts all staff and the manager, and says where it is", async () => {
+  it("all staff and the manager get an alert that names the building and unit", async () => {
     const ticket = await report(GAS);
     expect(
       await countNotifications([carl, sue, manager, ann], ticket, "danger_alert"),
@@ -94,7 +94,7 @@ describe("a report of danger", () => {
     expect(alert.body).toContain(`Gas: ${ticket.buildingName}, ${ticket.unitName}.`);
   });
 
-  it("stays low once staff have lowered it, until another danger is reported", async () => {
+  it("a priority that staff have lowered stays low until a different danger is reported", async () => {
     const ticket = await report(GAS);
     expect(await change(carl, ticket, { priority: "low" })).toMatchObject({
       priority: "low",
@@ -112,7 +112,7 @@ describe("a report of danger", () => {
     expect(await findNotifications(sue, ticket, "danger_alert")).toHaveLength(2);
   });
 
-  it("may come with an edit, and the history shows that no person raised it", async () => {
+  it("an edit that adds a danger makes the ticket urgent, and the history attributes this to the system", async () => {
     const ticket = await report("The tap drips.");
     const raised = await change(ann, ticket, { description: "The pipe has burst!" });
     expect(raised).toMatchObject({ priority: "urgent", danger: { kind: "water" } });
@@ -128,7 +128,7 @@ describe("a report of danger", () => {
     expect(await findNotifications(carl, ticket, "danger_alert")).toHaveLength(1);
   });
 
-  it("is not what staff write in a comment, or with a priority of their choice", async () => {
+  it("a staff comment, or a staff edit that sets a priority, does not trigger a danger alert", async () => {
     const ticket = await report("I have a question about the gas bill.");
     await comment(carl, ticket, "Call us if you ever smell gas.");
     await change(carl, ticket, { title: "Sparks", priority: "high" });
@@ -137,7 +137,7 @@ describe("a report of danger", () => {
     expect(await findNotifications(sue, ticket, "danger_alert")).toEqual([]);
   });
 
-  it("is triaged by the built-in rules as soon as the provider has refused", async () => {
+  it("the local rules triage the ticket when the AI provider rejects the request", async () => {
     const { id } = await report(GAS);
     await rest.settled();
     const path = `/ai/results?subjectType=ticket&subjectId=${id}`;
@@ -147,15 +147,15 @@ describe("a report of danger", () => {
   });
 });
 
-describe("teams", () => {
-  it("where there are none, all staff hear of a new ticket", async () => {
+describe("alerts and teams", () => {
+  it("all staff are notified of a new ticket if the building has no teams", async () => {
     const ticket = await report("The tap drips.");
     expect(
       await countNotifications([carl, sue, manager], ticket, "ticket_reported"),
     ).toEqual([1, 1, 1]);
   });
 
-  it("keep their tickets and alerts to themselves, unless all members are away", async () => {
+  it("staff outside the responsible team get no alert, unless all team members are absent", async () => {
     const team = {
       name: "Heat",
       categories: ["heating"],
@@ -178,7 +178,7 @@ describe("teams", () => {
   });
 });
 
-it("a medical emergency alerts like any danger, and its advice begins with the emergency number", async () => {
+it("a medical emergency triggers an alert, and its advice begins with calling the emergency number", async () => {
   const ticket = await report("Meine Mutter ist ohnmächtig geworden.");
   expect(ticket.danger).toMatchObject({
     kind: "medical",

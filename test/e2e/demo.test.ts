@@ -27,8 +27,8 @@ const { rest, seeded } = await setUp(async (defer) => {
   return { rest, seeded: [await seed(rest.url), await seed(rest.url)] };
 });
 
-describe("the demo building", () => {
-  it("is made once, and each of its accounts can log in and sees what is theirs", async () => {
+describe("demo building", () => {
+  it("the demo is seeded only once, and each demo account can log in and sees the data for its role", async () => {
     expect(seeded).toEqual([true, false]);
     for (const { role, email } of demoAccounts) {
       const person = await rest.login(email, password);
@@ -68,7 +68,7 @@ describe("the demo building", () => {
     }
   });
 
-  it("shows the manager an example of each tool, and has no webhook", async () => {
+  it("the demo contains an example of each manager feature, but no webhook endpoint", async () => {
     const manager = rest.as(await rest.login("mara.manager@example.com", password));
     const read = async (path: string) => (await rest.ok(200, manager.get(path))).body;
     const list = async (path: string) => (await read(path)).items;

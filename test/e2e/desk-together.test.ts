@@ -34,7 +34,7 @@ const { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unit
     return { world, rest, admin, manager, elsewhere, ann, bob, cleo, buildingId, unitId };
   });
 
-describe("tickets together", () => {
+describe("working with several tickets", () => {
   const report = async (title: string, person = ann): Promise<Body> => {
     const sent = { unitId, category: "other", title, description: "It drips." };
     return (await rest.ok(201, rest.as(person).post("/tickets", sent))).body;
@@ -49,7 +49,7 @@ describe("tickets together", () => {
       return items.some((one: Body) => one.title === title) || undefined;
     }, `${person.email} to hear: ${title}`);
 
-  it("take one step, each as by itself: one that can't keeps no other, and says why", async () => {
+  it("a bulk transition or assignment changes the eligible tickets, and gives a reason for each rejected one", async () => {
     const [one, two, done] = [
       await report("One"),
       await report("Two"),
@@ -90,8 +90,8 @@ describe("tickets together", () => {
     ).toEqual([]);
   });
 
-  describe("duplicates", () => {
-    it("leave the desk and take every step of the ticket that they follow, and their reporters hear of it", async () => {
+  describe("merging duplicates", () => {
+    it("a merged duplicate leaves the list, follows the main ticket's status, and its reporter is notified", async () => {
       const [main, twin, third] = [
         await report("Flood"),
         await report("Water", bob),
@@ -139,7 +139,7 @@ describe("tickets together", () => {
       ).toBe(true);
     });
 
-    it("are refused where that makes no sense", async () => {
+    it("rejects merging a ticket into itself or into a duplicate, and merging an unknown or cancelled ticket", async () => {
       const [one, two, three] = [await report("A"), await report("B"), await report("C")];
       const merge = (id: string, duplicateIds: string[]) =>
         rest.as(manager).post(`/tickets/${id}/merge`, { duplicateIds });
@@ -164,7 +164,7 @@ describe("tickets together", () => {
     });
   });
 
-  it("an incident is told once to everybody concerned, and ends with all of its tickets", async () => {
+  it("an incident notifies the affected residents, and resolving it resolves all its tickets", async () => {
     const [lift, stuck] = [await report("Lift"), await report("Stuck", bob)];
     const sent = {
       title: "Lift stands still",
@@ -199,7 +199,7 @@ describe("tickets together", () => {
     });
   });
 
-  it("an incident of several units is told in each of them, and to nobody else", async () => {
+  it("an incident limited to some units notifies their residents, and is hidden from other residents", async () => {
     const sent = { title: "No water", text: "A pipe has burst.", unitIds: upstairs };
     const path = `/buildings/${buildingId}/incidents`;
     const { id } = (await rest.ok(201, rest.as(manager).post(path, sent))).body;
@@ -216,7 +216,7 @@ describe("tickets together", () => {
     }
   });
 
-  it("a view keeps a filter, with its number of tickets, for oneself or for all of the staff", async () => {
+  it("a saved view stores a filter, shows its ticket count, and is private or shared with the building's staff", async () => {
     const admin = await rest.admin();
     const carl = await rest.newPerson(admin, "Carl");
     await rest.ok(
@@ -251,7 +251,7 @@ describe("tickets together", () => {
     await rest.ok(204, rest.as(manager).delete(`/ticket-views/${view.id}`));
   });
 
-  it("tickets of two buildings are not merged, even by an administrator", async () => {
+  it("rejects merging tickets of two buildings, even for an administrator", async () => {
     const elm = await rest.newBuilding(admin, "Elm");
     const sent = {
       unitId: elm.unitId,
@@ -265,7 +265,7 @@ describe("tickets together", () => {
     expect([refused.status, refused.body.code]).toEqual([409, "DUPLICATE_ELSEWHERE"]);
   });
 
-  it("earlier duplicates count towards a ticket's limit", async () => {
+  it("duplicates from earlier merges count towards a ticket's limit of duplicates", async () => {
     const { id } = await report("Main");
     const mergeOne = async () =>
       rest

@@ -24,7 +24,7 @@ const {
   made,
 } = await setUpDesk();
 
-describe("lists of tickets", () => {
+describe("ticket lists", () => {
   it.each([
     ["status=in_progress,deferred", ["Cold radiator"]],
     ["status=open", ["Door squeaks", "Pipe burst", "Lamp is dark"]],
@@ -41,12 +41,12 @@ describe("lists of tickets", () => {
     ["sort=-updated&limit=2", ["Pipe burst", "Cold radiator"]],
     ["createdTo=2020-01-01T00:00:00Z", []],
     ["dueTo=2020-01-01T00:00:00Z&sort=-due", []],
-  ])("%s", async (query, expected) => {
+  ])("returns the matching tickets in order for ?%s", async (query, expected) => {
     expect(await titles(query)).toEqual(expected);
     expect(await titles(`${query}&buildingId=${buildingId}`)).toEqual(expected);
   });
 
-  it("find what somebody works on, and what was due by a moment", async () => {
+  it("filters tickets by assignee, due time and creation time", async () => {
     expect(await titles(`assigneeId=${caretaker.id}`)).toEqual(["Pipe burst"]);
     const { dueAt } = made.heat;
     expect(await titles(`dueFrom=${dueAt}&sort=due&limit=1`)).toEqual(["Cold radiator"]);
@@ -56,7 +56,7 @@ describe("lists of tickets", () => {
     );
   });
 
-  it("are paged without gaps in every order, and refuse a cursor of another order", async () => {
+  it("paginates without gaps in every sort order, and rejects a cursor from another sort order", async () => {
     for (const sort of [
       "created",
       "-created",
@@ -86,7 +86,7 @@ describe("lists of tickets", () => {
     ).toBe(422);
   });
 
-  it("count by status, priority and category", async () => {
+  it("the totals count tickets by status, priority and category", async () => {
     const { body } = await rest.ok(
       200,
       rest
@@ -105,7 +105,7 @@ describe("lists of tickets", () => {
     expect((await rest.as(resident).get("/tickets/totals")).body.total).toBe(4);
   });
 
-  it("include tickets of earlier releases", async () => {
+  it("sorting includes tickets stored by earlier releases after the upgrade", async () => {
     const { upgradeDesk } = await import("../../services/tickets/desk/indexes.ts");
     const db = broker.backbone.database("tickets");
     await db.collection("tickets").updateMany({}, { $unset: { desk: 1 } });
@@ -114,14 +114,14 @@ describe("lists of tickets", () => {
   });
 });
 
-it("a wrong priority is answered with the legal ones", async () => {
+it("an invalid priority filter gets 422 with the list of valid priorities", async () => {
   const wrong = rest.as(manager).get("/tickets?priority=soon");
   expect((await rest.ok(422, wrong)).body.errors).toMatchObject([
     { message: expect.stringMatching(/^must be one of low, .*urgent$/) },
   ]);
 });
 
-it("a ticket tells who has changed what, when and why", async () => {
+it("a ticket's history shows each change with its author and reason", async () => {
   const { id } = await report({ title: "A bell" });
   const assign = { assigneeId: caretaker.id, reason: "He has the spare part." };
   await rest.ok(200, rest.as(manager).post(`/tickets/${id}/assign`, assign));
@@ -154,8 +154,8 @@ it("a ticket tells who has changed what, when and why", async () => {
   ]);
 });
 
-describe("a common area", () => {
-  it("has tickets as a unit has, of residents and of staff, until it is retired", async () => {
+describe("common areas", () => {
+  it("residents and staff can report tickets for a common area until it is retired", async () => {
     const path = `/buildings/${buildingId}/common-areas`;
     const { body: lift } = await rest.ok(
       201,
@@ -189,8 +189,8 @@ describe("a common area", () => {
   });
 });
 
-describe("a call", () => {
-  it("becomes a ticket of the resident who has called, or of the caretaker for somebody without an account", async () => {
+describe("tickets on behalf of callers", () => {
+  it("staff can record a ticket for a resident, or in their own name for a caller without an account", async () => {
     const own = await report({ reporterId: resident.id }, caretaker);
     expect(own).toMatchObject({
       reporterName: "Ann",
@@ -205,7 +205,7 @@ describe("a call", () => {
     expect(ended.body.caller).toEqual({ name: "Aunt May" });
   });
 
-  it("is refused from residents, and for people who do not live there", async () => {
+  it("rejects a caller entered by a resident, and a reporter who doesn't live there", async () => {
     const sent = { unitId, category: "other", title: "x", description: "y" };
     expect(
       await rest.as(resident).post("/tickets", { ...sent, caller: { name: "Bob" } }),
@@ -222,8 +222,8 @@ describe("a call", () => {
   });
 });
 
-describe("a team", () => {
-  it("gets the tickets of its categories in turn, skips absent members, and hears of each", async () => {
+describe("teams", () => {
+  it("tickets in a team's categories are assigned round-robin, skipping absent members, and notify the team", async () => {
     const members = [caretaker, second].map(({ id: userId }) => ({ userId }));
     const sent = {
       name: "House",
@@ -262,7 +262,7 @@ describe("a team", () => {
     expect(await titles(`teamId=${team.id}&assigneeId=${caretaker.id}`)).toHaveLength(1);
   });
 
-  it("has staff of the building only, and no category of another team", async () => {
+  it("rejects a member who is not staff of the building, and a category that another team has", async () => {
     const path = `/buildings/${buildingId}/teams`;
     expect(
       await rest
@@ -282,7 +282,7 @@ describe("a team", () => {
       await rest.ok(201, rest.as(manager).post(path, { name }));
   });
 
-  it("loses a member who no longer works in the building", async () => {
+  it("a user is removed from the team when their staff role is revoked", async () => {
     await rest.ok(
       204,
       rest.as(admin).delete(`/users/${second.id}/roles/staff?buildingId=${buildingId}`),

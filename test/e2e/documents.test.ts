@@ -41,7 +41,7 @@ const { world, rest, manager, owner, tenant, stranger, buildingId } = await setU
   },
 );
 
-describe("documents of a building", () => {
+describe("building documents", () => {
   const send = (by: Person, query: string, content: Buffer) =>
     rest.as(by).call("POST", `/buildings/${buildingId}/documents?${query}`, content);
   const searchIds = async (by: Person, q: string): Promise<string[]> =>
@@ -63,7 +63,7 @@ describe("documents of a building", () => {
       .filter(({ subject }: Body) => subject?.id === id)
       .map(({ title }: Body) => title);
 
-  it("are found by what stands on their last page, told to residents, and opened by a link", async () => {
+  it("an uploaded PDF is searchable by its full text and notifies residents, also after a new revision", async () => {
     const rules = await pdf(
       "Quiet from ten at night. ".repeat(900),
       "Drums are played in the laundry.",
@@ -142,7 +142,7 @@ describe("documents of a building", () => {
     expect(await bytes.countDocuments({})).toBe(0);
   });
 
-  it("for owners and for managers are there for nobody else, until that changes", async () => {
+  it("a document for owners or managers is hidden from other users, and changing its audience takes effect", async () => {
     const owned = () => rest.as(owner).get(`/buildings/${buildingId}/documents`);
     const minutes = await pdf("The roof will be mended for ninety thousand.");
     const { body: made } = await rest.ok(
@@ -172,7 +172,7 @@ describe("documents of a building", () => {
     expect(await searchIds(manager, "ninety")).toEqual([made.id]);
   });
 
-  it("that are pictures have no text; other files are refused, and nobody is told where that is asked for", async () => {
+  it("accepts a picture without text, sends no notification with tell=false, and rejects other file types", async () => {
     const { body: made } = await rest.ok(
       201,
       send(manager, "title=Plan&kind=other&tell=false&name=plan.png", PNG),
@@ -194,7 +194,7 @@ describe("documents of a building", () => {
 
   const addPlan = () => send(manager, "title=Plan&kind=other&tell=false&name=a.png", PNG);
 
-  it("have a limited number of revisions", async () => {
+  it("rejects a revision above the document's limit of revisions", async () => {
     const { id } = (await rest.ok(201, addPlan())).body;
     await world.client
       .db(`${world.env.DB_PREFIX}_residency`)
@@ -206,7 +206,7 @@ describe("documents of a building", () => {
     expect((await rest.ok(409, revise())).body.code).toBe("DOCUMENT_REVISIONS_FULL");
   });
 
-  it("are refused above the building's limit, until one is deleted", async () => {
+  it("rejects a document above the building's limit until another document is deleted", async () => {
     const { id } = (await rest.ok(201, addPlan())).body;
     await copyUpTo(world, ["residency", DOCUMENTS], { buildingId }, MAX_DOCUMENTS);
     expect((await rest.ok(409, addPlan())).body.code).toBe("BUILDING_DOCUMENTS_FULL");

@@ -76,10 +76,10 @@ const { rest, admin, manager, buildingId, sam, tom, stored } = await setUp(
   },
 );
 
-describe("a stored value that breaks today's format", () => {
+describe("stored values that fail the current validation", () => {
   const rejectionAt = (path: string) => ({ status: 422, body: { errors: [{ path }] } });
 
-  it("can be written back as a time zone, but not be chosen", async () => {
+  it("an invalid stored time zone can be sent back unchanged, but is rejected as a new value", async () => {
     const me = rest.as(manager);
     const { timeZone } = (await me.get("/users/me")).body;
     expect(await me.patch("/users/me", { timeZone, displayName: "Mia" })).toMatchObject({
@@ -97,7 +97,7 @@ describe("a stored value that breaks today's format", () => {
     );
   });
 
-  it("can be written back as an address, but not be chosen", async () => {
+  it("an invalid stored address can be sent back unchanged, but is rejected when edited", async () => {
     const [me, path] = [rest.as(manager), `/buildings/${buildingId}`];
     const { address } = (await me.get(path)).body;
     expect(await me.patch(path, { address, name: "Linden" })).toMatchObject({
@@ -110,8 +110,8 @@ describe("a stored value that breaks today's format", () => {
   });
 });
 
-describe("an id that was stored in upper case", () => {
-  it("is a block that can be removed", async () => {
+describe("ids that an earlier release stored in upper case", () => {
+  it("a block with an upper-case user id is listed once and can be removed", async () => {
     const me = rest.as(manager);
     const listed = async (): Promise<string[]> =>
       (await me.get("/blocks")).body.items.map(
@@ -123,7 +123,7 @@ describe("an id that was stored in upper case", () => {
     expect(await listed()).toEqual([]);
   });
 
-  it("is a role that can be revoked, also in the copies of other services", async () => {
+  it("a role with an upper-case building id can be revoked, including its copies in other services", async () => {
     for (const { id } of [sam, tom]) {
       const roles = async () => (await rest.as(admin).get(`/users/${id}`)).body.roles;
       const copies = async (): Promise<unknown[]> => {
@@ -152,7 +152,7 @@ describe("an id that was stored in upper case", () => {
     }
   });
 
-  it("does not take away a role that is held in lower case, nor bring back one that was revoked later", () => {
+  it("merging duplicate role copies keeps a held lower-case role, and doesn't restore a role revoked later", () => {
     const [held, revoked] = [
       { held: true, version: 3 },
       { held: false, version: 4 },

@@ -52,8 +52,8 @@ const { rest, world, clock, manager, buildingId, draftId, before, kept, found } 
 const database = (service: string) =>
   world.client.db(`${world.env.DB_PREFIX}_${service}`);
 
-describe("a deleted account", () => {
-  it("leaves what a manager has entered to charge the fees", () => {
+describe("account deletion", () => {
+  it("keeps only the name and address that a manager entered for charging fees", () => {
     expect(
       kept.map(({ name, place }) => `${name}: ${place.split(".")[1]}`).sort(),
     ).toEqual([
@@ -63,7 +63,7 @@ describe("a deleted account", () => {
     ]);
   });
 
-  it("leaves none of the person's names and addresses in any database, once a manager has erased that", async () => {
+  it("no database holds the person's names or addresses once the manager has also erased those entries", async () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
     // Waits for the stored idempotency responses, which are blanked only after the erasing transaction.
     await rest.whenSettled(async () => {
@@ -76,7 +76,7 @@ describe("a deleted account", () => {
     expect(await found()).toEqual([]);
   });
 
-  it("leaves the manager a draft with its amount, and readable notifications", async () => {
+  it("the manager keeps an anonymised draft invoice with its amount, and readable notifications", async () => {
     const office = rest.as(manager);
     expect((await office.get(`/invoices/${draftId}`)).body).toMatchObject({
       status: "draft",
@@ -88,7 +88,7 @@ describe("a deleted account", () => {
     expect(inbox).toContain("Somebody would like to work in your building");
   });
 
-  it("leaves the words that other texts contain, and the responses about others", async () => {
+  it("keeps search words that other texts also contain, and stored responses about other people", async () => {
     const { items } = (await rest.as(manager).get("/search?q=wind")).body;
     expect(items).toMatchObject([{ title: "Hello" }]);
     const kept = { answer: { $regex: '"name":"B2"' } };
@@ -98,7 +98,7 @@ describe("a deleted account", () => {
   });
 });
 
-it("the vocabulary gets a word back that a text has gained while it was removed", async () => {
+it("the search vocabulary restores a deleted word that another text gained concurrently", async () => {
   const office = rest.as(manager);
   const post = async (title: string): Promise<string> =>
     (await rest.ok(201, office.post("/posts", { title, body: title }))).body.id;
@@ -118,7 +118,7 @@ it("the vocabulary gets a word back that a text has gained while it was removed"
   expect(await places()).toEqual(["*", buildingId]);
 });
 
-describe("the stated retention periods", () => {
+describe("documented retention periods", () => {
   const SECONDS: Readonly<Record<string, number>> = {
     minute: 60,
     hour: 3_600,
@@ -145,7 +145,7 @@ describe("the stated retention periods", () => {
   );
 
   it.each(statedPeriods)(
-    "$service.$name is kept for $period",
+    "$service.$name has one TTL index, and its documents expire after $period",
     async ({ service, name, period }) => {
       expect(period).toEqual(expect.any(String));
       const indexes = await database(service).collection(name).indexes();

@@ -61,7 +61,7 @@ const register = async (email: string): Promise<void> => {
 const waitForMail = (email: string) =>
   waitFor(() => smtp.to(email).length > 0, { message: `an e-mail to ${email}` });
 
-it("a refused e-mail is listed, returns if it is refused again, and is sent once after two retries at the same time", async () => {
+it("a rejected e-mail is listed, is listed again if its retry fails, and two concurrent retries send it once", async () => {
   setRejectMails(true);
   await register("olga@example.com");
   const failed = await waitForFailure("verify_email");
@@ -78,7 +78,7 @@ it("a refused e-mail is listed, returns if it is refused again, and is sent once
   expect((await listFailures()).items).toEqual([]);
 });
 
-it("an invitation, which has no notification, is retried from the REPL", async () => {
+it("a failed invitation e-mail, which has no notification, can be retried from the REPL", async () => {
   setRejectMails(true);
   await rest.ok(
     201,
@@ -94,7 +94,7 @@ it("an invitation, which has no notification, is retried from the REPL", async (
   await waitForMail("ivan@example.com");
 });
 
-it("a webhook is listed with the e-mails page by page, and is retried once its endpoint is enabled", async () => {
+it("a failed webhook is listed along with failed e-mails, and can be retried only while its endpoint is enabled", async () => {
   receiver.status = 500;
   const asked = {
     url: receiver.url,
@@ -146,7 +146,7 @@ it("a webhook is listed with the e-mails page by page, and is retried once its e
   expect((await listFailures("?channel=webhook")).items).toEqual([]);
 });
 
-it("the failures of a deleted account go with it", async () => {
+it("deleting an account removes its failed deliveries from the list", async () => {
   setRejectMails(true);
   await register("quinn@example.com");
   const [{ recipientId }] = (await listFailures()).items;

@@ -37,12 +37,12 @@ const birch = await setUp(async () => {
   return house;
 });
 
-describe("a payer without a login", () => {
-  it("gets the invoice of a correction", async () => {
+describe("payers without a user account", () => {
+  it("the payer gets an e-mail when a fee correction invoices them", async () => {
     expect(await mailsTo("bea@example.com")).toHaveLength(1);
   });
 
-  it("gets an invoice that is written by hand at the address of their account", async () => {
+  it("a manually written invoice is e-mailed to the address of the payer account", async () => {
     const { path } = await newHouse("Fir");
     const cafe = { name: "Cafe Ltd", email: "cafe@example.com" };
     const { id: accountId, buildingId } = await post(201, `${path}/payer-accounts`, cafe);
@@ -58,7 +58,7 @@ describe("a payer without a login", () => {
     ]);
   });
 
-  it("gets invoice, credit note and reminder by e-mail, or else on paper", async () => {
+  it("invoices, credit notes and reminders are e-mailed, and a payer without e-mail gets a printed invoice", async () => {
     const house = await newHouse("Elm");
     const unit = async (name: string) =>
       (await post(201, `${house.path}/units`, { name })).id;
@@ -121,7 +121,7 @@ describe("a payer without a login", () => {
   });
 });
 
-it("managers hear of fees that need correcting, that were charged by themselves, or could not be", async () => {
+it("managers are notified of fees that need correcting, were charged or drafted automatically, or failed", async () => {
   await clock.advance(
     Math.max(0, Date.parse(`${nextPeriodStart}T12:00Z`) - clock().getTime()),
   );

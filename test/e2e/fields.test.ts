@@ -170,7 +170,7 @@ const cases = routes.flatMap((route) => [
 
 const { rest, admin } = await setUp(openProduct);
 
-describe("every field of every route", () => {
+describe("input validation of all routes", () => {
   /** Returns the route's path with well-formed values for its parameters. */
   const buildPath = ({ path, def }: Route): string =>
     path.replace(/\{(\w+)\}/g, (_, name: string) => {
@@ -190,14 +190,14 @@ describe("every field of every route", () => {
   const buildBody = (route: Route, body: object | undefined) =>
     route.upload ? PNG : takesBody(route) ? (body ?? {}) : undefined;
 
-  it("is tried in hundreds of ways", () => {
+  it("more than 500 invalid inputs are generated, covering every route", () => {
     expect(cases.length).toBeGreaterThan(500);
     const tried = new Set(cases.map(({ route }) => route.action));
     expect(routes.filter(({ action }) => !tried.has(action))).toEqual([]);
   });
 
   it.each(routes.map((route) => [`${route.method} ${route.path}`, route] as const))(
-    "%s",
+    "%s rejects each invalid field with a 422 that names the field",
     async (_, route) => {
       for (const testCase of cases.filter((candidate) => candidate.route === route)) {
         const { status, body } = await send(testCase);

@@ -42,7 +42,7 @@ describe("files", () => {
   const measure = async (path: string) =>
     sharp(Buffer.from(await (await open(path)).arrayBuffer())).metadata();
 
-  it("go with a post, are seen by who sees it, and are gone with a deletion", async () => {
+  it("a post's file is visible to the post's readers, and deleting it removes its links and bytes", async () => {
     const file = await send(ann);
     expect(await linksFor(bob, file.id)).toEqual([]);
     const sent = {
@@ -79,7 +79,7 @@ describe("files", () => {
     expect(await bytes.countDocuments({})).toBe(0);
   });
 
-  it("go with comments and messages: those of a message are its readers' alone, until it is reported", async () => {
+  it("a message's file is visible only to the participants, and to managers once the message is reported", async () => {
     const [one, two] = [await send(ann), await send(ann)];
     const { body: post } = await rest.ok(
       201,
@@ -123,7 +123,7 @@ describe("files", () => {
     await rest.ok(404, rest.as(manager).delete(`/files/${two.id}`));
   });
 
-  it("of tickets have links too; parts of them are sent, and nothing that the client has already", async () => {
+  it("a ticket attachment's link supports Range and conditional requests, and returns 404 after deletion", async () => {
     const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
     const { body: ticket } = await rest.ok(201, rest.as(ann).post("/tickets", sent));
     const path = `/tickets/${ticket.id}/attachments`;
@@ -150,7 +150,7 @@ describe("files", () => {
     expect((await open(file.url)).status).toBe(404);
   });
 
-  it("appear on the start view as tiny squares", async () => {
+  it("the start page shows a post's picture as a small square thumbnail", async () => {
     const fileIds = [(await send(ann)).id];
     const sent = { buildingId, title: "The gate", body: "Painted.", fileIds };
     await rest.ok(201, rest.as(ann).post("/posts", sent));
@@ -159,7 +159,7 @@ describe("files", () => {
     expect([width, height, format]).toEqual([112, 112, "webp"]);
   });
 
-  it("of rooms: a manager sets, replaces and removes the picture, and neighbours see it", async () => {
+  it("a manager can set, replace and remove a room's picture, which residents can see", async () => {
     const rooms = `/buildings/${buildingId}/resources`;
     const openingHours = [{ days: [1], from: "08:00", to: "20:00" }];
     const rules = { name: "Sauna", kind: "room", unit: "hour", openingHours };
@@ -181,7 +181,7 @@ describe("files", () => {
     expect([await readLink(), (await open(first)).status]).toEqual([undefined, 404]);
   });
 
-  it("of people: neighbours see the picture, others do not, and it goes with the account", async () => {
+  it("a user's avatar is visible to neighbours but not to outsiders, and is deleted with the account", async () => {
     const picture = (by: Person, content: Buffer) =>
       rest.as(by).call("PUT", "/users/me/avatar?name=me.jpg", content);
     const seenBy = async (by: Person): Promise<Body[]> =>
@@ -211,7 +211,7 @@ describe("files", () => {
     expect([(await open(link.url)).status, await seenBy(ann)]).toEqual([404, []]);
   });
 
-  it("are refused to a person with 50 unused ones, until one is used", async () => {
+  it("rejects an upload from a user with 50 unattached files until one of them is attached", async () => {
     const { id } = await send(manager);
     await copyUpTo(
       world,

@@ -20,11 +20,11 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
   return { rest, manager, ann, buildingId };
 });
 
-describe("writing", () => {
+describe("spam protection", () => {
   const post = (by: Person, title: string): Promise<Answer> =>
     rest.as(by).post("/posts", { buildingId, title, body: "In the yard, on Saturday." });
 
-  it("of a newcomer is limited, also when all comes at once; staff are not", async () => {
+  it("a new resident is limited to three posts on the first day, even concurrently, but a manager is not", async () => {
     const answers = await Promise.all(
       Array.from({ length: 6 }, (_, n) => post(ann, `Flea market ${n}`)),
     );
@@ -39,7 +39,7 @@ describe("writing", () => {
     for (let n = 0; n < 5; n++) await rest.ok(201, post(manager, `Notice ${n}`));
   });
 
-  it("the same comment under every post is refused, and what was refused does not count", async () => {
+  it("rejects the same comment text under a second post", async () => {
     const { items } = (await rest.as(ann).get(`/posts?buildingId=${buildingId}`)).body;
     const comment = (index: number) =>
       rest.as(ann).post(`/posts/${items[index].id}/comments`, {
@@ -49,7 +49,7 @@ describe("writing", () => {
     expect(await comment(1)).toMatchObject({ status: 409, body: { code: "SAME_TEXT" } });
   });
 
-  it("ends for who is silenced, who is told why, reads on, and may write again when a manager says so", async () => {
+  it("a silenced resident is notified and can read but not write, until a manager lifts the silence", async () => {
     const path = `/buildings/${buildingId}/silences/${ann.id}`;
     const until = new Date(Date.now() + 3_600_000).toISOString();
     const asked = { until, reason: "Advertising." };

@@ -33,7 +33,7 @@ const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
   },
 );
 
-describe("the hours of a building", () => {
+describe("service hours", () => {
   const report = async (): Promise<Body> => {
     const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
     const { body } = await rest.ok(201, rest.as(resident).post("/tickets", sent));
@@ -58,7 +58,7 @@ describe("the hours of a building", () => {
     await rest.renew(admin, resident, manager);
   };
 
-  it("may be others on Saturdays and none on holidays, and open tickets follow every change", async () => {
+  it("changing holidays, weekly hours, closed days or targets recalculates the due time of open tickets", async () => {
     const { id, dueAt } = await report();
     expect(dueAt).toMatch(/^2027-03-26T08/);
     const { body: service } = await rest.ok(
@@ -99,7 +99,7 @@ describe("the hours of a building", () => {
     });
   });
 
-  it("of the building itself count where the desk has set none", async () => {
+  it("the building's business hours apply if no service hours are set", async () => {
     await rest.ok(
       200,
       updateServiceHours({ holidays: null, week: null, days: [], targets: null }),
@@ -114,7 +114,7 @@ describe("the hours of a building", () => {
     await becomesDue(id, "2027-03-25T18");
   });
 
-  it("are refused where they make no sense", async () => {
+  it("rejects overlapping hours, and an unknown holiday country or region", async () => {
     const tuesday = (from: string, to: string) => ({ days: [2], from, to });
     expect(
       await updateServiceHours({
@@ -136,7 +136,7 @@ describe("the hours of a building", () => {
     });
   });
 
-  it("decide when what stays late is told to the next level, and what is done in time to nobody", async () => {
+  it("an overdue ticket escalates to the next level after the set service hours, but a resolved ticket doesn't", async () => {
     const businessHours = { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" };
     await rest.ok(
       200,

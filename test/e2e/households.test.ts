@@ -26,8 +26,8 @@ const listPeople = async (query = ""): Promise<Body> =>
 const toUnitNames = ({ items }: Body): string[] =>
   items.map(({ unitName }: Body) => unitName);
 
-describe("the units of a building with their people", () => {
-  it("come in the order of their numbers, page by page", async () => {
+describe("list of units with their people", () => {
+  it("sorts units by natural number order, with pagination", async () => {
     const first = await listPeople("limit=3");
     expect(toUnitNames(first)).toEqual(["A1", "W 1", "W 2"]);
     const second = await listPeople(`limit=3&cursor=${first.nextCursor}`);
@@ -40,11 +40,14 @@ describe("the units of a building with their people", () => {
     ["JÜRGEN", ["W 10"]],
     ["roth@", ["W 10"]],
     ["zoe", ["A1"]],
-  ])("are found by %s", async (q, names) => {
-    expect(toUnitNames(await listPeople(`q=${encodeURIComponent(q)}`))).toEqual(names);
-  });
+  ])(
+    "the search for %s finds the units with a matching unit name, person or e-mail address",
+    async (q, names) => {
+      expect(toUnitNames(await listPeople(`q=${encodeURIComponent(q)}`))).toEqual(names);
+    },
+  );
 
-  it("tell who has joined, and nobody who has moved out is invited", async () => {
+  it("shows each person's invitation status with totals, and a bulk invitation skips people who moved out", async () => {
     const totals = {
       units: 5,
       claims: 0,

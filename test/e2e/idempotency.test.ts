@@ -15,7 +15,7 @@ const { world, rest, admin, manager, resident, buildingId, unitId } = await setU
   },
 );
 
-describe("a POST with an Idempotency-Key", () => {
+describe("POST with an Idempotency-Key", () => {
   const database = (name: string) => world.client.db(`${world.env.DB_PREFIX}_${name}`);
   const ticket = (title = "Leaking tap") => ({
     unitId,
@@ -34,7 +34,7 @@ describe("a POST with an Idempotency-Key", () => {
       body: JSON.stringify(body),
     });
 
-  it("gets the same bytes again, says so, and does nothing twice", async () => {
+  it("a repeated request gets the identical response, marked as replayed, and has no second effect", async () => {
     const first = await postWithKey(resident, "/tickets", "k-same", ticket());
     const again = await postWithKey(resident, "/tickets", "k-same", ticket());
     expect([first.status, again.status]).toEqual([201, 201]);
@@ -51,7 +51,7 @@ describe("a POST with an Idempotency-Key", () => {
     ).toBe(1);
   });
 
-  it("the order of the body's fields does not matter; another body is refused with 422", async () => {
+  it("replays a body with reordered fields, but rejects a different body with 422", async () => {
     const reordered = Object.fromEntries(Object.entries(ticket()).reverse());
     expect(
       (await postWithKey(resident, "/tickets", "k-same", reordered)).headers.get(
@@ -68,7 +68,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(await other.json()).toMatchObject({ code: "IDEMPOTENCY_KEY_REUSED" });
   });
 
-  it("belongs to its caller and its action", async () => {
+  it("the same key is independent for another user or another route", async () => {
     expect(
       (await postWithKey(manager, "/tickets", "k-same", ticket())).headers.get(
         "idempotency-replayed",
@@ -81,7 +81,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect([unit.status, unit.headers.get("idempotency-replayed")]).toEqual([201, null]);
   });
 
-  it("runs once when ten come at the same time: the others wait their turn with 409 or get the stored answer", async () => {
+  it("ten concurrent requests run the command once, and the others get 409 or the stored response", async () => {
     const body = ticket("Ten at once");
     const answers = await Promise.all(
       Array.from({ length: 10 }, () => postWithKey(resident, "/tickets", "k-ten", body)),
@@ -101,7 +101,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect((await postWithKey(resident, "/tickets", "k-ten", body)).status).toBe(201);
   });
 
-  it("a refused command is not remembered: the key may be used again", async () => {
+  it("the key of a rejected request can be used again", async () => {
     const path = `/units/${unitId}/codes`;
     expect(
       (await postWithKey(resident, path, "k-refused", {})).status,
@@ -113,7 +113,7 @@ describe("a POST with an Idempotency-Key", () => {
     ).toBe(201);
   });
 
-  it("every keyed POST answers its repeat like its first", async () => {
+  it("commands of several services replay their first status and body", async () => {
     const { body } = await rest.as(resident).get("/tickets");
     const id = body.items[0].id;
     const commands: [Person, string, object][] = [
@@ -154,7 +154,7 @@ describe("a POST with an Idempotency-Key", () => {
   const loadStoredResponses = (service: string) =>
     database(service).collection<ResponseDoc>("idempotency").find().toArray();
 
-  it("makes one access code, which is neither kept nor shown again", async () => {
+  it("an access code is created once, and is neither stored with the response nor replayed", async () => {
     const before = await countCodes();
     const make = (body = {}) =>
       postWithKey(manager, `/units/${unitId}/codes`, "k-secret", body);
@@ -171,7 +171,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(JSON.stringify(await loadStoredResponses("residency"))).not.toContain(code);
   });
 
-  it("gives the address of a calendar feed again, and keeps it only encrypted", async () => {
+  it("a calendar feed's URL is replayed, but not stored in plain text", async () => {
     const make = async () => {
       const answer = await postWithKey(resident, "/calendar-feeds", "k-feed", {});
       return { status: answer.status, text: await answer.text() };
@@ -185,7 +185,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(JSON.stringify(kept)).not.toContain(token as string);
   });
 
-  it("prints one sheet of codes", async () => {
+  it("a sheet of access codes is generated once, and a repeat gets 409", async () => {
     const before = await countCodes();
     const print = () =>
       postWithKey(manager, `/buildings/${buildingId}/code-sheet`, "k-sheet", {
@@ -196,7 +196,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(await countCodes()).toBe(before + 1);
   });
 
-  it("makes one secret of a second factor, and keeps nothing that depends on the password", async () => {
+  it("a second factor's secret is neither stored nor replayed, and the password doesn't affect the comparison", async () => {
     const begin = (currentPassword: string) =>
       postWithKey(resident, "/users/me/second-factor", "k-factor", { currentPassword });
     const { secret } = (await (await begin(resident.password)).json()) as {
@@ -208,7 +208,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(JSON.stringify(await loadStoredResponses("iam"))).not.toContain(secret);
   });
 
-  it("also a command that writes nothing is done once", async () => {
+  it("a command that writes nothing is also replayed", async () => {
     const question = { buildingId, question: "Who has the key of the attic?" };
     const first = await postWithKey(resident, "/ai/questions", "k-question", question);
     const again = await postWithKey(resident, "/ai/questions", "k-question", question);
@@ -219,7 +219,7 @@ describe("a POST with an Idempotency-Key", () => {
     expect(await again.text()).toBe(await first.text());
   });
 
-  it("whose answer named somebody who has left is not done again", async () => {
+  it("a repeat gets 409 if the stored response was erased because it named a deleted user", async () => {
     const guest = await rest.newPerson(admin, "Guest");
     const grant = () =>
       postWithKey(admin, `/users/${guest.id}/roles`, "k-left", {
@@ -236,7 +236,7 @@ describe("a POST with an Idempotency-Key", () => {
     ]);
   });
 
-  it("a malformed key is 422, and answers go after a day", async () => {
+  it("a malformed key gets 422, and stored responses expire after a day", async () => {
     for (const key of ["has space", "x".repeat(201)])
       expect((await postWithKey(resident, "/tickets", key, ticket())).status).toBe(422);
     const indexes = await database("tickets")

@@ -25,7 +25,7 @@ const { house, rest, receiver } = await setUp(async (defer) => {
   return { house, rest, receiver };
 });
 
-describe("other programs", () => {
+describe("integrations", () => {
   const report = async (title = newId()): Promise<Body> => {
     const ticket = {
       unitId: house.unitId,
@@ -64,8 +64,8 @@ describe("other programs", () => {
       return items.find(wanted);
     }, "the delivery in the log");
 
-  describe("by a webhook", () => {
-    it("get the events that they have asked for, signed, and show the secret once", async () => {
+  describe("webhooks", () => {
+    it("an endpoint receives signed events of its subscribed types, and its secret is shown only once", async () => {
       const { id, secret } = await createEndpoint();
       const { id: ticketId } = await report();
       const { headers, body } = await waitForWebhook(ticketId);
@@ -83,7 +83,7 @@ describe("other programs", () => {
       await rest.ok(204, house.as("managerA").delete(`/webhook-endpoints/${id}`));
     });
 
-    it("go on with the old secret while a new one is taken over", async () => {
+    it("after a secret rotation, deliveries can be verified with both the old and the new secret", async () => {
       const { id, secret } = await createEndpoint();
       const { body: next } = await rest.ok(
         200,
@@ -99,7 +99,7 @@ describe("other programs", () => {
       await rest.ok(204, house.as("managerA").delete(`/webhook-endpoints/${id}`));
     });
 
-    it("are tried again after a failure; a manager sends it at once, under the same id", async () => {
+    it("a failed delivery waits for a retry, and a manager can resend it immediately with the same id", async () => {
       receiver.status = 500;
       const { id } = await createEndpoint();
       const { id: ticketId } = await report();
@@ -117,7 +117,7 @@ describe("other programs", () => {
       await rest.ok(204, house.as("managerA").delete(`/webhook-endpoints/${id}`));
     });
 
-    it("are told nothing more once they have answered 410, until somebody switches them on", async () => {
+    it("an endpoint that responds 410 is disabled, its owner is notified, and it can be enabled again", async () => {
       receiver.status = 410;
       const { id } = await createEndpoint();
       await report();
@@ -145,7 +145,7 @@ describe("other programs", () => {
       await rest.ok(204, house.as("managerA").delete(`/webhook-endpoints/${id}`));
     });
 
-    it("end with the rights of who has set them up", async () => {
+    it("an endpoint is disabled when its creator loses the manager role", async () => {
       const deputy = await house.another("managerA");
       const { id } = await createEndpoint(rest.as(deputy));
       const role = `/users/${deputy.id}/roles/manager?buildingId=${house.buildingId}`;
@@ -156,7 +156,7 @@ describe("other programs", () => {
     });
   });
 
-  describe("by an API key", () => {
+  describe("API keys", () => {
     const createKey = async (
       scopes: string[],
       as = house.as("managerA"),
@@ -172,7 +172,7 @@ describe("other programs", () => {
         )
       ).body;
 
-    it("do what its scopes allow, in its buildings, and nothing else", async () => {
+    it("a key can do only what its scopes allow, and only in its buildings", async () => {
       const { key } = await createKey(["tickets:read"]);
       const program = rest.as({ token: key });
       const { id } = await report();
@@ -193,7 +193,7 @@ describe("other programs", () => {
       expect((await program.get(`/tickets?buildingId=${foreign.id}`)).status).toBe(404);
     });
 
-    it("of an administrator are no administrators", async () => {
+    it("a key created by an administrator has no administrator rights", async () => {
       const { key } = await createKey(["buildings:write"], house.as("admin"));
       const made = {
         name: "Elm",
@@ -206,7 +206,7 @@ describe("other programs", () => {
       );
     });
 
-    it("are nobody from the moment when it is revoked; a guessed secret is none", async () => {
+    it("a revoked key gets 401 immediately, as does a key with a wrong secret", async () => {
       const { id, key } = await createKey(["tickets:read"]);
       const program = rest.as({ token: key });
       await rest.ok(200, program.get("/tickets"));

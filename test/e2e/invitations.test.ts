@@ -11,8 +11,8 @@ const path = (rest: string): string => `/buildings/${home.buildingId}/${rest}`;
 const accept = (token: string, more: object = {}) =>
   rest.post("/auth/accept-invitation", { token, ...more });
 
-describe("the list of contacts", () => {
-  it("offers the flat to who has verified the address, before and after the list was made", async () => {
+describe("contact list", () => {
+  it("a user with a listed e-mail address is offered the unit, whether they registered before or after", async () => {
     const unitId = await newUnit("Offer 1");
     const early = await rest.newPerson(admin, "Early");
     const entry = (email: string) =>
@@ -43,7 +43,7 @@ describe("the list of contacts", () => {
     }
   });
 
-  it("is the manager's: entries are read, changed and withdrawn, by nobody else", async () => {
+  it("a manager can read, update and delete a contact, which other users can't read", async () => {
     const unitId = await newUnit("List 1");
     const made = await rest.ok(
       201,
@@ -86,7 +86,7 @@ describe("the list of contacts", () => {
   });
 });
 
-describe("an invitation", () => {
+describe("resident invitations", () => {
   const invited = async (
     email: string,
     unit: string,
@@ -99,7 +99,7 @@ describe("an invitation", () => {
     return { unitId, contact };
   };
 
-  it("ends in an account with the flat, and works once", async () => {
+  it("accepting creates an account with a verified residency, and the link can't be reused", async () => {
     const { unitId } = await invited("ida@example.com", "Invite 1");
     const token = await inviteTokenOf("ida@example.com");
     expect((await rest.post("/auth/show-invitation", { token })).body).toMatchObject({
@@ -143,7 +143,7 @@ describe("an invitation", () => {
     expect((await accept(token)).body.code).toBe("INVITATION_INVALID");
   });
 
-  it("gives nothing to a stranger who registered with the address before its owner", async () => {
+  it("accepting gives no access to a stranger who registered earlier with the invited address", async () => {
     const stranger = {
       email: "jon@example.com",
       password: "a long password of a stranger",
@@ -159,7 +159,7 @@ describe("an invitation", () => {
     await rest.login(email, owner.password);
   });
 
-  it("gets the same refusal whether it is withdrawn, expired or forged", async () => {
+  it("withdrawn, expired and forged invitations all get the same error", async () => {
     const { contact } = await invited("kim@example.com", "Invite 3");
     await invited("leo@example.com", "Invite 4");
     const [kim, leo] = [
@@ -178,7 +178,7 @@ describe("an invitation", () => {
     }
   });
 
-  it("is sent again once a day, and the link of the first e-mail works then", async () => {
+  it("an invitation can be resent once a day, and the first e-mail's link stays valid", async () => {
     const { contact } = await invited("mia@example.com", "Invite 5");
     const token = await inviteTokenOf("mia@example.com");
     const again = () => manager().post(`/contacts/${contact.body.id}/invite`);
@@ -194,7 +194,7 @@ describe("an invitation", () => {
     expect((await again()).body.code).toBe("CONTACT_CLAIMED");
   });
 
-  it("goes to a whole list, once to each; its secret is in no event", async () => {
+  it("a bulk invitation invites each contact once, and no event contains the token or address", async () => {
     const unitId = await newUnit("Invite all");
     const rows = Array.from({ length: 5 }, (_, n) => ({
       unit: "Invite all",
@@ -223,7 +223,7 @@ describe("an invitation", () => {
   });
 });
 
-it("staff are invited by e-mail, with the same answer whether they have an account or not", async () => {
+it("a manager invites staff by e-mail, and the response doesn't reveal whether they have an account", async () => {
   const bob = await rest.newPerson(admin, "Bob");
   for (const email of [bob.email, "cleo@example.com"]) {
     const { status, body } = await manager().post(path("staff-invitations"), {

@@ -28,7 +28,7 @@ const {
 } = await setUpInvoicing();
 
 describe("invoices", () => {
-  it("come by themselves when a booking is paid: issued, paid, as PDF and XML, by e-mail with a link", async () => {
+  it("paying a booking creates a paid invoice, available as PDF and XML and linked in an e-mail", async () => {
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);
     const journal = await rest
@@ -74,7 +74,7 @@ describe("invoices", () => {
     expect((await download(`${rest.url}${pathname}${search}x`)).status).toBe(404);
   });
 
-  it("are taken back by credit notes when the money goes back, and kept when the payer's account is gone", async () => {
+  it("a refund creates a credit note, and an invoice is kept after its payer's account is deleted", async () => {
     const booking = await paidBooking(ann);
     const { id, payerId } = await invoiceOf(ann, booking.id);
     expect(payerId).toBe(ann.id);
@@ -117,7 +117,7 @@ describe("invoices", () => {
     });
   });
 
-  it("are seen by their payer and the managers of the building, by nobody else", async () => {
+  it("only the payer, the building's managers and administrators can see an invoice", async () => {
     const { id } = await issue((await draft()).id);
     const stan = await newStaff(rest, admin, "Stan", buildingId);
     for (const path of [
@@ -139,7 +139,7 @@ describe("invoices", () => {
     for (const person of [bob, manager]) expect((await pay(person)).status).toBe(404);
   });
 
-  it("are drafts without a number until they are issued, and frozen from then on", async () => {
+  it("a draft gets its number when issued, can't be issued twice, and can be discarded", async () => {
     const written = await draft();
     expect(written).toMatchObject({
       status: "draft",
@@ -163,7 +163,7 @@ describe("invoices", () => {
     expect(thrown.body).toMatchObject({ status: "void", number: null });
   });
 
-  it("are paid by card: the payer is charged what is left, and the invoice is paid", async () => {
+  it("a card payment charges the amount left after credit notes, and marks the invoice as paid", async () => {
     const { id } = await issue((await draft()).id);
     const credited = await rest
       .as(manager)
@@ -187,7 +187,7 @@ describe("invoices", () => {
     });
   });
 
-  it("end a card payment when they are paid in another way, and charge a new one what is left", async () => {
+  it("recording a cash payment cancels an open card payment, and a new one charges only the remainder", async () => {
     const { id } = await issue((await draft()).id);
     const pay = async (): Promise<Body> =>
       (await rest.ok(200, rest.as(ann).post(`/invoices/${id}/pay`))).body;
@@ -207,7 +207,7 @@ describe("invoices", () => {
     expect(await pay()).toMatchObject({ amount: 1_500, status: "initiated" });
   });
 
-  it("are never credited above what is left: 409, which tells the rest", async () => {
+  it("a credit note above the remaining amount gets 409, with that amount in the message", async () => {
     const { id } = await issue((await draft()).id);
     const credit = (amount: number) =>
       rest.as(manager).post(`/invoices/${id}/credit-notes`, { amount, reason: "Error" });
@@ -225,7 +225,7 @@ describe("invoices", () => {
     });
   });
 
-  it("refuse invalid lines and settings, and say why", async () => {
+  it("rejects invalid invoices and billing settings with specific error codes", async () => {
     const write = (body: object) =>
       rest.as(manager).post("/invoices", { buildingId, payerId: ann.id, ...body });
     const lines = [{ text: "Key", unitPrice: 100 }];
@@ -256,7 +256,7 @@ describe("invoices", () => {
     });
   });
 
-  it("become overdue by themselves, and their payers are reminded where the building wants it", async () => {
+  it("an unpaid invoice becomes overdue automatically, and its payer gets a reminder with the configured fee", async () => {
     await rest.ok(
       200,
       rest.as(manager).patch(`/buildings/${buildingId}/billing`, {

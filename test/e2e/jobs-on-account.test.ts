@@ -82,8 +82,8 @@ async function importDebit(amount: number, text: string, iban?: string): Promise
   await rest.settled();
 }
 
-describe("a job on account", () => {
-  it("is booked at once and for good, without payment or commission, and everybody is told", async () => {
+describe("jobs on account", () => {
+  it("the job is booked without payment or commission, notifies those involved, and cancelling voids its bill", async () => {
     const { id: unitId } = (await read(`${building}/units`)).items[0];
     const asked = {
       unitId,
@@ -123,13 +123,13 @@ describe("a job on account", () => {
     expect(cancelled.body).not.toContain("400");
   });
 
-  it("is for managers only", async () => {
+  it("only a manager can accept an offer on account", async () => {
     expect(await code(acceptOfferOnAccount(olga, 100))).toBe(
       "403 ON_ACCOUNT_MANAGERS_ONLY",
     );
   });
 
-  it("is settled by hand only once the statements can contain its payment", async () => {
+  it("a bill can be settled manually only after bank statements show enough outgoing money", async () => {
     const moved = await trackBalances();
     const jobId = await order(9_000);
     await complete(jobId);
@@ -143,7 +143,7 @@ describe("a job on account", () => {
     expect(await moved()).toEqual({ outgoing: 9_000, bank: -9_000 });
   });
 
-  it("costs outgoing money when it is done, and no more when the bank shows its payment", async () => {
+  it("the cost is booked on completion, and not again when a bank statement shows the payment", async () => {
     const moved = await trackBalances();
     const jobId = await order(40_000);
     await complete(jobId);
@@ -166,7 +166,7 @@ describe("a job on account", () => {
     expect(await moved()).toEqual({ outgoing: 80_000, bank: -80_000 });
   });
 
-  it("is settled by a payment in advance to the provider's account, which pays one job only", async () => {
+  it("an advance payment to the tradesperson's bank account settles only one of two equal jobs", async () => {
     await market.ok(
       200,
       rest.as(pat).call("PUT", "/payout-account", { holder: "Pat", iban: BOB }),
@@ -178,7 +178,7 @@ describe("a job on account", () => {
     expect(await moved()).toEqual({ outgoing: 14_000, payable: -7_000, bank: -7_000 });
   });
 
-  it("costs nothing after a dispute that the building wins", async () => {
+  it("the cost is reversed when the building wins a dispute", async () => {
     const moved = await trackBalances();
     const jobId = await order(3_000);
     await complete(jobId);

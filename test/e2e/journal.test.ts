@@ -41,8 +41,8 @@ async function issueInvoice(line: object = {}): Promise<Body> {
 const payCash = ({ id }: Body, day: string) =>
   post(201, `/invoices/${id}/receipts`, { way: "cash", day, amount: 1_000 });
 
-describe("the journal", () => {
-  it("keeps the document of each entry, and names payer, flat and the firm's accounts", async () => {
+describe("bookkeeping journal", () => {
+  it("each exported line names its document, payer, flat and configured account number", async () => {
     const plan = await post(201, `${building}/charge-plans`, {
       name: "House fee",
       basis: "unit",
@@ -72,7 +72,7 @@ describe("the journal", () => {
     expect(rows.find(({ account }) => account === "tax")?.accountNumber).toBe("3806");
   });
 
-  it("has money on the day on which it moved, and a closed month stays as it was", async () => {
+  it("payments are dated when the money moved, and later changes don't alter a closed month", async () => {
     const invoice = await issueInvoice();
     await payCash(invoice, "2025-01-31");
     const file = Buffer.from("Datum;Name;Text;Betrag\n30.01.2025;Carl;Thanks;7,00");
@@ -126,7 +126,7 @@ describe("the journal", () => {
     ]);
   });
 
-  it("is closed forwards only, and only for days that have ended", async () => {
+  it("rejects closing a period that is already closed or has not ended yet", async () => {
     const close = async (status: number, until: string) =>
       post(status, `${building}/periods`, { until });
     expect((await close(409, "2025-01-31")).code).toBe("PERIOD_CLOSED");
@@ -138,7 +138,7 @@ describe("the journal", () => {
     ]);
   });
 
-  it("refuses an account number for something that is no account", async () => {
+  it("rejects an account number for an unknown ledger account", async () => {
     const accountNumbers = { "Bank account": "1800" };
     await rest.ok(422, manager.patch(`${building}/billing`, { accountNumbers }));
     const connected = { accountNumbers: { "provider_clearing:connected": "1461" } };

@@ -19,20 +19,20 @@ const { world, broker, rest, admin, journey } = await setUp(async (defer) => {
   return { world, broker, rest, admin, journey };
 });
 
-describe("one ticket on its way through the house", () => {
+describe("life of a ticket, end to end", () => {
   it("a person registers, verifies the e-mail address with the mailed token, and logs in", () =>
     journey.register());
 
-  it("a manager gives out a code, and the resident claims the unit with it", () =>
+  it("a manager creates an access code, and the resident claims the unit with it", () =>
     journey.claim());
 
-  it("the ticket is there at once, and soon its notifications, search hit, AI triage and event history", () =>
+  it("a reported ticket is readable immediately, followed by notifications, search hit, AI triage and events", () =>
     journey.report());
 
-  it("search forgives beginnings of words and typing errors, escapes, and shows nobody what is not theirs", () =>
+  it("search matches prefixes and typos, escapes HTML, and hides the ticket from unauthorized users", () =>
     journey.search());
 
-  it("an operator sees what goes by itself, and what another setting would delete", async () => {
+  it("an operator can see what retention deletes, and preview the effect of another retention setting", async () => {
     const ask = async (query = ""): Promise<RetentionReport[]> => {
       const { body } = await rest.ok(200, rest.as(admin).get(`/ops/retention${query}`));
       expect(body.unavailable).toEqual([]);
@@ -56,10 +56,10 @@ describe("one ticket on its way through the house", () => {
     });
   });
 
-  it("the ticket goes its steps: assigned, worked on, resolved, closed, and an illegal step names the legal ones", () =>
+  it("the ticket is assigned, worked on, resolved and closed, and an illegal transition lists the legal ones", () =>
     journey.work());
 
-  it("years later only what a contract names has gone: no invoice, no ledger, no audit, nothing that waits", async () => {
+  it("years later, only collections with a declared retention have expired, and no invoice, ledger or audit data", async () => {
     await broker.stop();
     const all = await goneWithYears(world.client, world.env.DB_PREFIX, {
       "billing/dead_letters": { status: "open" },

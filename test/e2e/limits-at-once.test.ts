@@ -66,8 +66,8 @@ async function expectLimit({ send, stored, filter, most, code, unique }: LimitCa
   await expectOneWinner(send, code);
 }
 
-describe("simultaneous requests don't pass the limit of", () => {
-  it("calendar feeds", () =>
+describe("limits under concurrent requests", () => {
+  it("a user can't exceed 20 calendar feeds", () =>
     expectLimit({
       send: () => rest.as(ann).post("/calendar-feeds"),
       stored: ["booking", "feeds"],
@@ -77,7 +77,7 @@ describe("simultaneous requests don't pass the limit of", () => {
       unique: () => ({ tokenHash: newId() }),
     }));
 
-  it("unused files", () =>
+  it("a user can't exceed 50 unattached files", () =>
     expectLimit({
       send: () => upload("/files?name=a.png"),
       stored: ["community", "content_files"],
@@ -86,7 +86,7 @@ describe("simultaneous requests don't pass the limit of", () => {
       code: "TOO_MANY_FILES",
     }));
 
-  it("a ticket's attachments", async () => {
+  it("a ticket can't exceed 20 attachments", async () => {
     const ticket = { unitId, category: "other", title: "Tap", description: "It drips." };
     const ticketId = await created(rest.as(ann).post("/tickets", ticket));
     await expectLimit({
@@ -98,7 +98,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     });
   });
 
-  it("a building's documents", () =>
+  it("a building can't exceed 500 documents", () =>
     expectLimit({
       send: () =>
         upload(
@@ -111,7 +111,7 @@ describe("simultaneous requests don't pass the limit of", () => {
       code: "BUILDING_DOCUMENTS_FULL",
     }));
 
-  it("a provider's documents", () =>
+  it("a provider can't exceed 20 documents", () =>
     expectLimit({
       send: () => upload(`/providers/${providerId}/documents?kind=insurance`),
       stored: ["marketplace", "documents"],
@@ -120,7 +120,7 @@ describe("simultaneous requests don't pass the limit of", () => {
       code: "DOCUMENTS_TOO_MANY",
     }));
 
-  it("a listing's photos, and a provider's listings", async () => {
+  it("a listing can't exceed 10 photos, and a provider can't exceed 50 listings", async () => {
     const list = () => rest.as(ann).post("/listings", WINDOWS);
     const listingId = await created(list());
     await expectLimit({
@@ -139,7 +139,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     });
   });
 
-  it("passkeys", async () => {
+  it("a user can't exceed 20 passkeys", async () => {
     const as = rest.as(ann);
     const credentials = await runConcurrently(async () => {
       const asked = { currentPassword: ann.password };
@@ -157,7 +157,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     });
   });
 
-  it("claims that nobody has confirmed", async () => {
+  it("a user can't exceed five unverified residency claims", async () => {
     const as = rest.as(await rest.newPerson(admin, "Newcomer"));
     const units = `/buildings/${buildingId}/units`;
     const unitIds = await runConcurrently(
@@ -169,7 +169,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     await expectOneWinner(claim, "TOO_MANY_CLAIMS");
   });
 
-  it("one time as deputy at a time", () => {
+  it("a user can't be named deputy twice for the same period", () => {
     const [from, to] = [1, 8].map((days) => new Date(clock().getTime() + days * DAY_MS));
     const holiday = { userId: ann.id, buildingIds: [buildingId], from, to };
     return expectOneWinner(
@@ -178,7 +178,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     );
   });
 
-  it("push subscriptions, of which the newest stay", async () => {
+  it("a user keeps at most 10 push subscriptions", async () => {
     // The example keys of RFC 8291.
     const keys = {
       p256dh:
@@ -197,7 +197,7 @@ describe("simultaneous requests don't pass the limit of", () => {
     expect((await as.get("/push-subscriptions")).body.items).toHaveLength(10);
   });
 
-  it("open streams", async () => {
+  it("a user can't open more than 10 event streams", async () => {
     const stop = new AbortController();
     const options = {
       headers: { authorization: `Bearer ${ann.token}` },

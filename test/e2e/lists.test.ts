@@ -16,13 +16,13 @@ const { rest, admin, manager, resident, unitId, buildingId } = await setUp(
   },
 );
 
-describe("many at once", () => {
+describe("pagination and concurrent changes", () => {
   const report = async (title: string): Promise<string> => {
     const sent = { unitId, category: "other", title, description: "It drips." };
     return (await rest.ok(201, rest.as(resident).post("/tickets", sent))).body.id;
   };
 
-  it("a list that is read page by page shows each thing once, newest first, while others arrive", async () => {
+  it("pagination returns each ticket once, newest first, while new tickets arrive", async () => {
     const before: string[] = [];
     for (let n = 0; n < 9; n++) before.unshift(await report(`Tap ${n}`));
     const seen: string[] = [];
@@ -50,13 +50,13 @@ describe("many at once", () => {
     "cursor=AAAA",
     "cursor=",
     "page=2",
-  ])("a page asked for by %s is 422", async (query) => {
+  ])("returns 422 for the pagination query %s", async (query) => {
     const { status, body } = await rest.as(resident).get(`/tickets?${query}`);
     expect(status).toBe(422);
     expect(body.code).toMatch(/^[A-Z_]+$/);
   });
 
-  describe("of an app that keeps a copy", () => {
+  describe("syncing with updatedSince", () => {
     type Item = {
       id: string;
       title?: string | null;
@@ -76,7 +76,7 @@ describe("many at once", () => {
       }
     };
 
-    it("posts come in the order of their changes, each once, removed ones as placeholders", async () => {
+    it("returns each changed post once in order of change, with placeholders for removed posts", async () => {
       const as = rest.as(resident);
       const write = async (title: string): Promise<string> =>
         (
@@ -111,7 +111,7 @@ describe("many at once", () => {
       expect((await as.get(`/notifications?cursor=${nextCursor}`)).status).toBe(422);
     });
 
-    it("notifications that were read on another device, residencies and bookings come too", async () => {
+    it("notifications, residencies and bookings support updatedSince, and reading a notification is a change", async () => {
       const [notification] = (await rest.as(resident).get("/notifications?limit=1")).body
         .items;
       const { body: read } = await rest.ok(
@@ -133,7 +133,7 @@ describe("many at once", () => {
     });
   });
 
-  it("of two managers who decide one claim at once, one does; the other is told how it stands", async () => {
+  it("when two managers decide one claim concurrently, one succeeds and the other gets 409", async () => {
     const second = await rest.newPerson(admin, "second-manager");
     await rest.ok(
       200,

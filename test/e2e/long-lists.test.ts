@@ -16,13 +16,13 @@ const { rest, manager, building } = await setUp(async (defer) => {
 });
 const numbers = Array.from({ length: CHUNK_SIZE + 1 }, (_, n) => n);
 
-describe("a list of more than one piece", () => {
+describe("resident list longer than one chunk", () => {
   const send = (lines: string[]) =>
     manager.post(`${building}/import`, ["unit,name", ...lines].join("\n"), {
       "content-type": "text/csv",
     });
 
-  it("is imported once, and exported whole", async () => {
+  it("imports every row once, changes nothing on a second import, and exports all rows", async () => {
     const people = numbers.map((n) => ({ unit: `W ${n}`, name: `Ann ${n}` }));
     const lines = people.map(({ unit, name }) => `${unit},${name}`);
     const added = { added: people.length, changed: 0, unchanged: 0 };
@@ -39,15 +39,15 @@ describe("a list of more than one piece", () => {
     ]);
   });
 
-  it("is refused with its first faults only", async () => {
+  it("a list with many invalid rows is rejected with only its first 100 errors", async () => {
     const { body } = await rest.ok(422, send(numbers.map(() => "a,b,c")));
     expect(body.errors).toHaveLength(100);
     expect(body.errors[0].path).toBe("line 2");
   });
 });
 
-describe("a bank statement of more than one piece", () => {
-  it("finds every payment that an earlier file had", async () => {
+describe("bank statement longer than one chunk", () => {
+  it("recognises every transfer that an earlier statement already contained", async () => {
     await rest.settled();
     await rest.ok(200, manager.patch(`${building}/billing`, { iban: IBAN }));
     const send = async (some: number[]) => {

@@ -74,8 +74,8 @@ const newKey = (by: Person, scope: string) =>
 
 const dora = await setUp(() => newPerson("Dora"));
 
-describe("the end of a deputy's time", () => {
-  it("disables the endpoints whose URL or secret they have set, and no others", async () => {
+describe("end of a deputy's term", () => {
+  it("disables only the webhook endpoints whose URL or secret the deputy has set", async () => {
     const [redirected, rotated, touched] = [
       await createEndpoint(manager),
       await createEndpoint(manager),
@@ -100,7 +100,7 @@ describe("the end of a deputy's time", () => {
     ]);
   });
 
-  it("ends their API key, which a second time does not revive", async () => {
+  it("revokes the deputy's API key, and a second term doesn't restore it", async () => {
     const end = await deputise(dora);
     const program = rest.as({ token: (await newKey(dora, "tickets:read")).key });
     await rest.ok(200, program.get("/tickets"));
@@ -110,7 +110,7 @@ describe("the end of a deputy's time", () => {
     await endAgain();
   });
 
-  it("ends their invitations, and not the manager's", async () => {
+  it("invalidates the deputy's invitations, but not the manager's", async () => {
     const end = await deputise(dora);
     const tokens = [
       await inviteStaff(dora, "friend@example.com"),
@@ -133,7 +133,7 @@ describe("the end of a deputy's time", () => {
     ]);
   });
 
-  it("revokes their codes, and not the manager's", async () => {
+  it("revokes the deputy's access codes, but not the manager's", async () => {
     const end = await deputise(dora);
     const codes = `/units/${unitId}/codes`;
     const [theirs, kept] = [await create(dora, codes), await create(manager, codes)];
@@ -147,7 +147,7 @@ describe("the end of a deputy's time", () => {
     );
   });
 
-  it("keeps their entries of the contact list, which verify nobody until a manager invites", async () => {
+  it("keeps the deputy's contact entries, but they verify no claim until a manager invites the contact", async () => {
     const end = await deputise(dora);
     const { id: flat } = await create(manager, `${house}/units`, { name: "B1" });
     const { id } = await create(dora, `/units/${flat}/contacts`, { email: dora.email });
@@ -166,7 +166,7 @@ describe("the end of a deputy's time", () => {
     );
   });
 
-  it("withdraws their scheduled announcements, and not the manager's", async () => {
+  it("withdraws the deputy's scheduled announcements, but not the manager's", async () => {
     const end = await deputise(dora);
     const notice = {
       buildingId,
@@ -185,7 +185,7 @@ describe("the end of a deputy's time", () => {
   });
 });
 
-it("nobody joins the staff by their own invitation", async () => {
+it("a deputy can neither send a staff invitation to themselves nor accept one that they sent", async () => {
   const otto = await newPerson("Otto");
   const end = await deputise(otto);
   const own = { email: otto.email, role: "staff" };
@@ -204,7 +204,7 @@ it("nobody joins the staff by their own invitation", async () => {
   await end();
 });
 
-it("a former administrator's deputies, invitations, codes and keys end", async () => {
+it("revoking an administrator's role ends the deputies, invitations, codes and API keys they created", async () => {
   const [ada, deputy] = await Promise.all([newPerson("Ada"), newPerson("Dan")]);
   await rest.ok(200, rest.as(admin).post(`/users/${ada.id}/roles`, { role: "admin" }));
   await rest.renew(ada);
@@ -224,7 +224,7 @@ it("a former administrator's deputies, invitations, codes and keys end", async (
   expect((await rest.as(ada).get("/api-keys")).body.items).toEqual([]);
 });
 
-it("the codes and invitations of a deleted account end", async () => {
+it("deleting an account revokes the access codes and invitations it created", async () => {
   const gina = await newPerson("Gina");
   await deputise(gina);
   const tokens = [
@@ -241,7 +241,7 @@ it("the codes and invitations of a deleted account end", async () => {
   });
 });
 
-it("an endpoint ends with the API key that has set it up, unless somebody has taken it over", async () => {
+it("deleting an API key disables the webhook endpoints it created, unless a manager has taken them over", async () => {
   const { id, key: token } = await newKey(manager, "webhook-endpoints:write");
   const [left, taken] = [
     await createEndpoint({ token }),
@@ -252,7 +252,7 @@ it("an endpoint ends with the API key that has set it up, unless somebody has ta
   expect(await readDisabledReasons(left, taken)).toEqual(["key_ended", null]);
 });
 
-it("an unused invitation does not bring back a resident who was removed", async () => {
+it("an unused invitation is invalid after the resident's residency is revoked", async () => {
   const ann = await newPerson("Ann");
   const token = await inviteResident(manager, ann.email);
   await rest.moveIn(ann, manager, unitId);
@@ -266,7 +266,7 @@ it("an unused invitation does not bring back a resident who was removed", async 
   );
 });
 
-it("an unused invitation does not bring back a caretaker who was appointed and dismissed", async () => {
+it("an unused staff invitation is invalid after the invitee is granted a role and loses it again", async () => {
   const sam = await newPerson("Sam");
   const token = await inviteStaff(manager, sam.email);
   await rest.ok(
@@ -287,7 +287,7 @@ it("administrators can't reset their own second factor", async () => {
   expect(body.code).toBe("OWN_SECOND_FACTOR");
 });
 
-it("the migration deletes only the stored invitations whose author is no manager", async () => {
+it("the migration deletes only the stored staff invitations whose sender is not a manager", async () => {
   const emails = ["stale@example.com", "fresh@example.com"];
   const tokens = await Promise.all(emails.map((email) => inviteStaff(manager, email)));
   await db("iam")
@@ -297,12 +297,12 @@ it("the migration deletes only the stored invitations whose author is no manager
   expect(await Promise.all(tokens.map(isInvitationValid))).toEqual([false, true]);
 });
 
-describe("an invitation to manage a building", () => {
+describe("invitations for the manager role", () => {
   const path = `${house}/staff-invitations`;
   const invite = (by: Person, email: string) =>
     rest.as(by).post(path, { email, role: "manager" });
 
-  it("is sent and withdrawn by administrators only, and outlasts a time as deputy", async () => {
+  it("only administrators can send or withdraw one, and the granted role outlasts a term as deputy", async () => {
     const mia = await newPerson("Mia");
     const end = await deputise(mia);
     await rest.ok(403, invite(manager, mia.email));
@@ -317,7 +317,7 @@ describe("an invitation to manage a building", () => {
     await rest.ok(200, rest.as(mia).get(`${house}/people`));
   });
 
-  it("ends when its sender is only a manager", async () => {
+  it("the invitation is invalid once its sender is demoted from administrator to manager", async () => {
     const ada = await newPerson("Ada");
     for (const grant of [{ role: "admin" }, { role: "manager", buildingId }])
       await rest.ok(200, rest.as(admin).post(`/users/${ada.id}/roles`, grant));
@@ -328,7 +328,7 @@ describe("an invitation to manage a building", () => {
   });
 });
 
-describe("the notifications of somebody who loses a role", () => {
+describe("notifications after losing access", () => {
   const report = (by: Person, title: string) =>
     create(by, "/tickets", { unitId, category: "other", title, description: title });
   async function readEverything(person: Person): Promise<string> {
@@ -340,7 +340,7 @@ describe("the notifications of somebody who loses a role", () => {
     return JSON.stringify(await Promise.all(answers));
   }
 
-  it("keep a dismissed caretaker's own tickets, and no others", async () => {
+  it("a dismissed caretaker keeps notifications about their own tickets, but not about others' tickets", async () => {
     const carl = await newStaff(rest, admin, "Carl-dismissed", buildingId);
     await rest.settled();
     await report(manager, "The key is under the mat");
@@ -352,7 +352,7 @@ describe("the notifications of somebody who loses a role", () => {
     expect(JSON.stringify(body)).toContain("My ladder");
   });
 
-  it("lose a series of bookings that a deputy was asked to approve", async () => {
+  it("a former deputy loses the notification about a booking series that needed approval", async () => {
     const [dora, ben] = [await newPerson("Dora-approves"), await newPerson("Ben-books")];
     await rest.moveIn(ben, manager, unitId);
     const end = await deputise(dora);
@@ -379,7 +379,7 @@ describe("the notifications of somebody who loses a role", () => {
     expect(await readEverything(dora)).not.toContain("Orangery");
   });
 
-  it("lose a document that is no longer for them", async () => {
+  it("a resident loses the notification about a document that is now restricted to managers", async () => {
     const eve = await newPerson("Eve");
     await rest.moveIn(eve, manager, unitId);
     const path = `${house}/documents?name=a.png&title=Minutes&kind=other&audience=residents&tell=true`;
@@ -393,7 +393,7 @@ describe("the notifications of somebody who loses a role", () => {
     expect(await readEverything(eve)).not.toContain("Minutes");
   });
 
-  it("say nothing of claims and managers' posts after a deputy's time, also one that ended under 1.0.0", async () => {
+  it("a former deputy loses notifications about claims and managers' posts, even if the term ended under 1.0.0", async () => {
     const [dan, claimant] = [await newPerson("Dan"), await newPerson("Zebulon")];
     const end = await deputise(dan);
     await rest.settled();
@@ -422,7 +422,7 @@ describe("the notifications of somebody who loses a role", () => {
   });
 });
 
-it("gives an API key no balances with the list of people", async () => {
+it("an API key with premises:read can list people, but not with their balances", async () => {
   const { key } = await newKey(manager, "premises:read");
   await rest.ok(200, rest.as({ token: key }).get(`${house}/people`));
   await rest.ok(403, rest.as({ token: key }).get(`${house}/people?billing=true`));

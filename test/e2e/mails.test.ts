@@ -36,7 +36,7 @@ describe("e-mails", () => {
       `the mail ${subject}`,
     );
 
-  it("about an account have the firm's name, logo and legal pages", async () => {
+  it("an account e-mail has the firm's name, logo and imprint link", async () => {
     const email = "nina@example.com";
     const person = { email, displayName: "Nina", password: "plum kettle orbit window" };
     await rest.as(manager).post("/auth/register", person);
@@ -51,7 +51,7 @@ describe("e-mails", () => {
     );
   });
 
-  it("of a building have its name, its logo and its sender, and link to what they speak of", async () => {
+  it("a building's e-mail has its sender name and resized logo, and links to the booking it is about", async () => {
     const as = rest.as(manager);
     const path = `/buildings/${buildingId}/mail-appearance`;
     expect((await as.get(path)).body).toEqual({
@@ -108,7 +108,7 @@ describe("e-mails", () => {
     expect((await as.get(path)).body).toMatchObject({ hasLogo: false, version: 3 });
   });
 
-  it("are shown at /docs/mails in each language", async () => {
+  it("/docs/mails previews the e-mails in each language, and returns 404 for an unknown locale", async () => {
     const page = async (query: string) => {
       const response = await fetch(`${rest.url}/docs/mails${query}`);
       return { status: response.status, html: await response.text() };

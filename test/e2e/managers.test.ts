@@ -12,8 +12,8 @@ const path = (rest: string): string => `/buildings/${home.buildingId}/${rest}`;
 const grant = (person: Person, role: string, buildingId = home.buildingId) =>
   rest.ok(200, rest.as(admin).post(`/users/${person.id}/roles`, { role, buildingId }));
 
-describe("the manager's staff", () => {
-  it("is appointed to a second building only by a manager of both", async () => {
+describe("managing staff", () => {
+  it("a manager of two buildings can appoint a staff member of one to the other, but not an unknown user", async () => {
     const cara = await rest.newPerson(admin, "Cara");
     const both = await rest.newPerson(admin, "Both");
     const elm = await rest.newBuilding(admin, "Elm");
@@ -31,7 +31,7 @@ describe("the manager's staff", () => {
     });
   });
 
-  it("is appointed from the people of the house, and dismissed at once", async () => {
+  it("a manager can appoint a resident as staff, and a dismissal takes effect immediately", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     const appoint = () =>
       manager().call("PUT", path(`staff/${ann.id}`), { role: "staff" });
@@ -54,7 +54,7 @@ describe("the manager's staff", () => {
     expect((await manager().delete(path(`staff/${ann.id}`))).status).toBe(404);
   });
 
-  it("excludes other managers, the manager themselves, and staff of other buildings", async () => {
+  it("a manager can't change manager roles, including their own, or list another building's staff", async () => {
     const second = await rest.newPerson(admin, "Second");
     await grant(second, "manager");
     expect((await manager().delete(path(`staff/${second.id}`))).status).toBe(404);
@@ -70,8 +70,8 @@ describe("the manager's staff", () => {
   });
 });
 
-describe("the manager's audit", () => {
-  it("has every change of buildings, units, codes, lists and roles, with who did it, and no secret", async () => {
+describe("manager's audit log", () => {
+  it("records changes to the building, units, codes and contacts with their author, and without secrets", async () => {
     const unit = await rest.ok(201, manager().post(path("units"), { name: "Audit 1" }));
     const id = unit.body.id;
     await rest.ok(200, manager().patch(`/units/${id}`, { floor: 3 }));
@@ -136,7 +136,7 @@ describe("the manager's audit", () => {
     });
   });
 
-  it("tells whether an announcement has come to everybody, and not what else people are told", async () => {
+  it("the delivery log shows only announcement deliveries, without their text", async () => {
     const post = {
       buildingId: home.buildingId,
       kind: "announcement",
@@ -157,7 +157,7 @@ describe("the manager's audit", () => {
   });
 });
 
-describe("a deputy", () => {
+describe("deputies", () => {
   const inDays = (days: number): string =>
     new Date(clock().getTime() + days * DAY_MS).toISOString();
   const waitForNotification = (person: Person, template: string) =>
@@ -171,7 +171,7 @@ describe("a deputy", () => {
   const manages = async (person: Person, buildingId: string): Promise<boolean> =>
     (await rest.as(person).get(`/buildings/${buildingId}/staff`)).status === 200;
 
-  it("has the manager's permissions and notifications from the first day to the last, and keeps other roles", async () => {
+  it("a deputy has a manager's rights and notifications only during the term, and keeps their other roles", async () => {
     const fir = await rest.newBuilding(admin, "Fir");
     await grant(home.manager, "manager", fir.buildingId);
     const dora = await rest.newPerson(admin, "Deputy");
@@ -231,7 +231,7 @@ describe("a deputy", () => {
     ]);
   });
 
-  it("stays for a second holiday that begins when the first one ends", async () => {
+  it("a deputy keeps the role when a second term begins exactly as the first ends", async () => {
     const gil = await rest.newPerson(admin, "Gil");
     const between = inDays(1);
     const name = (from: string, to: string) =>
@@ -252,7 +252,7 @@ describe("a deputy", () => {
     await rest.whenSettled(() => manages(gil, home.buildingId), "the second holiday");
   });
 
-  it("goes when the manager is back early, and stays if appointed for good", async () => {
+  it("ending a term early removes the deputy's rights, unless they were made a permanent manager", async () => {
     const [eve, finn] = [
       await rest.newPerson(admin, "Eve"),
       await rest.newPerson(admin, "Finn"),

@@ -57,14 +57,14 @@ const { world, till, market, nodes, olga, pat, listing } = await setUp(async (de
   return { world, till, market, nodes, olga, pat, listing };
 });
 
-describe("many at once", () => {
+describe("concurrent marketplace requests", () => {
   const collection = (service: string, name: string) =>
     world.client.db(`${world.env.DB_PREFIX}_${service}`).collection<Body>(name);
   /** Returns a client for the person. Consecutive indexes use different nodes. */
   const viaNode = (index: number, person: Person): Rest =>
     (nodes[index % nodes.length] as Rest).as(person);
 
-  it("200 accepts over the same hours of one provider give one job; nobody else is charged", async () => {
+  it("200 concurrent acceptances of the same hours create one job and one payment", async () => {
     const { id } = await market.offered(olga, pat, listing, workTime(clock(), 48));
     const ids = await market.copies(world, id, 200);
     const answers = await Promise.all(
@@ -89,7 +89,7 @@ describe("many at once", () => {
     ).toBe(1);
   });
 
-  it("random steps of both sides leave no job without payment, no payment without job or refund, no hour twice", async () => {
+  it("random concurrent actions leave no unpaid job, no payment without a job or refund, and no double booking", async () => {
     const hours = Array.from({ length: 4 }, (_, index) =>
       workTime(clock(), 96 + index, 2),
     );

@@ -44,7 +44,7 @@ const { world, rest, market, admin, manager, buildingId, unitId } = await setUp(
   },
 );
 
-describe("who leaves", () => {
+describe("quotes and jobs of departing users", () => {
   const taken = { hours: 24 };
   const time = () => {
     taken.hours += 24;
@@ -141,7 +141,7 @@ describe("who leaves", () => {
     completed: "accepted completed",
   };
 
-  it("as a customer who moves out, then deletes the account, leaves nothing open and no name behind", async () => {
+  it("a customer's move-out ends and refunds unstarted deals, and account deletion then erases their data", async () => {
     const [olga, pat] = [
       await rest.newPerson(admin, "Olga"),
       await rest.newPerson(admin, "Pat"),
@@ -170,7 +170,7 @@ describe("who leaves", () => {
     expect((await market.job(pat, dealsByState.delivered.jobId)).contact).toBeNull();
   });
 
-  it("as a customer who deletes the account at once, ends what has not begun, and only that", async () => {
+  it("a customer's account deletion ends and refunds only the deals whose work has not begun", async () => {
     const [eve, jim] = [
       await rest.newPerson(admin, "Eve"),
       await rest.newPerson(admin, "Jim"),
@@ -189,7 +189,7 @@ describe("who leaves", () => {
     expect(await refunded()).toBe(1_000);
   });
 
-  it("as a provider who deletes the account gives back what has not begun; a manager decides about the rest", async () => {
+  it("a provider's account deletion refunds unstarted jobs, and leaves jobs in progress to a manager's decision", async () => {
     const [ann, rob] = [
       await rest.newPerson(admin, "Ann"),
       await rest.newPerson(admin, "Rob"),
@@ -228,7 +228,7 @@ describe("who leaves", () => {
     expect(decided.refundAmount).toBe(1_000);
   });
 
-  it("a ticket that staff hand to a provider follows the job, and is the only one that the provider sees", async () => {
+  it("a ticket handed to a provider follows the job's status, and is the only ticket the provider sees", async () => {
     const [ned, tom] = [
       await rest.newPerson(admin, "Ned"),
       await rest.newPerson(admin, "Tom"),

@@ -12,8 +12,8 @@ const other = await rest.newBuilding(admin, "Oak");
 const ids = async (person: Person, path: string): Promise<string[]> =>
   (await market.ok(200, rest.as(person).get(path))).items.map(({ id }: Body) => id);
 
-describe("the lists of the marketplace", () => {
-  it("separate open quotes and jobs from the others", async () => {
+describe("marketplace list filters", () => {
+  it("the open filter separates open quotes and jobs from finished ones", async () => {
     const asked = await market.ok(201, market.request(olga, listing));
     const done = await market.booked(olga, pat, listing, time());
     await market.completed(olga, pat, done.id);
@@ -29,13 +29,13 @@ describe("the lists of the marketplace", () => {
     expect(await ids(pat, "/jobs?open=true&status=completed")).toEqual([]);
   });
 
-  it("find the caller's own profile", async () => {
+  it("mine=true returns only the caller's own provider profile", async () => {
     expect(await ids(pat, "/providers?mine=true")).toEqual([provider.id]);
     for (const person of [olga, manager, admin])
       expect(await ids(person, "/providers?mine=true")).toEqual([]);
   });
 
-  it("show a hidden service only to those who can approve it, until they have", async () => {
+  it("hidden=true shows a hidden listing only to users who can approve it, until it is approved", async () => {
     const description = "You stupid idiots, I will kill you.";
     const rude = await market.ok(
       201,
@@ -54,7 +54,7 @@ describe("the lists of the marketplace", () => {
     expect(await ids(manager, path)).toEqual([]);
   });
 
-  it("name the buildings that an applicant has chosen, unless they are not to be found", async () => {
+  it("the building search by ids returns only findable buildings", async () => {
     const path = `/buildings/search?ids=${buildingId},${other.buildingId}`;
     expect(await ids(pat, path)).toEqual([buildingId, other.buildingId]);
     await market.ok(

@@ -35,7 +35,7 @@ const waitForRefund = (paymentId: string, refundedAmount: number): Promise<Body>
     `${refundedAmount} to be refunded`,
   );
 
-describe("a payment is turned back", () => {
+describe("payments that can't buy their job", () => {
   const waitForRefusalEvent = (quoteId: string): Promise<Body> =>
     rest.whenSettled(async () => {
       const { items } = (
@@ -44,7 +44,7 @@ describe("a payment is turned back", () => {
       return items.find(({ aggregateId }: Body) => aggregateId === quoteId);
     }, "job.refused");
 
-  it("when the hours are somebody else's by then", async () => {
+  it("a late payment is rejected with job.refused if another customer has taken the hours", async () => {
     const at = time();
     const [ours, theirs] = [
       await market.offered(olga, pat, listing, at),
@@ -79,7 +79,7 @@ describe("a payment is turned back", () => {
     await market.becomes(bob, won.jobId, "booked");
   });
 
-  it("when the provider was suspended meanwhile, who gets no new work until verified again", async () => {
+  it("a payment is refunded if the provider was suspended meanwhile, who gets no new work until verified", async () => {
     const quote = await market.offered(olga, pat, listing, time());
     const other = await market.offered(olga, pat, listing, time());
     const { jobId } = await market.ok(200, market.accept(olga, quote));
@@ -111,7 +111,7 @@ describe("a payment is turned back", () => {
   });
 });
 
-it("a cancelled job is refunded by the policy that it has copied, as the preview says", async () => {
+it("a cancelled job is refunded according to its cancellation policy, matching the preview", async () => {
   const job = await market.booked(olga, pat, listing, workTime(clock(), 4), 9_999);
   const preview = await market.ok(
     200,
@@ -154,7 +154,7 @@ it("delivered work is completed automatically, and the manager decides disputes"
   expect(decided).toMatchObject({ refundAmount: job.amount });
 });
 
-it("the provider is paid once, two days after the end, less the commission, and the books balance", async () => {
+it("the provider is paid once, two days after completion, less commission, and the books balance", async () => {
   const job = await market.booked(olga, pat, listing, time(), 10_001);
   await market.completed(olga, pat, job.id);
   const runs = `/buildings/${buildingId}/payout-runs`;
@@ -212,7 +212,7 @@ it("the provider is paid once, two days after the end, less the commission, and 
   expect(balance).toMatchObject({ balanced: true });
 });
 
-it("an export says how many entries are beyond its limit", async () => {
+it("the earnings CSV reports in a header how many entries exceed its limit", async () => {
   const countOmitted = async () =>
     (await rest.as(pat).get("/earnings.csv")).headers.get("omitted-count");
   expect(await countOmitted()).toBeNull();

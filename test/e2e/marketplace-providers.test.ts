@@ -22,8 +22,8 @@ const {
   wait,
 } = await setUpMarketplace(["ai", "billing", "marketplace", "search", "tickets"]);
 
-describe("the marketplace", () => {
-  it("grants the role provider only in the buildings that have admitted the provider", async () => {
+describe("marketplace providers", () => {
+  it("a provider has the provider role in a building only while admitted to it", async () => {
     const roles = async () => (await rest.as(admin).get(`/users/${pat.id}`)).body.roles;
     const has = (count: number) =>
       rest.whenSettled(async () => (await roles()).length === count, `${count} roles`);
@@ -43,7 +43,7 @@ describe("the marketplace", () => {
     await rest.renew(pat);
   });
 
-  it("shows pictures of a service to who may see it, until its provider deletes them", async () => {
+  it("a provider can add and delete a listing's photos, which residents can see but not add", async () => {
     const path = `/listings/${listing.id}/photos`;
     const sent = await market.ok(
       201,
@@ -73,7 +73,7 @@ describe("the marketplace", () => {
     expect(await cover()).toBeNull();
   });
 
-  it("hides a service whose text AI moderation doubts, until a manager has looked", async () => {
+  it("a listing flagged by AI moderation is hidden until a manager approves it", async () => {
     const text = {
       title: "Stupid idiots welcome",
       description: "You stupid idiots, I will kill you.",
@@ -99,7 +99,7 @@ describe("the marketplace", () => {
     );
   });
 
-  it("hides a review whose text AI moderation doubts, and counts it once a manager has approved it", async () => {
+  it("a review flagged by AI moderation is hidden, and counts for the rating once a manager approves it", async () => {
     const { id: jobId } = await market.booked(olga, pat, listing, time());
     await market.completed(olga, pat, jobId);
     const reviews = `/providers/${provider.id}/reviews`;
@@ -128,7 +128,7 @@ describe("the marketplace", () => {
     );
   });
 
-  it("suspends a provider whose document has expired, 30 days after saying so", async () => {
+  it("a provider is warned 30 days before a document expires, and is suspended when it does", async () => {
     const documents = `/providers/${provider.id}/documents`;
     const expiresAt = new Date(clock().getTime() + 40 * DAY).toISOString();
     const query = `?kind=insurance&name=Insurance.png&expiresAt=${encodeURIComponent(expiresAt)}`;

@@ -25,8 +25,8 @@ const {
   isTold,
 } = await setUpMarketplace(["billing", "marketplace", "search", "tickets"]);
 
-describe("the marketplace", () => {
-  it("takes Olga from a search hit to a reviewed job", async () => {
+describe("marketplace", () => {
+  it("a customer finds a listing, negotiates, pays, reschedules, completes and reviews a job", async () => {
     const hit = await rest.whenSettled(
       async () =>
         (await rest.as(olga).get("/search?q=window&type=listing")).body.items[0],
@@ -109,7 +109,7 @@ describe("the marketplace", () => {
     expect(await found()).toEqual(rating);
   });
 
-  it("gives the customer the provider's invoice, and a credit note for what goes back", async () => {
+  it("the customer gets an invoice on the provider's behalf, and a credit note for a refund", async () => {
     const job = await market.booked(olga, pat, listing, time(), 8_000);
     await market.completed(olga, pat, job.id);
     const issued = (kind: string): Promise<Body> =>
@@ -153,7 +153,7 @@ describe("the marketplace", () => {
     });
   });
 
-  describe("refuses", () => {
+  describe("invalid requests", () => {
     const offer = async (more: object = {}): Promise<Body> => {
       const { id } = await market.ok(201, market.request(olga, listing));
       return {
@@ -165,7 +165,7 @@ describe("the marketplace", () => {
       };
     };
 
-    it("a stale version, naming the current one", async () => {
+    it("rejects accepting an outdated offer version, and names the current version", async () => {
       const quote = await market.offered(olga, pat, listing, time());
       await market.ok(
         200,
@@ -178,7 +178,7 @@ describe("the marketplace", () => {
       expect(body.detail).toContain("version 2");
     });
 
-    it("offers that nobody could pay or keep", async () => {
+    it("rejects an offer with an invalid currency, hours, expiry or amount", async () => {
       const { from, to } = time();
       const past = new Date(clock().getTime() - HOUR).toISOString();
       const odd = new Date(Date.parse(from) + 60_000).toISOString();
@@ -199,7 +199,7 @@ describe("the marketplace", () => {
         ]);
     });
 
-    it("hours outside of the offer, and keeps those within it", async () => {
+    it("rejects a start time outside the offered window, and accepts one inside it", async () => {
       const { from } = time();
       const to = new Date(Date.parse(from) + 8 * HOUR).toISOString();
       const quote = await market.offered(olga, pat, listing, { from, to, minutes: 120 });
@@ -218,7 +218,7 @@ describe("the marketplace", () => {
       });
     });
 
-    it("the own listing, a strange building, the other side's step, and a sixth provider", async () => {
+    it("rejects requesting one's own listing, a wrong building, the other party's action, and a sixth provider", async () => {
       expect(await code(market.request(pat, listing))).toBe("409 LISTING_OWN");
       const other = await rest.newBuilding(admin, "Oak");
       expect(
@@ -257,7 +257,7 @@ describe("the marketplace", () => {
       );
     });
 
-    it("reviews that come too early or twice", async () => {
+    it("rejects a review before the job is completed, and a second review", async () => {
       const job = await market.booked(olga, pat, listing, time());
       const review = () =>
         code(rest.as(olga).post(`/jobs/${job.id}/reviews`, { stars: 1 }));
@@ -268,7 +268,7 @@ describe("the marketplace", () => {
     });
   });
 
-  it("hides contact data in texts until there is a job", async () => {
+  it("masks phone numbers and e-mail addresses in quote texts until a job is booked", async () => {
     const description =
       "Call me: 0170 1234567, or olga@example.com. On 2030-01-02 at 10:00, please.";
     const { id } = await market.ok(201, market.request(olga, listing, { description }));
@@ -292,7 +292,7 @@ describe("the marketplace", () => {
     );
   });
 
-  it("has books that add up after all these jobs", async () => {
+  it("the trial balance is balanced after all the jobs in this file", async () => {
     const { body } = await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance"));
     expect(body.lines).not.toEqual([]);
     expect(body.balanced).toBe(true);

@@ -6,8 +6,8 @@ import { setUpModeration } from "../support/fixtures/moderation.ts";
 const { all, rest, ann, bob, manager, post, see, caseOf, decide, aiSays } =
   await setUpModeration();
 
-describe("AI", () => {
-  it("hides a post, a comment and a message until a moderator has looked at them", async () => {
+describe("AI moderation and summaries", () => {
+  it("a post, comment or message that the AI flags is hidden from others until a moderator approves it", async () => {
     const { id } = await post(ann);
     const { id: commentId } = (
       await rest.ok(201, rest.as(ann).post(`/posts/${id}/comments`, { body: "Grr." }))
@@ -52,7 +52,7 @@ describe("AI", () => {
     expect(steps[0]).toMatchObject({ to: "hidden", actorId: "system:ai" });
   });
 
-  it("hides a threat by the local rules, and leaves other posts alone", async () => {
+  it("the local rules hide a threatening post, but not a harmless one", async () => {
     const { id: friendly } = await post(ann, { body: "The laundry smells of roses." });
     const { id } = await post(ann, {
       body: "I will kill you if your bike stands here again.",
@@ -66,7 +66,7 @@ describe("AI", () => {
     expect((await see(bob, friendly)).status).toBe("visible");
   });
 
-  it("is ignored if it has judged an older revision, or contradicts a moderator", async () => {
+  it("ignores an AI verdict on an older revision, or one that contradicts a moderator", async () => {
     const { id } = await post(ann);
     await rest.ok(200, rest.as(ann).patch(`/posts/${id}`, { body: "Harmless." }));
     await aiSays("post", id, true, 1);
@@ -82,7 +82,7 @@ describe("AI", () => {
     expect((await see(bob, next)).status).toBe("visible");
   });
 
-  it("sums up a thread; the summary goes when what it rests on is taken away, or the post is edited", async () => {
+  it("a thread's summary is removed when a source comment is deleted or edited, or the post is edited", async () => {
     const { id } = await post(ann);
     const { id: commentId } = (
       await rest.ok(201, rest.as(bob).post(`/posts/${id}/comments`, { body: "Yes." }))

@@ -21,8 +21,8 @@ const {
   aiSays,
 } = await setUpModeration();
 
-describe("flags", () => {
-  it("are limited to one open flag per person and content; own and unknown content can't be flagged", async () => {
+describe("content flags", () => {
+  it("a user can have one open flag per post, and can't flag their own or an unknown post", async () => {
     const { id } = await post(ann);
     const first = await flag(bob, id);
     expect(first).toMatchObject({
@@ -50,7 +50,7 @@ describe("flags", () => {
     });
   });
 
-  it("count once when one person sends ten at once", async () => {
+  it("ten concurrent flags from one user count once", async () => {
     const { id } = await post(ann);
     const answers = await Promise.all(Array.from({ length: 10 }, () => flag(bob, id)));
     expect(answers.map(({ status }) => status).sort()).toEqual([
@@ -60,7 +60,7 @@ describe("flags", () => {
     expect((await caseOf(id)).score).toBe(1);
   });
 
-  it("of many people all count, and enough weight hides the post from all but its author and the moderators", async () => {
+  it("enough flags from different users hide a post from everyone but its author and moderators", async () => {
     const { id } = await post(ann);
     const people = await Promise.all(
       ["Eve", "Fay", "Gus", "Hal"].map((name) => all.moveIn(name)),
@@ -89,7 +89,7 @@ describe("flags", () => {
     expect(opened).toMatchObject({ caseId: found.id, contentId: id });
   });
 
-  it("of the staff weigh double; what comes of a report is told to its reporter only", async () => {
+  it("a single staff flag hides a post, and only the reporter can see the flag's outcome", async () => {
     const { id } = await post(ann);
     const { body } = await rest.ok(201, flag(all.staff, id, "violence"));
     expect((await see(manager, id)).status).toBe("hidden");
@@ -104,7 +104,7 @@ describe("flags", () => {
     );
   });
 
-  it("do not hide what a moderator has approved, until its text changes", async () => {
+  it("flags don't hide a post that a moderator has approved, until its text changes", async () => {
     const { id } = await post(ann);
     await rest.ok(201, flag(all.staff, id, "hate"));
     await rest.ok(200, decide(manager, (await caseOf(id)).id, "approved"));
@@ -116,7 +116,7 @@ describe("flags", () => {
     expect((await rest.as(bob).get(`/posts/${id}`)).status).toBe(404);
   });
 
-  it("never hide an emergency, which stays until a person decides", async () => {
+  it("neither flags nor the AI hide an emergency post", async () => {
     const { id } = await post(manager, { kind: "emergency", title: "Gas" });
     await rest.ok(201, flag(all.staff, id, "violence"));
     await aiSays("post", id, true);
@@ -129,7 +129,7 @@ describe("flags", () => {
   });
 });
 
-describe("decisions", () => {
+describe("moderator decisions", () => {
   const createHiddenPost = async (): Promise<{ id: string; case: Body }> => {
     const { id } = await post(ann);
     await rest.ok(201, flag(all.staff, id, "hate"));
@@ -140,25 +140,28 @@ describe("decisions", () => {
     ["approved", "visible", "dismissed"],
     ["rejected", "hidden", "upheld"],
     ["removed", "removed", "upheld"],
-  ])("%s makes the content %s and the flags %s", async (decision, status, flags) => {
-    const one = await createHiddenPost();
-    const decided = await rest
-      .as(manager)
-      .post(`/moderation/cases/${one.case.id}/decision`, { decision, note: "So." });
-    expect(decided).toMatchObject({
-      status: 200,
-      body: { status: decision, decidedBy: manager.id, note: "So." },
-    });
-    expect((await see(ann, one.id)).status).toBe(status);
-    const { items } = (await rest.as(all.staff).get("/flags?limit=1")).body;
-    expect(items[0]).toMatchObject({ contentId: one.id, status: flags });
-    if (decision !== "rejected") {
-      const steps = await all.eventsOf(one.id, "post.status_changed", 2);
-      expect(steps.map(({ to }) => to)).toContain(status);
-    }
-  });
+  ])(
+    "the decision %s makes the content %s and its flags %s",
+    async (decision, status, flags) => {
+      const one = await createHiddenPost();
+      const decided = await rest
+        .as(manager)
+        .post(`/moderation/cases/${one.case.id}/decision`, { decision, note: "So." });
+      expect(decided).toMatchObject({
+        status: 200,
+        body: { status: decision, decidedBy: manager.id, note: "So." },
+      });
+      expect((await see(ann, one.id)).status).toBe(status);
+      const { items } = (await rest.as(all.staff).get("/flags?limit=1")).body;
+      expect(items[0]).toMatchObject({ contentId: one.id, status: flags });
+      if (decision !== "rejected") {
+        const steps = await all.eventsOf(one.id, "post.status_changed", 2);
+        expect(steps.map(({ to }) => to)).toContain(status);
+      }
+    },
+  );
 
-  it("only one of two simultaneous moderators decides; the other gets 409", async () => {
+  it("only one of two concurrent decisions succeeds, and the other gets 409", async () => {
     for (let n = 0; n < 5; n++) {
       const one = await createHiddenPost();
       const answers = await Promise.all([
@@ -173,7 +176,7 @@ describe("decisions", () => {
     }
   });
 
-  it("a decision with If-Match is 412 if a flag was added meanwhile", async () => {
+  it("a decision with If-Match gets 412 if a flag was added meanwhile", async () => {
     const one = await createHiddenPost();
     const tag = { "if-match": `"${one.case.version}"` };
     await rest.ok(201, flag(deputy, one.id, "spam"));
@@ -186,7 +189,7 @@ describe("decisions", () => {
     });
   });
 
-  it("an edit of what was rejected opens a new case: nobody sees it before a moderator has", async () => {
+  it("editing a rejected post opens a new case, and the post stays hidden until a moderator approves it", async () => {
     const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "rejected"));
     await rest.ok(200, rest.as(ann).patch(`/posts/${one.id}`, { body: "Friendlier." }));
@@ -204,7 +207,7 @@ describe("decisions", () => {
     });
   });
 
-  it("an edit that is hidden at once says so, and mentions nobody", async () => {
+  it("an edit that hides the post immediately returns the hidden status, and publishes no mention", async () => {
     const one = await createHiddenPost();
     await rest.ok(200, decide(manager, one.case.id, "approved"));
     // An approved post stays visible despite this flag, until its text changes.

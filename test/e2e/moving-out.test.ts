@@ -18,11 +18,11 @@ const { world, all, rest, bob, manager } = await setUp(async (defer) => {
   return { world, all, rest, bob, manager };
 });
 
-describe("leaving", () => {
+describe("leaving a building", () => {
   const fetchStatus = async (person: Person, path: string): Promise<number> =>
     (await rest.as(person).get(path)).status;
 
-  it("a building ends access everywhere within a second, for the token that was given out before", async () => {
+  it("moving out ends access to the building within a second, even for an existing token", async () => {
     const { person: ann, ticket, post, talk, allowedMs } = await comeAndGo(all, "Anna");
     expect(allowedMs).toBeLessThanOrEqual(MAX_ACCESS_END_MS);
     for (const [path, body] of [
@@ -49,7 +49,7 @@ describe("leaving", () => {
     expect(body.services.community.messages).toMatchObject([{ body: "Hi Bob." }]);
   });
 
-  it("takes the person out of conversations, audiences and mentions; what they have written is a former resident's", async () => {
+  it("moving out removes the user from conversations and mentions, and shows them as a former resident", async () => {
     const ann = await all.moveIn("Berta");
     const { ticket, post, comment, talk } = await live(all, ann);
     await rest.moveOut(ann);
@@ -98,7 +98,7 @@ describe("leaving", () => {
     );
   });
 
-  it("and coming back begins anew: own posts are one's own again, the old conversation stays as it was left", async () => {
+  it("moving back in restores the user's name on their posts, but not their old conversation", async () => {
     const ann = await all.moveIn("Carla");
     const { post, talk } = await live(all, ann);
     await rest.moveOut(ann);
@@ -132,7 +132,7 @@ describe("leaving", () => {
     );
   });
 
-  it("the staff ends it too", async () => {
+  it("losing the staff role also removes the user from conversations", async () => {
     const { staff } = all;
     const talk = (
       await rest.ok(
@@ -157,7 +157,7 @@ describe("leaving", () => {
     );
   });
 
-  it("for good: nothing that names the person is left in community, what others have stays readable", async () => {
+  it("deleting the account erases the user's name and id from community data, but their posts stay readable", async () => {
     const ann = await all.moveIn("Dorothea");
     const { post, comment, talk } = await live(all, ann);
     const taken = (

@@ -52,7 +52,7 @@ const { broker, rest, manager, resident, buildingId, unitId, ticketId, booking, 
     };
   });
 
-describe("names", () => {
+describe("names in responses", () => {
   const ticket = async (person = manager): Promise<Body> =>
     (await rest.ok(200, rest.as(person).get(`/tickets/${ticketId}`))).body;
   const becomes = (expected: object, path = `/tickets/${ticketId}`): Promise<unknown> =>
@@ -67,7 +67,7 @@ describe("names", () => {
       },
     );
 
-  it("stand in every answer about a ticket, for its reporter as for the staff", async () => {
+  it("ticket responses include the unit, building, reporter and assignee names, for residents and managers", async () => {
     const expected = {
       unitName: "A1",
       buildingName: "Lime",
@@ -91,7 +91,7 @@ describe("names", () => {
     expect(csv).toContain("A1,Ann,Lime-manager");
   });
 
-  it("stand in every answer about a booking", async () => {
+  it("booking responses include the user, unit and building names", async () => {
     const expected = { userName: "Ann", unitName: "A1", buildingName: "Lime" };
     expect(booking).toMatchObject(expected);
     expect((await rest.as(manager).get(`/bookings/${booking.id}`)).body).toMatchObject(
@@ -105,7 +105,7 @@ describe("names", () => {
     ).toMatchObject(expected);
   });
 
-  it("change within two seconds of what they name, wherever they stand", async () => {
+  it("a renamed user, unit or building shows its new name in responses within two seconds", async () => {
     const bookingPath = `/bookings/${booking.id}`;
     await rest.ok(200, rest.as(resident).patch("/users/me", { displayName: "Anna" }));
     await Promise.all([
@@ -128,7 +128,7 @@ describe("names", () => {
     ]);
   });
 
-  it("are there for tickets of a time before they were kept, and are kept from then on", async () => {
+  it("names missing from the local copy are fetched on demand, and then kept up to date", async () => {
     const names = broker.backbone.database("tickets").collection<NameDoc>(NAMES);
     await names.deleteMany({});
     const expected = {
@@ -143,7 +143,7 @@ describe("names", () => {
     await becomes({ reporterName: "Ann" });
   });
 
-  it("of who has deleted the account are gone, and said in the reader's language", async () => {
+  it("a deleted user's name is erased, and replaced by a placeholder in the reader's language", async () => {
     await rest.ok(204, rest.as(resident).delete("/users/me"));
     await rest.settled();
     expect((await ticket()).reporterId).toBeNull();

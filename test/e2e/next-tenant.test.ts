@@ -88,21 +88,21 @@ const listAccessPaths = async (who: Person, isOpen: boolean): Promise<string[]> 
     works === isOpen ? way : [],
   );
 
-describe("a notice to a flat", () => {
-  it("is closed to the next tenant in every way", async () => {
+describe("announcements addressed to a flat", () => {
+  it("the next tenant can't reach an earlier announcement through any feature", async () => {
     expect(await listAccessPaths(next, true)).toEqual([]);
   });
 
-  it("stays open in every way to who lived there then and still does", async () => {
+  it("a flatmate who lived there then and still does can reach the announcement through every feature", async () => {
     expect(await listAccessPaths(mate, false)).toEqual([]);
   });
 
-  it("reaches the next tenant from the verification on, not from the claim", async () => {
+  it("the next tenant sees announcements made after their verification, but not those made while it was pending", async () => {
     expect(await listIds(next, "/posts")).toEqual([welcome, scene.herPost]);
     expect(await listIds(next, "/search?q=amount")).toEqual([welcome]);
   });
 
-  it("is told apart in the same way for residencies that an earlier version has stored", async () => {
+  it("the same visibility applies to residencies that an earlier release stored without verifiedAt", async () => {
     await world.client
       .db(`${world.env.DB_PREFIX}_residency`)
       .collection("residencies")
@@ -118,7 +118,7 @@ describe("a notice to a flat", () => {
   });
 });
 
-it("the next tenant sees an incident of the flat only if it was not over before", async () => {
+it("the next tenant sees an earlier incident of the flat only if it was still open when they moved in", async () => {
   const path = `/buildings/${buildingId}/incidents`;
   expect(await listIds(next, path)).toEqual([scene.open]);
   expect(await listIds(mate, path)).toEqual([scene.open, scene.over]);
@@ -126,7 +126,7 @@ it("the next tenant sees an incident of the flat only if it was not over before"
   expect((await rest.as(next).get(`/incidents/${scene.open}`)).status).toBe(200);
 });
 
-it("a former resident is not sent new comments on their post", async () => {
+it("a former resident is not notified of new comments on their post", async () => {
   const own = await scene.create(mate, "/posts", {
     title: "Sofa",
     body: "To give away.",

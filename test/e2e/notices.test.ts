@@ -79,7 +79,7 @@ describe("announcements", () => {
       `the e-mail ${subject}`,
     );
 
-  it("wait for their time: nobody sees them, or is told, before", async () => {
+  it("a scheduled announcement is hidden until its time, and then appears in the feed and is e-mailed", async () => {
     const post = await announce("Chimney sweep", { publishAt: inMs(2 * HOUR) });
     expect(post).toMatchObject({ status: "hidden", publishAt: expect.any(String) });
     expect((await rest.as(ann).get(`/posts/${post.id}`)).status).toBe(404);
@@ -102,7 +102,7 @@ describe("announcements", () => {
     await waitForMail(ann, "Chimney sweep at nine");
   });
 
-  it("can be taken back for 15 seconds, before any e-mail has gone out", async () => {
+  it("an announcement can be undone within 15 seconds, so that no e-mail is sent", async () => {
     const wrong = await announce("Wrong house");
     expect(Date.parse(wrong.undoUntil) - Date.parse(wrong.publishedAt)).toBe(15_000);
     const isInApp = async (): Promise<boolean> =>
@@ -123,7 +123,7 @@ describe("announcements", () => {
     );
   });
 
-  it("stand above others while they are pinned, page by page, and leave the feed and the search when they expire", async () => {
+  it("a pinned announcement stays on top, and an expired one leaves the feed and the search", async () => {
     await announce("Lift out of order", {
       expiresAt: inMs(3 * HOUR),
       pinnedUntil: inMs(HOUR),
@@ -152,7 +152,7 @@ describe("announcements", () => {
     expect(await found()).toBe(0);
   });
 
-  it("go to a floor or a section, and tell their author how many have read them", async () => {
+  it("an announcement can target a floor or section, and its author sees how many have read it", async () => {
     const upstairs = await announce("Your balconies", {
       audience: { type: "floor", floors: [2], sections: ["b"] },
     });
@@ -179,7 +179,7 @@ describe("announcements", () => {
     expect((await rest.as(ann).post("/posts", nowhere)).body.code).toBe("MANAGERS_ONLY");
   });
 
-  it("go to several buildings at once: what is refused is named, and who lives in two is told once", async () => {
+  it("a multi-building announcement lists the rejected buildings, and notifies a resident of two only once", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     const elm = await rest.newBuilding(admin, "Elm");
     const role = { role: "manager", buildingId: oak.buildingId };
@@ -243,7 +243,7 @@ describe("announcements", () => {
     expect(await feed(bob)).not.toContain(notice.title);
   });
 
-  it("are the managers'; an emergency may also be raised by the caretaker", async () => {
+  it("a caretaker can post an emergency, but not an announcement", async () => {
     const caretaker = await rest.newPerson(admin, "Carl");
     await rest.ok(
       200,

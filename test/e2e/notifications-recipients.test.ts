@@ -30,13 +30,13 @@ const {
   set,
 } = await setUpNotifications();
 
-describe("the link at the end of an e-mail", () => {
+describe("unsubscribe link", () => {
   const getUnsubscribeLink = async (person: Person, subject: string): Promise<URL> =>
     new URL((await mailed(person, subject)).unsubscribeUrl as string);
   const wantsMail = async (person: Person): Promise<boolean> =>
     (await rest.as(person).get("/notifications/preferences")).body.types.tickets.email;
 
-  it("shows a page that changes nothing; its button or a mail program's one click unsubscribes", async () => {
+  it("a GET shows a form and changes nothing, while a POST, including one-click, unsubscribes", async () => {
     const uma = await newResident("Uma");
     await report(uma, "Ending tap");
     const { pathname, search } = await getUnsubscribeLink(uma, "Ending tap");
@@ -75,7 +75,7 @@ describe("the link at the end of an e-mail", () => {
     ).toBe(false);
   });
 
-  it("works for nobody else's token", async () => {
+  it("a token altered to name another user is rejected, and security e-mails have no link", async () => {
     await report(resident, "Loud tap");
     const { searchParams } = await getUnsubscribeLink(resident, "Loud tap");
     const token = (searchParams.get("token") as string).replace(resident.id, manager.id);
@@ -91,7 +91,7 @@ describe("the link at the end of an e-mail", () => {
   });
 });
 
-describe("for everybody of a building", () => {
+describe("broadcasts in a building", () => {
   const post = (by: Person, kind: string, title: string, more: object = {}) =>
     rest.ok(
       201,
@@ -104,7 +104,7 @@ describe("for everybody of a building", () => {
       }),
     );
 
-  it("an announcement to one unit is for its people only; a post's e-mail waits for the digest", async () => {
+  it("an announcement to a unit notifies only its residents, and e-mails about posts wait for the digest", async () => {
     const unit = await rest.ok(
       201,
       rest.as(manager).post(`/buildings/${buildingId}/units`, { name: "B7", floor: 2 }),
@@ -141,7 +141,7 @@ describe("for everybody of a building", () => {
     );
   });
 
-  it("an emergency reaches everybody once, by every channel; not who writes it, has moved out, or lives elsewhere", async () => {
+  it("an emergency reaches each member once in-app, by e-mail and SMS, but not its author or outsiders", async () => {
     const gone = await newResident("Gone");
     await rest.moveOut(gone);
     const staff = await newStaff(rest, admin, "Staff", buildingId);
@@ -189,7 +189,7 @@ describe("for everybody of a building", () => {
   });
 });
 
-it("nobody is told of an internal comment; of a public one, both sides but its author", async () => {
+it("an internal ticket comment notifies nobody, and a public one notifies the other party", async () => {
   const { body: ticket } = await report(resident, "Commented tap");
   await rest.ok(
     200,
@@ -218,7 +218,7 @@ it("nobody is told of an internal comment; of a public one, both sides but its a
   ]);
 });
 
-it("a deleted account is forgotten: address, number, browsers, preferences, texts, and its name in others' notifications", async () => {
+it("deleting an account erases its contact data, preferences and messages, and its name in others' inboxes", async () => {
   const zoe = await newResident("Zoeleaves");
   const as = rest.as(zoe);
   await rest.ok(200, as.patch("/users/me", { phone: "+4930555999" }));
