@@ -13,7 +13,7 @@ declare module "#shared/contract" {
        * Returns a function that calls actions as the operator who started the bulk operation, so that the audit log
        * names that operator.
        */
-      callFor: (operation: BulkDoc) => Call;
+      callAsInitiator: (operation: BulkDoc) => Call;
       clock: Clock;
       health: () => Promise<Health>;
       isProduction: boolean;

@@ -23,7 +23,10 @@ interface OpsService extends Service {
 }
 
 const bulkStepJob = createBulkJob<"ops">((tools, operation) => ({
-  owners: createDeadLetterClient({ ...tools, call: tools.deps.callFor(operation) }),
+  owners: createDeadLetterClient({
+    ...tools,
+    call: tools.deps.callAsInitiator(operation),
+  }),
   clock: tools.deps.clock,
 }));
 
@@ -33,7 +36,7 @@ const service = domain(ops, {
     await ensureMinuteIndexes(db, env.METRICS_HISTORY_DAYS);
   },
   deps: (broker) => ({
-    callFor: createInitiatorCall(broker),
+    callAsInitiator: createInitiatorCall(broker),
     clock: broker.backbone.clock,
     health: () => checkHealth(broker),
     isProduction: broker.backbone.env.NODE_ENV === "production",

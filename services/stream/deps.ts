@@ -2,7 +2,7 @@ import type { ServiceBroker } from "moleculer";
 import { ENTRIES_ADDED } from "./contract.ts";
 
 export interface StreamDeps {
-  tellGateways: () => void;
+  notifyGateways: () => void;
 }
 
 declare module "#shared/contract" {
@@ -12,5 +12,5 @@ declare module "#shared/contract" {
 }
 
 export const createDeps = (broker: ServiceBroker): StreamDeps => ({
-  tellGateways: () => void broker.broadcast(ENTRIES_ADDED, {}),
+  notifyGateways: () => void broker.broadcast(ENTRIES_ADDED, {}),
 });

@@ -25,7 +25,7 @@ interface ChangeInfo {
   parent?: StreamEvent["subject"];
   buildingId: string | null;
   version?: number;
-  persons: readonly (string | null)[];
+  userIds: readonly (string | null)[];
   isForStaff: boolean;
   isWithinBuilding?: true;
 }
@@ -42,7 +42,7 @@ const describeTicketChange = (
   subject: { type: "ticket", id: payload.ticketId },
   buildingId: payload.buildingId,
   version: payload.version,
-  persons: [reporterId],
+  userIds: [reporterId],
   isForStaff: true,
 });
 const describeBookingChange = (payload: {
@@ -55,7 +55,7 @@ const describeBookingChange = (payload: {
   subject: { type: "booking", id: payload.bookingId },
   buildingId: payload.buildingId,
   version: payload.version,
-  persons: [payload.userId],
+  userIds: [payload.userId],
   isForStaff: true,
 });
 
@@ -71,7 +71,7 @@ const CHANGE_MAPPERS = {
     subject: { type: "ticket_comment", id: commentId },
     parent: { type: "ticket", id: ticketId },
     buildingId,
-    persons: [reporterId],
+    userIds: [reporterId],
     isForStaff: true,
   }),
   "booking.created": describeBookingChange,
@@ -90,7 +90,7 @@ const CHANGE_MAPPERS = {
     subject: { type: "message", id: messageId },
     parent: { type: "conversation", id: conversationId },
     buildingId,
-    persons: [senderId, ...recipientIds],
+    userIds: [senderId, ...recipientIds],
     isForStaff: false,
     isWithinBuilding: true,
   }),
@@ -133,7 +133,7 @@ export function toEntry({ eventType, payload, timestamp }: StreamedEvent): Entry
     parent = null,
     buildingId,
     version = null,
-    persons: userIds,
+    userIds,
     isForStaff,
     isWithinBuilding,
   } = change;
@@ -173,7 +173,7 @@ function describeNotification({
     topic: "inbox",
     subject,
     buildingId: null,
-    persons: [userId],
+    userIds: [userId],
     isForStaff: false,
   };
 }

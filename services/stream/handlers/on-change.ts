@@ -18,7 +18,7 @@ const addToStream: BatchHandler<StreamedEventName, "stream"> = {
     if (newEntries.length === 0) return;
     const [{ tx }] = deliveries;
     await addEntries(tx, newEntries);
-    tx.afterCommit(deps.tellGateways);
+    tx.afterCommit(deps.notifyGateways);
   },
 };
 
@@ -36,6 +36,6 @@ export const onChange = {
       tx,
       [toEntry(event)].flatMap((entry) => entry ?? []),
     );
-    tx.afterCommit(deps.tellGateways);
+    tx.afterCommit(deps.notifyGateways);
   },
 } satisfies HandlersOf<"stream">;

@@ -24,12 +24,12 @@ interface BulkChange {
    * alone.
    */
   decide: (ticket: TicketDoc) => TicketDoc;
-  done: (before: TicketDoc, after: TicketDoc) => Promise<void> | void;
+  afterSave: (before: TicketDoc, after: TicketDoc) => Promise<void> | void;
 }
 
 export async function changeMany(
   tx: Tx<"tickets">,
-  { ids, actor, reason, decide, done: afterSave }: BulkChange,
+  { ids, actor, reason, decide, afterSave }: BulkChange,
 ): Promise<BulkOutcome> {
   const outcome: BulkOutcome = { changed: [], refused: [] };
   for (const id of ids) {

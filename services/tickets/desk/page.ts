@@ -26,12 +26,12 @@ import { type parseSearchWords, planWordSearch } from "./words.ts";
 export interface SortSpec {
   order: SortOrder;
   /** 1 for an ascending order, and -1 for a descending order. */
-  way: 1 | -1;
+  sign: 1 | -1;
 }
 const parseSort = (sort: Sort): SortSpec =>
   sort.startsWith("-")
-    ? { order: sort.slice(1) as SortOrder, way: -1 }
-    : { order: sort as SortOrder, way: 1 };
+    ? { order: sort.slice(1) as SortOrder, sign: -1 }
+    : { order: sort as SortOrder, sign: 1 };
 
 /** A ticket's position in a sort order: the value of the sort field, and the ticket's id to break ties. */
 interface SortPosition {
@@ -90,7 +90,7 @@ function parseCursor(cursor: string, order: SortOrder): SortPosition {
  * and the second finds all later values. As separate queries, both can seek directly to their start in the index.
  */
 function buildFiltersAfter(
-  { order, way: sign }: SortSpec,
+  { order, sign }: SortSpec,
   position: SortPosition | undefined,
 ): Filter<TicketDoc>[] {
   if (!position) return [{}];
@@ -181,10 +181,10 @@ async function readScope(
   positionFilters: readonly Filter<TicketDoc>[],
   limit: number,
 ): Promise<TicketDoc[]> {
-  const { order, way: sign } = parseSort(sort);
+  const { order, sign } = parseSort(sort);
   const wordSearch = await planWordSearch(db, scope, words);
   const options = {
-    ...hintOf(scope, order, wordSearch.byWords),
+    ...hintOf(scope, order, wordSearch.usesWordIndex),
     sort: { [SORT_FIELDS[order]]: sign, _id: sign },
     projection: { desk: 0 },
   };
@@ -206,7 +206,7 @@ async function readScope(
 }
 
 const createComparator =
-  ({ order, way: sign }: SortSpec) =>
+  ({ order, sign }: SortSpec) =>
   (a: TicketDoc, b: TicketDoc): number =>
     isBefore(getSortPosition(a, order), getSortPosition(b, order)) ? -sign : sign;
 

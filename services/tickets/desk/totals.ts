@@ -55,7 +55,7 @@ export async function computeTotals(
       const wordSearch = await planWordSearch(db, scope, words);
       const pipeline = buildPipeline(scope, [...filter, ...wordSearch.filter], now);
       return tickets(db)
-        .aggregate<Group>(pipeline, hintOf(scope, "created", wordSearch.byWords))
+        .aggregate<Group>(pipeline, hintOf(scope, "created", wordSearch.usesWordIndex))
         .toArray();
     }),
   );
@@ -69,7 +69,7 @@ export async function countTickets(db: Db, query: CountQuery): Promise<number> {
       const filter = whereOf(scope, [...query.filter, ...wordSearch.filter], "created");
       return tickets(db).countDocuments(
         filter,
-        hintOf(scope, "created", wordSearch.byWords),
+        hintOf(scope, "created", wordSearch.usesWordIndex),
       );
     }),
   );

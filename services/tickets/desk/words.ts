@@ -39,7 +39,7 @@ const COMMON_WORD_THRESHOLD = 500;
 export interface WordSearchPlan {
   filter: Filter<TicketDoc>[];
   /** True if the query should use the word index, and sort the result in memory. */
-  byWords: boolean;
+  usesWordIndex: boolean;
 }
 
 export async function planWordSearch(
@@ -49,7 +49,7 @@ export async function planWordSearch(
 ): Promise<WordSearchPlan> {
   const isStaffScope = scope.by === "building" || scope.by === "all";
   if (!isStaffScope || words.length === 0)
-    return { filter: words.map(matchWithoutIndex), byWords: false };
+    return { filter: words.map(matchWithoutIndex), usesWordIndex: false };
   const options = { hint: WORDS_INDEX, limit: COMMON_WORD_THRESHOLD };
   const counts = await Promise.all(
     words.map((word) =>
@@ -62,6 +62,6 @@ export async function planWordSearch(
     filter: words.map((word, index) =>
       index === rarestIndex ? matchWithIndex(word) : matchWithoutIndex(word),
     ),
-    byWords: rarestIndex >= 0,
+    usesWordIndex: rarestIndex >= 0,
   };
 }

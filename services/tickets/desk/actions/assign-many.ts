@@ -32,7 +32,7 @@ export const assignMany = implement(
             throw new AssigneeNotStaffError();
           return assign(ticket, assigneeId, tx.now);
         },
-        async done(before, after) {
+        async afterSave(before, after) {
           if (assigneeId !== null)
             publishAssigned(tx, after, assigneeId, actor.userId, isBulk);
           else if (before.assigneeId !== null)

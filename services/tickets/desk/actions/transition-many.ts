@@ -13,7 +13,7 @@ export const transitionMany = implement(
         ids,
         actor,
         decide: (ticket) => transition(ticket, statusChange, actor, tx.now),
-        done: (before, after) =>
+        afterSave: (before, after) =>
           handleStatusChange(tx, before, after, actor.userId, { isBulk: ids.length > 1 }),
       }),
     );
