@@ -21,7 +21,7 @@ const ai = await setUpService(schema, {
   },
 });
 
-it("the rules do not wait for a provider that is down, and their verdict is published once", async () => {
+it("publishes the local rules' moderation verdict while the provider is down, and not again after it recovers", async () => {
   server.behave = () => fault(429, "Wait.", { "retry-after": "600" });
   await ai.deliver("ticket.created", ticketCreated({ description: "I will kill you." }));
   const verdicts = [{ flagged: true, provider: "local" }];
@@ -43,7 +43,7 @@ it.each([
   ["Something is odd.", undefined, [{ danger: "other" }], false],
   ["It smells of gas.", "fire", [], false],
 ])(
-  "its urgent reports a danger that the rules have missed, unless it was denied: %s %s %j",
+  "a provider's urgent triage reports a danger only if the rules missed it and the reporter didn't deny it: %s %s %j",
   async (description, danger, events, isDangerDenied) => {
     server.behave = (request) =>
       request.system.includes('"category"')

@@ -8,7 +8,7 @@ import { setUpService } from "../support/services/service.ts";
 
 const ai = await setUpService(schema);
 
-it("proposes the trade for a request", async () => {
+it("proposes the category plumbing for a request about a leaking tap", async () => {
   const text = "The kitchen tap leaks and the drain is blocked.";
   expect(await ai.as(newResident(newId()))("ai.proposeRequest", { text })).toMatchObject({
     category: "plumbing",
@@ -18,7 +18,7 @@ it("proposes the trade for a request", async () => {
 it.each([
   ["Water leaks from the kitchen tap.", false],
   ["Fix it, you fucking idiot, or I will kill you.", true],
-])("moderates a new ticket: %s", async (description, flagged) => {
+])("flags a new ticket only if its text is abusive: %s", async (description, flagged) => {
   const ticket = ticketCreated({ description });
   await ai.deliver("ticket.created", ticket);
   expect((await ai.published("ai.moderation_result")).at(-1)).toMatchObject({

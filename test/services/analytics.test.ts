@@ -12,7 +12,7 @@ import { setUpService } from "../support/services/service.ts";
 
 const analytics = await setUpService(schema);
 
-it("logs an event once", async () => {
+it("logs an event only once when it is delivered twice", async () => {
   const [payload, eventId] = [userCreated(newId()), newId()];
   await analytics.deliver("user.created", payload, { eventId });
   await analytics.deliver("user.created", payload, { eventId });
@@ -23,7 +23,7 @@ it("logs an event once", async () => {
   expect(items).toMatchObject([{ eventId, payload }]);
 });
 
-it("counts a building's own events for its manager", async () => {
+it("a manager's event counts include only their own building", async () => {
   const id = newId();
   for (const buildingId of [id, newId()])
     await analytics.deliver("ticket.created", ticketCreated({ buildingId }));
@@ -34,7 +34,7 @@ it("counts a building's own events for its manager", async () => {
   expect(items).toMatchObject([{ eventType: "ticket.created", count: 1 }]);
 });
 
-it("the upgrade ends the sagas that are stuck waiting for a refund, and no others", async () => {
+it("the upgrade closes stuck sagas that wait for a refund, and leaves other stuck sagas open", async () => {
   const until = new Date(analytics.clock().getTime() - 86_400_000);
   await sagas(analytics.db).insertMany(
     ["the refund", "the work"].map((step) => ({

@@ -21,8 +21,8 @@ async function openHouse() {
   return { ...house, call, rests: loadOpenAmounts };
 }
 
-describe("an account", () => {
-  it("is not inherited by the buyer of a flat, and two of one payer can be merged", async () => {
+describe("payer accounts", () => {
+  it("a flat's buyer does not inherit the seller's debt, and a manager can merge two accounts of one payer", async () => {
     const { call, addUnit } = await openHouse();
     const bea = { name: "Bea Buyer", from: "2026-02-01" };
     const units = [
@@ -63,7 +63,7 @@ describe("an account", () => {
     expect(await debtors()).toEqual(["bea buyer 90000", "Sam Seller 25000"]);
   });
 
-  it("survives a change of name and address, and is found by them", async () => {
+  it("an account is still used and found by search after the payer's name, address and IBAN change", async () => {
     const { id, call, charge, asManager } = await openHouse();
     const { accountId } = await charge(100);
     const change = (fields) => call("updatePayerAccount", { id: accountId, ...fields });
@@ -95,8 +95,8 @@ describe("an account", () => {
   });
 });
 
-describe("credit", () => {
-  it("comes of a credit note, pays other invoices, can be moved, and is paid back", async () => {
+describe("a payer's credit", () => {
+  it("credit from a credit note pays other invoices, can be reallocated, and can be repaid only once", async () => {
     const { call, charge, rests: loadOpenAmounts, balances } = await openHouse();
     const [first, second, third] = [
       await charge(1_000),
@@ -131,7 +131,7 @@ describe("credit", () => {
     expect(await balances()).toEqual({ cash: 800, receivable: 600, revenue: -1_400 });
   });
 
-  it("comes of a transfer that a manager matches, which can't be matched twice", async () => {
+  it("a manager can match an open bank transfer to an invoice, but not a second time", async () => {
     const { call, charge, rests: loadOpenAmounts, upload } = await openHouse();
     const [first, second] = [await charge(1_000), await charge(1_000, "Otto Other")];
     await upload([{ amount: "77.00", text: "from a stranger" }]);
@@ -146,8 +146,8 @@ describe("credit", () => {
   });
 });
 
-describe("an opening balance", () => {
-  it("is no revenue, is paid first, and is on the statement with its own day", async () => {
+describe("opening balances", () => {
+  it("an opening debt is not booked as revenue, is paid before invoices, and appears on the account statement", async () => {
     const { call, charge, rests: loadOpenAmounts, balances } = await openHouse();
     await expectRejection(call("createPayerAccount"), "ACCOUNT_NAME_MISSING");
     const { id } = await call("createPayerAccount", { name: "Ida Test" });
@@ -187,7 +187,7 @@ describe("an opening balance", () => {
       expect(text).toContain(part);
   });
 
-  it("that was entered wrongly is reversed, which reopens what it has paid", async () => {
+  it("reversing a wrong opening credit reopens the invoice that it paid", async () => {
     const { call, charge, rests: loadOpenAmounts } = await openHouse();
     const invoice = await charge(500);
     const enter = (amount) =>
@@ -203,7 +203,7 @@ describe("an opening balance", () => {
   });
 });
 
-it("the checker of the fault runs finds a lost posting, a lost allocation and a transfer that was never booked", async () => {
+it("the fault tests' account checker detects a missing posting, a missing allocation and an unbooked transfer", async () => {
   const { call, charge } = await openHouse();
   await call("createOpeningBalance", {
     id: (await charge(500)).accountId,

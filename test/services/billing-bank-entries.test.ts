@@ -59,8 +59,8 @@ async function openHouse() {
   };
 }
 
-describe("an import", () => {
-  it("pays no invoice with what is pending, a reversal or reversed, and says what it has not booked", async () => {
+describe("bank statement import", () => {
+  it("pending, reversing and reversed entries pay no invoice, and the import reports what it skipped", async () => {
     const { iban, charge, send, list } = await openHouse();
     const invoice = await charge(1_000);
     const text = invoice.reference;
@@ -105,7 +105,7 @@ describe("an import", () => {
   ] as const;
 
   it.each(orders)(
-    "books the same money once from CAMT.0%i, .0%i and .0%i",
+    "books each payment once when it arrives in CAMT.0%i, then .0%i, then .0%i",
     async (...order) => {
       const { send, balances } = await openHouse();
       const parts = [
@@ -133,7 +133,7 @@ describe("an import", () => {
     },
   );
 
-  it("recognises what an earlier release stored, also in another message", async () => {
+  it("recognises a transfer that an earlier release stored, even when it arrives in another CAMT format", async () => {
     const { id: buildingId, send } = await openHouse();
     const text = "Fee";
     const first = await send(message(53, [entry(8, { day, text, iban: ANN })]));
@@ -158,8 +158,8 @@ describe("an import", () => {
   });
 });
 
-describe("a dry run", () => {
-  it("of an export with unknown headings leaves no trace, and the mapping is needed once", async () => {
+describe("dry run of an import", () => {
+  it("a dry run stores nothing, and a real import remembers the column mapping for unknown CSV headings", async () => {
     const { id, charge, send, list } = await openHouse();
     const invoice = await charge(1_250);
     const file = `Wann;Wofür;Wieviel\n02.05.2025;${invoice.reference};12,50`;
@@ -188,7 +188,7 @@ describe("a dry run", () => {
     );
   });
 
-  it("of CAMT shows its debits, however many credits it has, and its days can't come again as CSV", async () => {
+  it("the preview shows a debit after 21 credits, and a CSV file for days already imported as CAMT is rejected", async () => {
     const { send } = await openHouse();
     const credits = Array.from({ length: 21 }, (_, index) => entry(index + 1));
     const file = message(53, [...credits, entry(-9, { text: "Gas" })]);
@@ -205,8 +205,8 @@ describe("a dry run", () => {
   });
 });
 
-describe("a credit", () => {
-  it("with last month's reference pays this month's invoice, and then becomes credit", async () => {
+describe("incoming transfers", () => {
+  it("a transfer with an old invoice's reference pays the next open invoice, or else becomes credit", async () => {
     const { charge, upload } = await openHouse();
     const first = await charge(25_000);
     const order = (day: string) => entry(250, { day, text: first.reference });
@@ -224,7 +224,7 @@ describe("a credit", () => {
     });
   });
 
-  it("pays the invoices that it names by reference or number before older ones", async () => {
+  it("a transfer pays the invoices that it names by reference or number before older invoices", async () => {
     const { charge, upload, debtors } = await openHouse();
     const [old, one, two, cancelled] = [
       await charge(900),
@@ -245,7 +245,7 @@ describe("a credit", () => {
     expect(await debtors()).toEqual([]);
   });
 
-  it("from a known IBAN pays the oldest invoice, until the match that taught it is released", async () => {
+  it("a transfer from a learned IBAN pays the oldest invoice; releasing the matches forgets the IBAN", async () => {
     const { charge, upload } = await openHouse();
     const [old, newer] = [await charge(500), await charge(700)];
     const matchedByReference = await upload(
@@ -259,7 +259,7 @@ describe("a credit", () => {
     expect(await loadOpenAmounts(old, newer)).toEqual([500, 700]);
   });
 
-  it("for two payers is divided if it fits exactly; else it waits, with suggestions", async () => {
+  it("a transfer for two payers is split if the amount fits exactly, and otherwise waits for a manager", async () => {
     const { charge, upload, balances } = await openHouse();
     const [ida, otto] = [await charge(500), await charge(700, "Otto Müller")];
     const text = `${ida.reference} ${otto.reference}`;
@@ -294,7 +294,7 @@ describe("a credit", () => {
     expect(await balances()).toMatchObject({ bank: 2_900, unallocated: -700 });
   });
 
-  it("that fits several invoices is suggested for the oldest", async () => {
+  it("suggests the oldest invoice when a transfer's amount fits several", async () => {
     const { charge, upload } = await openHouse();
     const [, oldest] = [
       await charge(900),
@@ -309,10 +309,10 @@ describe("a credit", () => {
   });
 });
 
-describe("money that a manager has recorded", () => {
+describe("payments that a manager recorded manually", () => {
   const receipt = { way: "transfer", day };
 
-  it("is not booked again by the statement, and waits again if the receipt is reversed", async () => {
+  it("the bank transfer confirms the receipt without a second booking, and is unallocated if the receipt is reversed", async () => {
     const { charge, upload, balances } = await openHouse();
     const invoice = await charge(2_500);
     const { id } = await call("billing.createReceipt", { id: invoice.id, ...receipt });
@@ -330,7 +330,7 @@ describe("money that a manager has recorded", () => {
     });
   });
 
-  it("is left to a person where that is uncertain", async () => {
+  it("a transfer that may cover two recorded receipts waits until a manager confirms them", async () => {
     const { charge, upload, balances } = await openHouse();
     const [one, two] = [await charge(500), await charge(700)];
     for (const { id } of [one, two])
@@ -348,7 +348,7 @@ describe("money that a manager has recorded", () => {
     expect(await balances()).toEqual({ bank: 1_200, revenue: -1_200 });
   });
 
-  it("after the statement is refused, unless it is said to be other money", async () => {
+  it("rejects a receipt for money that a statement has already booked, unless it is marked as separate", async () => {
     const { charge, upload } = await openHouse();
     const invoice = await charge(1_000);
     await upload(entry(5, { text: invoice.reference }));
@@ -359,7 +359,7 @@ describe("money that a manager has recorded", () => {
     expect(await loadOpenAmounts(invoice)).toEqual([0]);
   });
 
-  it("as a repayment, or as a payout run, leaves the bank account once", async () => {
+  it("a bank debit confirms a recorded repayment or payout instead of booking it again", async () => {
     const { id: buildingId, charge, upload, balances } = await openHouse();
     const invoice = await charge(1_000);
     await upload(entry(15, { iban: ANN, text: invoice.reference }));
@@ -393,8 +393,8 @@ describe("money that a manager has recorded", () => {
   });
 });
 
-describe("a debit", () => {
-  it("is outgoing money, also inside a batch, and is booked once", async () => {
+describe("outgoing transfers", () => {
+  it("books a debit once as outgoing money, even inside a batch entry or in a repeated import", async () => {
     const { id, upload, balances } = await openHouse();
     const batch = entry(25, { payments: [30, -5].map((amount) => payment({ amount })) });
     const file = [entry(500), entry(-300, { text: "Gas" }), batch];
@@ -414,7 +414,7 @@ describe("a debit", () => {
   });
 
   it.each(["in order", "backwards", "together"])(
-    "that reverses a credit reopens what that has paid, with the files %s",
+    "a debit that reverses an incoming transfer reopens the invoices that it paid (files imported %s)",
     async (order) => {
       const { id, charge, upload, balances } = await openHouse();
       const [one, two] = [await charge(500), await charge(700)];
@@ -435,7 +435,7 @@ describe("a debit", () => {
     },
   );
 
-  it("that reverses no known credit waits for a person, and credit that was paid back is then owed", async () => {
+  it("a reversal that matches no transfer waits for a manager, and linking it makes the payer owe repaid credit too", async () => {
     const { charge, upload, debtors } = await openHouse();
     const invoice = await charge(500);
     const [credit, debit] = await upload(

@@ -55,8 +55,8 @@ const loadOpenAmounts = (invoices) =>
     invoices.map(async ({ id }) => (await call("billing.getInvoice", { id })).rest),
   );
 
-describe("an entry of a shared account", () => {
-  it("goes to the building whose invoice it fits, and waits in no other", async () => {
+describe("a bank account that two buildings share", () => {
+  it("a transfer is matched in the building whose invoice it fits, and is ignored in the other building", async () => {
     const { elm, oak, stan } = await openSharedAccount();
     expect(stan[0].number).toBe(stan[1].number);
     const file = [stansEntry(250, "Fee"), stansEntry(300, stan[1].number)];
@@ -73,7 +73,7 @@ describe("an entry of a shared account", () => {
     expect(await loadOpenAmounts(stan)).toEqual([0, 0]);
   });
 
-  it("says so if its sender has the name of a payer in the other building only", async () => {
+  it('a transfer is held as "elsewhere" when its sender\'s name matches a payer of the other building only', async () => {
     const { elm, oak } = await openSharedAccount();
     await oak.charge(31_000, "Lena Holz");
     for (const house of [elm, oak])
@@ -84,7 +84,7 @@ describe("an entry of a shared account", () => {
     ]);
   });
 
-  it("is booked once from two forms of file, until it is released or withdrawn", async () => {
+  it("a transfer booked in one building can't be booked in the other until it is released or withdrawn", async () => {
     const { elm, oak, stan } = await openSharedAccount();
     const statement = await elm.send(
       stansEntry(250, "Fee for März", { reference: "B1" }),
@@ -115,7 +115,7 @@ describe("an entry of a shared account", () => {
     ]);
   });
 
-  it("is divided if it pays in both", async () => {
+  it("a transfer that pays invoices in both buildings can be split between them", async () => {
     const { elm, oak, stan } = await openSharedAccount();
     for (const house of [elm, oak])
       await house.send(stansEntry(550, `${stan[0].reference} ${stan[1].reference}`));
@@ -134,7 +134,7 @@ describe("an entry of a shared account", () => {
     expect(await loadOpenAmounts(stan)).toEqual([0, 0]);
   });
 
-  it("that is returned reopens one invoice, and waits nowhere", async () => {
+  it("a returned transfer reopens its invoice and is marked as returned in both buildings", async () => {
     const { elm, oak, stan } = await openSharedAccount();
     for (const file of [
       stansEntry(250, "Fee"),
@@ -163,7 +163,7 @@ function writeFiles(groups) {
 }
 
 it.each([[[0, 2, 1]], [[2, 0, 1]], [[0, 2, 3, 1]], [[3, 0, 2, 1]]])(
-  "keeps equal payments of a day apart, with the files in the order %j",
+  "books two identical payments of one day separately when the files are imported in the order %j",
   async (order) => {
     const { send, balances } = await openHouse();
     const [ida, bob] = [
@@ -267,7 +267,7 @@ async function play({ oakFee, isKnownInOak, groups, imports, steps }) {
   for (const { balances } of houses) expect((await balances()).bank).toBe(closing);
 }
 
-it("books each payment once and for its payer, whichever building imports which file first", () =>
+it("books each payment once and to the right payer, in whatever order the buildings import the files", () =>
   fc.assert(fc.asyncProperty(scenario, play), {
     numRuns: Number(process.env.MODEL_RUNS ?? 5),
     endOnFailure: true,

@@ -53,8 +53,8 @@ async function sumByDay(buildingId: string): Promise<Record<string, number>> {
   return Object.fromEntries([...sums].filter(([, amount]) => amount !== 0));
 }
 
-describe("a withdrawn statement", () => {
-  it("leaves every day as it was, whatever was decided, and makes room for another form", async () => {
+describe("withdrawing a bank statement", () => {
+  it("restores every day's ledger sums despite manual decisions, and lets the days be imported in another format", async () => {
     const { buildingId, charge, upload, send } = await openHouse();
     const [ida, otto] = [await charge(25_000), await charge(900, "Otto Other")];
     await call("billing.createReceipt", { id: otto.id, way: "transfer", day });
@@ -86,7 +86,7 @@ describe("a withdrawn statement", () => {
     expect(await loadOpenAmounts(ida)).toEqual([0]);
   });
 
-  it("is reversed on the first open day after a close, and can be imported again", async () => {
+  it("reverses the postings on the first open day if the period is closed, and lets the file be imported again", async () => {
     const { buildingId, upload, balances } = await openHouse();
     const [{ statementId }] = await upload(entry(5));
     await call("billing.closePeriod", { id: buildingId, until: "2026-03-31" });
@@ -99,7 +99,7 @@ describe("a withdrawn statement", () => {
     expect((await balances()).bank).toBe(500);
   });
 
-  it("leaves what another statement has too, in any spelling", async () => {
+  it("keeps the transfers that another statement also contains, even with different capitalisation", async () => {
     const { upload, balances } = await openHouse();
     const [first] = await upload(entry(1), entry(2), entry(4, { text: "KEY" }));
     const [second] = await upload(entry(2), entry(4, { text: "Key" }), entry(8));
@@ -109,7 +109,7 @@ describe("a withdrawn statement", () => {
     expect(await balances()).toEqual({});
   });
 
-  it("of release 1.0.0 asks for the files that overlapped it", async () => {
+  it("withdrawing a statement of release 1.0.0 asks for overlapping statements to be uploaded again", async () => {
     const { buildingId, upload, balances } = await openHouse();
     const [first] = await upload(entry(1), entry(2));
     const [second] = await upload(entry(2), entry(4));
@@ -129,7 +129,7 @@ describe("a withdrawn statement", () => {
   });
 });
 
-describe("a return with the bank's fee", () => {
+describe("a returned payment with a bank fee", () => {
   async function returnPayment(amount: number) {
     const home = await openHouse();
     const [older, invoice] = [await home.charge(700), await home.charge(25_000)];
@@ -142,7 +142,7 @@ describe("a return with the bank's fee", () => {
     return { ...home, older, invoice, told: sender, credit, debit, paid };
   }
 
-  it("reopens the invoice, which is paid again if the return is withdrawn", async () => {
+  it("the return reopens the invoice and books the fee; withdrawing the return marks the invoice paid again", async () => {
     const { buildingId, older, invoice, debit, balances, paid } =
       await returnPayment(253);
     expect(debit).toMatchObject({ status: "matched", fee: 300 });
@@ -157,7 +157,7 @@ describe("a return with the bank's fee", () => {
     expect(await sumByDay(buildingId)).toEqual(paid);
   });
 
-  it("gives the same days after it is released and decided again, or its credit comes again", async () => {
+  it("the daily ledger sums stay the same after the return is linked again or the payment is imported again", async () => {
     const {
       buildingId,
       invoice,
@@ -179,7 +179,7 @@ describe("a return with the bank's fee", () => {
     expect(await sumByDay(buildingId)).toEqual(before);
   });
 
-  it("is not assumed where the difference is too large for a fee", async () => {
+  it("a debit is not treated as a return when the difference is too large for a fee", async () => {
     const { credit, debit } = await returnPayment(500);
     expect(debit.status).toBe("open");
     await expect(
@@ -188,8 +188,8 @@ describe("a return with the bank's fee", () => {
   });
 });
 
-describe("cash", () => {
-  it("moves between the cash box and the bank, and pays no invoice twice", async () => {
+describe("cash deposits and withdrawals", () => {
+  it("booking a transfer as cash moves money between the cash box and the bank, without paying an invoice twice", async () => {
     const { buildingId, charge, upload, balances } = await openHouse();
     await call("billing.createReceipt", {
       id: (await charge(5_000)).id,
@@ -207,7 +207,7 @@ describe("cash", () => {
   });
 });
 
-describe("an overlapping export", () => {
+describe("overlapping CSV exports", () => {
   const HEAD = "Buchungstag;Name;IBAN;Verwendungszweck;Betrag";
   const row = (about: string, on = day): string => `${on};${about};250,00`;
 
@@ -218,13 +218,16 @@ describe("an overlapping export", () => {
     ["Ida Test;;Fee", "Otto Test;;Fee", 1],
     [`Ida Test;${ANN};Fee`, `Ida Test;${BOB};Fee`, 1],
     [`Ida Test;${ANN};Flat 1`, `Ida Test;${ANN};Flat 12`, 1],
-  ])("after %s has in %s %i new payments", async (first, second, fresh) => {
-    const { send } = await openHouse();
-    await send([HEAD, row(first)]);
-    expect(await send([HEAD, row(second)])).toMatchObject({ fresh });
-  });
+  ])(
+    'after the row "%s", the row "%s" counts as %i new payments',
+    async (first, second, fresh) => {
+      const { send } = await openHouse();
+      await send([HEAD, row(first)]);
+      expect(await send([HEAD, row(second)])).toMatchObject({ fresh });
+    },
+  );
 
-  it("is recognised where release 1.0.0 read other columns, unless that has misread an amount", async () => {
+  it("recognises rows that release 1.0.0 read with other columns, but rejects the file if an amount differs", async () => {
     const { id: buildingId, upload } = await billing.openHouse();
     const file = `${HEAD}\n${row(`Ida Test;${ANN};Fee`)}`;
     await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
@@ -240,7 +243,7 @@ describe("an overlapping export", () => {
   });
 
   it.each(["first", "last"])(
-    "counts equal and reworded payments once if the longest file comes %s",
+    "counts identical and reworded payments once when the longest file comes %s",
     async (order) => {
       const { send, balances } = await openHouse();
       const files = [
@@ -260,7 +263,7 @@ describe("an overlapping export", () => {
     ["250,00", 0],
     ["500,00", 1],
   ])(
-    "with another text and the balance %s has %i new payments",
+    "a row with a different text and the running balance %s counts as %i new payments",
     async (balance, fresh) => {
       const { send } = await openHouse();
       await send([`${HEAD};Saldo`, `${row("Ida Test;;Fee")};250,00`]);
@@ -271,9 +274,9 @@ describe("an overlapping export", () => {
   );
 });
 
-describe("money from before a payer's opening balance", () => {
+describe("transfers dated before a payer's opening balance", () => {
   it.each(["balance", "statement"])(
-    "counts once with the %s first, until that balance is reversed",
+    "the transfer does not reduce the debt until the opening balance is reversed (%s entered first)",
     async (first) => {
       const { buildingId, charge, upload, balances } = await openHouse();
       const { accountId, reference: text } = await charge(1_000);
@@ -297,7 +300,7 @@ describe("money from before a payer's opening balance", () => {
     },
   );
 
-  it("counts if the payer had an invoice here by then", async () => {
+  it("the transfer reduces the debt if the payer already had an invoice on that day", async () => {
     const { charge, upload, balances } = await openHouse();
     const { id, accountId, reference: text } = await charge(1_000);
     await invoices(db).updateOne({ _id: id }, { $set: { issuedAt: new Date(day) } });
@@ -313,24 +316,27 @@ describe("money from before a payer's opening balance", () => {
   it.each([
     ["2026-03-03", 1_500],
     ["2026-03-05", 2_200],
-  ])("that is returned on %s leaves a debt of %i", async (returnedOn, receivable) => {
-    const { buildingId, charge, upload, balances } = await openHouse();
-    const { accountId, reference: text } = await charge(1_000);
-    await call("billing.createOpeningBalance", {
-      id: accountId,
-      day: "2026-03-04",
-      amount: 500,
-    });
-    const before = await sumByDay(buildingId);
-    const [credit] = await upload(entry(7, { text }));
-    const [debit] = await upload(entry(-7, { text, day: returnedOn, more: REVERSED }));
-    expect(await balances()).toMatchObject({ receivable });
-    for (const { statementId } of [credit, debit]) await withdraw(statementId);
-    expect(await sumByDay(buildingId)).toEqual(before);
-  });
+  ])(
+    "returning the transfer on %s leaves a debt of %i",
+    async (returnedOn, receivable) => {
+      const { buildingId, charge, upload, balances } = await openHouse();
+      const { accountId, reference: text } = await charge(1_000);
+      await call("billing.createOpeningBalance", {
+        id: accountId,
+        day: "2026-03-04",
+        amount: 500,
+      });
+      const before = await sumByDay(buildingId);
+      const [credit] = await upload(entry(7, { text }));
+      const [debit] = await upload(entry(-7, { text, day: returnedOn, more: REVERSED }));
+      expect(await balances()).toMatchObject({ receivable });
+      for (const { statementId } of [credit, debit]) await withdraw(statementId);
+      expect(await sumByDay(buildingId)).toEqual(before);
+    },
+  );
 });
 
-describe("the check before a close", () => {
+describe("the check before closing a period", () => {
   /**
    * Returns CSV rows with two debits of 10.00 on a day of March.
    * @param from the balance in euros before the debits
@@ -344,7 +350,7 @@ describe("the check before a close", () => {
   const open = (id: string, date: number, openingBalance: number) =>
     call("billing.putBankAccount", { id, firstDay: `2026-03-${date}`, openingBalance });
 
-  it("explains the difference to the bank until each cause is mended", async () => {
+  it("lists the causes of a difference between the bank and the ledger until each is fixed", async () => {
     const { buildingId, charge, send } = await openHouse();
     const opening = { kind: "opening", from: null, to: "2026-03-10", amount: 50_000 };
     const gap = { kind: "gap", from: "2026-03-10", to: "2026-03-20", amount: -2_000 };
@@ -384,7 +390,7 @@ describe("the check before a close", () => {
     });
   });
 
-  it("leaves out what is in the opening balance, which can be corrected after a close", async () => {
+  it("skips entries before the bank account's first day, which can be moved earlier even after a close", async () => {
     const { buildingId, send, balances } = await openHouse();
     const file = [...buildDebitRows(10, 500), ...buildDebitRows(15, 480).slice(1)];
     await open(buildingId, 12, 48_000);
@@ -400,7 +406,7 @@ describe("the check before a close", () => {
     expect(await published("bank_account.opened", { buildingId })).toHaveLength(2);
   });
 
-  it("names waiting transfers and uncharged fees, and the close records them", async () => {
+  it("warns of unmatched transfers and uncharged fees, and closing records the warnings", async () => {
     const { buildingId, addUnit, upload } = await openHouse();
     addUnit("1", { name: "Ida Test" });
     const fee = {
@@ -442,8 +448,8 @@ describe("the check before a close", () => {
   });
 });
 
-describe("a statement of another account", () => {
-  it("is refused if its rows name that account", async () => {
+describe("a statement of another bank account", () => {
+  it("rejects a CSV file whose rows name another account as their own", async () => {
     const { send } = await openHouse();
     await expect(
       send(["Buchungstag;Betrag;IBAN Kontoinhaber", `${day};5,00;${ANN}`]),

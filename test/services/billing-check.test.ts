@@ -55,7 +55,7 @@ async function findStuckReason(id) {
   return items.find(({ payment }) => payment.id === id)?.reason;
 }
 
-it("finds one kept payment among many that are in order, refunds nothing, and does not ask about the others again", async () => {
+it("lists the one unrefunded payment among 600 good ones, refunds nothing, and rechecks only that payment", async () => {
   const id = await storePayments({ bought: "no" });
   await storePayments({}, {}, 600);
   expect(await findStuckReason(id)).toBe(
@@ -82,11 +82,11 @@ it.each([
   ],
   ["a service that is down", {}, { subject: { type: "quote", id: newId() } }],
   ["an invoice", { bought: "no" }, { subject: { type: "invoice", id: newId() } }],
-])("lists nothing for %s", async (_, use, fields) => {
+])("does not list a payment as stuck in the case of %s", async (_, use, fields) => {
   expect(await findStuckReason(await storePayments(use, fields))).toBeUndefined();
 });
 
-it("follows a booking until it has ended, and its refund until the provider has it", async () => {
+it("lists a payment when its booking is later cancelled, until the refund has reached the provider", async () => {
   const paymentId = await storePayments({ isFinal: false });
   expect(await findStuckReason(paymentId)).toBeUndefined();
   uses.set(paymentId, { refundAmount: 600 });
@@ -115,7 +115,7 @@ it.each([
   [200, "cancellation", "manager", "4.00"],
   [200, "goodwill", "provider", "4.00"],
 ])(
-  "after a refund of %i for %s by the %s, lists and sends €%s of the €6 that are due",
+  "after a refund of %i cents for %s by the %s, lists and refunds the missing €%s of the €6 due",
   async (amount, reason, by, missing) => {
     const id = await storePayments({ refundAmount: 600 }, { refundedAmount: amount });
     await refunds(billing.db).insertOne({
@@ -136,7 +136,7 @@ it.each([
   },
 );
 
-it("stops listing money that an operator keeps, and lets nobody refund a payment that is in order", async () => {
+it("an operator can resolve a stuck payment as kept, but can't refund a payment that is not stuck", async () => {
   const resolve = (id, outcome) =>
     asOperator("billing.resolvePayment", { id, outcome, reason: "Paid back in cash." });
   const id = await storePayments({ bought: "no" });
@@ -151,7 +151,7 @@ it("stops listing money that an operator keeps, and lets nobody refund a payment
   });
 });
 
-it("asks which refund is due until the service answers", async () => {
+it("a resumed saga's refund-due job stays until the marketplace responds", async () => {
   const subject = { type: "quote" as const, id: newId() };
   const paymentId = await storePayments({}, { subject });
   const findJob = () => billing.db.collection("jobs").findOne({ kind: "refund-due" });
@@ -224,7 +224,7 @@ it.each([
   ["before", "error", false, 400],
   ["before", "goodwill", false, 600],
 ])(
-  "a refund of €2 %s the cancellation, for %s (cancellation time known: %s), leaves %i cents to send",
+  "a refund of €2 %s the cancellation, for %s (cancellation time known: %s), leaves %i cents to refund",
   async (when, reason, hasTime, promised) => {
     const booking = await bookForCancelling(hasTime);
     if (when === "before") await booking.refund(200, reason);
@@ -239,17 +239,20 @@ it.each([
 it.each([
   ["this release", {}],
   ["release 1.6.0", { isKept: "" }],
-])("sends nothing after an operator has kept the money in %s", async (_, $unset) => {
-  const booking = await bookForCancelling();
-  await booking.cancel();
-  await booking.resolve("kept");
-  await payments(billing.db).updateOne({ _id: booking.id }, { $unset });
-  await booking.deliver();
-  await expect(booking.resolve("refunded")).rejects.toMatchObject({
-    code: "NO_REFUND_DUE",
-  });
-  expect(await booking.refunded()).toBe(0);
-});
+])(
+  "refunds nothing after an operator has resolved the payment as kept in %s",
+  async (_, $unset) => {
+    const booking = await bookForCancelling();
+    await booking.cancel();
+    await booking.resolve("kept");
+    await payments(billing.db).updateOne({ _id: booking.id }, { $unset });
+    await booking.deliver();
+    await expect(booking.resolve("refunded")).rejects.toMatchObject({
+      code: "NO_REFUND_DUE",
+    });
+    expect(await booking.refunded()).toBe(0);
+  },
+);
 
 it("refunds a cancellation from before the upgrade whose event arrives after the check has closed the payment", async () => {
   const booking = await bookForCancelling(false);
@@ -267,7 +270,7 @@ it("refunds a cancellation from before the upgrade whose event arrives after the
   expect(await booking.refunded()).toBe(1_200);
 });
 
-it("an operator can take a job whose completion is lost for good off the list", async () => {
+it("an operator can resolve a stuck payment whose job's completion event was lost", async () => {
   billing.answers["marketplace.listPaymentUses"] = ({ payments: asked }) => ({
     uses: asked.map(({ paymentId }) => ({
       paymentId,

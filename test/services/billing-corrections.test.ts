@@ -50,8 +50,8 @@ async function openWithDebt() {
   };
 }
 
-describe("a reversal", () => {
-  it("counts from the day of the mistake, or from the first open day", async () => {
+describe("reversals", () => {
+  it("a reversal is dated on the day of the mistake, or on the first open day if that period is closed", async () => {
     const { id, asManager, pay, reverse, balances } = await openWithDebt();
     const early = await pay(700, day(-30));
     await reverse(await pay(250_000, day(-20)));
@@ -63,7 +63,7 @@ describe("a reversal", () => {
     expect(await readAudit(id)).toEqual(["item_reversed", "item_reversed"]);
   });
 
-  it("of release 1.0.0 is moved once, and listed in the closed period that lacks it", async () => {
+  it("the upgrade redates release 1.0.0's reversals once, and lists those that a closed period still lacks", async () => {
     const { id, asManager, invoiceId, pay, reverse, upload, balances } =
       await openWithDebt();
     const early = await pay(700, day(-30));
@@ -111,8 +111,8 @@ describe("a reversal", () => {
   });
 });
 
-describe("a write-off", () => {
-  it("settles an invoice and keeps the revenue, until it is reversed", async () => {
+describe("write-offs", () => {
+  it("a write-off settles an invoice without reducing revenue, and reversing it reopens the invoice", async () => {
     const house = await openWithDebt();
     await house.pay(5_000);
     await house.charge(100);
@@ -133,7 +133,7 @@ describe("a write-off", () => {
     expect(await readAudit(house.id)).toEqual(["debt_written_off", "item_reversed"]);
   });
 
-  it("shrinks with its debt before any money is freed, and never becomes credit", async () => {
+  it("a credit note reduces the write-off first, so that the payer gets no credit", async () => {
     const {
       asManager,
       invoiceId: id,
@@ -158,7 +158,7 @@ describe("a write-off", () => {
     });
   });
 
-  it("goes with the opening balance that it has settled", async () => {
+  it("reversing an opening balance also undoes its write-off", async () => {
     const {
       asManager,
       accountId: id,
@@ -176,7 +176,7 @@ describe("a write-off", () => {
     expect(await balances(day(-5))).toEqual({});
   });
 
-  it("is refused beyond the payer's debts of that day", async () => {
+  it("rejects a write-off that exceeds the payer's debt on that day, or names another payer's invoice", async () => {
     const { writeOff, charge, pay } = await openWithDebt();
     await expectRejection(writeOff({ amount: 25_001 }), "WRITE_OFF_ABOVE_DEBT");
     await expectRejection(writeOff({ day: day(-1) }), "WRITE_OFF_ABOVE_DEBT");
@@ -189,7 +189,7 @@ describe("a write-off", () => {
   });
 });
 
-describe("a run", () => {
+describe("fee runs", () => {
   async function openWithDrafts() {
     const house = await billing.openHouse();
     const { asManager } = house;
@@ -216,7 +216,7 @@ describe("a run", () => {
     };
   }
 
-  it("issues only what the preview shows", async () => {
+  it("rejects issuing drafts after the plan's amount has changed, until the run is drafted again", async () => {
     const { change, preview, draft, issue, balances } = await openWithDrafts();
     await change({ amount: 25_000 });
     expect(await preview()).toMatchObject({
@@ -230,7 +230,7 @@ describe("a run", () => {
     expect(await balances()).toEqual({ receivable: 50_000, revenue: -50_000 });
   });
 
-  it("is redrafted after a payer or the plan's days have changed", async () => {
+  it("a run must be redrafted after a payer or the plan's dates have changed", async () => {
     const { asManager, run, occupancy, change, issue, list } = await openWithDrafts();
     await change({ to: "2026-02-28" });
     await expectRejection(issue(), "RUN_OUTDATED");
@@ -246,7 +246,7 @@ describe("a run", () => {
     ).toEqual(["Ben Ash: House fee, A2", "Cy Elm: House fee, A1"]);
   });
 
-  it("divides a removed flat's part among the others", async () => {
+  it("correcting the fees divides a removed flat's share among the remaining flats", async () => {
     const { id, asManager, addUnit, occupancy } = await billing.openHouse();
     for (const name of ["Ann Oak", "Ben Ash"]) addUnit(name, { name });
     for (const unit of occupancy.units) unit.share = 500;
@@ -284,7 +284,7 @@ describe("a run", () => {
     expect(await listTotals()).toEqual([15_000, 45_000]);
   });
 
-  it("keeps its amount when a new one holds from a later period", async () => {
+  it("a plan's new amount that starts in a later period leaves earlier periods unchanged", async () => {
     const { change, preview } = await openWithDrafts();
     const readTotals = () =>
       Promise.all(
@@ -303,7 +303,7 @@ describe("a run", () => {
     await expectRejection(change({ amount: 1, amountFrom: "2026-Q2" }), "PERIOD_UNKNOWN");
   });
 
-  it("is discarded as a whole, apart from what is issued", async () => {
+  it("discarding a run discards all its drafts and keeps its issued invoices", async () => {
     const { asManager, run, draft, list } = await openWithDrafts();
     const discard = () => asManager("billing.discardRun", run);
     expect(await discard()).toMatchObject({ status: "cancelled", drafts: 0 });
@@ -313,7 +313,7 @@ describe("a run", () => {
     await expectRejection(discard(), "RUN_ISSUED");
   });
 
-  it("is credited as a whole, and what was paid pays the right invoice", async () => {
+  it("crediting a run cancels all its invoices, and money already paid goes to the replacement invoice", async () => {
     const { asManager, run, ...house } = await openWithDrafts();
     await house.issue();
     const id = (await house.list("issued"))[0]?.id ?? "";
@@ -342,7 +342,7 @@ describe("a run", () => {
     ]);
   });
 
-  it("gets no drafts while it is being credited", async () => {
+  it("rejects drafting while the run is being credited", async () => {
     const { asManager, run, draft } = await openWithDrafts();
     await billing.db
       .collection<RunDoc>(RUNS)
@@ -352,7 +352,7 @@ describe("a run", () => {
   });
 });
 
-it("refuses implausible days, but not a long ownership", async () => {
+it("rejects dates in the year 226 or ten years ahead, but accepts an ownership since 1961", async () => {
   const { id, accountId, asManager, addUnit, charge, pay, writeOff } =
     await openWithDebt();
   const unitId = addUnit("A1", { name: "Ann Oak" });
@@ -385,7 +385,7 @@ it("refuses implausible days, but not a long ownership", async () => {
   expect(await setOwnerFrom("1961-05-01")).toEqual({ changed: 1 });
 });
 
-it("cancels the reminder fees of a mistaken invoice, and books goodwill on its own day", async () => {
+it("crediting an invoice as a mistake cancels its reminder fees, while a goodwill credit note keeps its own date", async () => {
   const { id, asManager, charge, balances } = await billing.openHouse();
   await asManager("billing.updateBillingSettings", {
     id,

@@ -44,45 +44,48 @@ it.each([
   [310, "leaves 10, leaves 20, note 30/30, = 170, leaves 10, = 70"],
   [310, "leaves 10, stays, note 150/150, leaves 12, = 0, stays, = 160"],
   [310, "note 30/30, writeOff 50, leaves 20, = 120"],
-])("March costs %d: %s", async (amount, story) => {
-  const house = await openHouse({ payer: "tenant", amount: amount * 100 });
-  const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
-  const { id: runId } = await house.charge("2025-03");
-  const discounts = new Map();
-  const correct = (more = {}) => correctAll(house, discounts, more);
-  const change = (fields) =>
-    records("updateContact", { id, ...fields }).then(() => correct());
-  const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
-  const findNewest = async () => (await house.invoices()).at(-1);
-  const steps = {
-    async note(amount, discount) {
-      const note = { amount: amount * 100, reason: "Agreed", isMistake: true };
-      const { id } = await bill("creditInvoice", {
-        id: (await findNewest()).id,
-        ...note,
-      });
-      discounts.set(id, discount * 100);
-    },
-    async writeOff(amount) {
-      const { id: invoiceId, accountId: id } = await findNewest();
-      const params = { id, invoiceId, amount: amount * 100, reason: "Hopeless" };
-      await bill("createWriteOff", { ...params, day: billing.day() });
-    },
-    leaves: (day) => change({ to: toDate(day) }),
-    sells: (day) => change({ name: "Bert", from: toDate(day + 1) }),
-    stays: () => change({ name: "Ann", from: null, to: null }),
-    async price(amount) {
-      await bill("updatePlan", { id: house.planId, amount: amount * 100 });
-      await correct({ runId });
-    },
-    "=": async (amount) =>
-      expect(await house.balances()).toContain(`Ann ${amount * 100}`),
-  };
-  for (const [name, ...numbers] of story.split(", ").map((one) => one.split(/[ /]/)))
-    await steps[name](...numbers.map(Number));
-});
+])(
+  "a March fee of €%d is corrected to the right debt after the steps: %s",
+  async (amount, story) => {
+    const house = await openHouse({ payer: "tenant", amount: amount * 100 });
+    const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
+    const { id: runId } = await house.charge("2025-03");
+    const discounts = new Map();
+    const correct = (more = {}) => correctAll(house, discounts, more);
+    const change = (fields) =>
+      records("updateContact", { id, ...fields }).then(() => correct());
+    const toDate = (day) => `2025-03-${String(day).padStart(2, "0")}`;
+    const findNewest = async () => (await house.invoices()).at(-1);
+    const steps = {
+      async note(amount, discount) {
+        const note = { amount: amount * 100, reason: "Agreed", isMistake: true };
+        const { id } = await bill("creditInvoice", {
+          id: (await findNewest()).id,
+          ...note,
+        });
+        discounts.set(id, discount * 100);
+      },
+      async writeOff(amount) {
+        const { id: invoiceId, accountId: id } = await findNewest();
+        const params = { id, invoiceId, amount: amount * 100, reason: "Hopeless" };
+        await bill("createWriteOff", { ...params, day: billing.day() });
+      },
+      leaves: (day) => change({ to: toDate(day) }),
+      sells: (day) => change({ name: "Bert", from: toDate(day + 1) }),
+      stays: () => change({ name: "Ann", from: null, to: null }),
+      async price(amount) {
+        await bill("updatePlan", { id: house.planId, amount: amount * 100 });
+        await correct({ runId });
+      },
+      "=": async (amount) =>
+        expect(await house.balances()).toContain(`Ann ${amount * 100}`),
+    };
+    for (const [name, ...numbers] of story.split(", ").map((one) => one.split(/[ /]/)))
+      await steps[name](...numbers.map(Number));
+  },
+);
 
-it("rejects a discount above its note, a note with two answers, and a note without one", async () => {
+it("rejects a correction whose discount for a credit note is missing, given twice, or above the note's amount", async () => {
   const house = await openHouse();
   const { contactId } = await house.addFlat("A1", { name: "Ann" });
   await house.charge("2025-03");
@@ -104,7 +107,7 @@ it("rejects a discount above its note, a note with two answers, and a note witho
     });
 });
 
-it("an answer replaces the guess of an earlier correction that had none", async () => {
+it("a discount that the manager states replaces the discount that an earlier correction guessed", async () => {
   const house = await openHouse({ payer: "tenant" });
   const { contactId: id } = await house.addFlat("A1", { name: "Ann" });
   await house.charge("2025-03");
@@ -175,7 +178,7 @@ function computeDebts({ basis, amount, lastDay, shareFrom, notes }) {
 }
 
 it.each(histories)(
-  "with a plan by %s, both tenants owe what the facts say after %j and %j",
+  "with a plan by %s, both tenants' debts match a day-by-day calculation after %j and %j",
   async (basis, first, steps) => {
     const facts = {
       basis,

@@ -44,7 +44,7 @@ async function openWithPlan(fee = {}) {
   };
 }
 
-it("are previewed, drafted, issued and shown to their payer", async () => {
+it("a manager previews, drafts and issues a fee, and the payer sees the invoice", async () => {
   const { id, call, addUnit, preview, draft } = await openWithPlan({ payer: "tenant" });
   const ann = newResident(id);
   billing.users.set(ann.userId, { displayName: "Ann", email: null });
@@ -69,7 +69,7 @@ it("are previewed, drafted, issued and shown to their payer", async () => {
   ]);
 });
 
-it("can be set up for a building that is older than billing", async () => {
+it("a building without stored billing settings gets defaults that a manager can change", async () => {
   const { id: _id, call } = await openWithPlan();
   await billing.db.collection("settings").deleteOne({ _id });
   expect(await call("getBillingSettings")).toMatchObject({
@@ -81,7 +81,7 @@ it("can be set up for a building that is older than billing", async () => {
   });
 });
 
-it("refuse shares that are not 100 %, a foreign unit, two payers of one day", async () => {
+it("rejects shares that don't total 100 %, an unknown unit or period, and two payers for the same day", async () => {
   const { call, addUnit, draft } = await openWithPlan({ basis: "share" });
   const unitId = addUnit("A1", { name: "Ann" });
   const put = (unit) => call("putFeeUnits", { units: [{ unitId, ...unit }] });
@@ -97,8 +97,8 @@ it("refuse shares that are not 100 %, a foreign unit, two payers of one day", as
   await expectRejection(draft("2026"), "PERIOD_UNKNOWN");
 });
 
-describe("a run", () => {
-  it("drafts what its preview misses: after a late entry, a discard and a full credit", async () => {
+describe("fee runs", () => {
+  it("a repeated run drafts only the missing invoices: after a new tenant, a discarded draft and a full credit note", async () => {
     const { call, addUnit, occupancy, preview, draft, invoices } = await openWithPlan({
       payer: "tenant",
     });
@@ -139,7 +139,7 @@ describe("a run", () => {
     expect(await repeat(newTenantCharge)).toMatchObject({ status: "draft", drafts: 1 });
   });
 
-  it("is issued by two managers at once, through a crash, without a gap and none twice", async () => {
+  it("invoice numbers have no gaps or duplicates when a run is issued twice at once after a crash", async () => {
     const { id: buildingId, call, addUnit, draft, invoices } = await openWithPlan();
     const count = BATCH_SIZE + 2;
     for (let index = 0; index < count; index++)
@@ -166,7 +166,7 @@ describe("a run", () => {
   });
 });
 
-it("are charged by themselves if their manager wants that, who is told once what stands in the way", async () => {
+it("automatic plans are drafted or issued each month, and a blocked plan is reported once", async () => {
   const { id: buildingId, call, addUnit, occupancy } = await openWithPlan();
   addUnit("A1", { name: "Ann" });
   const plan = (name, more) => call("createPlan", { ...FEE, name, ...more });

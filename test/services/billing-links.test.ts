@@ -65,7 +65,7 @@ async function openLinked() {
   };
 }
 
-it("lists a stored link until an address or a manager confirms it", async () => {
+it("lists an old link between a user and a payer account as unconfirmed until a contact entry or a manager confirms it", async () => {
   const { login, link, undecided, accountId } = await openLinked();
   login.entries.push({ unitId: login.unitId, name: NAME });
   expect(await undecided()).toEqual([]);
@@ -75,7 +75,7 @@ it("lists a stored link until an address or a manager confirms it", async () => 
   expect(await undecided()).toEqual([]);
 });
 
-it("gives each their own invoices and money, and posts nothing", async () => {
+it("unlinking gives owner and tenant their own invoices and payments, and leaves the ledger unchanged", async () => {
   const house = await openLinked();
   const { number } = await house.chargeTenant(1_500);
   await house.upload([{ amount: "15.00", text: `Invoice ${number}` }]);
@@ -104,7 +104,7 @@ it("gives each their own invoices and money, and posts nothing", async () => {
   expect(await house.undecided()).toEqual([]);
 });
 
-it("posts later corrections to the right one of the two", async () => {
+it("after unlinking, corrections of the owner's entries are posted to the owner's account", async () => {
   const house = await openLinked();
   const [cash, fee] = [await house.payCash(500), await house.chargeOwner(20_000)];
   await house.upload([{ amount: "30.00", text: `Invoice ${fee.number}` }]);
@@ -119,7 +119,7 @@ it("posts later corrections to the right one of the two", async () => {
   });
 });
 
-it("follows the manager's choice, which can be made again", async () => {
+it("a manager can choose which entries move to the user's account, and can link again to choose differently", async () => {
   const house = await openLinked();
   const [cash, fee, key] = [
     await house.payCash(500),
@@ -136,7 +136,7 @@ it("follows the manager's choice, which can be made again", async () => {
   expect(await house.statements()).toEqual({ owner: [200], tenant: [-500, 80] });
 });
 
-it("leaves a login the account that was opened for it", async () => {
+it("rejects unlinking a user from the account that was created for that user", async () => {
   const house = await openLinked();
   await house.unlink();
   const { accountId } = await house.chargeTenant(80);

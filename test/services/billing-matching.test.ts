@@ -40,8 +40,8 @@ async function openHouse() {
   };
 }
 
-describe("a credit", () => {
-  it("with a neighbour's number waits, and suggests its sender first", async () => {
+describe("matching an incoming transfer", () => {
+  it("a transfer with a neighbour's invoice number is held as a conflict, and the sender's invoice is suggested first", async () => {
     const { asManager, ann, bob, receive, readIbans } = await openHouse();
     await receive({ amount: "10", iban: BOB, text: `${bob.reference}` });
     const { id, held } = await receive({
@@ -60,7 +60,7 @@ describe("a credit", () => {
     ]);
   });
 
-  it("with a neighbour's reference pays that invoice, and teaches no IBAN", async () => {
+  it("a transfer with a neighbour's payment reference pays that invoice, without storing the sender's IBAN", async () => {
     const { ann, receive, readIbans } = await openHouse();
     const sent = {
       amount: "180",
@@ -72,7 +72,7 @@ describe("a credit", () => {
     expect(await readIbans(ann)).toEqual([]);
   });
 
-  it("from a known IBAN waits with a neighbour's amount, but not with the payer's usual one", async () => {
+  it("a transfer from a known IBAN is held if its amount is a neighbour's debt, unless it is the payer's usual amount", async () => {
     const { ann, charge, receive } = await openHouse();
     await charge(18_000, "Carl Cook");
     await receive({ amount: "180", iban: ANN, text: `${ann.reference}` });
@@ -83,8 +83,8 @@ describe("a credit", () => {
   });
 });
 
-describe("an IBAN", () => {
-  it("is forgotten with the last sure match, whatever it has matched since", async () => {
+describe("IBANs of payer accounts", () => {
+  it("a learned IBAN is removed when the last transfer that was matched by reference is released", async () => {
     const { ann, receive, release, readIbans } = await openHouse();
     const quoted = { iban: ANN, text: `${ann.reference}` };
     const first = await receive({ amount: "1", ...quoted });
@@ -96,7 +96,7 @@ describe("an IBAN", () => {
     expect(await readIbans(ann)).toEqual([]);
   });
 
-  it("stays if a manager has entered it", async () => {
+  it("an IBAN that a manager entered stays when a transfer is released", async () => {
     const { asManager, ann, receive, release, readIbans } = await openHouse();
     await asManager("billing.updatePayerAccount", {
       id: `${ann.accountId}`,
@@ -107,8 +107,8 @@ describe("an IBAN", () => {
   });
 });
 
-describe("the journal", () => {
-  it("leads from each line of a payment to its invoices, and keeps them once the day is closed", async () => {
+describe("journal export", () => {
+  it("each line of a payment names its invoices, and the lines don't change after the day is closed", async () => {
     const { id, asManager, ann, bob, charge, receive, release, readJournal } =
       await openHouse();
     const transfer = await receive({

@@ -182,7 +182,7 @@ const rounds = fc.record({
 const onePerKind = { minLength: KINDS.length, maxLength: KINDS.length };
 
 it(
-  "leaves every open day as if a mistake and its undo had not happened, and every closed day as it was",
+  "undoing a mistake restores the books on every open day, and changes no closed day",
   async () => {
     const property = fc.asyncProperty(
       fc.shuffledSubarray(KINDS, onePerKind),

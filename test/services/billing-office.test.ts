@@ -52,7 +52,7 @@ it.each([
   ["share", "SHARE_MISSING"],
   ["area", "AREA_MISSING"],
 ])(
-  "names a garage without %s, which can have its own amount instead",
+  "the fee preview fails and names a unit that has no %s, unless the unit has its own amount",
   async (basis, code) => {
     const { id, asManager, flat, occupancy, addUnit, preview, setAmount } =
       await openWithPlan(basis);
@@ -72,7 +72,7 @@ it.each([
   },
 );
 
-it("warns of a flat without a payer before a close, unless it pays nothing", async () => {
+it("the period check warns of a flat without a payer, unless its fee is zero", async () => {
   const { addUnit, check, draft, issue, setAmount } = await openWithPlan();
   const unitId = addUnit("A2", { name: "Tom Tenant", relation: "tenant" });
   await issue(await draft());
@@ -83,7 +83,7 @@ it("warns of a flat without a payer before a close, unless it pays nothing", asy
   expect((await check()).unchargedFees).toEqual([]);
 });
 
-it("warns before a close of fees that a move has made wrong, until they are corrected", async () => {
+it("the period check warns of fees that a change of owner has made wrong, until they are corrected", async () => {
   const { id, asManager, flat, check, draft, issue } = await openWithPlan();
   await issue(await draft());
   await issue(await draft("2026-04"));
@@ -104,14 +104,14 @@ it("warns before a close of fees that a move has made wrong, until they are corr
   expect((await check("2026-04-30")).warnings).not.toContain("fees_wrong");
 });
 
-it("warns before a close of fees that were issued for the time after their plan's end", async () => {
+it("the period check warns of fees that were issued for a month after their plan's end", async () => {
   const { asManager, plan, check, draft, issue } = await openWithPlan();
   await issue(await draft("2026-04"));
   await asManager("billing.updatePlan", { id: plan.id, to: "2026-03-31" });
   expect(await check("2026-04-30")).toMatchObject({ feeCorrections: 1 });
 });
 
-it("warns before a close of fees that were issued with another amount than the plan's", async () => {
+it("the period check warns of issued fees whose amount differs from the plan's", async () => {
   const { flat, plan, check, draft, issue, setAmount } = await openWithPlan();
   await issue(await draft());
   expect((await check()).warnings).not.toContain("fees_wrong");
@@ -122,7 +122,7 @@ it("warns before a close of fees that were issued with another amount than the p
   });
 });
 
-it("issues a single draft only as its plan has it", async () => {
+it("rejects issuing a single draft whose amount no longer matches its plan", async () => {
   const { flat, draft, issue, setAmount } = await openWithPlan();
   const outdated = await draft();
   await setAmount(flat, 30);
@@ -130,7 +130,7 @@ it("issues a single draft only as its plan has it", async () => {
   expect(await issue(await draft())).toMatchObject({ total: 30 });
 });
 
-it("addresses fees to the postal address of an absent owner", async () => {
+it("a fee invoice is issued to the postal address on the payer's account", async () => {
   const { id, asManager, draft, issue } = await openWithPlan();
   const { accountId } = await issue(await draft());
   const [waiting, address] = [await draft("2026-04"), "9 Harbour Road, Kiel"];
@@ -139,7 +139,7 @@ it("addresses fees to the postal address of an absent owner", async () => {
   expect(await readAudit(id)).toContain("payer_address_changed");
 });
 
-it("reminds one debtor, once a day and without a fee", async () => {
+it("a manager can remind a single debtor, at most once a day and without a fee", async () => {
   const { id: buildingId, asManager, charge } = await billing.openHouse();
   await asManager("billing.updateBillingSettings", {
     id: buildingId,
@@ -161,7 +161,7 @@ it("reminds one debtor, once a day and without a fee", async () => {
   expect(await readAudit(buildingId)).toContain("payer_reminded");
 });
 
-it("shows a manager's notes to managers only", async () => {
+it("the reason for a reversal is visible to managers but not to the payer", async () => {
   const { id: buildingId, asManager, charge } = await billing.openHouse();
   const payer = newResident(buildingId, newId());
   billing.users.set(payer.userId, { displayName: "Ida Test", email: null });

@@ -21,11 +21,11 @@ it.each([
   [30.01, "up_to_60"],
   [90, "up_to_90"],
   [900, "over_90"],
-])("counts a debt %d days after its term as %s", (days, age) => {
+])("classifies a debt %d days after its due date as %s", (days, age) => {
   expect(classifyAge(new Date(0), new Date(days * DAY_MS))).toBe(age);
 });
 
-it("agrees with the debtors and with its own rows, and takes no write-off for a payment", async () => {
+it("the overview's totals match the debtor and receivable lists, and a write-off does not count as received", async () => {
   const { id, asManager, charge } = await billing.openHouse();
   await (await billing.openHouse()).charge(99_900);
   const charged = month();
@@ -75,7 +75,7 @@ it("agrees with the debtors and with its own rows, and takes no write-off for a 
   ]);
 });
 
-it("names a month until its fees are issued, and again when they are taken back", async () => {
+it("lists a month as uncharged until its fees are issued, and again after the run is credited", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   addUnit("A1", { name: "Ida Test" });
   const periods = [month(-1), month()];

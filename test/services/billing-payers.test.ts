@@ -41,9 +41,9 @@ async function removeRecordIds({ id: buildingId }) {
       .updateMany({ buildingId }, { $unset: { recordId: "", recordIds: "" } });
 }
 
-describe("a corrected name", () => {
+describe("correcting a payer's name", () => {
   it.each(["today", "by release 1.2.0"])(
-    "keeps the account and the address of a fee issued %s",
+    "keeps the payer account and the e-mail address of a fee issued %s",
     async (when) => {
       const house = await openCharged({ name: "Anna Meier", email: "anna@example.com" });
       if (when !== "today") await removeRecordIds(house);
@@ -71,7 +71,7 @@ describe("a corrected name", () => {
     },
   );
 
-  it("may come with an imported list, and outdates a draft", async () => {
+  it("a name corrected by an import keeps the account and makes existing drafts outdated", async () => {
     const email = "anna@example.com";
     const house = await openCharged({ name: "Anna Meier", email });
     await removeRecordIds(house);
@@ -87,7 +87,7 @@ describe("a corrected name", () => {
     expect(await house.balances()).toEqual(["Anna Mayer 62000"]);
   });
 
-  it("keeps an opening balance with the fees", async () => {
+  it("keeps the opening balance and later fees on one account", async () => {
     const house = await openHouse();
     const { unitId, contactId } = await house.addFlat("A1", { name: "Anna Meier" });
     const { id } = await bill("createPayerAccount", {
@@ -101,7 +101,7 @@ describe("a corrected name", () => {
     expect(await house.balances()).toEqual(["Anna Mayer 31500"]);
   });
 
-  it("of a fee unit's payer needs their id", async () => {
+  it("renaming a fee unit's payer keeps the account if their id is sent; without it, a new name is a new payer", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     const enter = (holder) =>
@@ -126,8 +126,8 @@ describe("a corrected name", () => {
   });
 });
 
-describe("the payer", () => {
-  it("stays the first joint owner, whatever details of the two are corrected", async () => {
+describe("identifying the payer", () => {
+  it("the first joint owner stays the payer when either owner's details are corrected", async () => {
     const house = await openHouse();
     const { unitId, contactId } = await house.addFlat("A1", { name: "Olga" });
     const otto = await house.list(unitId, { name: "Otto" });
@@ -144,7 +144,7 @@ describe("the payer", () => {
     expect(await house.balances()).toEqual(["Olga 62000"]);
   });
 
-  it("has one account if a fee unit lists them twice", async () => {
+  it("a person whom a fee unit lists twice gets one account", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     const holders = [
@@ -156,7 +156,7 @@ describe("the payer", () => {
     expect(await house.balances()).toEqual(["Anna 31000"]);
   });
 
-  it("changes with a sale to a namesake", async () => {
+  it("a buyer with the same name as the seller gets a separate account", async () => {
     const house = await openCharged({ name: "Jan Berg", email: "senior@example.com" });
     await records("updateContact", { id: house.contactId, to: "2025-03-10" });
     await house.list(house.unitId, { name: "Jan Berg", email: "junior@example.com" });
@@ -165,7 +165,7 @@ describe("the payer", () => {
     expect(await house.balances()).toEqual(["Jan Berg 10000", "Jan Berg 52000"]);
   });
 
-  it("stays if their entry is deleted and made again", async () => {
+  it("an owner whose contact is deleted and recreated keeps the same account", async () => {
     const house = await openCharged();
     await records("deleteContact", { id: house.contactId });
     expect(await house.corrections()).toEqual([]);
@@ -175,7 +175,7 @@ describe("the payer", () => {
     expect(await house.balances()).toEqual(["Anna Meier 62000"]);
   });
 
-  it("keeps the days before a sale if their entry is deleted", async () => {
+  it("a seller whose contact is deleted still pays for the days before the sale", async () => {
     const house = await openCharged();
     await records("deleteContact", { id: house.contactId });
     await house.list(house.unitId, { name: "Bert Buyer", from: "2025-03-11" });
@@ -185,11 +185,11 @@ describe("the payer", () => {
   });
 });
 
-describe("another name with a first day", () => {
+describe("changing a contact's name together with its first day", () => {
   const bert = { name: "Bert Buyer", email: "bert@example.com", from: "2025-04-01" };
   const SEPARATE_BALANCES = ["Anna Meier 31000", "Bert Buyer 31000"];
 
-  it("after days that were charged is a sale, whose buyer gets nothing of the seller's", async () => {
+  it("a first day after the charged days means a sale, and the buyer gets none of the seller's invoices", async () => {
     const house = await openCharged();
     const [{ id }] = await house.invoices();
     await records("updateContact", { id: house.contactId, ...bert });
@@ -207,7 +207,7 @@ describe("another name with a first day", () => {
     expect(await previewCharges(house, MARCH)).toEqual(["Anna Meier 31000"]);
   });
 
-  it("is a sale in an imported list, and among the payers of a fee unit", async () => {
+  it("the change also means a sale when it comes from an import or from a fee unit's payer list", async () => {
     const listed = await openCharged({ name: "Anna Meier", email: bert.email });
     await records("importHouse", { id: listed.id, rows: [{ unit: "A1", ...bert }] });
     const entered = await openHouse();
@@ -227,7 +227,7 @@ describe("another name with a first day", () => {
     }
   });
 
-  it("is the buyer's once the seller's login has left, and until then stays with a login", async () => {
+  it("a contact with a user account stays the same payer, and passes to the buyer once that residency has ended", async () => {
     const house = await openHouse();
     const { unitId, contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
     const residency = await join(unitId, "Anna Meier");
@@ -247,7 +247,7 @@ describe("another name with a first day", () => {
     ]);
   });
 
-  describe.each(["contact", "import", "fee unit"])("by %s", (way) => {
+  describe.each(["contact", "import", "fee unit"])("changed through: %s", (way) => {
     it.each([
       [true, "2025-03-11", ["Anna Mayer 21000"], undefined],
       [
@@ -262,34 +262,37 @@ describe("another name with a first day", () => {
         ["Anna Mayer 21000", "Anna Meier 10000"],
         "PERSON_REPLACED",
       ],
-    ])("follows isSamePerson: %s", async (isSamePerson, from, balances, code) => {
-      const anna = { name: "Anna Meier", email: "anna@example.com" };
-      const { id, unitId, contactId, ...house } = await openCharged(anna);
-      const change = { ...anna, name: "Anna Mayer", from };
-      const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
-      const enter = (holder) =>
-        bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
-      const { warnings } = await {
-        contact: () =>
-          records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
-        import: () =>
-          records("importHouse", {
-            id,
-            rows: [{ unit: "A1", ...change }],
-            ...samePersonAnswer,
-          }),
-        async "fee unit"() {
-          await enter(anna);
-          const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
-          return enter({ ...holder, ...change, ...samePersonAnswer });
-        },
-      }[way]();
-      await house.correct();
-      expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
-    });
+    ])(
+      "isSamePerson: %s decides between a correction and a sale",
+      async (isSamePerson, from, balances, code) => {
+        const anna = { name: "Anna Meier", email: "anna@example.com" };
+        const { id, unitId, contactId, ...house } = await openCharged(anna);
+        const change = { ...anna, name: "Anna Mayer", from };
+        const samePersonAnswer = isSamePerson === undefined ? {} : { isSamePerson };
+        const enter = (holder) =>
+          bill("putFeeUnits", { id, units: [{ unitId, holders: [holder] }] });
+        const { warnings } = await {
+          contact: () =>
+            records("updateContact", { id: contactId, ...change, ...samePersonAnswer }),
+          import: () =>
+            records("importHouse", {
+              id,
+              rows: [{ unit: "A1", ...change }],
+              ...samePersonAnswer,
+            }),
+          async "fee unit"() {
+            await enter(anna);
+            const [holder] = (await bill("listFeeUnits", { id })).items[0].holders;
+            return enter({ ...holder, ...change, ...samePersonAnswer });
+          },
+        }[way]();
+        await house.correct();
+        expect([await house.balances(), warnings?.[0].code]).toEqual([balances, code]);
+      },
+    );
   });
 
-  it("that was misread as a sale is undone as its warning says, and no answer is ignored", async () => {
+  it("a correction mistaken for a sale can be undone, and an unusable isSamePerson is rejected", async () => {
     const { id, unitId, contactId, ...house } = await openCharged();
     const change = { id: contactId, name: "Anna Mayer", from: "2025-03-11" };
     await records("updateContact", change);
@@ -313,22 +316,25 @@ describe("another name with a first day", () => {
     [{ isSamePerson: false }, false],
     [{ isSamePerson: true }, true],
     [{}, true],
-  ])("with %o keeps the address and the phone: %s", async (answer, isKept) => {
-    const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
-    const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
-    await records("updateContact", { id, ...contactDetails });
-    const change = { id, name: "Bert", from: "2025-03-11", ...answer };
-    expect(await records("updateContact", change)).toMatchObject(
-      isKept ? contactDetails : { email: null, phone: null },
-    );
-  });
+  ])(
+    "with %o, the contact keeps its e-mail address and phone number: %s",
+    async (answer, isKept) => {
+      const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
+      const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
+      await records("updateContact", { id, ...contactDetails });
+      const change = { id, name: "Bert", from: "2025-03-11", ...answer };
+      expect(await records("updateContact", change)).toMatchObject(
+        isKept ? contactDetails : { email: null, phone: null },
+      );
+    },
+  );
 
   it.each([
     [{}, {}],
     [{ email: "bert@example.com" }, {}],
     [{}, { phone: null }],
   ])(
-    "with %o gives the seller her address back when it is undone with %o",
+    "undoing a sale made with %o restores the seller's e-mail and phone, except for %o",
     async (buyer, seller) => {
       const { contactId: id } = await (await openHouse()).addFlat("A1", { name: "Anna" });
       const contactDetails = { email: `${id}@example.com`, phone: "+4915123456789" };
@@ -345,7 +351,7 @@ describe("another name with a first day", () => {
     },
   );
 
-  it("leaves the seller her opening balance", async () => {
+  it("the seller keeps her opening balance after the sale", async () => {
     const house = await openHouse();
     const { contactId: id } = await house.addFlat("A1", { name: "Anna Meier" });
     const rows = [{ unit: "A1", amount: 31_000 }];
@@ -355,7 +361,7 @@ describe("another name with a first day", () => {
     expect(await house.balances()).toEqual(SEPARATE_BALANCES);
   });
 
-  it("before all days that were charged corrects the same person", async () => {
+  it("a first day before all charged days means a correction of the same person", async () => {
     const house = await openCharged();
     const id = house.contactId;
     await records("updateContact", { id, name: "Anna Mayer", from: "2015-05-01" });
@@ -370,7 +376,7 @@ describe("another name with a first day", () => {
   });
 });
 
-describe("of joint owners", () => {
+describe("joint owners", () => {
   async function openJoint() {
     const house = await openCharged({ name: "Jan" });
     const { id } = await house.list(house.unitId, { name: "Jana" });
@@ -378,7 +384,7 @@ describe("of joint owners", () => {
     return house;
   }
 
-  it("whoever was charged pays until their last day, whatever first days they get", async () => {
+  it("the owner who was charged first pays until their last day, even if first days are changed later", async () => {
     const house = await openJoint();
     expect(await previewCharges(house, APRIL)).toEqual(["Jan 31000"]);
     await records("updateContact", { id: house.contactId, from: "2018-01-01" });
@@ -390,7 +396,7 @@ describe("of joint owners", () => {
     expect(await previewCharges(house, APRIL)).toEqual(["Jan 15500", "Jana 15500"]);
   });
 
-  it("the first keeps their days after the second was charged, and no merge is offered", async () => {
+  it("the first owner keeps their days after the second was charged, and no account merge is suggested", async () => {
     const house = await openHouse();
     const { unitId, contactId: jan } = await house.addFlat("A1", { name: "Jan" });
     const { id: jana } = await house.list(unitId, { name: "Jana" });
@@ -415,7 +421,7 @@ describe("of joint owners", () => {
     expect([await house.corrections(), await listSplitAccounts(house)]).toEqual([[], []]);
   });
 
-  it("none is assumed if a seller's wrong last day has cancelled all their fees", async () => {
+  it("seller and buyer are not treated as joint owners after a wrong last day cancelled all the seller's fees", async () => {
     const house = await openCharged({ name: "Sam" });
     await house.list(house.unitId, { name: "Bea" });
     for (const to of ["2025-02-10", "2025-03-10"]) {
@@ -425,14 +431,14 @@ describe("of joint owners", () => {
     expect(await house.balances()).toEqual(["Bea 21000", "Sam 10000"]);
   });
 
-  it("the earlier one pays while nobody was charged", async () => {
+  it("the owner with the earlier first day pays if nobody has been charged yet", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1", { name: "Jan" });
     await house.list(unitId, { name: "Jana", from: "2015-05-01" });
     expect(await previewCharges(house, APRIL)).toEqual(["Jana 31000"]);
   });
 
-  it("none is assumed if a seller is entered after the buyer was charged", async () => {
+  it("seller and buyer are not treated as joint owners when the seller is entered after the buyer was charged", async () => {
     const house = await openCharged({ name: "Bea" });
     const { id } = await house.list(house.unitId, { name: "Sam" });
     await records("updateContact", { id, to: "2025-03-10" });
@@ -441,7 +447,7 @@ describe("of joint owners", () => {
   });
 });
 
-describe("a payer who is entered for a fee unit", () => {
+describe("payers entered directly on a fee unit", () => {
   const [OLGA, TOM] = [{ name: "Olga" }, { name: "Tom", relation: "tenant" }];
 
   it.each([
@@ -468,7 +474,7 @@ describe("a payer who is entered for a fee unit", () => {
       [{ ...OLGA, relation: "owner" }, TOM],
       ["Olga", "Tom"],
     ],
-  ])("%s", async (_, listed, holders, payers) => {
+  ])("the entered payer %s", async (_, listed, holders, payers) => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     for (const person of listed) await house.list(unitId, person);
@@ -487,7 +493,7 @@ describe("a payer who is entered for a fee unit", () => {
     );
   });
 
-  it("gets a warning without a plan for tenants only if they are the tenant", async () => {
+  it("without a plan for tenants, entering a payer gives a warning only if that payer is the tenant", async () => {
     const { id, addFlat } = await openHouse();
     const { unitId } = await addFlat("A1", TOM);
     for (const [holder, code] of [
@@ -500,7 +506,7 @@ describe("a payer who is entered for a fee unit", () => {
     }
   });
 
-  it("goes on paying the tenants' plan for which they were charged", async () => {
+  it("an entered payer keeps paying the tenants' plan that they were already charged for", async () => {
     const house = await openHouse({ payer: "tenant" });
     const { unitId } = await house.addFlat("A1", TOM);
     await house.list(unitId, { ...OLGA, relation: "owner" });
@@ -514,8 +520,8 @@ describe("a payer who is entered for a fee unit", () => {
   });
 });
 
-describe("one payer's account", () => {
-  it("is opened once, whatever runs at the same time", async () => {
+describe("duplicate payer accounts", () => {
+  it("concurrent issuing, importing and account creation create only one account for a payer", async () => {
     const house = await openHouse();
     const { id } = house;
     const { unitId } = await house.addFlat("A1", { name: "Ann" });
@@ -533,7 +539,7 @@ describe("one payer's account", () => {
     expect(await house.balances()).toEqual(["Ann 31500"]);
   });
 
-  it("that an earlier release has opened twice is among the split accounts", async () => {
+  it("a duplicate account from an earlier release is listed as split and can be merged", async () => {
     const house = await openCharged({ name: "Ann" });
     const accounts = billing.db.collection("payer_accounts");
     const {
@@ -563,7 +569,7 @@ describe("one payer's account", () => {
   });
 });
 
-describe("accounts that release 1.2.0 has split", () => {
+describe("accounts that release 1.2.0 split after a name change", () => {
   async function openSplit() {
     const house = await openCharged();
     await removeRecordIds(house);
@@ -574,7 +580,7 @@ describe("accounts that release 1.2.0 has split", () => {
   }
 
   it.each([false, true])(
-    "are listed until they are merged; its advice was followed: %s",
+    "split accounts are listed until they are merged (fees corrected first: %s)",
     async (isFollowed) => {
       const house = await openSplit();
       expect(await listSplitAccounts(house)).toMatchObject([
@@ -593,7 +599,7 @@ describe("accounts that release 1.2.0 has split", () => {
     },
   );
 
-  it("can be kept separate", async () => {
+  it("a manager can mark a split account as separate, which removes it from the list", async () => {
     const house = await openSplit();
     const [{ accountId: id }] = await listSplitAccounts(house);
     await bill("updatePayerAccount", { id, isSeparate: true });
@@ -601,8 +607,8 @@ describe("accounts that release 1.2.0 has split", () => {
   });
 });
 
-describe("a removed flat", () => {
-  it("keeps its owner up to its last day, with or without a login", async () => {
+describe("removed flats", () => {
+  it("the owner is charged up to the flat's last day, with or without a user account", async () => {
     const house = await openCharged();
     const other = await house.addFlat("A2");
     await records("updateUnit", { id: other.unitId, firstDay: "2025-04-01" });
@@ -629,7 +635,7 @@ describe("a removed flat", () => {
     [{}, {}, ["Anna Meier 93000"]],
     [{ lastDay: "2025-04-10" }, { firstDay: "2025-05-01" }, ["Anna Meier 72333"]],
   ])(
-    "that is restored goes on with the owner who is entered again: %j",
+    "a restored flat's fees continue on the same account when its owner is entered again: %j",
     async (end, start, balances) => {
       const house = await openCharged();
       await records("retireUnit", {
@@ -645,7 +651,7 @@ describe("a removed flat", () => {
     },
   );
 
-  it("of release 1.2.0 has its owner on its invoices", async () => {
+  it("for a flat removed under release 1.2.0, a correction takes the owner from the invoices", async () => {
     const house = await openCharged();
     await records("retireUnit", {
       id: house.unitId,
@@ -659,7 +665,7 @@ describe("a removed flat", () => {
     expect(await house.balances()).toEqual(["Anna Meier 10000"]);
   });
 
-  it("that leaves shares which don't add up is corrected, and the others wait", async () => {
+  it("if the remaining shares don't total 100 %, only the removed flat is corrected until the shares are fixed", async () => {
     const house = await openHouse({ basis: "share", amount: 62_000 });
     const flats = [
       await house.addFlat("A1", { name: "Ann" }),
@@ -687,13 +693,13 @@ describe("a removed flat", () => {
   });
 });
 
-describe("a month's fees", () => {
+describe("the list of a month's fees", () => {
   const listPreviews = async ({ id }, month) =>
     (await bill("listFees", { buildingIds: [id], month, preview: true })).items.map(
       (item) => item.preview,
     );
 
-  it("leave out a plan that is not in force", async () => {
+  it("omits a plan in the months before its start and after its end", async () => {
     const house = await openHouse({
       interval: "year",
       from: "2025-10-01",
@@ -707,7 +713,7 @@ describe("a month's fees", () => {
     expect(counts).toEqual([0, 1, 1, 0]);
   });
 
-  it("end with their building, whose past is still owed", async () => {
+  it("a retired building has no future fees, but its past fees are still charged", async () => {
     const house = await openCharged();
     await records("retireBuilding", { id: house.id, affected: { contacts: 1 } });
     expect(await listPreviews(house, `${nextYear}-06`)).toEqual([
@@ -735,7 +741,7 @@ describe("a sale that is recorded late", () => {
     [31_000, true, 10_000],
     [31_000, false, 7_000],
   ])(
-    "keeps a credit note of 30.00 on %d, unless it was for an overcharge or for the days that leave; mistake: %s",
+    "a €30 credit note on a fee of %d cents is kept, unless it covers an overcharge or the buyer's days (mistake: %s)",
     async (amount, isMistake, owed) => {
       const house = await openCharged({ name: "Anna" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
@@ -746,7 +752,7 @@ describe("a sale that is recorded late", () => {
     },
   );
 
-  it("is told once, and corrected once by two calls, in invoices and drafts", async () => {
+  it("publishes charge_run.outdated once, and two concurrent calls correct each invoice and draft once", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     const { id } = await join(unitId, "Sam");
@@ -779,7 +785,7 @@ describe("a sale that is recorded late", () => {
   });
 });
 
-it("corrects a plan's other amount only for a run that is named", async () => {
+it("a plan's changed amount is applied to issued fees only when the correction names the run", async () => {
   const house = await openCharged();
   await bill("updatePlan", { id: house.planId, amount: 40_000 });
   expect(await house.corrections()).toEqual([]);
@@ -787,7 +793,7 @@ it("corrects a plan's other amount only for a run that is named", async () => {
   expect(await house.balances()).toEqual(["Anna Meier 40000"]);
 });
 
-it("lets a late buyer take over the days at the price of then, until the run is named", async () => {
+it("a buyer recorded late pays the original price, until a correction names the run", async () => {
   const house = await openCharged({ name: "Anna" });
   await bill("updatePlan", { id: house.planId, amount: 62_000 });
   await records("updateContact", { id: house.contactId, to: "2025-03-10" });
@@ -798,7 +804,7 @@ it("lets a late buyer take over the days at the price of then, until the run is 
   expect(await house.balances()).toEqual(["Anna 20000", "Bert 42000"]);
 });
 
-it("does not apply a change without a day to a period that is corrected afterwards", async () => {
+it("an area change without a date does not affect an issued period that is corrected later", async () => {
   const period = today.slice(0, 7);
   const house = await openHouse({ basis: "area", amount: 100 });
   const { unitId } = await house.addFlat("A1", { name: "Ann" });
@@ -812,7 +818,7 @@ it("does not apply a change without a day to a period that is corrected afterwar
   expect(await house.preview(period)).toMatchObject({ total: 10_000, mispriced: 0 });
 });
 
-it("keeps the earlier areas when one is dated back", async () => {
+it("backdating a flat's area keeps the areas of earlier periods", async () => {
   const house = await openHouse({ basis: "area", amount: 600 });
   const { unitId } = await house.addFlat("A1", { name: "Ann" });
   for (const [area, from] of [
@@ -832,8 +838,8 @@ it("keeps the earlier areas when one is dated back", async () => {
   expect(await Promise.all(totals)).toEqual([30_000, 60_000, 30_000]);
 });
 
-describe("a move", () => {
-  it("within the building keeps its day", async () => {
+describe("moves", () => {
+  it("a move within the building splits the fee between the two flats on the day of the move", async () => {
     const house = await openHouse({ payer: "tenant" });
     const [from, to] = [await house.addFlat("A1"), await house.addFlat("A2")];
     const { id } = await join(from.unitId, "Max", { relation: "tenant" });
@@ -844,7 +850,7 @@ describe("a move", () => {
     ]);
   });
 
-  it("out can't lie before the move in", async () => {
+  it("rejects a move-out date before the move-in date", async () => {
     const { id } = await join((await (await openHouse()).addFlat("A1")).unitId, "Ida");
     await records("updateResidency", { id, from: "2025-03-01" });
     await expect(records("endResidency", { id, on: "2025-02-28" })).rejects.toMatchObject(
@@ -853,8 +859,8 @@ describe("a move", () => {
   });
 });
 
-describe("somebody who joins with a code", () => {
-  it("is not charged again, and nothing needs correcting", async () => {
+describe("residents who join with a code", () => {
+  it("a listed tenant who joins is not charged again, and no correction is needed", async () => {
     const house = await openHouse({ payer: "tenant" });
     const email = "una@example.com";
     const { unitId } = await house.addFlat("A1", {
@@ -871,7 +877,7 @@ describe("somebody who joins with a code", () => {
     });
   });
 
-  it("is only suggested for the account of the owner whose name they have typed", async () => {
+  it("a user who types the owner's name is only suggested for the owner's account, not linked to it", async () => {
     const house = await openCharged({ name: "Nora" });
     const { userId } = await join(house.unitId, "Nora", { relation: "tenant" });
     const [{ id: accountId, payerId }] = await house.accounts();

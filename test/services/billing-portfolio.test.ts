@@ -43,7 +43,7 @@ async function issue({ asManager, planId }) {
   return id;
 }
 
-it("previews the fees that are left, and prints the letters of several runs", async () => {
+it("previews the unissued fees of all the firm's buildings, and prints several runs but not another firm's", async () => {
   const [runId, otherFirmsRun] = [await issue(elm), await issue(otherFirmsHouse)];
   const { items } = await asFirm("billing.listFees", { month, preview: true });
   expect(items).toHaveLength(2);
@@ -66,7 +66,7 @@ it("previews the fees that are left, and prints the letters of several runs", as
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
-it("prints no letters and says so in the list of debtors while a run is at work", async () => {
+it("rejects printing while a run is being issued or credited, and the debtor list shows that it is issuing", async () => {
   const { asManager, planId, addUnit } = await openHouse("Pia Post");
   const id = await issue({ asManager, planId });
   addUnit("2", { name: "Leo Late" });
@@ -92,7 +92,7 @@ it("prints no letters and says so in the list of debtors while a run is at work"
   await setStatus("issued");
 });
 
-it("lists and finds the payers of the caller's buildings, and no others", async () => {
+it("the debtor list and the payer search cover only the caller's buildings", async () => {
   await oak.charge(500, "Otto Oak");
   const { items, count, totals } = await asFirm("billing.listAllDebtors", { limit: 1 });
   const debtorLists = await Promise.all(
@@ -114,7 +114,7 @@ it("lists and finds the payers of the caller's buildings, and no others", async 
   ).rejects.toMatchObject({ code: "NOT_FOUND" });
 });
 
-it("finds the buildings of a file's accounts among the caller's, and lists what waits in all", async () => {
+it("finds which of the caller's buildings a bank file belongs to, and lists open transfers across them", async () => {
   const locate = async (text: string) =>
     (
       await asFirm(
@@ -148,7 +148,7 @@ it("finds the buildings of a file's accounts among the caller's, and lists what 
   expect(items.map(({ buildingId }) => buildingId)).toEqual([oak.id, elm.id]);
 });
 
-it("refuses a draft under reverse charge if the buyer has only a national tax number", async () => {
+it("rejects a reverse-charge invoice if the buyer has only a national tax number", async () => {
   const { id: buildingId, asManager } = await billing.openHouse();
   const lines = [{ text: "Roof", unitPrice: 100, taxRate: 0, taxCategory: "AE" }];
   const draft = (taxId) =>
@@ -161,7 +161,7 @@ it("refuses a draft under reverse charge if the buyer has only a national tax nu
   expect((await draft("DE123456789")).status).toBe("draft");
 });
 
-it("keeps the lines of an address", async () => {
+it("keeps the line breaks of a payer's address, and trims spaces and empty lines", async () => {
   const { accountId: id } = await elm.charge(100, "Lea Lines");
   const changed = await elm.asManager("billing.updatePayerAccount", {
     id,
@@ -170,7 +170,7 @@ it("keeps the lines of an address", async () => {
   expect(changed.address).toBe("Weg 1\n10115 Berlin");
 });
 
-it("lists many payers with as many queries as few", async () => {
+it("lists four payer accounts with only two queries for postings", async () => {
   const { id, asManager, charge } = await billing.openHouse();
   for (const name of ["Ann", "Bob", "Cem", "Dan"]) await charge(100, name);
   // As after an upgrade, some accounts list in `earlier` the invoices that an earlier release posted to another ledger
@@ -191,7 +191,7 @@ it("lists many payers with as many queries as few", async () => {
   ).toBe(2);
 });
 
-it("shows where an open bill is to be paid", async () => {
+it("a job bill shows the payee's bank account only while the bill is open", async () => {
   const [providerUserId, createdAt] = [newId(), billing.clock()];
   const stamp = { version: 1, createdAt, updatedAt: createdAt };
   const payee = { holder: "Hugo Handy", iban: IBAN };

@@ -54,8 +54,8 @@ async function openWithInvoice(settings = {}) {
   };
 }
 
-describe("a planned reminder", () => {
-  it("waits until the bank is booked past the due day, and its transfers are decided", async () => {
+describe("automatic reminders", () => {
+  it("a reminder waits until bank statements cover the due day and no transfer is left open", async () => {
     const { asManager, id, upload, bookBank, reminders, list, end } =
       await openWithInvoice();
     const [issuedOn, dueOn] = [day(), day(4)];
@@ -77,7 +77,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("after the first waits until the bank is booked past that one, and later money is decided", async () => {
+  it("a second reminder waits until bank statements cover the day of the first and no later transfer is open", async () => {
     const { upload, bookBank, reminders, list, end } = await openWithInvoice({
       reminderDays: [3, 10],
     });
@@ -97,7 +97,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("reaches an invoice that was overdue before reminders were switched on, one at a time", async () => {
+  it("an invoice that was overdue before reminders were enabled gets its reminders one at a time", async () => {
     const { id, asManager, levels, end } = await openWithInvoice({
       reminderDays: [],
       reminderFees: [],
@@ -115,7 +115,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("reaches a reopened invoice, and repeats the last one without a second fee", async () => {
+  it("a reopened invoice is reminded, and its last reminder is repeated without a second fee", async () => {
     const { asManager, invoice, levels, end } = await openWithInvoice();
     const cash = { id: invoice.id, way: "cash", day: day() };
     const pay = () => asManager("billing.createReceipt", cash);
@@ -132,7 +132,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("waits while a payment is processing", async () => {
+  it("no reminder is sent while an online payment is processing", async () => {
     const { invoice, levels, end } = await openWithInvoice();
     const payments = billing.db.collection("payments");
     const payment = {
@@ -149,7 +149,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("names all debts of the account, old ones too, and costs one fee", async () => {
+  it("one reminder lists all of the account's debts, including the opening balance, and charges one fee", async () => {
     const {
       asManager,
       accountId: id,
@@ -184,7 +184,7 @@ describe("a planned reminder", () => {
     await end();
   });
 
-  it("is a letter for somebody without an address, until it is printed", async () => {
+  it("a payer without an e-mail address is marked as due a letter until the manager reminds them by letter", async () => {
     const { id: buildingId, asManager } = await billing.openHouse();
     await asManager("billing.updateBillingSettings", {
       id: buildingId,
@@ -214,7 +214,7 @@ describe("a planned reminder", () => {
   });
 });
 
-it("an invoice that an earlier release made due at noon is overdue only when that day has ended", async () => {
+it("an invoice that an earlier release made due at noon becomes overdue only at the end of that day", async () => {
   const { id: buildingId, asManager, invoice, end } = await openWithInvoice();
   await end();
   const { id, dueAt } = invoice;
@@ -241,7 +241,7 @@ it("an invoice that an earlier release made due at noon is overdue only when tha
   expect((await asManager("billing.getInvoice", { id })).status).toBe("overdue");
 });
 
-it("filters invoices by flat, payer, number, dates and statuses, within what one may see", async () => {
+it("filters invoices by flat, payer, number, dates and status, and returns only those that the caller may see", async () => {
   const {
     id: buildingId,
     manager,
@@ -289,8 +289,8 @@ it("filters invoices by flat, payer, number, dates and statuses, within what one
     expect(await find({ payerId, number: first.number }, stranger)).toEqual([]);
 });
 
-describe("a reminder's fee", () => {
-  it("is credited on its day when a statement disproves it, and is back when that is withdrawn", async () => {
+describe("reminder fees", () => {
+  it("the fee is cancelled when a statement shows an earlier payment, and restored when the statement is withdrawn", async () => {
     const { asManager, payByBank, owed, end } = await openWithInvoice();
     const paidOn = day();
     await advanceDays(13);
@@ -306,7 +306,7 @@ describe("a reminder's fee", () => {
     expect([await owed(chargedOn), await owed()]).toEqual([0, 0]);
   });
 
-  it("of an earlier release is revised with the payer's next invoice", async () => {
+  it("an unjustified fee from an earlier release is cancelled when the payer's next invoice is issued", async () => {
     const { accountId, payByBank, charge, owed, end } = await openWithInvoice();
     const paidOn = day();
     await advanceDays(13);
@@ -324,7 +324,7 @@ describe("a reminder's fee", () => {
     expect(await owed()).toBe(100);
   });
 
-  it("stays for a part, and for money that came after the reminder", async () => {
+  it("the fee stays if only a part of the debt was paid before the reminder", async () => {
     const { payByBank, owed, end } = await openWithInvoice();
     const issuedOn = day();
     await advanceDays(13);
@@ -336,7 +336,7 @@ describe("a reminder's fee", () => {
   });
 });
 
-it("a write-off shrinks by money that turns up, and grows back when that is reversed", async () => {
+it("a later payment reduces a write-off, and reversing the payment restores the write-off", async () => {
   const { asManager, accountId: id, balances, end } = await openWithInvoice();
   await end();
   await advanceDays(3);
@@ -367,7 +367,7 @@ it("a write-off shrinks by money that turns up, and grows back when that is reve
   });
 });
 
-it("asks before the same cash is recorded twice, but only on request", async () => {
+it("with checkRecorded, rejects a receipt or repayment that looks like a duplicate", async () => {
   const { asManager, accountId: id, invoice, charge, end } = await openWithInvoice();
   await end();
   const cash = { way: "cash", day: day(), amount: 100, checkRecorded: true };
@@ -393,7 +393,7 @@ it("asks before the same cash is recorded twice, but only on request", async () 
   );
 });
 
-it("the letter for an old debt names the flat and whom to call, and its reference books the payment", async () => {
+it("the reminder letter for an opening balance names the flat and the contact, and its reference matches the payment", async () => {
   const {
     id: buildingId,
     asManager,

@@ -58,8 +58,8 @@ async function openHouse() {
   };
 }
 
-describe("opening balances", () => {
-  it("are booked once, on the accounts that the fees are charged to", async () => {
+describe("importing opening balances", () => {
+  it("books each balance once, on the same account that later fees are charged to", async () => {
     const { asManager, plan, sendBalances, listAccounts, listSteps } = await openHouse();
     const csv =
       "Wohnung;Eigentümer;Rückstand;Guthaben\n1;Seller;1.250,00;\n1;MUELLER, Ann;;30,00\n2;Bob Baker;5,00;\nGarage;;2,00;\nLinde GmbH";
@@ -84,7 +84,7 @@ describe("opening balances", () => {
     expect(await listSteps()).toEqual(["opening_balances_imported"]);
   });
 
-  it("with the wrong signs and day are replaced on request, as if they had never been booked", async () => {
+  it("with replace, a new import fully undoes balances that had the wrong sign and date", async () => {
     const { sendBalances, balances } = await openHouse();
     const csv = "flat,balance\n1,-80.00\n2,30.00";
     await sendBalances(csv, { day: "2026-02-01" });
@@ -98,7 +98,7 @@ describe("opening balances", () => {
     expect(await balances(day)).toEqual({});
   });
 
-  it("may have their side in a column, or stand beside the sums that they result from", async () => {
+  it("reads the sign from a debit/credit column, and reads a balance next to its debit and credit sums", async () => {
     const { sendBalances } = await openHouse();
     for (const csv of [
       "WE;Saldo;S/H\n1;8,00;S\n2;3,00;H",
@@ -110,7 +110,7 @@ describe("opening balances", () => {
       });
   });
 
-  it("are refused as a whole, with each wrong cell", async () => {
+  it("rejects the whole file if any cell is wrong, and names each wrong cell", async () => {
     const { sendBalances, listAccounts } = await openHouse();
     const csv = "flat,name,balance\n9,,1\nGarage,,much\n1,Otto Other,1\n2,,1\n2,,1";
     const { rejected } = await sendBalances(csv, { dryRun: true });
@@ -126,8 +126,8 @@ describe("opening balances", () => {
   });
 });
 
-describe("units' own amounts", () => {
-  it("hold from their period until the next change", async () => {
+describe("importing per-unit amounts", () => {
+  it("an imported amount applies from its period until the next imported change", async () => {
     const { sendAmounts, preview, listSteps } = await openHouse();
     expect(await sendAmounts("2026-01", "1;5,00", true)).toMatchObject({
       changes: [{ unitName: "1", before: 10_000, amount: 500 }],
@@ -143,7 +143,7 @@ describe("units' own amounts", () => {
     expect(await listSteps()).toEqual(Array(3).fill("unit_amounts_imported"));
   });
 
-  it("are what a run issues that was drafted before them", async () => {
+  it("drafting a run again after an import issues the imported amounts", async () => {
     const { asManager, plan, sendAmounts, listAccounts } = await openHouse();
     const draft = () =>
       asManager("billing.createRun", { id: plan.id, period: "2026-03" });
@@ -153,7 +153,7 @@ describe("units' own amounts", () => {
     expect(await listAccounts()).toEqual(["Ann Müller 25000", "Bob Baker 10000"]);
   });
 
-  it("are refused if they are negative, contradict each other, or the plan divides by shares", async () => {
+  it("rejects negative or contradictory amounts, and any import for a plan that divides by shares", async () => {
     const { id, asManager, sendAmounts } = await openHouse();
     for (const rows of ["1;-5,00", "1;5,00\n1;6,00"])
       await expect(sendAmounts("2026-03", rows)).rejects.toMatchObject({
@@ -170,7 +170,7 @@ describe("units' own amounts", () => {
   });
 });
 
-it("gives each unit its own fees, and counts the rest of a payer's debt for one unit", async () => {
+it("unit figures show each unit's own fees, and count a payer's other debts for only one of their units", async () => {
   const { id, asManager, plan, occupancy, sendBalances } = await openHouse();
   const unitIds = occupancy.units.map((unit) => unit.id);
   const list = async () =>
@@ -200,8 +200,8 @@ it("gives each unit its own fees, and counts the rest of a payer's debt for one 
   ]);
 });
 
-describe("a table with several columns of money", () => {
-  it("is refused until the sender has chosen, with the columns named", async () => {
+describe("tables with several amount columns", () => {
+  it("rejects the table and names the candidate columns until the caller chooses one", async () => {
     const { sendBalances, plan, asManager } = await openHouse();
     const csv = "Nr;Wohnung;Soll;Ist;Differenz\n7;1;3000;2750;250";
     const errorData = await sendBalances(csv).catch(({ data }) => data);
@@ -226,7 +226,7 @@ describe("a table with several columns of money", () => {
     );
   });
 
-  it("is read as the building's earlier import of its layout, but not as a dry run", async () => {
+  it("remembers the chosen column for that building and layout, but not from a dry run", async () => {
     const { sendBalances } = await openHouse();
     const csv = "Wohnung;Soll;Ist lfd. Jahr;Offen\n1;3000,00;2750,00;250,00";
     await sendBalances(csv, { columns: "amount:D", dryRun: true });
@@ -239,7 +239,7 @@ describe("a table with several columns of money", () => {
     );
   });
 
-  it("from the bank is read as any earlier file of its layout", async () => {
+  it("remembers the amount column of every earlier bank file layout, not only the latest", async () => {
     const { upload } = await billing.openHouse();
     const file = (head, date, last) => `Datum;${head}\n${date}.3.26;5,00;${last}`;
     await upload(file("Betrag;Original", 1, ""));
@@ -252,7 +252,7 @@ describe("a table with several columns of money", () => {
     ]);
   });
 
-  it("has no column read as money in a refusal for another reason", async () => {
+  it("marks no column as the amount when the table is rejected for a missing column", async () => {
     const { sendBalances } = await openHouse();
     const csv = "Was;Soll;Ist;Differenz\n1;3000;2750;250";
     const errorData = await sendBalances(csv).catch(({ data }) => data);
@@ -263,7 +263,7 @@ describe("a table with several columns of money", () => {
     });
   });
 
-  it("has its balance checked by debit and credit", async () => {
+  it("accepts the balance column without a choice only if it equals debit minus credit, in either sign", async () => {
     const { sendBalances } = await openHouse();
     const send = (balance) =>
       sendBalances(`Wohnung;Soll;Haben;Saldo\n1;3.000,00;2.750,00;${balance}`, {
@@ -275,7 +275,7 @@ describe("a table with several columns of money", () => {
   });
 });
 
-it("keeps the opening balances of two accounts that were merged", async () => {
+it("importing the same opening balances again changes nothing after two accounts were merged", async () => {
   const { id, asManager, addUnit, sendBalances, balances } = await openHouse();
   for (const unit of ["3", "4"]) addUnit(unit, { name: "Ida Test" });
   const csv = "unit,amount\n3,100\n4,200";
@@ -294,7 +294,7 @@ it("keeps the opening balances of two accounts that were merged", async () => {
   expect((await balances()).receivable).toBe(35_000);
 });
 
-it("issues the refunds in a list of charges as credit notes, and takes them back with their run", async () => {
+it("issues negative imported charges as credit notes, and crediting the run undoes them", async () => {
   const { id, asManager, balances, listAccounts } = await openHouse();
   const csv =
     "unit,text,amount,due\n1,Heating,-45.00,2026-03-31\n1,Key,10.00,2026-03-31\n2,Heating,60.00,2026-03-31";
@@ -312,7 +312,7 @@ it("issues the refunds in a list of charges as credit notes, and takes them back
   expect(await send()).toMatchObject({ added: 3 });
 });
 
-it("lists the debtors of a past day, and a flat's invoices with those that name no flat", async () => {
+it("lists the debtors as of a past day, and a flat's invoices include its payer's invoices that name no flat", async () => {
   const { id, asManager, occupancy, sendBalances, charge } = await openHouse();
   await sendBalances("unit,amount\n1,300\nGarage,-20");
   const accounts = (await asManager("billing.listPayerAccounts", { id })).items;
@@ -344,7 +344,7 @@ it("lists the debtors of a past day, and a flat's invoices with those that name 
   ]);
 });
 
-it("dates a debtor by an opening balance until that is paid", async () => {
+it("a debtor's oldest due date is that of the opening balance until it is paid", async () => {
   const { id, asManager, sendBalances, charge } = await openHouse();
   await sendBalances("unit,amount\n1,300");
   const [{ accountId }] = (await asManager("billing.listDebtors", { id })).items;
@@ -371,7 +371,7 @@ it("dates a debtor by an opening balance until that is paid", async () => {
   expect(await listDue()).toEqual(Array(4).fill([dueAt, 1]));
 });
 
-it("charges a period that waits for an area, also after the plan has got a last day", async () => {
+it("an automatic plan drafts a blocked period once the area is imported, even if the plan then gets an end date", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   const unitId = addUnit("1", { name: "Ida Test" });
   const plan = await asManager("billing.createPlan", {
@@ -396,7 +396,7 @@ it("charges a period that waits for an area, also after the plan has got a last 
   ]);
 });
 
-describe("a list of charges", () => {
+describe("importing a list of charges", () => {
   const year = billing.clock().getUTCFullYear() + 1;
   async function open() {
     const { id, asManager, addUnit, occupancy } = await billing.openHouse();
@@ -416,7 +416,7 @@ describe("a list of charges", () => {
     };
   }
 
-  it("shows in a dry run what it then drafts, once, for the owner of the due day", async () => {
+  it("drafts exactly what the dry run showed, only once, and for whoever owns the flat on the due day", async () => {
     const { asManager, send, listInvoices } = await open();
     const csv = [
       "Nachzahlungen",
@@ -487,7 +487,7 @@ describe("a list of charges", () => {
     });
   });
 
-  it("names every wrong cell, and imports the other rows only if asked", async () => {
+  it("names every wrong cell, and imports the valid rows only with partial: true", async () => {
     const { send, listInvoices } = await open();
     const csv = [
       "Objekt;Was;Wieviel;Wann",
@@ -518,7 +518,7 @@ describe("a list of charges", () => {
   });
 });
 
-it("imports a table whose signs are in doubt with a warning, and remembers the answer", async () => {
+it("warns when a status column may hold the balances' signs, and remembers the caller's answer", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   for (const name of ["1", "2"]) addUnit(name, { name: `Owner ${name}` });
   const send = (first, second, options = {}) =>

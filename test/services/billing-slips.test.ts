@@ -30,7 +30,7 @@ function addLogin(): string {
   return userId;
 }
 
-it("writes off no more than the payer has owed on every day since", async () => {
+it("a backdated write-off is limited to the lowest debt that the payer has had since that day", async () => {
   const { charge, balances } = await billing.openHouse();
   const { accountId: id } = await charge(25_000);
   await payCash(id, 25_000, day(-10));
@@ -47,7 +47,7 @@ it("writes off no more than the payer has owed on every day since", async () => 
 });
 
 it.each(["statement", "cash"])(
-  "gives the oldest debt the money that a mistaken %s has pushed aside, but none that was meant for another",
+  "undoing a mistaken %s payment moves unassigned money to the oldest debt, but not money paid for a named invoice",
   async (mistake) => {
     const { charge, upload } = await billing.openHouse();
     const old = await charge(300);
@@ -69,7 +69,7 @@ it.each(["statement", "cash"])(
   },
 );
 
-it("keeps a payer's statement of closed days as it was", async () => {
+it("a reversal does not change a payer's account statement for closed days", async () => {
   const { id, charge } = await billing.openHouse();
   const { accountId } = await charge(900);
   const cash = await payCash(accountId, 700, day(-20));
@@ -84,7 +84,7 @@ it("keeps a payer's statement of closed days as it was", async () => {
   });
 });
 
-describe("accounts that are joined and separated", () => {
+describe("linking and unlinking payer accounts", () => {
   async function openTwo() {
     const house = await billing.openHouse();
     const payerId = addLogin();
@@ -101,7 +101,7 @@ describe("accounts that are joined and separated", () => {
     };
   }
 
-  it("count money from before an opening balance once", async () => {
+  it("a payment dated before an opening balance is not counted while linked, and counts again after unlinking", async () => {
     const { owner, payerId, charge, upload, link, unlink, balances } = await openTwo();
     await call("billing.createOpeningBalance", { id: owner, day: day(-10), amount: 500 });
     const key = await charge(200, "Tom Tenant", { payerId });
@@ -117,7 +117,7 @@ describe("accounts that are joined and separated", () => {
     expect(await loadOpenAmounts(key)).toEqual([0]);
   });
 
-  it("leave the refund for an invoice of an early release to the login that has paid", async () => {
+  it("after unlinking, a refund for an early release's invoice is not on the owner's statement", async () => {
     const { owner, payerId, charge, link, unlink } = await openTwo();
     const fee = await charge(200, "Nora Reed", { accountId: owner });
     await accounts(billing.db).updateOne({ _id: owner }, { $set: { earlier: [fee.id] } });
@@ -137,7 +137,7 @@ describe("accounts that are joined and separated", () => {
     expect(closing).toBe(200);
   });
 
-  it("export and erase a rejected link, and erase why a file with the person's money was withdrawn", async () => {
+  it("a user's export lists rejected links; deleting the user erases them and the reason for a withdrawn statement", async () => {
     const {
       id: buildingId,
       owner,
@@ -158,7 +158,7 @@ describe("accounts that are joined and separated", () => {
   });
 });
 
-describe("bank files that share a day", () => {
+describe("bank files that cover the same day", () => {
   const FEE = entry(5, { iban: ANN, name: "Ida Müller", text: "Fee for March" });
   const UPPERCASE_FEE = entry(5, {
     iban: ANN,
@@ -172,7 +172,7 @@ describe("bank files that share a day", () => {
       ...entries,
     ]).replace(IBAN, iban);
 
-  it("have one payment in two spellings, also within an archive", async () => {
+  it("one payment in two spellings is booked once, also across the files of a ZIP archive", async () => {
     const { iban, upload } = await billing.openHouse();
     const files = {
       "a.xml": buildFile(iban, 0, FEE),
@@ -192,7 +192,7 @@ describe("bank files that share a day", () => {
     [0, 5, 10],
     [10, 5, 0],
   ])(
-    "have equal payments if they follow each other, from the balances %i, %i and %i",
+    "identical payments in consecutive files are all booked (opening balances %i, %i and %i)",
     async (...openings) => {
       const { iban, upload, balances } = await billing.openHouse();
       for (const opening of openings)
@@ -204,7 +204,7 @@ describe("bank files that share a day", () => {
     },
   );
 
-  it("do not hand on what release 1.0.0 has misread", async () => {
+  it("withdrawing a file that release 1.0.0 misread lets a new import replace the misread transfer", async () => {
     const { id, upload } = await billing.openHouse();
     const file = `Buchungstag;Name;IBAN;Verwendungszweck;Betrag\n2026-03-02;Ida Test;${ANN};Fee;250,00`;
     const misread = await upload(file, { columns: "ignore:B,ignore:C,ignore:D" });
@@ -227,7 +227,7 @@ it.each([
   ["typed", [ANN]],
   ["learnt", []],
 ])(
-  "tells an IBAN that was %s in release 1.0.0 when its match is undone",
+  "undoing a match from release 1.0.0 keeps a typed IBAN and removes a learnt one: %s",
   async (how, ibans) => {
     const { charge, upload } = await billing.openHouse();
     const { accountId: id, reference: text } = await charge(200);
@@ -239,7 +239,7 @@ it.each([
   },
 );
 
-it("opens a bill that was settled by hand when its payment is withdrawn", async () => {
+it("a manually settled job bill is reopened when the statement with its payment is withdrawn", async () => {
   const { id: buildingId, upload, balances } = await billing.openHouse();
   const [id, now] = [newId(), billing.clock()];
   await billing.db.collection("job_bills").insertOne({

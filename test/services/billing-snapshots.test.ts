@@ -46,7 +46,7 @@ async function openHouse() {
   return { ...house, accountId, pay };
 }
 
-it("hides a later entry from every kind of read, also from parallel ones", async () => {
+it("a snapshot hides later postings from find, findOne, aggregate and count, even in parallel", async () => {
   const { id: buildingId, pay } = await openHouse();
   const read = (db) => {
     const postings = db.collection(POSTINGS);
@@ -67,7 +67,7 @@ it("hides a later entry from every kind of read, also from parallel ones", async
   expect([before[3], (await readSnapshot(billingDb, read))[3]]).toEqual([2, 4]);
 });
 
-it("takes no arriving payment for money paid in advance", async () => {
+it("reports never show a payment that is being booked as prepaid", async () => {
   const { id, accountId, manager, pay } = await openHouse();
   const prepaid = await readWhile(pay, {
     debtors: async () =>
@@ -82,7 +82,7 @@ it("takes no arriving payment for money paid in advance", async () => {
   expect(prepaid).toEqual({ debtors: [0], account: [0], accounts: [0] });
 });
 
-it("never sees one side of an entry without the other", async () => {
+it("reports stay balanced while payments are being booked", async () => {
   const { id, manager, pay } = await openHouse();
   // Without a snapshot, a long MongoDB read can see writes that commit while it runs. Many empty balances between an
   // entry's two accounts make the read long enough for that.

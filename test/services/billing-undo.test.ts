@@ -27,8 +27,8 @@ async function openCharged(person = { name: "Ann" }, fee = {}) {
   return { ...house, ...flat, runId, invoiceId, accountId, change };
 }
 
-describe("a removal that is undone", () => {
-  it("loses no fee, no person and no address", async () => {
+describe("restoring a removed flat", () => {
+  it("restores the flat's fees, people and e-mail addresses", async () => {
     const house = await openCharged({ name: "Ann", email: "ann@example.com" });
     await house.list(house.unitId, { name: "Kid", relation: "family" });
     await join(house.unitId, "Tim", { relation: "tenant" });
@@ -43,7 +43,7 @@ describe("a removal that is undone", () => {
     expect(await house.balances()).toEqual(["Ann 62000"]);
   });
 
-  it("takes those who are entered again for the same people, once", async () => {
+  it("re-entering the restored people reuses their records instead of duplicating them", async () => {
     const house = await openCharged();
     const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
     await remove(house.unitId);
@@ -60,7 +60,7 @@ describe("a removal that is undone", () => {
     });
   });
 
-  it("goes on with an owner who has a login, in one invoice", async () => {
+  it("an owner with a user account is charged without a gap, in a single charge", async () => {
     const house = await openHouse();
     const { unitId } = await house.addFlat("A1");
     await join(unitId, "Lou");
@@ -71,7 +71,7 @@ describe("a removal that is undone", () => {
     expect(await previewCharges(house, billing.day().slice(0, 7))).toEqual(["Lou 31000"]);
   });
 
-  it("brings back no login or address that was erased meanwhile", async () => {
+  it("does not restore a user account or e-mail address that was erased in the meantime", async () => {
     const house = await openCharged({ name: "Ann", email: "gone@example.com" });
     const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
     await remove(house.unitId);
@@ -83,7 +83,7 @@ describe("a removal that is undone", () => {
     expect(await listPeople(house)).toMatchObject([{ name: "Ann", email: null }]);
   });
 
-  it("offers the corrections back, for the flat and for those that shared its part", async () => {
+  it("a second correction reverts the fees of the flat and of the flats that took over its share", async () => {
     const house = await openHouse({ basis: "share", amount: 62_000 });
     const { unitId } = await house.addFlat("A1", { name: "Ann" }, { share: 1 });
     await house.addFlat("A2", { name: "Ben" }, { share: 1 });
@@ -100,7 +100,7 @@ describe("a removal that is undone", () => {
     ]);
   });
 
-  it("keeps the owner if it gets another last day", async () => {
+  it("the owner is still charged when the flat is removed again with a later last day", async () => {
     const house = await openCharged();
     await remove(house.unitId, { lastDay: "2025-03-31" });
     await records("restoreUnit", { id: house.unitId });
@@ -108,7 +108,7 @@ describe("a removal that is undone", () => {
     expect(await previewCharges(house, APRIL)).toEqual(["Ann 31000"]);
   });
 
-  it("is a break, without people, if the flat comes back from a later day", async () => {
+  it("restoring from a later first day leaves a gap in the fees and restores no people", async () => {
     const house = await openCharged();
     await remove(house.unitId, { lastDay: "2025-03-31" });
     await records("restoreUnit", { id: house.unitId, firstDay: "2025-04-16" });
@@ -118,7 +118,7 @@ describe("a removal that is undone", () => {
   });
 });
 
-describe("until its last day", () => {
+describe("a removed flat's last day", () => {
   const importCharge = ({ id }, due) =>
     bill("importCharges", {
       id,
@@ -126,7 +126,7 @@ describe("until its last day", () => {
       rows: [{ unit: "A1", text: "Water", amount: 100, due }],
     });
 
-  it("a removed flat is found by imports, and from then on its successor", async () => {
+  it("imports find the removed flat up to its last day, and a new flat of the same name after that", async () => {
     const house = await openCharged();
     const { id, planId } = house;
     await remove(house.unitId, { lastDay: "2025-04-30" });
@@ -161,7 +161,7 @@ describe("until its last day", () => {
       expect((await importCharge(house, due)).charges).toMatchObject([{ name }]);
   });
 
-  it("a flat keeps its people and takes changes, and then it goes by itself", async () => {
+  it("a flat with a future last day keeps its people and accepts changes, and is removed automatically after that day", async () => {
     const house = await openCharged();
     const kept = await house.addFlat("A2", { name: "Ben" });
     const year = Number(billing.day().slice(0, 4)) + 1;
@@ -187,7 +187,7 @@ describe("until its last day", () => {
   });
 });
 
-describe("a correction", () => {
+describe("fee corrections with credit notes and write-offs", () => {
   const credit = ({ invoiceId: id }, amount, isMistake = false) =>
     bill("creditInvoice", { id, amount, reason: "Agreed", isMistake });
   const writeOff = ({ accountId: id, invoiceId }) =>
@@ -202,7 +202,7 @@ describe("a correction", () => {
     await house.correct();
   }
 
-  it("keeps a credit note that is more than the payer's days cost", async () => {
+  it("keeps the whole credit note even if it exceeds the price of the payer's remaining days", async () => {
     const house = await openCharged();
     await credit(house, 15_000);
     await sell(house);
@@ -217,7 +217,7 @@ describe("a correction", () => {
     [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
     [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
   ])(
-    "uses up a note of %d that was for the removed days, and keeps goodwill of %d",
+    "offsets a credit note of %d against the removed days, and keeps a goodwill note of %d",
     async (mistake, goodwill, owed, setOffs) => {
       const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
       await credit(house, mistake, true);
@@ -256,7 +256,7 @@ describe("a correction", () => {
     [33_000, false, "usedNoteIds", 60_000],
     [5_000, true, "usedNoteIds", 60_000],
   ])(
-    "with a note of %d (a mistake: %s) and the answer %s leaves %d to pay",
+    "after a move-out, a credit note of %d (mistake: %s) with the answer %s leaves %d to pay",
     async (amount, isMistake, answer, owed) => {
       const house = await openRented();
       await credit(house, amount, isMistake);
@@ -274,7 +274,7 @@ describe("a correction", () => {
     },
   );
 
-  it("uses up two notes that were for the removed days together", async () => {
+  it("offsets two credit notes that together were for the removed days", async () => {
     const house = await openRented();
     for (const amount of [15_000, 16_000]) await credit(house, amount, true);
     await house.change({ to: "2025-03-20" });
@@ -282,7 +282,7 @@ describe("a correction", () => {
     expect(await house.balances()).toEqual(["Ann 60000"]);
   });
 
-  it("uses up only one of two notes that equal the price of the days", async () => {
+  it("offsets only one of two credit notes that each equal the price of the removed days", async () => {
     const house = await openRented();
     for (const _ of [1, 2]) await credit(house, 33_000, true);
     await house.change({ to: "2025-03-20" });
@@ -290,7 +290,7 @@ describe("a correction", () => {
     expect(await house.balances()).toEqual(["Ann 27000"]);
   });
 
-  it("asks about a note of an invoice that was replaced before, until it has an answer", async () => {
+  it("asks again about a replaced invoice's credit note until the manager has answered", async () => {
     const house = await openRented();
     await credit(house, 33_000);
     await credit(house, 5_000);
@@ -303,7 +303,7 @@ describe("a correction", () => {
     expect(await house.balances()).toEqual(["Ann 37000"]);
   });
 
-  it("asks nothing if no day is removed, and rejects answers that make no sense", async () => {
+  it("asks about no credit note if no day is removed, and rejects unknown or contradictory answers", async () => {
     const house = await openRented();
     await credit(house, 5_000, true);
     await bill("updatePlan", { id: house.planId, amount: 90_000 });
@@ -322,7 +322,7 @@ describe("a correction", () => {
   });
 
   it.each([true, false])(
-    "sets a mistake once against the days of a removed flat; it came first: %s",
+    "offsets a credit note once against a removed flat's days (note issued before the removal: %s)",
     async (isFirst) => {
       const house = await openCharged();
       if (isFirst) await credit(house, 25_000, true);
@@ -333,7 +333,7 @@ describe("a correction", () => {
     },
   );
 
-  it("keeps a credit note and a write-off if the days are drafted again", async () => {
+  it("keeps a credit note and a write-off when the cancelled days are charged again", async () => {
     const house = await openCharged();
     await credit(house, 1_000);
     await writeOff(house);
@@ -349,7 +349,7 @@ describe("a correction", () => {
     [31_000, "Ann 37000"],
     [34_000, "Ann 40000"],
   ])(
-    "to a higher price keeps a credit note for a mistake in %d, unless that was the overcharge",
+    "a price increase keeps a credit note on a fee of %d, unless the note reversed an overcharge",
     async (amount, owed) => {
       const house = await openCharged({ name: "Ann" }, { amount });
       await bill("updatePlan", { id: house.planId, amount: 31_000 });
@@ -360,7 +360,7 @@ describe("a correction", () => {
     },
   );
 
-  it("keeps a write-off for its payer and its fee, and for no other", async () => {
+  it("a write-off stays with its payer and its fee, and does not cover other debts", async () => {
     const house = await openCharged();
     await house.charge("2025-02");
     await writeOff(house);
@@ -373,7 +373,7 @@ describe("a correction", () => {
     expect(await house.balances()).toEqual(["Ann 40000", "Bert 0"]);
   });
 
-  it("does not bring back a write-off that was reversed", async () => {
+  it("does not restore a write-off that was reversed", async () => {
     const house = await openCharged();
     const { id } = await writeOff(house);
     await sell(house);
@@ -382,7 +382,7 @@ describe("a correction", () => {
     expect(await house.balances()).toEqual(["Ann 31000", "Bert 0"]);
   });
 
-  it("offers nothing of a period whose invoices were cancelled afterwards", async () => {
+  it("offers no correction for a period whose invoices were later cancelled", async () => {
     const house = await openCharged();
     await sell(house);
     const [{ id }] = await house.invoices();
@@ -392,7 +392,7 @@ describe("a correction", () => {
     expect(await house.corrections()).toEqual([]);
   });
 
-  it("shows what the new payer was invoiced by hand, unless it is for other days", async () => {
+  it("lists the new payer's manual invoices, except those for other days", async () => {
     const house = await openCharged();
     async function issueManualInvoice(name, text, period) {
       const buyer = { name, address: "1 Elm Street" };

@@ -24,7 +24,7 @@ const readBalances = async (id) =>
     .map(({ name, balances }) => `${name} ${balances[0]?.balance ?? 0}`)
     .sort();
 
-describe("flats that release 1.2.0 has removed", () => {
+describe("flats that were removed under release 1.2.0", () => {
   const EXPECTED_BALANCES = [
     "Nick Next 75000",
     "Olga Owner 75000",
@@ -33,7 +33,7 @@ describe("flats that release 1.2.0 has removed", () => {
     "Tom Gone 8000",
   ];
 
-  it("are charged to the owners and tenants on their invoices, without a step", async () => {
+  it("fees are charged to the owners and tenants named on earlier invoices, with no manual step", async () => {
     const id = await findBuilding("Removed");
     expect((await bill("listFeeCorrections", { id })).corrections).toEqual([]);
     for (const plan of (await bill("listPlans", { id })).items) {
@@ -44,7 +44,7 @@ describe("flats that release 1.2.0 has removed", () => {
     expect(await readBalances(id)).toEqual(EXPECTED_BALANCES);
   });
 
-  it("show what entering their owners in release 1.3.0 has done, and correct it", async () => {
+  it("a correction fixes the wrong charges caused by entering the owners under release 1.3.0", async () => {
     const id = await findBuilding("Followed");
     expect(await readBalances(id)).toContain("Rita Owner 99000");
     const { corrections } = await bill("correctFees", { id });
@@ -66,7 +66,7 @@ describe("flats that release 1.2.0 has removed", () => {
     expect((await bill("listPayerLinks", { id })).splitAccounts).toEqual([]);
   });
 
-  it("can be restored, and get their owner again", async () => {
+  it("restoring a flat and entering its owner again needs no correction", async () => {
     const id = await findBuilding("Removed");
     const { items } = await records("listUnits", { id, retired: true });
     const unit = items.find(({ name }) => name === "2");
@@ -86,7 +86,7 @@ const [linden1, linden3] = [
 ];
 
 // The tests are the steps of one upgrade, in order.
-describe("a bank account that two buildings have shared in release 1.2.0", () => {
+describe("upgrade of a bank account that two buildings shared under release 1.2.0", () => {
   const migrate = (db = billing.db) => settleSharedEntries(db, { info() {} });
   const list = async (id, filter) =>
     (await bill("listTransfers", { id, ...filter })).items.toReversed();
@@ -102,7 +102,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
   const hasDoubtful = async (id) =>
     (await bill("listAllTransfers", { buildingIds: [id], status: "open" })).hasDoubtful;
 
-  it("stops waiting for what is booked next door, also after an interruption, and posts nothing", async () => {
+  it("the migration closes open transfers that the other building has booked, can resume, and posts nothing", async () => {
     const postings = await dump("postings");
     expect(await listOpenTexts(linden3)).toHaveLength(4);
     expect(await hasDoubtful(linden3)).toBe(false);
@@ -122,7 +122,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
     expect(await dump("transfers")).toEqual(afterFirstRun);
   });
 
-  it("lists what fits the other building or is booked twice, and nothing else", async () => {
+  it("lists as doubtful only the transfers that fit the other building or are booked twice", async () => {
     expect([await listDoubts(linden1), await listDoubts(linden3)]).toEqual([
       ["Fee Linden 3: fits_other Linden 3", "Fee: booked_twice Linden 3"],
       ["Fee: booked_twice Linden 1"],
@@ -130,7 +130,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
     expect(await hasDoubtful(linden3)).toBe(true);
   });
 
-  it("names the building that has the money", async () => {
+  it("the error for a transfer that is booked elsewhere names the other building", async () => {
     await expect(
       bill("bookTransferAsCash", { id: await find(linden3, "Fee Linden 3") }),
     ).rejects.toMatchObject({
@@ -140,7 +140,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
     });
   });
 
-  it("has money that is booked twice released in one building, where it does not wait", async () => {
+  it("releasing a twice-booked transfer in one building marks it as ignored there and clears the doubt", async () => {
     const id = await find(linden3, "Fee");
     await expect(bill("keepTransfer", { id })).rejects.toMatchObject({
       code: "TRANSFER_BOOKED_ELSEWHERE",
@@ -152,7 +152,7 @@ describe("a bank account that two buildings have shared in release 1.2.0", () =>
     ]);
   });
 
-  it("does not ask again about what a manager has kept, who may still release it", async () => {
+  it("a transfer that a manager keeps stays off the doubtful list, and can still be released", async () => {
     const id = await find(linden1, "Fee Linden 3");
     await bill("keepTransfer", { id });
     await migrate();

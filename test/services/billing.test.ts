@@ -11,7 +11,7 @@ import { setUpBilling } from "../support/services/billing.ts";
 
 const billing = await setUpBilling();
 
-it("posts an issued invoice and publishes it", async () => {
+it("issuing an invoice posts it to the ledger and publishes invoice.created", async () => {
   const house = await billing.openHouse();
   const invoice = await house.charge(25_000);
   expect(invoice).toMatchObject({ status: "issued", rest: 25_000 });
@@ -21,7 +21,7 @@ it("posts an issued invoice and publishes it", async () => {
   ).toMatchObject([{ invoiceId: invoice.id, number: invoice.number }]);
 });
 
-it("gives the number of an issue that has failed to the next invoice", async () => {
+it("an invoice number from a failed transaction is reused for the next invoice", async () => {
   const house = await billing.openHouse();
   const first = await house.charge(100);
   const [prefix, year] = first.number.split("-");
@@ -43,7 +43,7 @@ it("hides an invoice from the manager of another building", async () => {
   });
 });
 
-it("pays an invoice with the transfer that names it", async () => {
+it("a bank transfer that names an invoice's number pays that invoice", async () => {
   const house = await billing.openHouse();
   const { id, number } = await house.charge(25_000);
   await house.upload([{ amount: "250.00", text: `Invoice ${number}` }]);
@@ -53,7 +53,7 @@ it("pays an invoice with the transfer that names it", async () => {
   expect(await house.balances()).toMatchObject({ bank: 25_000 });
 });
 
-it("charges a month's fee to the owners that residency names", async () => {
+it("charges a month's fee to the owners that the residency service reports", async () => {
   const { id, asManager, addUnit } = await billing.openHouse();
   addUnit("A1", { name: "Ann Oak" });
   addUnit("A2", { name: "Ben Ash" });
@@ -74,7 +74,7 @@ it("charges a month's fee to the owners that residency names", async () => {
   ]);
 });
 
-it("reports an invoice that has become overdue", async () => {
+it("publishes invoice.overdue when an unpaid invoice reaches its reminder day", async () => {
   const { id, asManager, charge } = await billing.openHouse();
   await asManager("billing.updateBillingSettings", { id, reminderDays: [7] });
   const { id: invoiceId } = await charge(25_000);
@@ -85,7 +85,7 @@ it("reports an invoice that has become overdue", async () => {
   ]);
 });
 
-it("asks for the price of a new booking", async () => {
+it("initiates a payment for a new booking that has a price", async () => {
   const { id: buildingId } = await billing.openHouse();
   const [bookingId, userId] = [newId(), newId()];
   const { from, to } = workTime(billing.clock());

@@ -52,7 +52,7 @@ async function openRoom(name: string, price: number, rules = {}) {
   };
 }
 
-it("gives an hour to the first who books it", async () => {
+it("confirms the first booking of a slot, and rejects the second with SLOT_TAKEN", async () => {
   const hour = await openRoom("Sauna", 0);
   const { id: bookingId } = await asAnn("booking.create", hour);
   await expect(
@@ -80,7 +80,7 @@ it("confirms a booking when it is paid", async () => {
   });
 });
 
-it("lets an unpaid booking expire", async () => {
+it("an unpaid booking expires, with the reason in the reader's language", async () => {
   const { id } = await asAnn("booking.create", await openRoom("Court", 1_200));
   await booking.clock.advance(DAY_MS);
   expect(await booking.as({ ...ann, locale: "de" })("booking.get", { id })).toMatchObject(
@@ -96,7 +96,7 @@ it.each([
   ["no_show", HOUR_MS / 2],
   ["completed", 30 * DAY_MS],
 ])(
-  "a booking without a check-in is %s if its timer runs %i ms after its start",
+  "a booking without a check-in becomes %s if its timer runs %i ms after its start",
   async (status, ms) => {
     const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
     const hour = await openRoom(`Gym ${status}`, 0, { checkIn });
@@ -111,7 +111,7 @@ it.each([
   [14, false, { status: "cancelled" }, [{ refundAmount: 1_200 }]],
   [14, true, { status: "checked_in" }, []],
 ])(
-  "a booking that is confirmed %d minutes late, with check-in %s, becomes %j",
+  "a booking whose payment arrives %d minutes after its start (checks in: %s) becomes %j",
   async (minutes, checksIn, end, refunds) => {
     const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
     const hour = await openRoom(`Spa ${end.status}`, 1_200, { checkIn });
@@ -142,14 +142,14 @@ it.each([
   },
 );
 
-describe("a booking that is finished early", () => {
+describe("finishing a booking early", () => {
   const shift = (time, hours) =>
     new Date(Date.parse(time) + hours * HOUR_MS).toISOString();
   const goTo = (time) =>
     booking.clock.advance(Date.parse(time) - booking.clock().getTime());
   const asBob = booking.as(newResident(buildingId, unitId));
 
-  it("frees its rest after the buffer, offers it to the waiting list, and keeps its price", async () => {
+  it("frees the remaining time after the buffer, offers it to the waiting list, and refunds nothing", async () => {
     const { resourceId, from } = await openRoom("Studio", 500, {
       bufferAfterMinutes: 60,
     });
@@ -195,7 +195,7 @@ describe("a booking that is finished early", () => {
     await asBob("booking.create", { resourceId, ...hours(2, 4) });
   });
 
-  it("must be running, and one that runs to its end stays as it was booked", async () => {
+  it("rejects finishing a booking before its start or after its end", async () => {
     const hour = await openRoom("Cellar", 0);
     const { id } = await asAnn("booking.create", hour);
     const notRunning = { code: "BOOKING_NOT_RUNNING" };
@@ -210,14 +210,14 @@ describe("a booking that is finished early", () => {
   });
 });
 
-describe("bookings that are coming", () => {
+describe("upcoming bookings", () => {
   const postpone = (hour: { from: string; to: string }, hours: number) => ({
     ...hour,
     from: new Date(Date.parse(hour.from) + hours * HOUR_MS).toISOString(),
     to: new Date(Date.parse(hour.to) + hours * HOUR_MS).toISOString(),
   });
 
-  it("are listed from the next one on, across pages", async () => {
+  it("lists upcoming bookings soonest first, across pages", async () => {
     const dora = newResident(buildingId, unitId);
     const asDora = booking.as(dora);
     const hour = await openRoom("Studio", 0, { capacity: 2 });
@@ -239,7 +239,7 @@ describe("bookings that are coming", () => {
     });
   });
 
-  it("don't stand in the way of their own move", async () => {
+  it("availability ignores the booking that is being moved, both for its slot and for the quota", async () => {
     const hour = await openRoom("Bath", 0, { quotaPerWeek: 1, slotMinutes: 60 });
     const { id: movedBookingId } = await asAnn("booking.create", hour);
     await asAnn("booking.create", postpone(hour, 168));
@@ -269,7 +269,7 @@ describe("bookings that are coming", () => {
   });
 });
 
-it("gives a resource's use as a share of the opening hours of all its places", async () => {
+it("reports a resource's usage as a share of its opening hours times its capacity", async () => {
   booking.answers["residency.getBuilding"].timeZone = "Asia/Tokyo";
   const id = newId();
   const asManager = booking.as(newActor("manager", id));

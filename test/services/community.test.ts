@@ -29,7 +29,7 @@ for (const { userId } of [ann, ben]) {
 const post = (title: string) =>
   community.as(ann)("community.createPost", { buildingId, title, body: "In the yard." });
 
-it("shows a post to the neighbours only, and publishes it", async () => {
+it("a new post is visible only to residents of its building, and post.created is published", async () => {
   const { id } = await post("Bicycles");
   expect(await community.as(ben)("community.getPost", { id })).toMatchObject({
     title: "Bicycles",
@@ -55,7 +55,7 @@ const flagAsSpam = (subject, revision) =>
     inputHash: "0",
   });
 
-it("hides a flagged post until a moderator decides", async () => {
+it("hides a post that moderation flags, and opens a moderation case", async () => {
   const { id, revision } = await post("Cheap watches");
   await flagAsSpam({ type: "post", id }, revision);
   await expect(community.as(ben)("community.getPost", { id })).rejects.toMatchObject({
@@ -66,7 +66,7 @@ it("hides a flagged post until a moderator decides", async () => {
   ]);
 });
 
-it("opens a case for what only the language model flags, and hides nothing", async () => {
+it("an advisory flag opens a moderation case but leaves the post visible", async () => {
   const { id, revision } = await post("Some people");
   const before = (await community.published("moderation_case.created")).length;
   await community.deliver("ai.moderation_result", {
@@ -84,7 +84,7 @@ it("opens a case for what only the language model flags, and hides nothing", asy
   expect(await community.published("moderation_case.created")).toHaveLength(before + 1);
 });
 
-it("tells nobody of a notice that has expired before its late timer runs", async () => {
+it("does not publish an announcement that has expired by the time its delayed timer runs", async () => {
   const inDays = (days) =>
     new Date(community.clock().getTime() + days * 86_400_000).toISOString();
   const { id } = await community.as(newActor("manager", buildingId))(
@@ -103,7 +103,7 @@ it("tells nobody of a notice that has expired before its late timer runs", async
   expect(await community.published("post.expired", { postId: id })).toHaveLength(1);
 });
 
-it("counts an unread message only while it can be read", async () => {
+it("the unread count excludes deleted and hidden messages, and includes a message again once it is approved", async () => {
   const [asAnn, asBen] = [community.as(ann), community.as(ben)];
   const { id } = await asAnn("community.createConversation", {
     buildingId,
@@ -142,7 +142,7 @@ it("counts an unread message only while it can be read", async () => {
   await expectUnread(1);
 });
 
-it("shows a post's first picture to those who can read the post, and to its moderators", async () => {
+it("a post's first picture is its cover, shown only to the post's readers and to moderators", async () => {
   const asManager = community.as(newActor("manager", buildingId));
   const upload = (name: string, content: Buffer) =>
     community.as(ann)(
@@ -172,7 +172,7 @@ it("shows a post's first picture to those who can read the post, and to its mode
   expect(await readCover(community.as(ann))).toBeNull();
 });
 
-it("lists a conversation with its newest message that is not deleted", async () => {
+it("the conversation list shows the newest message that is not deleted", async () => {
   const [asAnn, asBen] = [community.as(ann), community.as(ben)];
   const { id } = await asAnn("community.createConversation", {
     buildingId,
@@ -188,7 +188,7 @@ it("lists a conversation with its newest message that is not deleted", async () 
   });
 });
 
-it("shows a reporter's note to the moderators until they decide, but not to a manager who sent the message", async () => {
+it("moderators see a reporter's note until the case is decided, but a manager who sent the message never does", async () => {
   const asSender = community.as({ ...ann, roles: [{ role: "manager", buildingId }] });
   const asManager = community.as(newActor("manager", buildingId));
   const conversation = await asSender("community.createConversation", {
@@ -210,7 +210,7 @@ it("shows a reporter's note to the moderators until they decide, but not to a ma
   expect(await readCase(asManager)).not.toHaveProperty("reporterNotes");
 });
 
-describe("a message with a photo", () => {
+describe("photos in private messages", () => {
   const [asBen, asManager] = [ben, newActor("manager", buildingId)].map(community.as);
   async function send({ isReported }: { isReported: boolean }) {
     const sender = newResident(buildingId, unitId);
@@ -258,7 +258,7 @@ describe("a message with a photo", () => {
     ["deleteMessage", "rejected", { body: null, status: "removed" }],
     ["deleteFile", "approved", { body: "Look.", status: "visible" }],
   ])(
-    "stays with moderators after %s, until it is %s",
+    "after %s, moderators still see a reported message's photo until the case is %s",
     async (step, decision, expected) => {
       const sent = await send({ isReported: true });
       await sent[step]();
@@ -283,15 +283,18 @@ describe("a message with a photo", () => {
   it.each([
     ["deleteMessage", { status: "removed", decidedBy: null, content: { body: "" } }],
     ["deleteFile", { status: "pending", content: { files: [] } }],
-  ])("is erased with its sender after %s", async (step, expected) => {
-    const sent = await send({ isReported: true });
-    await sent[step]();
-    await community.deliver("user.deleted", { userId: sent.userId, version: 2 });
-    expect(await sent.findCase()).toMatchObject(expected);
-    expect(await sent.isStored()).toBe(false);
-  });
+  ])(
+    "deleting the sender's account erases a reported photo that was kept after %s",
+    async (step, expected) => {
+      const sent = await send({ isReported: true });
+      await sent[step]();
+      await community.deliver("user.deleted", { userId: sent.userId, version: 2 });
+      expect(await sent.findCase()).toMatchObject(expected);
+      expect(await sent.isStored()).toBe(false);
+    },
+  );
 
-  it("that nobody has reported loses its photo at once", async () => {
+  it("an unreported photo is hidden from moderators, and deleting it erases it immediately", async () => {
     const sent = await send({ isReported: false });
     expect(await sent.seesPhoto(asManager)).toBe(false);
     await sent.deleteFile();

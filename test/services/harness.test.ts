@@ -11,20 +11,20 @@ const stream = await setUpService(schema, {
 });
 const countUnread = () => stream.as(newUser())("stream.unread", {});
 
-it("names a call that the test does not answer, even if the service swallows the error", async () => {
+it("fails and names a call that has no mocked response, even if the service swallows the error", async () => {
   await expect(stream.as(newUser())("stream.start", {})).rejects.toThrow(
     /stream calls tickets\.\w+, which the test does not answer/,
   );
 });
 
-it("refuses an answer that the real service could not give", async () => {
+it("rejects a mocked response that violates the real service's contract", async () => {
   stream.answers["notifications.countUnread"] = { notifications: "many" };
   await expect(countUnread()).rejects.toThrow(
     "answer to notifications.countUnread breaks its contract: /notifications",
   );
 });
 
-it("checks access, parameters and payloads as a node does", async () => {
+it("validates access, parameters and event payloads as a real node does", async () => {
   await expect(stream.call("stream.unread", {})).rejects.toMatchObject({
     code: "UNAUTHENTICATED",
   });

@@ -26,7 +26,7 @@ const password = "seven quiet owls in a barn";
 const register = (email: string) =>
   iam.call("iam.register", { email, password, displayName: "Ann Oak" });
 
-it("registers a person, who logs in with a verified address", async () => {
+it("a user can register, verify their e-mail address and log in", async () => {
   const email = "ann@example.com";
   const { id: userId } = await register(email);
   expect(await iam.published("user.created", { email })).toMatchObject([{ userId }]);
@@ -38,7 +38,7 @@ it("registers a person, who logs in with a verified address", async () => {
   });
 });
 
-it("refuses a token that has expired since its last use", async () => {
+it("rejects an access token that has expired since its last use", async () => {
   const login = { email: "cem@example.com", password };
   const { id: userId } = await register(login.email);
   const { token } = await iam.call("iam.verificationToken", { userId });
@@ -50,7 +50,7 @@ it("refuses a token that has expired since its last use", async () => {
   await expect(authenticate()).rejects.toMatchObject({ code: "TOKEN_EXPIRED" });
 });
 
-it("follows a residency, also if an older event comes late", async () => {
+it("a user's memberships follow residency events, and an older event that arrives late is ignored", async () => {
   const { id: userId } = await register("ben@example.com");
   const home = { buildingId: newId(), unitId: newId() };
   const verified = residentVerified({ userId, ...home });
@@ -80,7 +80,7 @@ describe("the first administrator", () => {
     ADMIN_PASSWORD,
   });
 
-  it("is made once, whatever becomes of its address", async () => {
+  it("the first administrator is not created again after their e-mail address has changed", async () => {
     const email = backbone.env.ADMIN_EMAIL;
     const renamed = await users(iam.db).updateOne(
       { email },
@@ -95,7 +95,7 @@ describe("the first administrator", () => {
     ["", "must be set"],
     ["password1234", "must be hard to guess"],
   ])(
-    "can't have the password %j in production, which matters only until it exists",
+    "production rejects ADMIN_PASSWORD %j, but only until the first administrator exists",
     async (weak, fault) => {
       const empty = backbone.client.db(`${iam.db.databaseName}_empty`);
       await expect(needsFirstAdmin(empty, production(weak))).rejects.toThrow(fault);
@@ -104,7 +104,7 @@ describe("the first administrator", () => {
   );
 });
 
-describe("the operator", () => {
+describe("an operator's account commands", () => {
   const store = iam.broker.backbone.store("iam", { actorId: "repl:test" });
   const operatorPassword = "a password from the operator";
   const buildLogin = async (email: string) => ({
@@ -125,7 +125,7 @@ describe("the operator", () => {
     await iam.call("iam.verifyEmail", { token });
   };
 
-  it("makes an administrator, but not with the password of a stranger who has registered the address", async () => {
+  it("makeAdmin gives an unverified account the operator's password, not that of whoever registered it", async () => {
     const email = "cleo@example.com";
     await register(email);
     expect([await promote(email), await promote(email)]).toEqual([
@@ -137,14 +137,14 @@ describe("the operator", () => {
     ]);
   });
 
-  it("promotes a verified account, which keeps its password", async () => {
+  it("makeAdmin promotes a verified account and keeps its password", async () => {
     const email = "dan@example.com";
     await registerVerified(email);
     expect(await promote(email)).toBe("promoted");
     expect((await logIn(email, password)).roles).toMatchObject([{ role: "admin" }]);
   });
 
-  it("resets password, second factor, sessions and lock, and grants nothing", async () => {
+  it("resetLogin resets the password, second factor, sessions and lockout, and grants no role", async () => {
     const email = "eve@example.com";
     await registerVerified(email);
     const { token } = await logIn(email, password);

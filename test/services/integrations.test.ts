@@ -34,7 +34,7 @@ it("accepts an API key until it is revoked", async () => {
   ).rejects.toMatchObject({ status: 401 });
 });
 
-it("sends a building's own events to its webhook", async () => {
+it("a webhook receives the events of its own building only", async () => {
   const receiver = await Receiver.start();
   defer(() => receiver.stop());
   await asManager("integrations.createEndpoint", {

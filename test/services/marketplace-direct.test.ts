@@ -30,7 +30,7 @@ const requestQuote = ({ userId }: Actor, more = {}) =>
     ...more,
   });
 
-it("gives a tradesperson one profile, and leads to a job on account", async () => {
+it("concurrent direct requests create one provider profile, and accepting an offer on account books the job", async () => {
   const pat = newActor("provider", buildingId);
   const [{ id, providerId, listingId, requestId }, second] = await Promise.all([
     requestQuote(pat),
@@ -61,7 +61,7 @@ it("gives a tradesperson one profile, and leads to a job on account", async () =
   ]);
 });
 
-it("admits a profile that they have begun to this building only", async () => {
+it("a direct request verifies the provider's unfinished profile for the requesting building only", async () => {
   const pat = newActor("provider", buildingId);
   const { id } = await market.as(pat)("marketplace.createProvider", {
     name: "Bright",
@@ -78,7 +78,7 @@ it("admits a profile that they have begun to this building only", async () => {
   });
 });
 
-it("refuses somebody who was not invited, or is suspended", async () => {
+it("rejects a direct request to a user who is not an invited provider, or who is suspended", async () => {
   for (const person of [stranger, admin])
     await expect(requestQuote(person)).rejects.toMatchObject({
       code: "PROVIDER_NOT_ADMITTED",
@@ -91,7 +91,7 @@ it("refuses somebody who was not invited, or is suspended", async () => {
   await expect(requestQuote(pat)).rejects.toMatchObject({ code: "PROVIDER_SUSPENDED" });
 });
 
-it("takes a request while billing is down, in the currency that the building has used", async () => {
+it("accepts a request while billing is down only if the building's currency is known from an earlier request", async () => {
   const id = newId();
   const asManager = market.as(newActor("manager", id));
   const { userId } = newActor("provider", id);

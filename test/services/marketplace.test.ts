@@ -43,7 +43,7 @@ async function acceptOffer(inHours: number): Promise<string> {
   return id;
 }
 
-it("asks for the payment of an accepted offer", async () => {
+it("accepting an offer publishes quote.accepted, but books no job before the payment", async () => {
   const quoteId = await acceptOffer(48);
   expect(await market.published("quote.accepted", { quoteId })).toMatchObject([
     { customerId: ann.userId, amount: 8_000, currency: "EUR" },
@@ -51,7 +51,7 @@ it("asks for the payment of an accepted offer", async () => {
   expect(await market.published("job.booked", { quoteId })).toEqual([]);
 });
 
-it("books the job with the first payment, and refuses a second", async () => {
+it("the first payment books the job, and further payments for the same quote are refused", async () => {
   const quoteId = await acceptOffer(72);
   const first = paymentSucceeded({
     subject: { type: "quote", id: quoteId },
@@ -80,7 +80,7 @@ it("books the job with the first payment, and refuses a second", async () => {
   ]);
 });
 
-it("takes listings while billing is down, in the currency that the building has used", async () => {
+it("accepts a listing while billing is down, in the currency that the building has used before", async () => {
   const originalAnswer = market.answers["billing.currenciesOf"];
   market.answers["billing.currenciesOf"] = () =>
     Promise.reject(new UnavailableError("billing is down."));

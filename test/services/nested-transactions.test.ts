@@ -38,7 +38,7 @@ it("an inner transaction is rolled back with the outer one", async () => {
   expect(await count("a")).toBe(0);
 });
 
-it("with an idempotency key, both are one transaction, whose answer is repeated", async () => {
+it("repeating a call with the same idempotency key returns the same response and writes nothing again", async () => {
   const actor = { userId: newId(), roles: [], memberships: [] };
   const meta = { actor, idempotency: { action: "rows.nest", key: "k" } };
   for (const _ of [1, 2])

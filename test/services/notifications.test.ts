@@ -47,13 +47,13 @@ async function welcome() {
   return { asAnn, deliver, listUnread };
 }
 
-it("tells a new resident once, however often the event comes", async () => {
+it("notifies a new resident once, even if the event is delivered twice", async () => {
   const { deliver, listUnread } = await welcome();
   expect(await deliver()).toBe("duplicate");
   expect(await listUnread()).toMatchObject([{ type: "residency" }]);
 });
 
-it("lets only its recipient mark a notification as read", async () => {
+it("only the recipient can mark a notification as read", async () => {
   const { asAnn, listUnread } = await welcome();
   const [{ id }] = await listUnread();
   await expect(
@@ -63,7 +63,7 @@ it("lets only its recipient mark a notification as read", async () => {
   expect(await listUnread()).toEqual([]);
 });
 
-it("tells those in charge of a merge, and only the reporter of a copied comment", async () => {
+it("a merge notifies the reporter and both assignees, and a copied comment notifies only the reporter", async () => {
   const people = [newUser(), newUser(), newUser()];
   const [reporterId, assigneeId, formerAssigneeId] = people.map(({ userId }) => userId);
   for (const { userId } of people)
@@ -121,33 +121,36 @@ it.each([
   [{ from: PAST, to: FIRST }, ["Visit for ticket 7: A tap", "2 Mar 2100, 09:00"]],
   [{ from: PAST, to: null }, []],
   [{ from: null, to: FIRST, reporterLeft: true }, []],
-])("notifies the reporter of the visit's change %j with %j", async (change, expected) => {
-  const reporter = newUser();
-  await notifications.deliver("user.created", userCreated(reporter.userId));
-  await notifications.deliver("ticket.updated", {
-    ticketId: newId(),
-    number: 7,
-    title: "A tap",
-    buildingId: newId(),
-    reporterId: reporter.userId,
-    unitId: newId(),
-    category: "plumbing",
-    priority: "normal",
-    status: "open",
-    description: "It drips.",
-    actorId: newId(),
-    version: 2,
-    visit: { reporterLeft: false, assigneeId: null, ...change },
-  });
-  const { items } = await notifications.as(reporter)("notifications.list", {});
-  expect(
-    items
-      .filter(({ type }) => type === "tickets")
-      .flatMap(({ title, body }) => [title, body.slice(0, 17)]),
-  ).toEqual(expected);
-});
+])(
+  "when a visit time changes by %j, the reporter's notification is %j",
+  async (change, expected) => {
+    const reporter = newUser();
+    await notifications.deliver("user.created", userCreated(reporter.userId));
+    await notifications.deliver("ticket.updated", {
+      ticketId: newId(),
+      number: 7,
+      title: "A tap",
+      buildingId: newId(),
+      reporterId: reporter.userId,
+      unitId: newId(),
+      category: "plumbing",
+      priority: "normal",
+      status: "open",
+      description: "It drips.",
+      actorId: newId(),
+      version: 2,
+      visit: { reporterLeft: false, assigneeId: null, ...change },
+    });
+    const { items } = await notifications.as(reporter)("notifications.list", {});
+    expect(
+      items
+        .filter(({ type }) => type === "tickets")
+        .flatMap(({ title, body }) => [title, body.slice(0, 17)]),
+    ).toEqual(expected);
+  },
+);
 
-it("leads the provider to the main ticket when a duplicate's reporter writes", async () => {
+it("a comment on a duplicate ticket notifies the provider with a link to the main ticket", async () => {
   const [fitter, mainId, authorId] = [newUser(), newId(), newId()];
   await notifications.deliver("user.created", userCreated(fitter.userId));
   await notifications.deliver("ticket_comment.created", {
@@ -164,7 +167,7 @@ it("leads the provider to the main ticket when a duplicate's reporter writes", a
   expect(newest).toMatchObject({ template: "ticket_commented", subject: { id: mainId } });
 });
 
-it("counts the notification of a comment only while the comment can be read", async () => {
+it("a comment's notification counts as unread only while the comment is visible", async () => {
   const ann = newUser();
   const asAnn = notifications.as(ann);
   await notifications.deliver("user.created", userCreated(ann.userId));
@@ -205,7 +208,7 @@ it("counts the notification of a comment only while the comment can be read", as
   expect(await count()).toBe(0);
 });
 
-it("withdraws what somebody may no longer read, also while billing is down", async () => {
+it("withdraws notifications that a user may no longer read, and retries for invoices while billing is down", async () => {
   const ann = newUser();
   const fail = (error) => () => Promise.reject(error);
   Object.assign(notifications.answers, {

@@ -32,7 +32,7 @@ async function moveIn(name: string) {
   return residency.as(newUser())("residency.claim", { unitId, code, relation: "tenant" });
 }
 
-it("verifies a claim with the flat's code", async () => {
+it("a claim with the flat's code is verified immediately", async () => {
   const { userId, unitId } = await moveIn("A1");
   expect(await residency.call("residency.homes", { userId, buildingId })).toEqual({
     unitIds: [unitId],
@@ -55,7 +55,7 @@ it("ends the residency of a deleted user", async () => {
   ]);
 });
 
-it("reads documents again whose text was stored line by line", async () => {
+it("re-extracts, only once, the text of documents that was stored line by line", async () => {
   const rule = `Dogs ${"and other animals ".repeat(8)}may be kept only with written consent.`;
   const pdf = await drawPdf({ title: "Rules", language: "en" }, (sheet) => {
     sheet.addPage().font("regular").text(rule);
@@ -91,7 +91,7 @@ it("reads documents again whose text was stored line by line", async () => {
   }
 });
 
-it("does not begin a stay that is over before its late timer runs", async () => {
+it("does not start a residency that has already ended by the time its delayed timer runs", async () => {
   const inDays = (days: number) =>
     new Date(residency.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
   async function plan(name: string, to: string | null) {
@@ -116,7 +116,7 @@ it("does not begin a stay that is over before its late timer runs", async () => 
   });
 });
 
-describe("a caller's words", () => {
+describe("household search", () => {
   const createBuilding = async (name, address, people) => {
     const { id } = await asAdmin("residency.createBuilding", {
       name,
@@ -158,7 +158,7 @@ describe("a caller's words", () => {
     ["Weber Birch House", []],
     ["Weber 7", []],
     ["( [ *", []],
-  ])("%j find %j", async (q, flats) => {
+  ])("the query %j finds the flats %j", async (q, flats) => {
     const { items } = await asAdmin("residency.findHouseholds", { q });
     expect(items.map(({ unitName }) => unitName)).toEqual(flats);
   });

@@ -15,7 +15,7 @@ async function indexTicket() {
   return { ...ticket, asManager: search.as(newActor("manager", ticket.buildingId)) };
 }
 
-it("finds a new ticket for the manager of its building only", async () => {
+it("a manager finds the tickets of their own building only", async () => {
   const { ticketId, asManager } = await indexTicket();
   await indexTicket();
   expect((await asManager("search.query", { q: "kitchen" })).items).toMatchObject([
@@ -23,7 +23,7 @@ it("finds a new ticket for the manager of its building only", async () => {
   ]);
 });
 
-it("finds it by a mistyped word, and not by an unrelated one", async () => {
+it("finds a ticket by a mistyped word, but not by an unrelated word", async () => {
   const { ticketId, asManager } = await indexTicket();
   expect((await asManager("search.query", { q: "kitchn" })).items).toMatchObject([
     { id: ticketId },
@@ -31,7 +31,7 @@ it("finds it by a mistyped word, and not by an unrelated one", async () => {
   expect((await asManager("search.query", { q: "zeppelin" })).items).toEqual([]);
 });
 
-it("finds the beginning of a word in each of the manager's buildings", async () => {
+it("a prefix search finds tickets in all of the manager's buildings, and in no others", async () => {
   const [first, second] = [await indexTicket(), await indexTicket(), await indexTicket()];
   const [firstManager, secondManager] = [first, second].map(({ buildingId }) =>
     newActor("manager", buildingId),

@@ -8,7 +8,7 @@ import { setUpService } from "../support/services/service.ts";
 
 const stream = await setUpService(schema);
 
-it("tells the staff of a building what they have missed, and nobody else", async () => {
+it("returns missed events to the staff of the event's building, but not to other staff", async () => {
   await stream.deliver("ticket.created", ticketCreated());
   const ticket = ticketCreated();
   const asStaff = stream.as(newActor("staff", ticket.buildingId));
@@ -22,7 +22,7 @@ it("tells the staff of a building what they have missed, and nobody else", async
   ).toEqual([]);
 });
 
-it("joins the unread counts of notifications and community", async () => {
+it("combines the unread counts of the notifications and community services", async () => {
   stream.answers["notifications.countUnread"] = { notifications: 3 };
   stream.answers["community.countUnread"] = { messages: 2, conversations: 1 };
   expect(await stream.as(newUser())("stream.unread", {})).toEqual({
@@ -32,7 +32,7 @@ it("joins the unread counts of notifications and community", async () => {
   });
 });
 
-it("shows the use of the rooms while the tickets are away", async () => {
+it("the overview still shows room usage while tickets and billing are unavailable", async () => {
   const buildingId = newId();
   const rooms = [{ resourceId: newId(), name: "Sauna", bookings: 1, minutes: 60 }];
   for (const action of [

@@ -80,7 +80,7 @@ const STEPS = {
     ticket.resident.step("cancelled", { reason: "It is gone.", keepDangerOpen: true }),
 };
 
-describe("the mark for a resident's last message", () => {
+describe("the awaitsReply flag", () => {
   /**
    * Checks `awaitsReply` as the service stored it. Then removes or falsifies the flag, and checks that the migration
    * restores it.
@@ -118,17 +118,20 @@ describe("the mark for a resident's last message", () => {
     ["resolves reopens", true],
     ["reportsGas", true],
     ["reportsGas answers withdraws", true],
-  ])("after the steps “%s” is %s, also on a migrated ticket", async (steps, isMarked) => {
-    const building = openBuilding();
-    const ticket = await building.report();
-    for (const step of steps.split(" ")) {
-      await tickets.clock.advance(1_000);
-      await STEPS[step](ticket);
-    }
-    await expectMark(building, ticket.id, isMarked);
-  });
+  ])(
+    "after the steps “%s”, awaitsReply is %s, also after the migration",
+    async (steps, isMarked) => {
+      const building = openBuilding();
+      const ticket = await building.report();
+      for (const step of steps.split(" ")) {
+        await tickets.clock.advance(1_000);
+        await STEPS[step](ticket);
+      }
+      await expectMark(building, ticket.id, isMarked);
+    },
+  );
 
-  it("is on the main ticket from a duplicate's comment until staff answer", async () => {
+  it("a comment on a duplicate sets awaitsReply on the main ticket until staff answer", async () => {
     const building = openBuilding();
     const [main, duplicate] = [await building.report(), await building.report()];
     await STEPS.asks(duplicate);
@@ -140,20 +143,20 @@ describe("the mark for a resident's last message", () => {
     await expectMark(building, main.id, true);
   });
 
-  it("leaves the ticket's version as it is when a resident comments", async () => {
+  it("a resident's comment does not change the ticket's version", async () => {
     const ticket = await openBuilding().report();
     await STEPS.asks(ticket);
     expect(await ticket.staff.get()).toMatchObject({ version: 1 });
   });
 });
 
-describe("a visit time", () => {
+describe("visit times", () => {
   const listChanges = async ({ id }) =>
     (await tickets.published("ticket.updated", { ticketId: id })).flatMap(({ visit }) =>
       visit ? [[visit.from, visit.to]] : [],
     );
 
-  it("is announced when staff set, change or remove it, but not when they repeat it", async () => {
+  it("publishes a change when staff set, change or remove the visit time, but not when they repeat it", async () => {
     const ticket = await openBuilding().report();
     const [first, second] = [inDays(1), inDays(2)];
     for (const visitAt of [first, first, second]) await ticket.staff.setVisit(visitAt);
@@ -166,7 +169,7 @@ describe("a visit time", () => {
     ]);
   });
 
-  it("is rejected from a resident, in the past and on a resolved ticket", async () => {
+  it("rejects a visit time set by a resident, in the past, or on a resolved ticket", async () => {
     const { resident, staff } = await openBuilding().report();
     await expect(resident.setVisit(inDays(1))).rejects.toMatchObject({
       code: "STAFF_ONLY",
@@ -180,13 +183,13 @@ describe("a visit time", () => {
     });
   });
 
-  it("does not come back when a resolved ticket is reopened", async () => {
+  it("a reopened ticket does not get its old visit time back", async () => {
     const ticket = await openBuilding().report();
     for (const step of ["setsVisit", "resolves", "reopens"]) await STEPS[step](ticket);
     expect((await ticket.resident.get()).visitAt).toBeNull();
   });
 
-  it("is shared by merged tickets until a duplicate is separated", async () => {
+  it("merged tickets share one visit time until the duplicate is separated", async () => {
     const { report } = openBuilding();
     const [main, duplicate] = [await report(), await report()];
     const [first, second] = [inDays(1), inDays(2)];
@@ -201,7 +204,7 @@ describe("a visit time", () => {
     expect((await duplicate.staff.step("in_progress")).visitAt).toBeNull();
   });
 
-  it("is hidden from a reporter who has moved out", async () => {
+  it("hides the visit time from a reporter who has moved out", async () => {
     const { id, resident, staff } = await openBuilding().report();
     await stored.updateOne({ _id: id }, { $set: { reporterLeft: true } });
     const visitAt = inDays(1);
@@ -213,7 +216,7 @@ describe("a visit time", () => {
   });
 });
 
-it("resolves an open or deferred ticket only for staff who send skipStart", async () => {
+it("only staff who send skipStart can resolve an open or deferred ticket directly", async () => {
   const { report } = openBuilding();
   const [open, deferred] = [await report(), await report()];
   const illegal = { code: "ILLEGAL_TRANSITION" };
@@ -236,7 +239,7 @@ it.each([
   ["An odd smell.", "Please come now.", true, false],
   [GAS, "Please come now.", true, true],
 ])(
-  "alerts staff when a gas leak's duplicate “%s” gets the emergency “%s”; with keepMerged %s, it stays merged: %s",
+  "a gas leak's duplicate “%s” gets the emergency comment “%s”: staff are alerted (keepMerged: %s, stays merged: %s)",
   async (description, body, keepMerged, staysMerged) => {
     const { report } = openBuilding();
     const [main, duplicate] = [await report(GAS), await report(description)];
@@ -257,7 +260,7 @@ it.each([
   },
 );
 
-it("says of a reopened gas leak that staff were not alerted again, until somebody alerts them", async () => {
+it("a reopened gas leak is marked isReopenedWithoutAlarm until a new emergency comment is made", async () => {
   const ticket = await openBuilding().report(GAS);
   await STEPS.resolves(ticket);
   expect((await STEPS.reopens(ticket)).danger.isReopenedWithoutAlarm).toBe(true);
@@ -267,7 +270,7 @@ it("says of a reopened gas leak that staff were not alerted again, until somebod
   );
 });
 
-it("gives the system's reasons in a ticket's history in the reader's language", async () => {
+it("translates system-written reasons in a ticket's history into the reader's language", async () => {
   const { buildingId, report } = openBuilding();
   const [main, duplicate] = [await report(), await report()];
   await main.staff.merge(duplicate);

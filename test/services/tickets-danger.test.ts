@@ -74,9 +74,9 @@ function openBuilding() {
   return { buildingId, staff, report, list, listAlarms };
 }
 
-describe("a comment", () => {
+describe("comments that report a danger", () => {
   it.each(["resolve", "defer", "merge"])(
-    "about a new danger brings a ticket back after a %s, with an urgent deadline",
+    "a comment about a new danger reopens a ticket as urgent after a %s",
     async (step) => {
       const { report, list } = openBuilding();
       const ticket = await report(TAP);
@@ -100,7 +100,7 @@ describe("a comment", () => {
     [GAS, true],
     [SMOKE, false],
   ])(
-    "on a duplicate of a gas leak alarms. After %j, it stays merged: %s",
+    "the comment %j on a gas leak's duplicate alerts staff (stays merged: %s)",
     async (text, staysMerged) => {
       const { report, listAlarms } = openBuilding();
       const [main, duplicate] = [await report(GAS), await report(TAP)];
@@ -111,7 +111,7 @@ describe("a comment", () => {
     },
   );
 
-  describe("that has reopened a ticket lets the app go on", () => {
+  describe("after a danger comment has reopened a resolved ticket", () => {
     async function reopenByComment() {
       const ticket = await openBuilding().report(TAP);
       await ticket.resolve();
@@ -120,7 +120,7 @@ describe("a comment", () => {
     }
     const illegal = { code: "ILLEGAL_TRANSITION" };
 
-    it("to reopen it, once", async () => {
+    it("the reporter's own request to reopen still succeeds, but only once", async () => {
       const ticket = await reopenByComment();
       const { dueAt } = await ticket.get();
       expect(await ticket.reopen("Not fixed.")).toMatchObject({
@@ -139,7 +139,7 @@ describe("a comment", () => {
       await expect(ticket.reopen("Again.")).rejects.toMatchObject(illegal);
     });
 
-    it("to rate and close it", async () => {
+    it("the reporter can still rate and close the ticket", async () => {
       const ticket = await reopenByComment();
       await ticket.rate();
       expect(await ticket.accept()).toMatchObject({
@@ -149,14 +149,14 @@ describe("a comment", () => {
       });
     });
 
-    it("but not after staff have changed its status", async () => {
+    it("the reporter can no longer close the ticket once staff have changed its status", async () => {
       const ticket = await reopenByComment();
       await ticket.defer();
       await expect(ticket.accept()).rejects.toMatchObject(illegal);
     });
   });
 
-  it("about a finished danger alarms only on a duplicate that has not reported it", async () => {
+  it("a comment about a resolved danger alerts staff only on a duplicate that had not reported that danger", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, gasDuplicate, tapDuplicate] = [
       await report(GAS),
@@ -175,7 +175,7 @@ describe("a comment", () => {
     expect((await tapDuplicate.get()).status).toBe("open");
   });
 
-  it("on a resolved main ticket alarms, and lets the neighbours rate and close theirs", async () => {
+  it("a danger comment on a resolved main ticket alerts staff, and duplicates can still be rated and closed", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, duplicate] = [await report(TAP), await report(TAP)];
     await main.merge(duplicate);
@@ -190,7 +190,7 @@ describe("a comment", () => {
     });
   });
 
-  it("that repeats an alarm keeps the time of the first, and so does a merge", async () => {
+  it("a repeated alarm and a merge both keep the time of the first danger report", async () => {
     const { report, listAlarms } = openBuilding();
     const [main, ticket] = [await report(TAP), await report(GAS)];
     const { reportedAt } = (await ticket.get()).danger;
@@ -201,7 +201,7 @@ describe("a comment", () => {
   });
 });
 
-it("a danger that staff write into a ticket raises it only while it is not resolved", async () => {
+it("a danger that staff add to a description marks an open ticket as dangerous, but not a resolved one", async () => {
   const { report, staff, list } = openBuilding();
   const [open, resolved] = [await report(TAP), await report(TAP)];
   await resolved.resolve();
@@ -210,7 +210,7 @@ it("a danger that staff write into a ticket raises it only while it is not resol
   expect(await list({ danger: true })).toMatchObject([{ id: open.id }]);
 });
 
-describe("a withdrawal", () => {
+describe("withdrawal of a ticket by its reporter", () => {
   async function mergeThree() {
     const building = openBuilding();
     const all = [
@@ -222,7 +222,7 @@ describe("a withdrawal", () => {
     return { ...building, all, main: all[0] };
   }
 
-  it("leaves the neighbours' reports open, with running clocks and without its reason", async () => {
+  it("withdrawing a main ticket leaves its duplicates open, with running deadlines and without the reason", async () => {
     const { main, list } = await mergeThree();
     expect((await main.withdraw()).status).toBe("cancelled");
     const open = { mergedInto: null, reason: null, sla: [{}, { paused: false }] };
@@ -234,20 +234,20 @@ describe("a withdrawal", () => {
     expect(await list({ breached: true })).toMatchObject([{ danger: { kind: "gas" } }]);
   });
 
-  it("brings back no danger that staff have lowered", async () => {
+  it("withdrawing a main ticket does not restore a danger whose priority staff have lowered", async () => {
     const { main, list } = await mergeThree();
     await main.lower();
     await main.withdraw();
     expect(await list({ status: ["open"], danger: false })).toHaveLength(2);
   });
 
-  it("differs from a cancellation by staff, which ends all reports", async () => {
+  it("unlike a withdrawal, a cancellation by staff also cancels all duplicates", async () => {
     const { main, all } = await mergeThree();
     await main.cancel();
     for (const ticket of all) expect((await ticket.get()).status).toBe("cancelled");
   });
 
-  it("without keepDangerOpen cancels the own danger, but not a neighbour's", async () => {
+  it("without keepDangerOpen, the reporter's danger ticket is cancelled, but a neighbour's stays listed", async () => {
     const { report, list } = openBuilding();
     const [ownTicket, neighbours] = [await report(GAS), await report(GAS)];
     await ownTicket.merge(neighbours);
@@ -255,7 +255,7 @@ describe("a withdrawal", () => {
     expect(await list({ danger: true })).toMatchObject([{ id: neighbours.id }]);
   });
 
-  it("of the own danger reaches staff as a comment, and ends the ticket once they have lowered it", async () => {
+  it("with keepDangerOpen, withdrawing a danger only adds a comment, until staff have lowered the priority", async () => {
     const { report, staff } = openBuilding();
     const ticket = await report(GAS);
     const { id } = ticket;
@@ -275,38 +275,41 @@ it.each([
   [GAS, "system:marketplace", "in_progress"],
   [GAS, newId(), "resolved"],
   [TAP, "system:marketplace", "resolved"],
-])("“%s” with a job that is completed (%#)", async (text, actorId, status) => {
-  const { report, buildingId } = openBuilding();
-  const ticket = await report(text);
-  const now = tickets.clock().toISOString();
-  const job = {
-    jobId: newId(),
-    quoteId: newId(),
-    title: "A new valve",
-    providerId: newId(),
-    providerUserId: newId(),
-    customerId: newId(),
-    buildingId,
-    ticketId: ticket.id,
-    startsAt: now,
-    endsAt: now,
-    reason: null,
-    amount: 5_000,
-    currency: "EUR",
-    commission: 500,
-    refundAmount: null,
-    paymentId: null,
-    actorId,
-  };
-  for (const step of [
-    { from: "payment_pending", to: "booked", version: 2 },
-    { from: "delivered", to: "completed", version: 5 },
-  ])
-    await tickets.deliver("job.status_changed", { ...job, ...step });
-  expect((await ticket.get()).status).toBe(status);
-});
+])(
+  "a completed job resolves the ticket, unless it is a danger and the system completed the job: “%s” (%#)",
+  async (text, actorId, status) => {
+    const { report, buildingId } = openBuilding();
+    const ticket = await report(text);
+    const now = tickets.clock().toISOString();
+    const job = {
+      jobId: newId(),
+      quoteId: newId(),
+      title: "A new valve",
+      providerId: newId(),
+      providerUserId: newId(),
+      customerId: newId(),
+      buildingId,
+      ticketId: ticket.id,
+      startsAt: now,
+      endsAt: now,
+      reason: null,
+      amount: 5_000,
+      currency: "EUR",
+      commission: 500,
+      refundAmount: null,
+      paymentId: null,
+      actorId,
+    };
+    for (const step of [
+      { from: "payment_pending", to: "booked", version: 2 },
+      { from: "delivered", to: "completed", version: 5 },
+    ])
+      await tickets.deliver("job.status_changed", { ...job, ...step });
+    expect((await ticket.get()).status).toBe(status);
+  },
+);
 
-it("lists the dangers of earlier releases, and no ticket that is only urgent", async () => {
+it("the danger filter includes dangers stored by earlier releases, and excludes tickets that are only urgent", async () => {
   const { report, list, staff } = openBuilding();
   const [old, urgent] = [await report(GAS), await report(TAP)];
   await staff("tickets.update", { id: urgent.id, priority: "urgent" });
@@ -318,7 +321,7 @@ it("lists the dangers of earlier releases, and no ticket that is only urgent", a
 });
 
 /** Set `DANGER_SEED` and `DANGER_RUNS` to repeat a run or to try more sequences. */
-it("holds after each step of random sequences", async () => {
+it("in random sequences of actions, a ticket that alerted staff stays open and urgent until staff act on it", async () => {
   const BY_STAFF = ["lower", "defer", "resolve", "cancel"];
   const weights = { report: 2, say: 5, merge: 4, withdraw: 3, reopen: 2, resolve: 2 };
   const names = Object.entries(weights).flatMap(([name, n]) => Array(n).fill(name));

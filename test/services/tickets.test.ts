@@ -36,7 +36,7 @@ const report = (fields = {}) =>
     ...fields,
   });
 
-it("opens a resident's ticket and publishes it", async () => {
+it("a resident's report creates an open ticket and publishes ticket.created", async () => {
   const { id: ticketId, status, number } = await report();
   expect(status).toBe("open");
   expect(await tickets.published("ticket.created", { ticketId })).toMatchObject([
@@ -48,25 +48,31 @@ it.each([
   ["reporter", "Since the repair it smells strongly of gas.", "urgent"],
   ["reporter", "It still drips.", "normal"],
   ["manager", "Since the repair it smells strongly of gas.", "normal"],
-])("lets a %s reopen with “%s” as %s", async (who, reason, priority) => {
-  const [{ id }, manager] = [await report(), newActor("manager", buildingId)];
-  for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "A washer." }])
-    await tickets.as(manager)("tickets.transition", { id, ...step });
-  const actor = who === "manager" ? manager : ann;
-  expect(
-    await tickets.as(actor)("tickets.transition", { id, to: "open", reason }),
-  ).toMatchObject({ status: "open", priority });
-  expect(
-    await tickets.published("ticket.danger_reported", { ticketId: id }),
-  ).toHaveLength(priority === "urgent" ? 1 : 0);
-});
+])(
+  "when the %s reopens a ticket with “%s”, its priority is %s",
+  async (who, reason, priority) => {
+    const [{ id }, manager] = [await report(), newActor("manager", buildingId)];
+    for (const step of [
+      { to: "in_progress" },
+      { to: "resolved", resolution: "A washer." },
+    ])
+      await tickets.as(manager)("tickets.transition", { id, ...step });
+    const actor = who === "manager" ? manager : ann;
+    expect(
+      await tickets.as(actor)("tickets.transition", { id, to: "open", reason }),
+    ).toMatchObject({ status: "open", priority });
+    expect(
+      await tickets.published("ticket.danger_reported", { ticketId: id }),
+    ).toHaveLength(priority === "urgent" ? 1 : 0);
+  },
+);
 
 it.each([
   ["It smells strongly of gas again.", true, 2],
   ["The tiles are still missing after the gas leak.", undefined, 1],
   ["The wall is still black from the fire.", false, 1],
 ])(
-  "alarms for a gas ticket that is reopened with “%s” and the answer %s %d times",
+  "a gas ticket reopened with “%s” and isEmergency %s has raised %d alarms in total",
   async (reason, isEmergency, count) => {
     const { id } = await report({ description: "It smells strongly of gas." });
     const asManager = tickets.as(newActor("manager", buildingId));
@@ -82,21 +88,28 @@ it.each([
 it.each([
   ["reporter", null],
   ["manager", "The key is under the mat."],
-])("shows a %s's reason on the duplicates as %s", async (who, expectedReason) => {
-  const [{ id }, duplicate] = [await report(), await report()];
-  const asManager = tickets.as(newActor("manager", buildingId));
-  await asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
-  for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Done." }])
-    await asManager("tickets.transition", { id, ...step });
-  const as = who === "manager" ? asManager : tickets.as(ann);
-  await as("tickets.transition", { id, to: "open", reason: "The key is under the mat." });
-  expect(await asManager("tickets.get", { id: duplicate.id })).toMatchObject({
-    status: "open",
-    reason: expectedReason,
-  });
-});
+])(
+  "when the %s reopens a main ticket, its duplicates show the reason %s",
+  async (who, expectedReason) => {
+    const [{ id }, duplicate] = [await report(), await report()];
+    const asManager = tickets.as(newActor("manager", buildingId));
+    await asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
+    for (const step of [{ to: "in_progress" }, { to: "resolved", resolution: "Done." }])
+      await asManager("tickets.transition", { id, ...step });
+    const as = who === "manager" ? asManager : tickets.as(ann);
+    await as("tickets.transition", {
+      id,
+      to: "open",
+      reason: "The key is under the mat.",
+    });
+    expect(await asManager("tickets.get", { id: duplicate.id })).toMatchObject({
+      status: "open",
+      reason: expectedReason,
+    });
+  },
+);
 
-it("takes a ticket from an assignee who has left the staff", async () => {
+it("unassigns a ticket when its assignee loses the staff role", async () => {
   const [{ id: ticketId }, manager, userId] = [
     await report(),
     newActor("manager", buildingId),
@@ -145,7 +158,7 @@ function bookJob(id: string, providerUserId = newId()) {
   });
 }
 
-it("says that a visit is unknown while the marketplace is down", async () => {
+it("getVisit returns an incomplete result instead of failing while the marketplace is down", async () => {
   const { id } = await report();
   await bookJob(id);
   tickets.answers["marketplace.visitOf"] = () =>
@@ -169,7 +182,7 @@ const deliverDangerFound = (
     model: "any",
   });
 
-it("raises a ticket for a danger that is found later, with one alarm", async () => {
+it("a danger that the ai service finds later makes the ticket urgent, with only one alarm", async () => {
   const { id, createdAt } = await report();
   await deliverDangerFound(id, createdAt, "medical");
   await deliverDangerFound(id, createdAt, "fire");
@@ -183,7 +196,7 @@ it("raises a ticket for a danger that is found later, with one alarm", async () 
   expect(await tickets.published("ticket.danger_reported", { ticketId: id })).toEqual([]);
 });
 
-it("keeps the priority that staff have chosen since the text was written", async () => {
+it("a danger found later does not override a priority that staff set after the text was written", async () => {
   const { id, createdAt } = await report();
   await tickets.as(newActor("manager", buildingId))("tickets.update", {
     id,
@@ -196,7 +209,7 @@ it("keeps the priority that staff have chosen since the text was written", async
   expect((await tickets.as(ann)("tickets.get", { id })).priority).toBe("urgent");
 });
 
-it("gives the general advice for a guessed danger, until a later text is clear", async () => {
+it('an uncertain danger gets the kind "other" until a later comment names the danger clearly', async () => {
   const guessed = "smok in bin room, cant see the back wall, door is hot";
   const asAnn = tickets.as(ann);
   const open = (description: string) =>
@@ -216,7 +229,7 @@ it("gives the general advice for a guessed danger, until a later text is clear",
   );
 });
 
-it("lists a ticket by its exact number, and by words also those that begin with it", async () => {
+it("the number filter matches a ticket number exactly, while the text filter also matches words", async () => {
   const asManager = tickets.as(newActor("manager", buildingId));
   const later = await tickets.as(ann)("tickets.create", {
     unitId,
@@ -230,7 +243,7 @@ it("lists a ticket by its exact number, and by words also those that begin with 
   expect(await listNumbers({ text: "1" })).toContain(later.number);
 });
 
-describe("a merge", () => {
+describe("merging tickets", () => {
   const asManager = tickets.as(newActor("manager", buildingId));
   const bob = newResident(buildingId, unitId);
   const reportGas = () =>
@@ -243,7 +256,7 @@ describe("a merge", () => {
   const merge = ({ id }, duplicate) =>
     asManager("tickets.merge", { id, duplicateIds: [duplicate.id] });
 
-  it("keeps the priority, the deadline, the danger and the assignee of a duplicate", async () => {
+  it("the main ticket takes over a duplicate's urgent priority, deadline, danger and assignee", async () => {
     const [older, urgent, assigneeId] = [await report(), await reportGas(), newId()];
     tickets.answers["iam.hasRole"] = { allowed: true };
     await asManager("tickets.assign", { id: urgent.id, assigneeId });
@@ -266,7 +279,7 @@ describe("a merge", () => {
     ]);
   });
 
-  it("opens a resolved ticket again for a pressing duplicate, and for no other", async () => {
+  it("merging an urgent duplicate reopens a resolved main ticket, but an ordinary duplicate does not", async () => {
     const main = await report();
     await asManager("tickets.transition", { id: main.id, to: "in_progress" });
     await asManager("tickets.transition", {
@@ -285,7 +298,7 @@ describe("a merge", () => {
     );
   });
 
-  it("gives every reporter the office's comments, and none of a neighbour's", async () => {
+  it("a duplicate's reporter gets staff's new public comments, but not the other reporter's comments", async () => {
     const [main, duplicate, assigneeId] = [await report(), await reportGas(), newId()];
     const { id } = main;
     const say = (as, body, more = {}) =>
@@ -309,7 +322,7 @@ describe("a merge", () => {
     ]);
   });
 
-  it("lets staff and the provider read every reporter, and no reporter another", async () => {
+  it("staff and the provider see all reporters' comments, but reporters don't see each other's", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     const { id } = main;
     const fitter = newActor("provider", buildingId);
@@ -349,7 +362,7 @@ describe("a merge", () => {
     );
   });
 
-  it("exports duplicates with their main ticket's number, unless only the desk is asked for", async () => {
+  it("the CSV export lists duplicates with their main ticket's number, unless duplicates is false", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     await merge(main, duplicate);
     const exportRows = async (more) =>
@@ -366,7 +379,7 @@ describe("a merge", () => {
     );
   });
 
-  it("lists what was merged for staff only", async () => {
+  it("the ticket list shows a ticket's duplicates to staff only", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     await merge(main, duplicate);
     const listFirst = async (as) =>
@@ -380,7 +393,7 @@ describe("a merge", () => {
     });
   });
 
-  it("shows a duplicate's photo to staff, and not to the other reporter", async () => {
+  it("a duplicate's photo is visible to staff, but not to the main ticket's reporter", async () => {
     const [main, duplicate] = [await report(), await reportGas()];
     const photo = await tickets.as(bob)(
       "tickets.createAttachment",
@@ -409,7 +422,7 @@ describe("a merge", () => {
   });
 });
 
-it("says how many tickets are beyond the limit of an export", async () => {
+it("a CSV export reports how many tickets it omitted beyond its row limit", async () => {
   const exportCsv = (buildingId) =>
     tickets.as(newActor("manager", buildingId))("tickets.exportCsv", { buildingId });
   const collection = tickets.db.collection("tickets");
@@ -427,7 +440,7 @@ it("says how many tickets are beyond the limit of an export", async () => {
   expect(await exportCsv(buildingId)).not.toHaveProperty("omitted");
 });
 
-describe("the author's answer", () => {
+describe('the author\'s answer to "Is this an emergency?" (isEmergency)', () => {
   const [GAS, TAP] = ["There is a strong smell of gas in my kitchen.", "The tap drips."];
   const asStaff = tickets.as(newActor("staff", buildingId));
   function newAuthor(as = tickets.as(newResident(buildingId, unitId))) {
@@ -456,14 +469,14 @@ describe("the author's answer", () => {
       ...(await tickets.published("ticket.emergency_reported", { ticketId })),
     ].map(({ danger }) => danger);
 
-  it("is asked for by a check, in the author's language", async () => {
+  it("checkDanger detects a danger in a text, and gives advice in the author's language", async () => {
     const check = (text: string) =>
       tickets.as({ ...ann, locale: "de" })("tickets.checkDanger", { text });
     expect((await check(GAS)).danger.advice).toContain("Gashahn");
     expect(await check(TAP)).toEqual({ danger: null });
   });
 
-  it("no: wakes nobody, shows staff the finding, and does not cover a later text", async () => {
+  it("answering no raises no alarm and shows staff the denied danger, but a later comment can still alert", async () => {
     const { open, say } = newAuthor();
     const ticket = await open(GAS, NO);
     const denied = { deniedDanger: { kind: "gas" } };
@@ -481,7 +494,7 @@ describe("the author's answer", () => {
       expect(await tickets.published(type, marked)).toHaveLength(1);
   });
 
-  it("no: ends when the reporter changes the text, and takes no alarm back", async () => {
+  it("a no lapses when the reporter changes the text, and a later no does not undo the alarm", async () => {
     const { open, edit } = newAuthor();
     const ticket = await open(TAP);
     await edit(ticket, { description: GAS, ...NO });
@@ -494,7 +507,7 @@ describe("the author's answer", () => {
     expect((await edit(ticket, NO)).danger.kind).toBe("gas");
   });
 
-  it("yes: alerts whatever the words, also after staff have lowered the ticket", async () => {
+  it("answering yes alerts staff whatever the text says, even after staff have lowered the priority", async () => {
     const { open, say, edit } = newAuthor();
     const ticket = await open(TAP, YES);
     await deliverDangerFound(ticket.id, ticket.createdAt, "medical");
@@ -505,7 +518,7 @@ describe("the author's answer", () => {
     expect(await listAlarms(ticket)).toEqual(["other", "other", "other"]);
   });
 
-  it("yes: alerts three times a day, which holds back no report, advice or recognised danger", async () => {
+  it("a yes alerts at most three times a day per author, but a recognised danger always alerts", async () => {
     const { open, say, get } = newAuthor();
     const allTickets = await Promise.all([1, 2, 3, 4, 5].map(() => open(TAP, YES)));
     expect((await Promise.all(allTickets.map(listAlarms))).flat()).toHaveLength(3);
@@ -532,13 +545,13 @@ describe("the author's answer", () => {
     expect(await listAlarms(await open(TAP, YES))).toEqual(["other"]);
   });
 
-  it("yes: has no limit for staff who record calls", async () => {
+  it("the daily limit on alerts does not apply to staff who record phone calls", async () => {
     const ticket = await staff.open(TAP, { ...YES, caller: { name: "A caller" } });
     for (const _ of [1, 2, 3]) await staff.say(ticket, TAP, YES);
     expect(await listAlarms(ticket)).toHaveLength(4);
   });
 
-  it("yes: brings a merged or resolved ticket back to the desk", async () => {
+  it("answering yes separates a merged ticket and reopens a resolved one", async () => {
     const { open, say, get } = newAuthor();
     const [main, duplicate] = [await open(TAP), await open(GAS, NO)];
     await asStaff("tickets.merge", { id: main.id, duplicateIds: [duplicate.id] });
@@ -564,7 +577,7 @@ describe("the author's answer", () => {
   });
 });
 
-it("finds a merged ticket by its number for its own staff, and still lists no duplicate", async () => {
+it("staff can find a merged ticket by its number, although the ticket list omits it", async () => {
   const [main, { id, number }] = [await report(), await report()];
   const asStaff = tickets.as(newActor("staff", buildingId));
   await asStaff("tickets.merge", { id: main.id, duplicateIds: [id] });
