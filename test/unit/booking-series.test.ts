@@ -1,4 +1,4 @@
-/** Series over clock changes, what a change of hours leaves shut out, the waiting list, and calendars to subscribe to. */
+/** Tests recurring bookings, changed opening hours, the waiting list and calendar feeds. */
 import { describe, expect, it } from "@jest/globals";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
 import {
@@ -110,16 +110,16 @@ describe("a series", () => {
       { ...weekly, from: "2027-03-14T02:30", to: "2027-03-14T03:30", count: 4 },
       "Europe/Berlin",
     );
-    const half = checkSeriesDate(
+    const firstResult = checkSeriesDate(
       { ...resource, slotMinutes: 30 },
       dates[0] as (typeof dates)[0],
       now,
     );
-    expect("code" in half).toBe(false);
-    const codes = dates.map((date) =>
+    expect("code" in firstResult).toBe(false);
+    const results = dates.map((date) =>
       checkSeriesDate({ ...resource, slotMinutes: 30 }, date, now),
     );
-    expect(codes.map((one) => ("code" in one ? one.code : "ok"))).toEqual([
+    expect(results.map((result) => ("code" in result ? result.code : "ok"))).toEqual([
       "ok",
       "CLOSED_THAT_DAY",
       "TIME_IN_DST_GAP",
@@ -130,7 +130,7 @@ describe("a series", () => {
 
 describe("a change of the hours", () => {
   const before = bookable();
-  const shutOut = (
+  const isAffected = (
     changes: Partial<RulesParams & { status: "inactive" }>,
     from = "10:00",
     to = "12:00",
@@ -144,13 +144,13 @@ describe("a change of the hours", () => {
     openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from, to }],
   });
   it("shuts out what lies in time that is closed now, and nothing else", () => {
-    expect(shutOut(hours("08:00", "13:00"))).toBe(false);
-    expect(shutOut(hours("08:00", "12:00"))).toBe(true);
-    expect(shutOut(hours("12:00", "20:00"))).toBe(true);
-    expect(shutOut({ exceptions: [{ date: "2027-03-05", hours: [] }] })).toBe(true);
-    expect(shutOut({ exceptions: [{ date: "2027-03-06", hours: [] }] })).toBe(false);
-    expect(shutOut({ slotMinutes: 90, capacity: 2 })).toBe(false);
-    expect(shutOut({ status: "inactive" })).toBe(true);
+    expect(isAffected(hours("08:00", "13:00"))).toBe(false);
+    expect(isAffected(hours("08:00", "12:00"))).toBe(true);
+    expect(isAffected(hours("12:00", "20:00"))).toBe(true);
+    expect(isAffected({ exceptions: [{ date: "2027-03-05", hours: [] }] })).toBe(true);
+    expect(isAffected({ exceptions: [{ date: "2027-03-06", hours: [] }] })).toBe(false);
+    expect(isAffected({ slotMinutes: 90, capacity: 2 })).toBe(false);
+    expect(isAffected({ status: "inactive" })).toBe(true);
   });
   it("says nothing of what was closed before: that has been decided", () => {
     const night = span("2027-03-05T22:00:00Z", "2027-03-05T23:00:00Z");

@@ -1,4 +1,4 @@
-/** A corrected time zone: what people have read on the clock stays. */
+/** Tests that bookings keep their local clock time when a building's time zone is corrected. */
 import { describe, expect, it } from "@jest/globals";
 import { newBooking } from "../../services/booking/bookings/decisions.ts";
 import {
@@ -15,15 +15,15 @@ const iso = ({ from, to }: { from: Date; to: Date }) => [
 
 describe("a corrected time zone", () => {
   it.each([
-    // 19:00 in both, while only one of them has changed its clocks.
+    // 19:00 in both zones. On 20 March only New York is on summer time, and on 29 March both are.
     ["2027-03-20T18:00:00Z", "America/New_York", "2027-03-20T23:00:00.000Z"],
     ["2027-03-29T17:00:00Z", "America/New_York", "2027-03-29T23:00:00.000Z"],
-    // 02:30 does not exist there on that day.
+    // 02:30 does not exist in New York on that day, so the booking moves to 03:30.
     ["2027-03-14T01:30:00Z", "America/New_York", "2027-03-14T07:30:00.000Z"],
-  ])("moves %s in Berlin to the same clock in %s", (from, zone, wanted) => {
+  ])("moves %s in Berlin to the same clock in %s", (from, zone, expected) => {
     const hour = span(from, new Date(Date.parse(from) + 3_600_000).toISOString());
     const after = shiftToZone(hour, "Europe/Berlin", zone);
-    expect(after.from.toISOString()).toBe(wanted);
+    expect(after.from.toISOString()).toBe(expected);
     expect(Number(after.to) - Number(after.from)).toBe(3_600_000);
   });
 
@@ -34,12 +34,12 @@ describe("a corrected time zone", () => {
       checkIn: { opensMinutesBefore: 10, closesMinutesAfter: 15 },
     });
     const booker = { userId: "ann", unitId: "A1", staff: false, approved: false };
-    const at = (from: string, to: string) =>
+    const bookingAt = (from: string, to: string) =>
       newBooking("b", sauna, booker, { ...span(from, to), slots: 1 }, now);
-    const toKyiv = (one: { from: Date; to: Date }) =>
-      shiftToZone(one, "Europe/Berlin", "Europe/Kyiv");
+    const toKyiv = (bookedSpan: { from: Date; to: Date }) =>
+      shiftToZone(bookedSpan, "Europe/Berlin", "Europe/Kyiv");
     const later = shiftBookingTimes(
-      at("2027-03-01T12:00Z", "2027-03-01T13:00Z"),
+      bookingAt("2027-03-01T12:00Z", "2027-03-01T13:00Z"),
       toKyiv,
       now,
     );
@@ -49,7 +49,7 @@ describe("a corrected time zone", () => {
       closesAt: new Date("2027-03-01T11:15Z"),
     });
     expect(
-      shiftBookingTimes(at("2027-03-01T09:30Z", "2027-03-01T10:30Z"), toKyiv, now)
+      shiftBookingTimes(bookingAt("2027-03-01T09:30Z", "2027-03-01T10:30Z"), toKyiv, now)
         .checkIn,
     ).toBeNull();
   });

@@ -1,4 +1,4 @@
-/** The checker of the fault runs finds each kind of lost, doubled or unexplained money. */
+/** Tests that the fault suite's ledger checker finds lost, duplicated and unexplained money. */
 import { describe, expect, it } from "@jest/globals";
 import { type Books, bookFaults } from "../../proof/world/books.ts";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
@@ -31,50 +31,54 @@ const posting = (
   subject,
   correlationId: null,
 });
-const come = [
+const paymentPostings = [
   posting("payment.succeeded/p", "provider_clearing:x", 100),
   posting("payment.succeeded/p", "receivable:ann", -100),
 ];
 const refund = newRefund("r", payment, { key: "k", reason: "cancellation" }, now);
-const gone = [
+const refundPostings = [
   posting("refund.accepted/r", "receivable:ann", 100),
   posting("refund.accepted/r", "refunds_pending", -100),
 ];
 const books: Books = {
-  postings: come,
+  postings: paymentPostings,
   payments: [payment],
   refunds: [],
   bookings: [{ _id: "b", status: "confirmed" }],
 };
-const back = {
+const refunded = {
   payments: [{ ...payment, refundedAmount: 100 }],
   refunds: [refund],
-  postings: [...come, ...gone],
+  postings: [...paymentPostings, ...refundPostings],
 };
 const expired = { bookings: [{ _id: "b", status: "expired" }] };
 
 describe("the checker of the books", () => {
   it("has nothing to say of money that came, nor of money that went back", () => {
     expect(bookFaults(books)).toEqual([]);
-    expect(bookFaults({ ...books, ...back, ...expired })).toEqual([]);
+    expect(bookFaults({ ...books, ...refunded, ...expired })).toEqual([]);
   });
 
   it.each<[string, Partial<Books>, RegExp]>([
-    ["an entry that is not 0", { postings: come.slice(0, 1) }, /adds up to 100/],
+    [
+      "an entry that is not 0",
+      { postings: paymentPostings.slice(0, 1) },
+      /adds up to 100/,
+    ],
     ["a payment without its credit", { postings: [] }, /succeeded and has 0 credits/],
     [
       "a payment that was booked twice",
-      { postings: [...come, ...come] },
+      { postings: [...paymentPostings, ...paymentPostings] },
       /has 2 credits/,
     ],
     [
       "a refund without a claim",
-      { refunds: [refund], postings: [...come, ...gone] },
+      { refunds: [refund], postings: [...paymentPostings, ...refundPostings] },
       /0 are claimed and 100 refunded/,
     ],
     [
       "a refund that nobody has booked",
-      { ...back, postings: come },
+      { ...refunded, postings: paymentPostings },
       /refund r is in no entry/,
     ],
     [
@@ -87,7 +91,7 @@ describe("the checker of the books", () => {
       { payments: [{ ...payment, status: "cancelled" }], postings: [] },
       /not paid/,
     ],
-  ])("finds %s", (_, changed, told) => {
-    expect(bookFaults({ ...books, ...changed }).join("\n")).toMatch(told);
+  ])("finds %s", (_, overrides, expectedMessage) => {
+    expect(bookFaults({ ...books, ...overrides }).join("\n")).toMatch(expectedMessage);
   });
 });

@@ -1,4 +1,4 @@
-/** Open time in a house's own zone, across nights, weekends and both changes of the clock. */
+/** Tests counting business hours in a building's time zone, across nights, weekends and daylight saving changes. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -10,7 +10,7 @@ import {
 
 const HOUR = 3_600_000;
 const berlin: Calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };
-const always: Calendar = {
+const alwaysOpen: Calendar = {
   timeZone: "Europe/Berlin",
   hours: { days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" },
 };
@@ -18,8 +18,8 @@ const nights: Calendar = {
   timeZone: "America/New_York",
   hours: { days: [7], from: "01:00", to: "04:00" },
 };
-/** A lunch break, a short Saturday, a holiday, and another day of which the morning is open. */
-const uneven: Calendar = {
+/** A calendar with a lunch break, a short Saturday, a holiday, and a day that is open only in the morning. */
+const irregular: Calendar = {
   timeZone: "Europe/Berlin",
   hours: DEFAULT_HOURS,
   week: [
@@ -56,7 +56,7 @@ describe("open time", () => {
       "around the clock, through the hour that is not there",
       "2026-03-28T23:00",
       24,
-      always,
+      alwaysOpen,
       "2026-03-29T23:00",
     ],
     [
@@ -66,10 +66,16 @@ describe("open time", () => {
       nights,
       "2026-03-08T08:00",
     ],
-    ["over lunch", "2026-03-02T10:00", 2, uneven, "2026-03-02T13:00"],
-    ["into a short Saturday", "2026-03-06T15:00", 2, uneven, "2026-03-07T09:00"],
-    ["past a holiday", "2026-04-02T14:00", 2, uneven, "2026-04-04T08:00"],
-    ["on a day that is not as others", "2026-12-24T08:00", 2, uneven, "2026-12-25T08:00"],
+    ["over lunch", "2026-03-02T10:00", 2, irregular, "2026-03-02T13:00"],
+    ["into a short Saturday", "2026-03-06T15:00", 2, irregular, "2026-03-07T09:00"],
+    ["past a holiday", "2026-04-02T14:00", 2, irregular, "2026-04-04T08:00"],
+    [
+      "on a day that is not as others",
+      "2026-12-24T08:00",
+      2,
+      irregular,
+      "2026-12-25T08:00",
+    ],
     ["no time at all, in the night", "2026-03-02T23:00", 0, berlin, "2026-03-02T23:00"],
   ])("%s", (_, from, hours, calendar, to) => {
     expect(addOpenTime(utc(from), hours * HOUR, calendar).toISOString()).toBe(
@@ -90,15 +96,21 @@ describe("open time", () => {
       max: utc("2027-01-01T00:00"),
       noInvalidDate: true,
     });
-    const some = fc.integer({ min: 0, max: 100 * HOUR });
-    const calendars = fc.constantFrom(berlin, always, nights, uneven);
+    const duration = fc.integer({ min: 0, max: 100 * HOUR });
+    const calendars = fc.constantFrom(berlin, alwaysOpen, nights, irregular);
     fc.assert(
-      fc.property(moment, some, some, calendars, (from, first, second, calendar) => {
-        const middle = addOpenTime(from, first, calendar);
-        const end = addOpenTime(middle, second, calendar);
-        expect(openTimeBetween(from, middle, calendar)).toBe(first);
-        expect(openTimeBetween(from, end, calendar)).toBe(first + second);
-      }),
+      fc.property(
+        moment,
+        duration,
+        duration,
+        calendars,
+        (from, first, second, calendar) => {
+          const middle = addOpenTime(from, first, calendar);
+          const end = addOpenTime(middle, second, calendar);
+          expect(openTimeBetween(from, middle, calendar)).toBe(first);
+          expect(openTimeBetween(from, end, calendar)).toBe(first + second);
+        },
+      ),
       { numRuns: 300 },
     );
   });

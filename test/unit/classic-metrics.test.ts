@@ -1,4 +1,4 @@
-/** The metrics under the names of Moleculer's Prometheus reporter, compared with Moleculer's own. */
+/** Compares the metrics that are served under the names of Moleculer's Prometheus reporter with Moleculer's own. */
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, type Context, ServiceBroker } from "moleculer";
 import type { Registry } from "prom-client";
@@ -11,7 +11,7 @@ import { TrafficMetrics } from "#shared/metrics/classic/traffic";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-interface Theirs {
+interface MoleculerMetric {
   name: string;
   type: string;
   values: { labels: Record<string, unknown>; value?: number; count?: number }[];
@@ -21,7 +21,7 @@ const { metrics, registry, theirs } = await setUp(async (defer) => {
   const metrics = new PrometheusMetrics("near", buildMetricOptions([]));
   const registry = metrics.registry as Registry;
   const traffic = new TrafficMetrics();
-  const ours = asMiddleware({
+  const metricsMiddleware = asMiddleware({
     ...traffic.brokerHooks(),
     created: (broker: ServiceBroker) => serveClassicMetrics(broker, metrics, traffic),
   });
@@ -41,13 +41,13 @@ const { metrics, registry, theirs } = await setUp(async (defer) => {
     defer(() => broker.stop());
     return broker;
   };
-  const near = node("near", {
-    middlewares: [ours],
+  const localBroker = node("near", {
+    middlewares: [metricsMiddleware],
     metrics: { enabled: true, collectProcessMetrics: true },
   });
-  const far = node("far");
-  far.createService({ name: "store", actions: { read: () => 1 } });
-  near.createService({
+  const remoteBroker = node("far");
+  remoteBroker.createService({ name: "store", actions: { read: () => 1 } });
+  localBroker.createService({
     name: "shop",
     actions: {
       buy: {
@@ -58,30 +58,30 @@ const { metrics, registry, theirs } = await setUp(async (defer) => {
     },
     events: { "shop.opened": () => {} },
   });
-  await Promise.all([near.start(), far.start()]);
-  await near.waitForServices("store", 10_000, 10);
+  await Promise.all([localBroker.start(), remoteBroker.start()]);
+  await localBroker.waitForServices("store", 10_000, 10);
   for (const size of [1, 2, "wrong"])
-    await near.call("shop.buy", { size }).catch(() => {});
-  await near.call("shop.hang", {}, { timeout: 1 }).catch(() => {});
-  await near.emit("shop.opened");
-  await near.broadcast("shop.opened");
-  const theirs = (): Theirs[] =>
-    (near.metrics.list() as unknown as Theirs[])
+    await localBroker.call("shop.buy", { size }).catch(() => {});
+  await localBroker.call("shop.hang", {}, { timeout: 1 }).catch(() => {});
+  await localBroker.emit("shop.opened");
+  await localBroker.broadcast("shop.opened");
+  const theirs = (): MoleculerMetric[] =>
+    (localBroker.metrics.list() as unknown as MoleculerMetric[])
       .filter(({ values }) => values.length > 0)
-      .map((one) => ({ ...one, name: one.name.replace(/[.-]/g, "_") }));
+      .map((metric) => ({ ...metric, name: metric.name.replace(/[.-]/g, "_") }));
   return { metrics, registry, theirs };
 });
 
-const lines = async (name: string): Promise<string[]> =>
+const readMetricLines = async (name: string): Promise<string[]> =>
   (await registry.metrics()).split("\n").filter((line) => line.startsWith(`${name}{`));
 
 describe("the classic metrics", () => {
   it("have every name of Moleculer's, except the clock and what identifies the machine", () => {
     const missing = theirs().filter(({ name }) => !registry.getSingleMetric(name));
-    const left = /^(process_arguments$|os_(hostname$|user_|network_|datetime_))/;
-    expect(missing.map(({ name }) => name).filter((name) => !left.test(name))).toEqual(
-      [],
-    );
+    const omittedNames = /^(process_arguments$|os_(hostname$|user_|network_|datetime_))/;
+    expect(
+      missing.map(({ name }) => name).filter((name) => !omittedNames.test(name)),
+    ).toEqual([]);
     expect(theirs().length).toBeGreaterThan(60);
   });
 
@@ -102,18 +102,22 @@ describe("the classic metrics", () => {
     "moleculer_registry_service_endpoints_total",
     "moleculer_registry_action_endpoints_total",
   ])("count %s as Moleculer does, with its labels", async (name) => {
-    const { type, values } = theirs().find((one) => one.name === name) as Theirs;
-    const sorted = (labels: string[], value: unknown) =>
+    const { type, values } = theirs().find(
+      (metric) => metric.name === name,
+    ) as MoleculerMetric;
+    const formatSample = (labels: string[], value: unknown) =>
       `${labels.sort().join()} ${value}`;
     const expected = values.map(({ labels, value, count }) => {
-      const all = Object.entries({ ...labels, namespace: "lab", node: "near" });
-      return sorted(
-        all.map(([label, text]) => `${label}="${text}"`),
+      const labelEntries = Object.entries({ ...labels, namespace: "lab", node: "near" });
+      return formatSample(
+        labelEntries.map(([label, text]) => `${label}="${text}"`),
         count ?? value,
       );
     });
-    const found = (await lines(type === "histogram" ? `${name}_count` : name)).map(
-      (line) => sorted(line.match(/\w+="[^"]*"/g) ?? [], line.split(" ").at(-1)),
+    const found = (
+      await readMetricLines(type === "histogram" ? `${name}_count` : name)
+    ).map((line) =>
+      formatSample(line.match(/\w+="[^"]*"/g) ?? [], line.split(" ").at(-1)),
     );
     expect(found.sort()).toEqual(expected.sort());
   });
@@ -128,13 +132,13 @@ describe("the classic metrics", () => {
       status: "200",
     });
     for (const name of ["consumer_lag", "consumer_transaction", "http_request"]) {
-      const buckets = (await lines(`residents_${name}_time_bucket`)).map((line) =>
-        line.replace(/.*le="([^"]+)".* /, "$1:"),
+      const buckets = (await readMetricLines(`residents_${name}_time_bucket`)).map(
+        (line) => line.replace(/.*le="([^"]+)".* /, "$1:"),
       );
       expect(buckets.join(" ")).toBe(
         "1:0 2.5:0 5:0 10:0 25:0 50:0 100:0 250:1 500:1 1000:1 2500:1 5000:1 10000:1 60000:1 +Inf:1",
       );
-      expect(await lines(`residents_${name}_time_sum`)).toEqual([
+      expect(await readMetricLines(`residents_${name}_time_sum`)).toEqual([
         expect.stringMatching(/ 250$/),
       ]);
     }
@@ -145,8 +149,8 @@ describe("the classic metrics", () => {
     durations.add(20_000, 0);
     for (let ms = 1; ms <= 100; ms++) durations.add(ms, 50_000);
     const samples = durations.samples({}, 70_000);
-    const valueAt = (label: string, is: unknown) =>
-      samples.find(({ labels }) => labels?.[label] === is)?.value;
+    const valueAt = (label: string, labelValue: unknown) =>
+      samples.find(({ labels }) => labels?.[label] === labelValue)?.value;
     expect([0.5, 0.99].map((quantile) => valueAt("quantile", quantile))).toEqual([
       50, 99,
     ]);

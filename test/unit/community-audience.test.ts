@@ -1,4 +1,4 @@
-/** Who sees a post. */
+/** Tests who can see a community post. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -23,7 +23,7 @@ import { resolveBuildingId } from "../../services/community/texts/resolve-buildi
 
 const now = new Date("2026-03-02T10:00:00Z");
 
-const HOUSES = ["lime", "oak"] as const;
+const BUILDINGS = ["lime", "oak"] as const;
 
 const ROLES: readonly Role[] = ["manager", "staff", "provider", "admin"];
 
@@ -35,7 +35,7 @@ const actor = (userId: string, changes: Partial<Actor> = {}): Actor => ({
   ...changes,
 });
 
-const livesIn = (userId: string, unitId = "lime-1") =>
+const resident = (userId: string, unitId = "lime-1") =>
   actor(userId, {
     memberships: [
       { buildingId: unitId.split("-")[0] as string, unitId, relation: "tenant" },
@@ -44,48 +44,49 @@ const livesIn = (userId: string, unitId = "lime-1") =>
 
 const manager = actor("manager", { roles: [{ role: "manager", buildingId: "lime" }] });
 
-const asked = { title: "Bikes", body: "The cellar is full." };
+const postParams = { title: "Bikes", body: "The cellar is full." };
 
 const post = (changes: Partial<PostDoc> = {}): PostDoc => ({
-  ...newPost("p", asked, "lime", livesIn("ann"), now),
+  ...newPost("p", postParams, "lime", resident("ann"), now),
   ...changes,
 });
 
-const homesOf = ({ userId, memberships }: Actor, since = now): Home[] =>
+const toHomes = ({ userId, memberships }: Actor, since = now): Home[] =>
   memberships.map(({ buildingId, unitId }) => ({ userId, buildingId, unitId, since }));
 
-/** Before, at and after the publication. */
-const movingIn = fc.constantFrom(-1, 0, 1).map((ms) => new Date(now.getTime() + ms));
+/** Move-in times just before, at and just after the post's publication. */
+const moveInTimeArb = fc.constantFrom(-1, 0, 1).map((ms) => new Date(now.getTime() + ms));
 
-/** What of MongoDB's language the feed's filter uses. */
+/** Evaluates a MongoDB filter in memory. It supports only the operators that the feed's filter uses. */
 function matches(doc: object, filter: object): boolean {
-  return Object.entries(filter).every(([key, wanted]) => {
-    if (key === "$or") return (wanted as object[]).some((one) => matches(doc, one));
-    const found = key
+  return Object.entries(filter).every(([key, condition]) => {
+    if (key === "$or")
+      return (condition as object[]).some((branch) => matches(doc, branch));
+    const fieldValue = key
       .split(".")
       .reduce<unknown>((value, name) => (value as Record<string, unknown>)[name], doc);
-    const { $gte } = wanted as { $gte?: Date };
-    if ($gte) return (found as Date) >= $gte;
-    const values = Array.isArray(found) ? found : [found];
+    const { $gte } = condition as { $gte?: Date };
+    if ($gte) return (fieldValue as Date) >= $gte;
+    const values = Array.isArray(fieldValue) ? fieldValue : [fieldValue];
     const choices =
-      wanted && typeof wanted === "object"
-        ? (wanted as { $in: unknown[] }).$in
-        : [wanted];
+      condition && typeof condition === "object"
+        ? (condition as { $in: unknown[] }).$in
+        : [condition];
     return values.some((value) => choices.includes(value));
   });
 }
 
-const house = fc.constantFrom(...HOUSES);
+const buildingArb = fc.constantFrom(...BUILDINGS);
 
-const unit = fc
-  .tuple(house, fc.constantFrom("1", "2"))
+const unitArb = fc
+  .tuple(buildingArb, fc.constantFrom("1", "2"))
   .map(([home, nr]) => `${home}-${nr}`);
 
-const someActor = fc
+const actorArb = fc
   .record({
     userId: fc.constantFrom("ann", "bob"),
-    units: fc.uniqueArray(unit, { maxLength: 2 }),
-    roles: fc.array(fc.record({ role: fc.constantFrom(...ROLES), home: house }), {
+    units: fc.uniqueArray(unitArb, { maxLength: 2 }),
+    roles: fc.array(fc.record({ role: fc.constantFrom(...ROLES), home: buildingArb }), {
       maxLength: 2,
     }),
   })
@@ -102,9 +103,9 @@ const someActor = fc
     })),
   }));
 
-const somePost = fc
+const postArb = fc
   .record({
-    buildingId: house,
+    buildingId: buildingArb,
     authorId: fc.constantFrom("ann", "bob", null),
     type: fc.constantFrom("building", "unit", "role"),
     unitNr: fc.constantFrom("1", "2"),
@@ -127,8 +128,8 @@ const somePost = fc
     } as Partial<PostDoc>);
   });
 
-/** The directory's idea of the same person. */
-const personOf = ({ userId, memberships, roles }: Actor): PersonDoc => {
+/** Builds the building directory's record for the same user. */
+const toPerson = ({ userId, memberships, roles }: Actor): PersonDoc => {
   const homes = memberships.map(({ buildingId, unitId }, n) => ({
     residencyId: `r${n}`,
     buildingId,
@@ -136,7 +137,7 @@ const personOf = ({ userId, memberships, roles }: Actor): PersonDoc => {
     state: "verified" as const,
     version: 1,
   }));
-  const granted = roles.map((one) => ({ ...one, granted: true, version: 1 }));
+  const granted = roles.map((grant) => ({ ...grant, granted: true, version: 1 }));
   return granted.reduce(withRole, homes.reduce(withResidency, newPerson(userId)));
 };
 
@@ -144,15 +145,15 @@ describe("who sees a post", () => {
   it("is the same asked of one post and as the filter of the feed", () => {
     fc.assert(
       fc.property(
-        someActor,
-        somePost,
-        fc.uniqueArray(house, { maxLength: 2 }),
-        movingIn,
-        (who, doc, waiting, since) => {
+        actorArb,
+        postArb,
+        fc.uniqueArray(buildingArb, { maxLength: 2 }),
+        moveInTimeArb,
+        (user, doc, unverifiedIds, since) => {
           const viewer = {
-            actor: who,
-            unverifiedBuildingIds: waiting,
-            homes: homesOf(who, since),
+            actor: user,
+            unverifiedBuildingIds: unverifiedIds,
+            homes: toHomes(user, since),
           };
           expect(matches(doc, buildFeedFilter(viewer))).toBe(canSee(viewer, doc));
         },
@@ -163,16 +164,16 @@ describe("who sees a post", () => {
 
   it("and may be mentioned in it: the directory says what the token says", () => {
     fc.assert(
-      fc.property(someActor, somePost, movingIn, (who, doc, since) => {
-        const homes = homesOf(who, since);
-        const other = {
+      fc.property(actorArb, postArb, moveInTimeArb, (user, doc, since) => {
+        const homes = toHomes(user, since);
+        const visiblePost = {
           ...doc,
           authorId: null,
           status: "visible" as const,
           public: false,
         };
-        expect(isInAudience(personOf(who), other, homes)).toBe(
-          canSee({ actor: who, unverifiedBuildingIds: [], homes }, other),
+        expect(isInAudience(toPerson(user), visiblePost, homes)).toBe(
+          canSee({ actor: user, unverifiedBuildingIds: [], homes }, visiblePost),
         );
       }),
       { numRuns: 3_000 },
@@ -181,13 +182,13 @@ describe("who sees a post", () => {
 
   it("what is hidden is seen by its author and managers only", () => {
     const doc = post({ status: "hidden" });
-    const sees = (who: Actor) => [
-      canSee({ actor: who, unverifiedBuildingIds: ["lime"], homes: homesOf(who) }, doc),
-      mayRead(doc, who),
+    const getAccess = (user: Actor) => [
+      canSee({ actor: user, unverifiedBuildingIds: ["lime"], homes: toHomes(user) }, doc),
+      mayRead(doc, user),
     ];
-    expect(sees(livesIn("ann"))).toEqual([true, true]);
-    expect(sees(manager)).toEqual([true, true]);
-    expect(sees(livesIn("bob"))).toEqual([false, false]);
+    expect(getAccess(resident("ann"))).toEqual([true, true]);
+    expect(getAccess(manager)).toEqual([true, true]);
+    expect(getAccess(resident("bob"))).toEqual([false, false]);
     expect(
       canSee({ actor: actor("ann"), unverifiedBuildingIds: [], homes: [] }, doc),
     ).toBe(false);
@@ -203,11 +204,11 @@ describe("who sees a post", () => {
     expect(() => parseAudience({ type: "role", roles: ["staff"] }, "emergency")).toThrow(
       expect.objectContaining({ code: "EMERGENCY_FOR_ALL" }),
     );
-    const all = parseAudience(undefined, "emergency");
-    expect(resolvePublic(undefined, "emergency", all)).toBe(true);
-    expect(resolvePublic(false, "emergency", all)).toBe(false);
-    expect(resolvePublic(undefined, "announcement", all)).toBe(false);
-    expect(() => resolvePublic(true, "post", all)).toThrow(
+    const wholeBuilding = parseAudience(undefined, "emergency");
+    expect(resolvePublic(undefined, "emergency", wholeBuilding)).toBe(true);
+    expect(resolvePublic(false, "emergency", wholeBuilding)).toBe(false);
+    expect(resolvePublic(undefined, "announcement", wholeBuilding)).toBe(false);
+    expect(() => resolvePublic(true, "post", wholeBuilding)).toThrow(
       expect.objectContaining({ code: "NOT_PUBLIC" }),
     );
     expect(
@@ -220,18 +221,21 @@ describe("who sees a post", () => {
   });
 
   it("who belongs to one building need not name it", () => {
-    expect(resolveBuildingId(livesIn("ann"), undefined)).toBe("lime");
-    expect(resolveBuildingId(livesIn("ann"), "lime")).toBe("lime");
-    expect(() => resolveBuildingId(livesIn("ann"), "oak")).toThrow(
+    expect(resolveBuildingId(resident("ann"), undefined)).toBe("lime");
+    expect(resolveBuildingId(resident("ann"), "lime")).toBe("lime");
+    expect(() => resolveBuildingId(resident("ann"), "oak")).toThrow(
       expect.objectContaining({ code: "NOT_FOUND" }),
     );
-    const both = { ...manager, memberships: livesIn("x", "oak-1").memberships };
-    for (const who of [
-      both,
+    const inTwoBuildings = {
+      ...manager,
+      memberships: resident("x", "oak-1").memberships,
+    };
+    for (const user of [
+      inTwoBuildings,
       actor("nobody"),
       actor("root", { roles: [{ role: "admin", buildingId: null }] }),
     ])
-      expect(() => resolveBuildingId(who, undefined)).toThrow(
+      expect(() => resolveBuildingId(user, undefined)).toThrow(
         expect.objectContaining({ code: "BUILDING_UNNAMED" }),
       );
   });

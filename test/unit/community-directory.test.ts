@@ -1,4 +1,4 @@
-/** What the building directory knows. */
+/** Tests the community's directory of people, which is built from other services' events. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -17,7 +17,7 @@ import {
 } from "../../services/community/people/people.ts";
 
 describe("the directory", () => {
-  const news = [
+  const updates = [
     (person: PersonDoc) => withName(person, "Ann", 1),
     (person: PersonDoc) => withName(person, "Ann B.", 4),
     ...(["waiting", "verified", "ended"] as const).map(
@@ -37,12 +37,15 @@ describe("the directory", () => {
   ];
 
   it("ends the same in whatever order, and however often, the news come", () => {
-    const orders = fc.shuffledSubarray([...news, ...news], {
-      minLength: news.length * 2,
+    const orders = fc.shuffledSubarray([...updates, ...updates], {
+      minLength: updates.length * 2,
     });
     fc.assert(
       fc.property(orders, (order) => {
-        const person = order.reduce((known, change) => change(known), newPerson("ann"));
+        const person = order.reduce(
+          (current, change) => change(current),
+          newPerson("ann"),
+        );
         expect(person).toMatchObject({ displayName: "Ann B.", nameVersion: 4 });
         expect(person.residencies).toMatchObject([{ state: "ended", version: 3 }]);
         expect(person.roles).toMatchObject([{ granted: true, version: 4 }]);
@@ -51,13 +54,16 @@ describe("the directory", () => {
   });
 
   it("takes nothing about somebody who was deleted", () => {
-    const gone = news.reduce((known, change) => change(known), buildTombstone("ann"));
-    expect(gone).toEqual(buildTombstone("ann"));
-    expect(hasLeft(gone, "lime")).toBe(true);
+    const deletedPerson = updates.reduce(
+      (current, change) => change(current),
+      buildTombstone("ann"),
+    );
+    expect(deletedPerson).toEqual(buildTombstone("ann"));
+    expect(hasLeft(deletedPerson, "lime")).toBe(true);
   });
 
   it("says that somebody has left only when it was told so", () => {
-    const told = (state: "waiting" | "verified" | "ended") =>
+    const personWithResidency = (state: "waiting" | "verified" | "ended") =>
       withResidency(newPerson("ann"), {
         residencyId: "r",
         buildingId: "lime",
@@ -70,23 +76,26 @@ describe("the directory", () => {
       isMember(newPerson("ann"), "lime"),
     ]).toEqual([false, false]);
     expect([
-      hasLeft(told("verified"), "lime"),
-      isMember(told("verified"), "lime"),
+      hasLeft(personWithResidency("verified"), "lime"),
+      isMember(personWithResidency("verified"), "lime"),
     ]).toEqual([false, true]);
-    expect([hasLeft(told("ended"), "lime"), hasLeft(told("ended"), "oak")]).toEqual([
-      true,
-      false,
-    ]);
-    const works = withRole(told("ended"), {
+    expect([
+      hasLeft(personWithResidency("ended"), "lime"),
+      hasLeft(personWithResidency("ended"), "oak"),
+    ]).toEqual([true, false]);
+    const staffMember = withRole(personWithResidency("ended"), {
       role: "staff",
       buildingId: "lime",
       granted: true,
       version: 2,
     });
-    expect([hasLeft(works, "lime"), isMember(works, "lime")]).toEqual([false, true]);
+    expect([hasLeft(staffMember, "lime"), isMember(staffMember, "lime")]).toEqual([
+      false,
+      true,
+    ]);
     expect(
       hasLeft(
-        withRole(works, {
+        withRole(staffMember, {
           role: "staff",
           buildingId: "lime",
           granted: false,
@@ -98,11 +107,11 @@ describe("the directory", () => {
   });
 
   it("has administrators in every building, and who only watches over them in none", () => {
-    const holding = (role: Role) =>
+    const personWithRole = (role: Role) =>
       withRole(newPerson("otto"), { role, buildingId: null, granted: true, version: 1 });
     expect([
-      isMember(holding("admin"), "lime"),
-      isMember(holding("observer"), "lime"),
+      isMember(personWithRole("admin"), "lime"),
+      isMember(personWithRole("observer"), "lime"),
     ]).toEqual([true, false]);
   });
 
@@ -117,11 +126,17 @@ describe("the directory", () => {
     const people = new Map([
       ["ann", withName(withResidency(newPerson("ann"), ended), "Ann", 1)],
     ]);
-    const of = (authorId: string | null, buildingId = "lime") =>
+    const showAuthor = (authorId: string | null, buildingId = "lime") =>
       viewAuthor({ authorId, buildingId }, people);
-    expect(of("ann")).toEqual({ authorId: null, authorName: FORMER_RESIDENT_NAME });
-    expect(of("ann", "oak")).toEqual({ authorId: "ann", authorName: "Ann" });
-    expect(of(null)).toEqual({ authorId: null, authorName: FORMER_RESIDENT_NAME });
-    expect(of("new")).toEqual({ authorId: "new", authorName: "" });
+    expect(showAuthor("ann")).toEqual({
+      authorId: null,
+      authorName: FORMER_RESIDENT_NAME,
+    });
+    expect(showAuthor("ann", "oak")).toEqual({ authorId: "ann", authorName: "Ann" });
+    expect(showAuthor(null)).toEqual({
+      authorId: null,
+      authorName: FORMER_RESIDENT_NAME,
+    });
+    expect(showAuthor("new")).toEqual({ authorId: "new", authorName: "" });
   });
 });

@@ -1,4 +1,4 @@
-/** What happens to reported content, and who gets a message. */
+/** Tests the rules for posts, moderation cases and conversations. */
 import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "#shared/actor";
 import {
@@ -45,7 +45,7 @@ const actor = (userId: string, changes: Partial<Actor> = {}): Actor => ({
   ...changes,
 });
 
-const livesIn = (userId: string, unitId = "lime-1") =>
+const resident = (userId: string, unitId = "lime-1") =>
   actor(userId, {
     memberships: [
       { buildingId: unitId.split("-")[0] as string, unitId, relation: "tenant" },
@@ -54,10 +54,10 @@ const livesIn = (userId: string, unitId = "lime-1") =>
 
 const manager = actor("manager", { roles: [{ role: "manager", buildingId: "lime" }] });
 
-const asked = { title: "Bikes", body: "The cellar is full." };
+const postParams = { title: "Bikes", body: "The cellar is full." };
 
 const post = (changes: Partial<PostDoc> = {}): PostDoc => ({
-  ...newPost("p", asked, "lime", livesIn("ann"), now),
+  ...newPost("p", postParams, "lime", resident("ann"), now),
   ...changes,
 });
 
@@ -77,76 +77,81 @@ describe("content", () => {
 
   it("is edited by its author alone, removed by the author and managers, a message by its sender alone", () => {
     const doc = post();
-    expect(editContent(doc, { body: "New." }, livesIn("ann"), now)).toMatchObject({
+    expect(editContent(doc, { body: "New." }, resident("ann"), now)).toMatchObject({
       revision: 2,
       version: 2,
       editedAt: now,
     });
-    for (const who of [livesIn("bob"), manager])
-      expect(() => editContent(doc, {}, who, now)).toThrow(
+    for (const user of [resident("bob"), manager])
+      expect(() => editContent(doc, {}, user, now)).toThrow(
         expect.objectContaining({ code: "AUTHOR_ONLY" }),
       );
     expect(markRemoved(doc, "post", manager, now).status).toBe("removed");
     expect(() => markRemoved(doc, "message", manager, now)).toThrow(
       expect.objectContaining({ code: "AUTHOR_ONLY" }),
     );
-    expect(() => markRemoved(doc, "post", livesIn("bob"), now)).toThrow(
+    expect(() => markRemoved(doc, "post", resident("bob"), now)).toThrow(
       expect.objectContaining({ code: "AUTHOR_ONLY" }),
     );
-    const gone = { ...doc, status: "removed" as const };
-    for (const late of [
-      () => editContent(gone, {}, livesIn("ann"), now),
-      () => markRemoved(gone, "post", livesIn("ann"), now),
-      () => newComment("c", gone, { body: "?" }, livesIn("bob"), now),
+    const removedPost = { ...doc, status: "removed" as const };
+    for (const attempt of [
+      () => editContent(removedPost, {}, resident("ann"), now),
+      () => markRemoved(removedPost, "post", resident("ann"), now),
+      () => newComment("c", removedPost, { body: "?" }, resident("bob"), now),
     ])
-      expect(late).toThrow(expect.objectContaining({ code: "CONTENT_REMOVED" }));
+      expect(attempt).toThrow(expect.objectContaining({ code: "CONTENT_REMOVED" }));
   });
 
   it("that was removed shows nothing but that it was there", () => {
-    const gone = viewPost(post({ status: "removed", mentions: ["bob"] }), new Map());
-    expect(gone).toMatchObject({
+    const removedPost = viewPost(
+      post({ status: "removed", mentions: ["bob"] }),
+      new Map(),
+    );
+    expect(removedPost).toMatchObject({
       title: null,
       body: null,
       authorId: null,
       mentions: [],
       summary: null,
     });
-    const waits = {
-      ...newComment("c", post(), { body: "Grr." }, livesIn("bob"), now),
+    const hiddenComment = {
+      ...newComment("c", post(), { body: "Grr." }, resident("bob"), now),
       status: "hidden" as const,
     };
-    expect(viewComment(waits, new Map(), false)).toMatchObject({
+    expect(viewComment(hiddenComment, new Map(), false)).toMatchObject({
       body: null,
       status: "hidden",
     });
-    expect(viewComment(waits, new Map(), true)).toMatchObject({ body: "Grr." });
+    expect(viewComment(hiddenComment, new Map(), true)).toMatchObject({ body: "Grr." });
   });
 
   it("of managers is announced, of others refused", () => {
     expect(
-      newPost("p", { ...asked, kind: "emergency" }, "lime", manager, now),
+      newPost("p", { ...postParams, kind: "emergency" }, "lime", manager, now),
     ).toMatchObject({ public: true });
     for (const kind of ["announcement", "emergency"] as const)
-      expect(() => newPost("p", { ...asked, kind }, "lime", livesIn("ann"), now)).toThrow(
-        expect.objectContaining({ code: "MANAGERS_ONLY" }),
-      );
+      expect(() =>
+        newPost("p", { ...postParams, kind }, "lime", resident("ann"), now),
+      ).toThrow(expect.objectContaining({ code: "MANAGERS_ONLY" }));
     expect(() =>
-      newPost("p", { ...asked, kind: "announcement" }, "oak", manager, now),
+      newPost("p", { ...postParams, kind: "announcement" }, "oak", manager, now),
     ).toThrow();
   });
 });
 
 describe("moderation", () => {
-  const nobody = { isStaff: false, upheld: 0, dismissed: 0 };
+  const ordinaryReporter = { isStaff: false, upheld: 0, dismissed: 0 };
 
   it("weighs a flag by its reason and its reporter", () => {
-    expect(computeFlagWeight("spam", nobody)).toBe(1);
-    expect(computeFlagWeight("hate", nobody)).toBe(3);
+    expect(computeFlagWeight("spam", ordinaryReporter)).toBe(1);
+    expect(computeFlagWeight("hate", ordinaryReporter)).toBe(3);
     expect(
-      computeFlagWeight("hate", { ...nobody, isStaff: true }),
+      computeFlagWeight("hate", { ...ordinaryReporter, isStaff: true }),
     ).toBeGreaterThanOrEqual(AUTO_HIDE_SCORE);
-    expect(computeFlagWeight("hate", { ...nobody, dismissed: 3 })).toBe(1.5);
-    expect(computeFlagWeight("hate", { ...nobody, dismissed: 3, upheld: 3 })).toBe(3);
+    expect(computeFlagWeight("hate", { ...ordinaryReporter, dismissed: 3 })).toBe(1.5);
+    expect(
+      computeFlagWeight("hate", { ...ordinaryReporter, dismissed: 3, upheld: 3 }),
+    ).toBe(3);
   });
 
   it("hides posts of residents that no moderator has approved as they stand, and never a notice", () => {
@@ -160,26 +165,26 @@ describe("moderation", () => {
 
   it("decides a case once, each decision with its outcome, and more reasons make another version", () => {
     const subject = { contentType: "post" as const, contentId: "p" };
-    const fresh = newCase(
+    const openedCase = newCase(
       "c",
       subject,
       post({ flagScore: 3 }),
       { source: "flags", reasons: ["spam"] },
       now,
     );
-    expect(fresh).toMatchObject({
+    expect(openedCase).toMatchObject({
       status: "pending",
       score: 3,
       open: "post/p",
       version: 1,
     });
-    const more = updateCase(
-      fresh,
+    const updatedCase = updateCase(
+      openedCase,
       post({ flagScore: 4, revision: 2 }),
       ["spam", "hate"],
       now,
     );
-    expect(more).toMatchObject({
+    expect(updatedCase).toMatchObject({
       score: 4,
       revision: 2,
       reasons: ["spam", "hate"],
@@ -190,7 +195,7 @@ describe("moderation", () => {
       | "rejected"
       | "removed"
     )[]) {
-      const decided = decide(more, decision, { actorId: "manager" }, now);
+      const decided = decide(updatedCase, decision, { actorId: "manager" }, now);
       expect(decided).toMatchObject({
         status: decision,
         decidedBy: "manager",
@@ -206,47 +211,54 @@ describe("moderation", () => {
 });
 
 describe("conversations", () => {
-  const three = newConversation("c", "lime", ["ann", "bob", "cleo"], undefined, now);
-  const none = new Set<string>();
+  const groupChat = newConversation("c", "lime", ["ann", "bob", "cleo"], undefined, now);
+  const noBlocks = new Set<string>();
 
   it("of two have a key, the same whoever begins", () => {
     expect(newConversation("c", "lime", ["b", "a"], undefined, now).pair).toBe(
       buildPairKey("lime", "a", "b"),
     );
     expect(buildPairKey("lime", "b", "a")).toBe(buildPairKey("lime", "a", "b"));
-    expect(three).not.toHaveProperty("pair");
+    expect(groupChat).not.toHaveProperty("pair");
   });
 
   it("reach everybody but the sender, those who have left, and those who are not on speaking terms", () => {
-    expect(selectRecipients(three, "ann", none)).toEqual(["bob", "cleo"]);
-    expect(selectRecipients(three, "ann", new Set(["bob"]))).toEqual(["cleo"]);
-    const left = removeParticipant(three, "cleo", now);
-    expect(selectRecipients(left, "ann", none)).toEqual(["bob"]);
-    expect(() => selectRecipients(left, "ann", new Set(["bob"]))).toThrow(
+    expect(selectRecipients(groupChat, "ann", noBlocks)).toEqual(["bob", "cleo"]);
+    expect(selectRecipients(groupChat, "ann", new Set(["bob"]))).toEqual(["cleo"]);
+    const afterLeaving = removeParticipant(groupChat, "cleo", now);
+    expect(selectRecipients(afterLeaving, "ann", noBlocks)).toEqual(["bob"]);
+    expect(() => selectRecipients(afterLeaving, "ann", new Set(["bob"]))).toThrow(
       expect.objectContaining({ code: "MESSAGE_BLOCKED" }),
     );
     expect(() =>
-      selectRecipients(removeParticipant(left, "bob", now), "ann", none),
+      selectRecipients(removeParticipant(afterLeaving, "bob", now), "ann", noBlocks),
     ).toThrow(expect.objectContaining({ code: "NOBODY_LEFT" }));
   });
 
   it("count what came since somebody has read", () => {
-    const unread = (one: typeof three) => one.participants.map((each) => each.unread);
-    const two = withMessage(
-      withMessage(three, "m1", ["bob", "cleo"], now),
+    const unread = (conversation: typeof groupChat) =>
+      conversation.participants.map((participant) => participant.unread);
+    const afterTwoMessages = withMessage(
+      withMessage(groupChat, "m1", ["bob", "cleo"], now),
       "m2",
       ["bob"],
       now,
     );
-    expect([unread(two), two.activity, two.version]).toEqual([[0, 2, 1], "m2", 3]);
-    expect(unread(markRead(two, "bob", 1, now))).toEqual([0, 1, 1]);
+    expect([
+      unread(afterTwoMessages),
+      afterTwoMessages.activity,
+      afterTwoMessages.version,
+    ]).toEqual([[0, 2, 1], "m2", 3]);
+    expect(unread(markRead(afterTwoMessages, "bob", 1, now))).toEqual([0, 1, 1]);
   });
 
   it("show no one who has left", () => {
-    const left = removeParticipant(three, "bob", now, { forget: true });
-    expect(left.participants[1]).toEqual({ userId: null, left: true, unread: 0 });
+    const afterLeaving = removeParticipant(groupChat, "bob", now, { forget: true });
+    expect(afterLeaving.participants[1]).toEqual({ userId: null, left: true, unread: 0 });
     const ann = withName(newPerson("ann"), "Ann", 1);
-    expect(viewConversation(left, new Map([["ann", ann]]), "ann").participants).toEqual([
+    expect(
+      viewConversation(afterLeaving, new Map([["ann", ann]]), "ann").participants,
+    ).toEqual([
       { userId: "ann", name: "Ann", left: false },
       { userId: null, name: FORMER_RESIDENT_NAME, left: true },
       { userId: "cleo", name: "", left: false },

@@ -1,4 +1,4 @@
-/** How long and where a post stands, by the clock that is passed in. */
+/** Tests scheduling, pinning, expiring and undoing posts, and addressing them to floors and sections. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -30,28 +30,32 @@ const person = (userId: string, role?: "manager" | "staff"): Actor => ({
   memberships: [{ buildingId: "lime", unitId: "A1", relation: "tenant" }],
 });
 const manager = person("mara", "manager");
-const asked: PostParams = {
+const postParams: PostParams = {
   kind: "announcement",
   title: "Water",
   body: "It is turned off.",
 };
-const post = (more: Partial<PostParams> = {}, by = manager): PostDoc =>
-  newPost(newId(), { ...asked, ...more }, "lime", by, now);
+const post = (overrides: Partial<PostParams> = {}, by = manager): PostDoc =>
+  newPost(newId(), { ...postParams, ...overrides }, "lime", by, now);
 
 describe("a post", () => {
   it("that is scheduled is hidden until then, and new in the feed when it comes", () => {
-    const waiting = post({ publishAt: at(60).toISOString() });
-    expect([waiting.status, computeNextChange(waiting)]).toEqual([
+    const scheduled = post({ publishAt: at(60).toISOString() });
+    expect([scheduled.status, computeNextChange(scheduled)]).toEqual([
       "hidden",
       { step: "publish", at: at(60) },
     ]);
-    const other = post();
-    const there = publish(waiting, newId(), at(60));
-    expect(there).toMatchObject({ status: "visible", publishedAt: at(60), version: 2 });
+    const otherPost = post();
+    const published = publish(scheduled, newId(), at(60));
+    expect(published).toMatchObject({
+      status: "visible",
+      publishedAt: at(60),
+      version: 2,
+    });
     expect([
-      there.publishAt,
-      computeNextChange(there),
-      there.place > other.place,
+      published.publishAt,
+      computeNextChange(published),
+      published.place > otherPost.place,
     ]).toEqual([undefined, undefined, true]);
   });
 
@@ -63,41 +67,47 @@ describe("a post", () => {
       true,
     ]);
     expect(computeNextChange(pinned)).toEqual({ step: "unpin", at: at(60) });
-    const down = unpin(pinned, at(60));
+    const unpinned = unpin(pinned, at(60));
     expect([
-      down.place < newer.place,
-      SORT_KEY_PATTERN.test(down.place),
-      computeNextChange(down),
+      unpinned.place < newer.place,
+      SORT_KEY_PATTERN.test(unpinned.place),
+      computeNextChange(unpinned),
     ]).toEqual([true, true, undefined]);
     expect(pin(pin(post(), null, now), null, now).place.match(/pinned/g)).toHaveLength(1);
     expect(computeNextChange(pin(post(), null, now))).toBeUndefined();
   });
 
   it("expires once, off its pin, and is not pinned again", () => {
-    const due = { expiresAt: at(100).toISOString(), pinnedUntil: at(200).toISOString() };
-    const old = expire(post(due), at(100));
-    expect(computeNextChange(post(due))).toEqual({ step: "expire", at: at(100) });
-    expect([old.expired, old.pinnedUntil, computeNextChange(old)]).toEqual([
-      true,
-      undefined,
-      undefined,
-    ]);
-    expect(codeOf(() => pin(old, null, at(101)))).toBe("POST_EXPIRED");
+    const times = {
+      expiresAt: at(100).toISOString(),
+      pinnedUntil: at(200).toISOString(),
+    };
+    const expiredPost = expire(post(times), at(100));
+    expect(computeNextChange(post(times))).toEqual({ step: "expire", at: at(100) });
+    expect([
+      expiredPost.expired,
+      expiredPost.pinnedUntil,
+      computeNextChange(expiredPost),
+    ]).toEqual([true, undefined, undefined]);
+    expect(codeOf(() => pin(expiredPost, null, at(101)))).toBe("POST_EXPIRED");
     expect(codeOf(() => pin(post({ publishAt: at(9).toISOString() }), null, now))).toBe(
       "NOT_PUBLISHED",
     );
   });
 
   it("has times that follow each other", () => {
-    const order = (times: object) => codeOf(() => parseSchedule(times, now));
-    expect(order({ publishAt: now.toISOString() })).toBe("TIME_ORDER");
+    const getScheduleError = (times: object) => codeOf(() => parseSchedule(times, now));
+    expect(getScheduleError({ publishAt: now.toISOString() })).toBe("TIME_ORDER");
     expect(
-      order({ publishAt: at(10).toISOString(), expiresAt: at(10).toISOString() }),
+      getScheduleError({
+        publishAt: at(10).toISOString(),
+        expiresAt: at(10).toISOString(),
+      }),
     ).toBe("TIME_ORDER");
-    expect(order({ expiresAt: at(-1).toISOString() })).toBe("TIME_ORDER");
-    // Named by an offset, over the hour that the clock skips.
+    expect(getScheduleError({ expiresAt: at(-1).toISOString() })).toBe("TIME_ORDER");
+    // A valid schedule, given with UTC offsets just after the hour that daylight saving skips.
     expect(
-      order({
+      getScheduleError({
         publishAt: "2027-03-28T03:00:00+02:00",
         expiresAt: "2027-03-28T03:00:01+02:00",
       }),
@@ -105,11 +115,11 @@ describe("a post", () => {
   });
 
   it("of a manager can be taken back for 15 seconds, by its author; an emergency can't", () => {
-    const news = post();
-    expect(computeUndoDeadline(news)).toEqual(at(15));
-    expect(codeOf(() => checkUndo(news, manager, at(14)))).toBe("");
-    expect(codeOf(() => checkUndo(news, manager, at(15)))).toBe("UNDO_TOO_LATE");
-    expect(codeOf(() => checkUndo(news, person("max", "manager"), now))).toBe(
+    const announcement = post();
+    expect(computeUndoDeadline(announcement)).toEqual(at(15));
+    expect(codeOf(() => checkUndo(announcement, manager, at(14)))).toBe("");
+    expect(codeOf(() => checkUndo(announcement, manager, at(15)))).toBe("UNDO_TOO_LATE");
+    expect(codeOf(() => checkUndo(announcement, person("max", "manager"), now))).toBe(
       "AUTHOR_ONLY",
     );
     expect(codeOf(() => checkUndo(post({ kind: "emergency" }), manager, now))).toBe(
@@ -142,11 +152,11 @@ describe("floors and sections", () => {
     expect(matchesLocation({ floors: [1], sections: ["B"] })(unit)).toBe(false);
     expect(matchesLocation({ floors: [2] })({ name: "Cellar", floor: null })).toBe(false);
     const units = ["A 1", "a\u00a01.03", "A 10", "A 12.1", "AB 1", "B 1"];
-    const of = (section: string) =>
+    const findUnits = (section: string) =>
       units.filter((name) =>
         matchesLocation({ sections: [section] })({ name, floor: null }),
       );
-    expect(of("A 1")).toEqual(["A 1", "a\u00a01.03"]);
-    expect(of("A")).toEqual(["A 1", "a\u00a01.03", "A 10", "A 12.1"]);
+    expect(findUnits("A 1")).toEqual(["A 1", "a\u00a01.03"]);
+    expect(findUnits("A")).toEqual(["A 1", "a\u00a01.03", "A 10", "A 12.1"]);
   });
 });

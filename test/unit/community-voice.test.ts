@@ -1,4 +1,4 @@
-/** How much somebody may write, and what they are told when it is too much. */
+/** Tests the limits on how much a user may write in the community. */
 import { describe, expect, it } from "@jest/globals";
 import { firstIdAt } from "#backbone/basics";
 import {
@@ -11,99 +11,109 @@ import {
 const now = new Date("2027-10-31T00:30:00Z");
 const HOUR = 3_600_000;
 const at = (hours: number) => new Date(now.getTime() + hours * HOUR);
-/** Made so many hours ago. */
-const account = (age: number): WritingLogDoc => ({
-  _id: firstIdAt(at(-age)),
+/** Creates the empty writing log of an account that is `ageInHours` old. */
+const account = (ageInHours: number): WritingLogDoc => ({
+  _id: firstIdAt(at(-ageInHours)),
   written: [],
 });
-const codeOf = (make: () => unknown): [string, number?] => {
+const codeOf = (action: () => unknown): [string, number?] => {
   try {
-    make();
+    action();
     return [""];
   } catch (error) {
     const { code, data } = error as { code: string; data: { retryAfter?: number } };
     return data.retryAfter === undefined ? [code] : [code, data.retryAfter];
   }
 };
-/** Says so many different things, one a minute. */
-const say = (
-  voice: WritingLogDoc,
+/** Records `count` different texts, one per minute. */
+const writeTexts = (
+  log: WritingLogDoc,
   type: SubmittedText["type"],
   count: number,
   from = now,
 ): WritingLogDoc =>
   Array.from({ length: count }).reduce<WritingLogDoc>(
-    (so, _, index) =>
+    (currentLog, _, index) =>
       recordText(
-        so,
+        currentLog,
         { type, text: `Number ${index} of something` },
         new Date(from.getTime() + index * 60_000),
       ),
-    voice,
+    log,
   );
-const words = (
+const submission = (
   type: SubmittedText["type"],
   text = "A text that nobody has written yet",
 ): SubmittedText => ({ type, text });
 
 describe("an account", () => {
   it("of its first day writes three posts and ten comments, and is told when it may go on", () => {
-    const fresh = account(1);
-    expect(codeOf(() => recordText(say(fresh, "post", 3), words("post"), at(2)))).toEqual(
-      ["FIRST_DAY_LIMIT", 21 * 3_600],
-    );
+    const newAccount = account(1);
     expect(
-      codeOf(() => recordText(say(fresh, "comment", 10), words("comment"), at(2)))[0],
+      codeOf(() =>
+        recordText(writeTexts(newAccount, "post", 3), submission("post"), at(2)),
+      ),
+    ).toEqual(["FIRST_DAY_LIMIT", 21 * 3_600]);
+    expect(
+      codeOf(() =>
+        recordText(writeTexts(newAccount, "comment", 10), submission("comment"), at(2)),
+      )[0],
     ).toBe("FIRST_DAY_LIMIT");
     expect(
-      codeOf(() => recordText(say(fresh, "message", 20), words("message"), at(2))),
+      codeOf(() =>
+        recordText(writeTexts(newAccount, "message", 20), submission("message"), at(2)),
+      ),
     ).toEqual([""]);
-    // It was made long before its first post.
+    // The limit depends on the account's age, not on the time of its first post.
     expect(
-      codeOf(() => recordText(say(account(25), "post", 3), words("post"), at(2))),
+      codeOf(() =>
+        recordText(writeTexts(account(25), "post", 3), submission("post"), at(2)),
+      ),
     ).toEqual([""]);
   });
 
   it("writes ten posts an hour: the next one is possible when the first of them is an hour old", () => {
-    const busy = say(account(100), "post", 10);
-    expect(codeOf(() => recordText(busy, words("post"), at(0.5)))).toEqual([
+    const busy = writeTexts(account(100), "post", 10);
+    expect(codeOf(() => recordText(busy, submission("post"), at(0.5)))).toEqual([
       "WRITING_TOO_FAST",
       1_800,
     ]);
-    expect(codeOf(() => recordText(busy, words("comment"), at(0.5)))).toEqual([""]);
-    expect(codeOf(() => recordText(busy, words("post"), at(1)))).toEqual([""]);
+    expect(codeOf(() => recordText(busy, submission("comment"), at(0.5)))).toEqual([""]);
+    expect(codeOf(() => recordText(busy, submission("post"), at(1)))).toEqual([""]);
   });
 
   it("does not write the same twice a day, however it spaces it; a short thanks is no copy", () => {
-    const once = recordText(
+    const afterFirstPost = recordText(
       account(100),
-      words("post", "Cheap  loans\nfor everybody!"),
+      submission("post", "Cheap  loans\nfor everybody!"),
       now,
     );
-    const again = words("post", " cheap loans for EVERYBODY! ");
-    expect(codeOf(() => recordText(once, again, at(23)))).toEqual(["SAME_TEXT"]);
-    expect(codeOf(() => recordText(once, again, at(25)))).toEqual([""]);
-    const thanks = recordText(account(100), words("comment", "Thank you!"), now);
-    expect(codeOf(() => recordText(thanks, words("comment", "Thank you!"), now))).toEqual(
-      [""],
-    );
+    const sameText = submission("post", " cheap loans for EVERYBODY! ");
+    expect(codeOf(() => recordText(afterFirstPost, sameText, at(23)))).toEqual([
+      "SAME_TEXT",
+    ]);
+    expect(codeOf(() => recordText(afterFirstPost, sameText, at(25)))).toEqual([""]);
+    const thanks = recordText(account(100), submission("comment", "Thank you!"), now);
+    expect(
+      codeOf(() => recordText(thanks, submission("comment", "Thank you!"), now)),
+    ).toEqual([""]);
   });
 
   it("sends the same message to a few people, not to the whole house", () => {
-    const invitation = words("message", "We celebrate on Saturday, do come!");
-    let voice = account(100);
-    for (let n = 0; n < 5; n++) voice = recordText(voice, invitation, now);
-    expect(codeOf(() => recordText(voice, invitation, now))).toEqual(["SAME_TEXT"]);
+    const invitation = submission("message", "We celebrate on Saturday, do come!");
+    let log = account(100);
+    for (let n = 0; n < 5; n++) log = recordText(log, invitation, now);
+    expect(codeOf(() => recordText(log, invitation, now))).toEqual(["SAME_TEXT"]);
   });
 
   it("keeps of what it wrote a digest and a day", () => {
-    const voice = recordText(
-      recordText(account(100), words("post"), now),
-      words("post", "Another one of them"),
+    const log = recordText(
+      recordText(account(100), submission("post"), now),
+      submission("post", "Another one of them"),
       at(25),
     );
-    expect(voice.written).toHaveLength(1);
-    expect(JSON.stringify(voice)).not.toContain("Another");
+    expect(log.written).toHaveLength(1);
+    expect(JSON.stringify(log)).not.toContain("Another");
   });
 });
 

@@ -1,4 +1,4 @@
-/** The consumer's pure decisions under random input. */
+/** Property tests for the consumer's batch scheduling, topic matching and retry delays. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -33,9 +33,9 @@ describe("the consumer", () => {
   };
   const isSuspect = ({ state }: Candidate) =>
     state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
-  const aggregatesOf = ({ items: chunk }: BatchPlan) =>
+  const getAggregateIds = ({ items: chunk }: BatchPlan) =>
     chunk.flatMap(({ event }) => event.meta.aggregateId ?? []);
-  const takesAll = ({ items: chunk }: BatchPlan) =>
+  const usesHandleAll = ({ items: chunk }: BatchPlan) =>
     chunk.some(({ handler }) => handler?.handleAll);
   const candidate = fc
     .record({
@@ -56,44 +56,47 @@ describe("the consumer", () => {
       }),
     );
 
-  /** Starts every plan that may begin, passing it to `look`, and ends a random one when none may. */
+  /**
+   * Runs all candidates through `takeNextBatch`, calling `check` for each batch that starts. When no batch can start, a
+   * random running batch ends. Returns the candidates in the order in which they started.
+   */
   function drain(
-    all: readonly Candidate[],
+    candidates: readonly Candidate[],
     picks: Iterator<number>,
-    look: (plan: BatchPlan, beside: BatchPlan[]) => void,
+    check: (plan: BatchPlan, runningPlans: BatchPlan[]) => void,
   ) {
-    const buffer = [...all];
+    const buffer = [...candidates];
     const order: Candidate[] = [];
     let running: BatchPlan[] = [];
     while (buffer.length + running.length > 0) {
       const plan = takeNextBatch(buffer, running, limits);
       if (plan) {
-        look(plan, running);
+        check(plan, running);
         order.push(...plan.items);
         running.push(plan);
       } else {
         expect(running).not.toEqual([]);
         const ended = running[picks.next().value % running.length];
-        running = running.filter((one) => one !== ended);
+        running = running.filter((runningPlan) => runningPlan !== ended);
       }
     }
     return order;
   }
-  const always = (look: (plan: BatchPlan, beside: BatchPlan[]) => void) =>
+  const forEveryPlan = (check: (plan: BatchPlan, runningPlans: BatchPlan[]) => void) =>
     fc.assert(
       fc.property(
         fc.array(candidate, { maxLength: 60 }),
         fc.infiniteStream(fc.nat()),
-        (all, picks) => {
-          const order = drain(all, picks, look);
-          expect(new Set(order)).toEqual(new Set(all));
-          expect(order).toHaveLength(all.length);
+        (candidates, picks) => {
+          const order = drain(candidates, picks, check);
+          expect(new Set(order)).toEqual(new Set(candidates));
+          expect(order).toHaveLength(candidates.length);
           for (const aggregate of ["a", "b", "c", "d"]) {
-            const its = (some: readonly Candidate[]) =>
-              some.filter(
-                (one) => !isSuspect(one) && one.event.meta.aggregateId === aggregate,
+            const filterAggregate = (items: readonly Candidate[]) =>
+              items.filter(
+                (item) => !isSuspect(item) && item.event.meta.aggregateId === aggregate,
               );
-            expect(its(order)).toEqual(its(all));
+            expect(filterAggregate(order)).toEqual(filterAggregate(candidates));
           }
         },
       ),
@@ -101,29 +104,32 @@ describe("the consumer", () => {
     );
 
   it("takes each message once, those of one aggregate in their order, singles for themselves, suspects last", () => {
-    always(({ items: chunk, kind }) => {
+    forEveryPlan(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
       expect(chunk.length).toBeLessThanOrEqual(
         kind === "shared" ? limits.maxBatchSize : 1,
       );
-      for (const one of chunk) {
-        expect(kind === "suspect").toBe(isSuspect(one));
+      for (const item of chunk) {
+        expect(kind === "suspect").toBe(isSuspect(item));
         if (kind !== "suspect")
-          expect(kind === "single").toBe(one.handler?.batch === false);
+          expect(kind === "single").toBe(item.handler?.batch === false);
       }
     });
   });
 
   it("never has two transactions of one aggregate, a suspect beside anything, or more than the limits", () => {
-    always((plan, beside) => {
+    forEveryPlan((plan, runningPlans) => {
       expect(
-        beside.flatMap(aggregatesOf).filter((one) => aggregatesOf(plan).includes(one)),
+        runningPlans
+          .flatMap(getAggregateIds)
+          .filter((id) => getAggregateIds(plan).includes(id)),
       ).toEqual([]);
-      const together = [...beside, plan];
-      if (together.some(({ kind }) => kind === "suspect")) expect(beside).toEqual([]);
+      const together = [...runningPlans, plan];
+      if (together.some(({ kind }) => kind === "suspect"))
+        expect(runningPlans).toEqual([]);
       for (const limit of ["maxSharedBatches", "maxSingles"] as const) {
         const ofKind = together.filter(
-          (one) => one.kind === (limit === "maxSharedBatches" ? "shared" : "single"),
+          (batch) => batch.kind === (limit === "maxSharedBatches" ? "shared" : "single"),
         );
         expect(ofKind.length).toBeLessThanOrEqual(limits[limit]);
       }
@@ -131,29 +137,34 @@ describe("the consumer", () => {
   });
 
   it("shares nothing beside a handler that takes all in one go", () => {
-    always((plan, beside) => {
-      const shared = [...beside, plan].filter(({ kind }) => kind === "shared");
-      if (shared.some(takesAll)) expect(shared).toHaveLength(1);
+    forEveryPlan((plan, runningPlans) => {
+      const shared = [...runningPlans, plan].filter(({ kind }) => kind === "shared");
+      if (shared.some(usesHandleAll)) expect(shared).toHaveLength(1);
     });
   });
 
   it("lets nothing of an ordered aggregate overtake a message that waits or is suspect, and runs all others", () => {
     const mayWait = fc
       .tuple(candidate, fc.nat(5))
-      .map(([one, n]) => (n === 0 ? { ...one, dueAt: 2 } : one));
+      .map(([item, n]) => (n === 0 ? { ...item, dueAt: 2 } : item));
     fc.assert(
-      fc.property(fc.array(mayWait, { maxLength: 40 }), (all) => {
-        const buffer = [...all];
+      fc.property(fc.array(mayWait, { maxLength: 40 }), (candidates) => {
+        const buffer = [...candidates];
         const next = () => takeNextBatch(buffer, [], limits, { isOrdered: true, now: 1 });
         const taken: Candidate[] = [];
         for (let plan = next(); plan; plan = next()) taken.push(...plan.items);
         for (const id of [undefined, "a", "b", "c", "d"]) {
-          const isIts = ({ event }: Candidate) => event.meta.aggregateId === id;
-          const waits = all.findIndex((one) => isIts(one) && one.dueAt);
-          const before = waits === -1 ? all : all.slice(0, waits);
-          const places = (some: Candidate[]) =>
-            some.filter(isIts).map((one) => all.indexOf(one));
-          expect(places(taken)).toEqual(places(before));
+          const isOfAggregate = ({ event }: Candidate) => event.meta.aggregateId === id;
+          const firstWaitingIndex = candidates.findIndex(
+            (item) => isOfAggregate(item) && item.dueAt,
+          );
+          const before =
+            firstWaitingIndex === -1
+              ? candidates
+              : candidates.slice(0, firstWaitingIndex);
+          const positions = (items: Candidate[]) =>
+            items.filter(isOfAggregate).map((item) => candidates.indexOf(item));
+          expect(positions(taken)).toEqual(positions(before));
         }
       }),
     );
@@ -165,12 +176,15 @@ describe("the consumer", () => {
     { splitReason: "unavailable" },
     { state: { deliveryCount: 0, waitedMs: 1_000 } },
     { state: { deliveryCount: 0, errorCode: "HANDLER_TIMEOUT" } },
-  ])("runs quick events while those with %j take all places for slow ones", (sign) => {
-    const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
-    const slow = { ...quick, ...sign };
-    const running = Array(limits.maxSingles).fill({ items: [slow], kind: "single" });
-    expect(takeNextBatch([slow, quick], running, limits)?.items).toEqual([quick]);
-  });
+  ])(
+    "runs quick events while those with %j take all places for slow ones",
+    (slowMarker) => {
+      const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
+      const slow = { ...quick, ...slowMarker };
+      const running = Array(limits.maxSingles).fill({ items: [slow], kind: "single" });
+      expect(takeNextBatch([slow, quick], running, limits)?.items).toEqual([quick]);
+    },
+  );
 
   it("begins a second shared transaction while the first one runs if enough is there", () => {
     const buffer: Candidate[] = Array.from({ length: 8 }, (_, n) => ({
@@ -187,14 +201,14 @@ describe("the consumer", () => {
     expect(takeNextBatch(tooFew, [first], limits)).toBeUndefined();
     expect(takeNextBatch([...tooFew], [], limits)?.items).toHaveLength(2);
     // The same minimum applies while other services hold the node's slots.
-    const taken = { taken: true };
-    expect(takeNextBatch([...tooFew], [], limits, taken)).toBeUndefined();
-    expect(takeNextBatch([...first.items], [], limits, taken)?.items).toHaveLength(5);
+    const busySlots = { taken: true };
+    expect(takeNextBatch([...tooFew], [], limits, busySlots)).toBeUndefined();
+    expect(takeNextBatch([...first.items], [], limits, busySlots)?.items).toHaveLength(5);
     const single = { ...(tooFew[0] as Candidate), handler: { batch: false } };
-    expect(takeNextBatch([single], [], limits, taken)?.kind).toBe("single");
-    const watched = { ...single, handler: { interactive: true } };
-    expect(takeNextBatch([watched], [first], limits)?.items).toEqual([watched]);
-    expect(takeNextBatch([watched], [first, second], limits)).toBeUndefined();
+    expect(takeNextBatch([single], [], limits, busySlots)?.kind).toBe("single");
+    const interactive = { ...single, handler: { interactive: true } };
+    expect(takeNextBatch([interactive], [first], limits)?.items).toEqual([interactive]);
+    expect(takeNextBatch([interactive], [first, second], limits)).toBeUndefined();
   });
 });
 
@@ -211,15 +225,15 @@ describe("batching", () => {
   it("only adjacent events with the same handleAll share a call, in their order", () => {
     fc.assert(
       fc.property(fc.array(kind, { maxLength: 30 }), (names) => {
-        const works = names.map((name) => ({
+        const workItems = names.map((name) => ({
           name,
           handler: kinds[name] as { handleAll?: typeof handleAll } | undefined,
         }));
-        const groups = groupByHandleAll(works);
-        expect(groups.flat()).toEqual(works);
+        const groups = groupByHandleAll(workItems);
+        expect(groups.flat()).toEqual(workItems);
         for (const [index, group] of groups.entries()) {
           const [{ name }] = group;
-          expect(new Set(group.map((one) => one.name))).toEqual(new Set([name]));
+          expect(new Set(group.map((item) => item.name))).toEqual(new Set([name]));
           if (name === "alone" || name === "none") expect(group).toHaveLength(1);
           else expect(groups[index + 1]?.[0].name).not.toBe(name);
         }
@@ -258,15 +272,15 @@ describe("topic patterns", () => {
   it("match as the same pattern written as a regular expression", () => {
     fc.assert(
       fc.property(pattern, key, (words, parts) => {
-        // Each word with its dot behind it; "#" is any number of those.
-        const source = words.map((one) =>
-          one === "#" ? "(?:\\w+\\.)*" : one === "*" ? "\\w+\\." : `${one}\\.`,
+        // Every word is matched with its trailing dot, so "#" becomes any number of "word." groups.
+        const source = words.map((token) =>
+          token === "#" ? "(?:\\w+\\.)*" : token === "*" ? "\\w+\\." : `${token}\\.`,
         );
-        const wanted = new RegExp(`^${source.join("")}$`).test(`${parts.join(".")}.`);
+        const expected = new RegExp(`^${source.join("")}$`).test(`${parts.join(".")}.`);
         expect([words, parts, matches(words.join("."), parts.join("."))]).toEqual([
           words,
           parts,
-          wanted,
+          expected,
         ]);
       }),
       { numRuns: 5_000 },
@@ -275,20 +289,20 @@ describe("topic patterns", () => {
 
   it("the handler by name goes before every pattern, and a longer literal before a shorter one", () => {
     const handler = (): EventHandler => ({ batch: true, handle: async () => {} });
-    const all: Handlers = {
+    const handlers: Handlers = {
       "#": handler(),
       "ticket.*": handler(),
       "ticket.created": handler(),
       "*.created": handler(),
     };
-    const chosen = (eventType: string) => {
-      const found = findHandler(all, eventType);
-      return Object.keys(all).find((pattern) => all[pattern] === found);
+    const findPattern = (eventType: string) => {
+      const found = findHandler(handlers, eventType);
+      return Object.keys(handlers).find((pattern) => handlers[pattern] === found);
     };
-    expect(chosen("ticket.created")).toBe("ticket.created");
-    expect(chosen("ticket.closed")).toBe("ticket.*");
-    expect(chosen("post.created")).toBe("*.created");
-    expect(chosen("a.b.c")).toBe("#");
+    expect(findPattern("ticket.created")).toBe("ticket.created");
+    expect(findPattern("ticket.closed")).toBe("ticket.*");
+    expect(findPattern("post.created")).toBe("*.created");
+    expect(findPattern("a.b.c")).toBe("#");
     expect(findHandler({ "ticket.*": handler() }, "post.created")).toBeUndefined();
   });
 });

@@ -1,3 +1,4 @@
+/** Tests the check for breaking changes in event schemas, and applies it to the product's events. */
 import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TObject } from "typebox";
@@ -34,11 +35,12 @@ const schema = {
   tags: Type.Array(Type.String()),
   dueAt: Type.Union([Type.String(), Type.Null()]),
 };
-const old = release(event(schema));
-const breaks = (now: TObject) =>
-  findEventBreaks(old, release({ current: "v1", versions: { v1: { schema: now } } })).map(
-    ({ path, reason }) => `${path} ${reason}`,
-  );
+const previousRelease = release(event(schema));
+const findBreaks = (changedSchema: TObject) =>
+  findEventBreaks(
+    previousRelease,
+    release({ current: "v1", versions: { v1: { schema: changedSchema } } }),
+  ).map(({ path, reason }) => `${path} ${reason}`);
 const { note: _note, ...withoutNote } = schema;
 
 describe("a breaking change within a version is named", () => {
@@ -106,11 +108,11 @@ describe("a breaking change within a version is named", () => {
       " additionalProperties changed from none to false",
     ],
   ])("%s", (_, now, expected) => {
-    expect(breaks(now)).toContain(expected);
+    expect(findBreaks(now)).toContain(expected);
   });
 
   it("the event, or a version of it, is removed, or has another owner", () => {
-    expect(findEventBreaks(old, [])).toEqual([
+    expect(findEventBreaks(previousRelease, [])).toEqual([
       {
         eventType: "ticket.created",
         version: "",
@@ -118,10 +120,10 @@ describe("a breaking change within a version is named", () => {
         reason: "the event was removed",
       },
     ]);
-    const two = release(
+    const withTwoVersions = release(
       versionedEvent([olderVersion(schema, (payload) => payload)], schema),
     );
-    expect(findEventBreaks(two, old)).toEqual([
+    expect(findEventBreaks(withTwoVersions, previousRelease)).toEqual([
       {
         eventType: "ticket.created",
         version: "v2",
@@ -129,9 +131,9 @@ describe("a breaking change within a version is named", () => {
         reason: "the version was removed",
       },
     ]);
-    expect(findEventBreaks(old, release(event(schema), "other"))[0]?.reason).toBe(
-      "its owner changed from tickets to other",
-    );
+    expect(
+      findEventBreaks(previousRelease, release(event(schema), "other"))[0]?.reason,
+    ).toBe("its owner changed from tickets to other");
   });
 });
 
@@ -169,7 +171,7 @@ describe("harmless", () => {
       }),
     ],
   ])("%s", (_, now) => {
-    expect(breaks(now)).toEqual([]);
+    expect(findBreaks(now)).toEqual([]);
   });
 
   it("a breaking change comes as a new version", () => {
@@ -178,8 +180,8 @@ describe("harmless", () => {
         dueOn: Type.String(),
       }),
     );
-    expect(findEventBreaks(old, now)).toEqual([]);
-    expect(findUnreleasedVersions(old, now)).toEqual(["ticket.created v2"]);
+    expect(findEventBreaks(previousRelease, now)).toEqual([]);
+    expect(findUnreleasedVersions(previousRelease, now)).toEqual(["ticket.created v2"]);
   });
 });
 

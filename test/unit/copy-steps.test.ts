@@ -1,3 +1,4 @@
+/** Tests the steps by which the consumer copies a failed message to a retry or dead-letter queue. */
 import { describe, expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
 import { type CopyStep, copySteps, MAX_REFUSALS } from "../../mixins/amqp/copy-steps.ts";
@@ -15,20 +16,20 @@ const message = {
   },
 } as unknown as ConsumeMessage;
 
-/** The last outcome is repeated. */
+/** Runs `copySteps`, answering each publish with the next outcome. The last outcome is repeated. */
 function run(...outcomes: Outcome[]) {
   const steps = copySteps("search.dlq", message, { "x-error-code": "REAL" });
-  const taken: CopyStep[] = [];
+  const takenSteps: CopyStep[] = [];
   let next = steps.next();
   while (!next.done) {
-    taken.push(next.value);
+    takenSteps.push(next.value);
     const isUsedUp = next.value.do === "publish" && outcomes.length > 1;
     next = steps.next(isUsedUp ? outcomes.shift() : outcomes[0]);
   }
-  const copies = taken.flatMap((step) =>
+  const copies = takenSteps.flatMap((step) =>
     step.do === "publish" ? step.copy.options : [],
   );
-  return { copies, waits: taken.length - copies.length, refusal: next.value };
+  return { copies, waits: takenSteps.length - copies.length, refusal: next.value };
 }
 
 describe("a copy", () => {

@@ -1,3 +1,4 @@
+/** Tests which headers and properties the copy of a message for a retry queue keeps. */
 import { expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
 import { buildCopy } from "../../mixins/amqp/delivery.ts";

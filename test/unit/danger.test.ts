@@ -1,4 +1,4 @@
-/** What counts as danger or as a case for a moderator, beyond the measured sets. */
+/** Tests the detection of dangers in tickets and false alarms in moderation, with texts outside the evaluation sets. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { getDangerAdvice } from "#shared/danger/advice";
@@ -24,11 +24,11 @@ describe("wordings", () => {
     ["*tür | *qualm*", "Haustuer verqualmt, Türen", ["haustuer", "verqualmt"]],
     ["dich um .", "dich um 8, dich um", ["dich um"]],
     ["вбю", "Вб’ю", ["вб’ю"]],
-  ])("%s in %s", (list, text, found) => {
+  ])("%s in %s", (list, text, expected) => {
     const words = splitIntoWords(text);
     expect(
       createPhraseFinder(list)(words).map((span) => getOriginalText(words, span)),
-    ).toEqual(found);
+    ).toEqual(expected);
   });
 });
 
@@ -475,9 +475,9 @@ describe("danger", () => {
       ],
     ],
   ])("%s", (_, harmless, dangers) => {
-    const isRaised = (text: string): boolean => recogniseDangers(text).length > 0;
-    it("so these raise nothing", () => expect(harmless.filter(isRaised)).toEqual([]));
-    it("and these still do", () => expect(dangers.filter(isRaised)).toEqual(dangers));
+    const isDetected = (text: string): boolean => recogniseDangers(text).length > 0;
+    it("so these raise nothing", () => expect(harmless.filter(isDetected)).toEqual([]));
+    it("and these still do", () => expect(dangers.filter(isDetected)).toEqual(dangers));
   });
 
   it("is found at the end of a long report, and not in its harmless beginning", () => {
@@ -514,23 +514,25 @@ describe("danger", () => {
   });
 
   it("has signs and partners of known concepts only", () => {
-    const named = [
+    const usedConcepts = [
       ...Object.values(DANGER_PATTERNS),
       DECISIVE_PATTERNS,
       DOUBT_CONCEPTS,
-    ].flatMap((signs) => signs.join(" ").split(/[ /]/));
+    ].flatMap((patterns) => patterns.join(" ").split(/[ /]/));
     for (const [concept, , partners] of AMBIGUOUS_ENTRIES)
-      named.push(concept, ...partners.split(" "));
-    expect(named.filter((name) => !(name.replace("not-", "") in CONCEPTS))).toEqual([]);
+      usedConcepts.push(concept, ...partners.split(" "));
+    expect(
+      usedConcepts.filter((name) => !(name.replace("not-", "") in CONCEPTS)),
+    ).toEqual([]);
   });
 
   it("has advice in three languages, and in English for others", () => {
     for (const kind of DANGERS) {
-      const all = ["en", "de-AT", "uk"].map(
+      const advice = ["en", "de-AT", "uk"].map(
         (locale) => getDangerAdvice(kind, locale).now,
       );
-      expect(new Set(all).size).toBe(3);
-      expect(getDangerAdvice(kind, "fr").now).toBe(all[0]);
+      expect(new Set(advice).size).toBe(3);
+      expect(getDangerAdvice(kind, "fr").now).toBe(advice[0]);
     }
   });
 });
@@ -559,17 +561,23 @@ it("triage and moderation are as good as docs/contributors/measuring-rules.md sa
   );
   for (const { what, of, missed } of [...measure("unseen"), ...measure("later")]) {
     const row = page.split("\n").find((line) => line.startsWith(`| ${what} |`));
-    const [, , all, right] = row?.split("|").map(Number) ?? [];
-    const isAsGood = of - missed.length >= (right ?? Number.NaN);
-    expect({ what, of, isAsGood, missed }).toMatchObject({ of: all, isAsGood: true });
+    const [, , documentedTotal, documentedCorrect] = row?.split("|").map(Number) ?? [];
+    const isAsGood = of - missed.length >= (documentedCorrect ?? Number.NaN);
+    expect({ what, of, isAsGood, missed }).toMatchObject({
+      of: documentedTotal,
+      isAsGood: true,
+    });
   }
 });
 
 it.each([
   ["tuning", 1],
   ["check", 4],
-] as const)("moderation still judges the posts of %s right, but for %i", (part, most) => {
-  const [verdicts, , harmless] = measure(part);
-  expect(verdicts?.missed.length).toBeLessThanOrEqual(most);
-  expect(harmless?.missed).toEqual([]);
-});
+] as const)(
+  "moderation still judges the posts of %s right, but for %i",
+  (part, maxMissed) => {
+    const [verdicts, , harmless] = measure(part);
+    expect(verdicts?.missed.length).toBeLessThanOrEqual(maxMissed);
+    expect(harmless?.missed).toEqual([]);
+  },
+);

@@ -1,3 +1,4 @@
+/** Tests how a message from a dead-letter queue is parsed and stored in the archive. */
 import { describe, expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
 import Type from "typebox";
@@ -13,14 +14,14 @@ import {
 } from "../../mixins/dead-letters/incoming.ts";
 import { toSafeJson } from "../../mixins/dead-letters/json-safe.ts";
 
-const thing = defineContract({
+const contract = defineContract({
   service: "things",
   summary: "",
   events: { "thing.made": event({ size: Type.Integer() }) },
   consumes: [],
   actions: {},
 });
-const registry = createRegistry([thing]);
+const registry = createRegistry([contract]);
 const now = new Date("2026-03-01T12:00:00Z");
 const eventId = "0198c0de-0000-7000-8000-000000000001";
 const body = {
@@ -46,7 +47,7 @@ const read = (
   content: Buffer | object,
   headers: Record<string, unknown> = {},
 ): IncomingDeadLetter => parseIncoming(message(content, headers), "lab", registry, now);
-const failed = {
+const failureHeaders = {
   "x-attempt": 6,
   "x-error-code": "BROKEN",
   "x-error-message": "no",
@@ -55,7 +56,7 @@ const failed = {
 
 describe("a message on a dead-letter queue", () => {
   it("tells its event, its failure and its building", () => {
-    expect(read(body, failed)).toMatchObject({
+    expect(read(body, failureHeaders)).toMatchObject({
       id: `lab:${eventId}`,
       eventId,
       eventType: "thing.made",
@@ -90,13 +91,13 @@ describe("a message on a dead-letter queue", () => {
     });
     expect(
       read(body, {
-        ...failed,
+        ...failureHeaders,
         "x-death": [death, { reason: "expired", queue: "lab.retry.1s" }],
       }),
     ).toMatchObject({ code: "delivery_limit" });
     expect(
       read(body, {
-        ...failed,
+        ...failureHeaders,
         "x-death": [{ reason: "expired", queue: "lab.retry.1s" }],
       }),
     ).toMatchObject({ code: "BROKEN" });
@@ -109,14 +110,14 @@ describe("a message on a dead-letter queue", () => {
     ["a later reason", /a later reason/, 0],
   ])(
     "keeps the broker's reason %s, with a queuePrefix and in a copy",
-    (reason, words, attempts) => {
+    (reason, expectedMessage, attempts) => {
       const queue = "trial.lab.q";
       const dead = message(body, { "x-death": [{ reason, queue }] });
       const copy = message(body, brokerCauseHeaders(dead, queue));
-      for (const one of [dead, copy])
-        expect(parseIncoming(one, "lab", registry, now, queue)).toMatchObject({
+      for (const delivery of [dead, copy])
+        expect(parseIncoming(delivery, "lab", registry, now, queue)).toMatchObject({
           code: reason,
-          message: expect.stringMatching(words),
+          message: expect.stringMatching(expectedMessage),
           attempts,
         });
     },
@@ -164,15 +165,15 @@ const decide = (
   incoming: IncomingDeadLetter,
   done = false,
 ) => decideArchiving(existing, done, incoming, toStoredBody(incoming.content), now);
-const stored = (change: Partial<DeadLetter> = {}): DeadLetter => {
-  const first = decide(null, read(body, failed));
+const storedDeadLetter = (change: Partial<DeadLetter> = {}): DeadLetter => {
+  const first = decide(null, read(body, failureHeaders));
   if (first.kind !== "insert") throw new Error("expected an insert");
   return { ...first.document, ...change };
 };
 
 describe("the archive", () => {
   it("opens a letter with an audit entry", () => {
-    const decision = decide(null, read(body, failed));
+    const decision = decide(null, read(body, failureHeaders));
     expect(decision).toMatchObject({
       kind: "insert",
       document: {
@@ -191,14 +192,14 @@ describe("the archive", () => {
   });
 
   it("drops a copy of an event that is done", () => {
-    expect(decide(null, read(body, failed), true)).toEqual({
+    expect(decide(null, read(body, failureHeaders), true)).toEqual({
       kind: "drop",
       because: "done",
     });
     expect(
       decide(
-        stored({ status: "replaying", episode: 2 }),
-        read(body, { ...failed, "x-episode": 2 }),
+        storedDeadLetter({ status: "replaying", episode: 2 }),
+        read(body, { ...failureHeaders, "x-episode": 2 }),
         true,
       ),
     ).toEqual({
@@ -211,7 +212,9 @@ describe("the archive", () => {
     "ignores a second copy of the first episode while %s",
     (status) => {
       const episode = status === "replaying" ? 2 : 1;
-      expect(decide(stored({ status, episode }), read(body, failed))).toEqual({
+      expect(
+        decide(storedDeadLetter({ status, episode }), read(body, failureHeaders)),
+      ).toEqual({
         kind: "drop",
         because: "known",
       });
@@ -219,11 +222,11 @@ describe("the archive", () => {
   );
 
   it("opens the same letter again when its replay has failed", () => {
-    const again = decide(
-      stored({ status: "replaying", episode: 2, version: 2 }),
-      read(body, { ...failed, "x-error-code": "OTHER", "x-episode": 2 }),
+    const decision = decide(
+      storedDeadLetter({ status: "replaying", episode: 2, version: 2 }),
+      read(body, { ...failureHeaders, "x-error-code": "OTHER", "x-episode": 2 }),
     );
-    expect(again).toMatchObject({
+    expect(decision).toMatchObject({
       kind: "reopen",
       document: {
         status: "open",
@@ -239,8 +242,8 @@ describe("the archive", () => {
   it("lets no late copy of an older replay end a newer one", () => {
     expect(
       decide(
-        stored({ status: "replaying", episode: 3 }),
-        read(body, { ...failed, "x-episode": 2 }),
+        storedDeadLetter({ status: "replaying", episode: 3 }),
+        read(body, { ...failureHeaders, "x-episode": 2 }),
       ).kind,
     ).toBe("drop");
   });

@@ -1,3 +1,4 @@
+/** Tests how an operator edits the payload or the whole body of a dead letter. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
 import { defineContract, event } from "#shared/contract";
@@ -6,7 +7,7 @@ import { decideEdit } from "../../mixins/dead-letters/edit.ts";
 import { EditRefusedError } from "../../mixins/dead-letters/errors.ts";
 import { jsonDiff } from "../../mixins/dead-letters/json-diff.ts";
 
-const made = event({
+const eventDefinition = event({
   size: Type.Integer(),
   buildingId: Type.String(),
   note: Type.Optional(Type.String()),
@@ -15,7 +16,7 @@ const registry = createRegistry([
   defineContract({
     service: "things",
     summary: "",
-    events: { "thing.made": made },
+    events: { "thing.made": eventDefinition },
     consumes: [],
     actions: {},
   }),
@@ -28,9 +29,9 @@ const envelope = {
   timestamp: "2026-03-01T12:00:00.000Z",
   payload: { size: "big", buildingId: "b1" },
 };
-const bytes = (body: unknown) => Buffer.from(JSON.stringify(body));
+const toBuffer = (body: unknown) => Buffer.from(JSON.stringify(body));
 const edit = (body: unknown, change: { payload: object } | { body: object }) =>
-  decideEdit(Buffer.isBuffer(body) ? body : bytes(body), change, registry);
+  decideEdit(Buffer.isBuffer(body) ? body : toBuffer(body), change, registry);
 
 describe("editing a payload", () => {
   it("keeps the envelope and tells the difference as JSON pointers", () => {

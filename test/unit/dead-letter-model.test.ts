@@ -1,3 +1,4 @@
+/** Tests the state machine of dead letters and the conditions for a replay. */
 import { describe, expect, it } from "@jest/globals";
 import { type AppError, checkVersion } from "#backbone/basics";
 import { type DeadLetter, parseConsumer } from "#backbone/operations";
@@ -17,9 +18,9 @@ import {
 } from "../../mixins/dead-letters/model.ts";
 
 const now = new Date("2026-03-01T12:00:00Z");
-const letter = (status: DeadLetterStatus, firstFailedAt = now) =>
+const deadLetter = (status: DeadLetterStatus, firstFailedAt = now) =>
   ({ status, firstFailedAt, version: 3 }) as DeadLetter;
-const fine: ReplayConditions = {
+const validConditions: ReplayConditions = {
   contract: { ok: true, code: null, message: null },
   inboxRetentionDays: 30,
   force: false,
@@ -69,29 +70,33 @@ describe("the decision to replay", () => {
       code: "NOT_JSON",
       message: "The body is not JSON.",
     } as const;
-    expect(() => decideReplay(letter("open"), { ...fine, contract })).toThrow(
-      NotReplayableError,
-    );
-    expect(() => decideReplay(letter("open"), { ...fine, contract })).toThrow(
-      /NOT_JSON.*Edit it first/,
-    );
+    expect(() =>
+      decideReplay(deadLetter("open"), { ...validConditions, contract }),
+    ).toThrow(NotReplayableError);
+    expect(() =>
+      decideReplay(deadLetter("open"), { ...validConditions, contract }),
+    ).toThrow(/NOT_JSON.*Edit it first/);
   });
 
   it("refuses what is older than the inbox reaches back, unless forced", () => {
-    const old = letter("open", new Date("2026-01-29T11:00:00Z"));
-    expect(() => decideReplay(old, fine)).toThrow(InboxExpiredError);
-    expect(decideReplay(old, { ...fine, force: true })).toBe("replaying");
-    expect(decideReplay(letter("open", new Date("2026-01-31T12:00:00Z")), fine)).toBe(
-      "replaying",
-    );
+    const old = deadLetter("open", new Date("2026-01-29T11:00:00Z"));
+    expect(() => decideReplay(old, validConditions)).toThrow(InboxExpiredError);
+    expect(decideReplay(old, { ...validConditions, force: true })).toBe("replaying");
+    expect(
+      decideReplay(deadLetter("open", new Date("2026-01-31T12:00:00Z")), validConditions),
+    ).toBe("replaying");
   });
 
   it("sends a replay that got lost again only when forced, and never under a second id", () => {
-    expect(() => decideReplay(letter("replaying"), fine)).toThrow(DeadLetterStateError);
-    expect(decideReplay(letter("replaying"), { ...fine, force: true })).toBe("replaying");
+    expect(() => decideReplay(deadLetter("replaying"), validConditions)).toThrow(
+      DeadLetterStateError,
+    );
+    expect(
+      decideReplay(deadLetter("replaying"), { ...validConditions, force: true }),
+    ).toBe("replaying");
     expect(() =>
-      decideReplay(letter("replaying"), {
-        ...fine,
+      decideReplay(deadLetter("replaying"), {
+        ...validConditions,
         force: true,
         newEventId: true,
       }),
@@ -101,9 +106,9 @@ describe("the decision to replay", () => {
   it.each(["resolved", "discarded"] as const)(
     "does not let force replay what is %s",
     (status) => {
-      expect(() => decideReplay(letter(status), { ...fine, force: true })).toThrow(
-        DeadLetterStateError,
-      );
+      expect(() =>
+        decideReplay(deadLetter(status), { ...validConditions, force: true }),
+      ).toThrow(DeadLetterStateError);
     },
   );
 });

@@ -1,4 +1,4 @@
-/** The checker of the marketplace finds each way in which jobs, hours and money can disagree. */
+/** Tests that the marketplace's consistency checker finds disagreements between jobs, reserved hours and money. */
 import { describe, expect, it } from "@jest/globals";
 import { type Deals, findDealErrors } from "../../proof/faults/lib/deals.ts";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
@@ -19,7 +19,7 @@ const payment = {
   ...newPayment("payment", charge, null, now),
   status: "succeeded" as const,
 };
-const about = {
+const parties = {
   quoteId: "quote",
   title: "Windows",
   providerId: "bright",
@@ -35,7 +35,7 @@ const money = {
 };
 const job: JobDoc = {
   _id: "job",
-  ...about,
+  ...parties,
   providerName: "Bright",
   ...money,
   buildingId: "lime",
@@ -57,9 +57,9 @@ const job: JobDoc = {
   createdAt: now,
   updatedAt: now,
 };
-const step = {
+const jobEvent = {
   jobId: "job",
-  ...about,
+  ...parties,
   ...money,
   buildingId: "lime",
   ticketId: null,
@@ -67,11 +67,11 @@ const step = {
 };
 const earning = applyJobEventToEarning(
   null,
-  { ...step, from: "payment_pending", to: "booked" },
+  { ...jobEvent, from: "payment_pending", to: "booked" },
   now,
 );
 const claim = { _id: "job", providerId: "bright", slots: [1, 2], to: now };
-const right: Deals = {
+const consistentDeals: Deals = {
   jobs: [job],
   claims: [claim],
   payments: [payment],
@@ -81,7 +81,7 @@ const right: Deals = {
 
 describe("the checker of deals", () => {
   it("has nothing to say of a booked job", () =>
-    expect(findDealErrors(right)).toEqual([]));
+    expect(findDealErrors(consistentDeals)).toEqual([]));
 
   it.each<[string, Partial<Deals>, RegExp]>([
     [
@@ -106,7 +106,9 @@ describe("the checker of deals", () => {
       { jobs: [{ ...job, status: "completed" }] },
       /has earned 0, not 90/,
     ],
-  ])("finds %s", (_, wrong, fault) =>
-    expect(findDealErrors({ ...right, ...wrong }).join("\n")).toMatch(fault),
+  ])("finds %s", (_, overrides, expectedMessage) =>
+    expect(findDealErrors({ ...consistentDeals, ...overrides }).join("\n")).toMatch(
+      expectedMessage,
+    ),
   );
 });

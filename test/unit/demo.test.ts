@@ -1,3 +1,4 @@
+/** Tests resuming the creation of demo data, and that the demo checkup is off in production. */
 import { mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Documents that repeat what the code says stay equal to it. */
+/** Checks that the documents which repeat facts from the code still agree with it. */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -21,7 +21,7 @@ import { readEnv } from "../../services/settings.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 
-function sources(): [file: string, text: string][] {
+function readSources(): [file: string, text: string][] {
   return ["mixins", "services"].flatMap((folder) =>
     readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
       .filter((name) => name.endsWith(".ts"))
@@ -56,11 +56,13 @@ describe("docs/developers/errors.md", () => {
 
   it("has every code of the code with its status, and no other", async () => {
     const errors = await loadDeclaredErrors();
-    const known = new Map(errors.map(({ code, status = "" }) => [code, String(status)]));
-    expect(known.size).toBeGreaterThan(40);
-    expect(known.size).toBe(errors.length);
+    const declaredStatuses = new Map(
+      errors.map(({ code, status = "" }) => [code, String(status)]),
+    );
+    expect(declaredStatuses.size).toBeGreaterThan(40);
+    expect(declaredStatuses.size).toBe(errors.length);
     expect(Object.fromEntries([...rows].sort())).toEqual(
-      Object.fromEntries([...known].sort()),
+      Object.fromEntries([...declaredStatuses].sort()),
     );
   });
 
@@ -72,11 +74,13 @@ describe("docs/developers/errors.md", () => {
     ).toEqual([]));
 
   it("is made of files named errors.ts: no other declares an error with a code", () => {
-    const makers =
+    const errorFactories =
       "conflict|errorsOf\\(\\d+\\)|failure|forbidden|invalid|notFound|rateLimited|tooLarge|unauthenticated|unavailable";
-    const declares = new RegExp(`readonly code = "|\\b(?:${makers})\\(\\s*"[A-Z_\\d]+"`);
+    const declares = new RegExp(
+      `readonly code = "|\\b(?:${errorFactories})\\(\\s*"[A-Z_\\d]+"`,
+    );
     expect(
-      sources().filter(
+      readSources().filter(
         ([file, text]) => !file.endsWith("/errors.ts") && declares.test(text),
       ),
     ).toEqual([]);
@@ -157,14 +161,14 @@ describe("docs/contributors/domains", () => {
   });
 
   it("shows calls whose parameters the actions take", () => {
-    const wrong = contracts.flatMap(({ service, actions }) =>
+    const invalidSamples = contracts.flatMap(({ service, actions }) =>
       Object.entries(actions).flatMap(([name, def]) =>
         compileCheck(def.params)(buildSampleParams(def)).map(
           ({ path, message }) => `${service}.${name}${path} ${message}`,
         ),
       ),
     );
-    expect(wrong).toEqual([]);
+    expect(invalidSamples).toEqual([]);
   });
 
   it("draws what the table says: how it begins, each step, where it ends", () => {
@@ -212,11 +216,11 @@ describe(".env.example", () => {
 
   it("shows the defaults", () => {
     const defaults = readEnv({}) as unknown as Record<string, unknown>;
-    const shown = [...example.matchAll(/^([A-Z][A-Z0-9_]+)=(.*)$/gm)].map(
+    const documentedDefaults = [...example.matchAll(/^([A-Z][A-Z0-9_]+)=(.*)$/gm)].map(
       ([, name, value]) => [name, value],
     );
-    expect(shown.length).toBeGreaterThan(15);
-    for (const [name, value] of shown)
+    expect(documentedDefaults.length).toBeGreaterThan(15);
+    for (const [name, value] of documentedDefaults)
       expect([name, value]).toEqual([name, String(defaults[name as string])]);
   });
 
@@ -230,7 +234,7 @@ describe(".env.example", () => {
 });
 
 describe("docs/contributors/retries.md", () => {
-  const [loops, places] = read("docs/contributors/retries.md")
+  const [loops, codeLocations] = read("docs/contributors/retries.md")
     .split("## Where the code is")
     .map((part) =>
       part
@@ -246,11 +250,11 @@ describe("docs/contributors/retries.md", () => {
   });
 
   it("says for each loop where its code is", () =>
-    expect(places.map(([situation]) => situation)).toEqual(
+    expect(codeLocations.map(([situation]) => situation)).toEqual(
       loops.map(([situation]) => situation),
     ));
 
-  it.each(places)("%s: its file and its test are there", (_, file, test) => {
+  it.each(codeLocations)("%s: its file and its test are there", (_, file, test) => {
     expect(existsSync(join(ROOT, file.replaceAll("`", "")))).toBe(true);
     expect(existsSync(join(ROOT, test.replaceAll("`", "")))).toBe(true);
   });

@@ -1,4 +1,4 @@
-/** A domain declares its own settings, which are read and checked with the shared ones. */
+/** Tests how a domain's own settings are read and validated together with the shared settings. */
 import { describe, expect, it } from "@jest/globals";
 import {
   type DomainSettings,
@@ -10,7 +10,7 @@ import {
 import { integer, text } from "#shared/settings/setting-readers";
 import { readEnv } from "../../services/settings.ts";
 
-function faultsOf(read: () => unknown): readonly string[] {
+function collectProblems(read: () => unknown): readonly string[] {
   try {
     read();
     return [];
@@ -34,12 +34,12 @@ describe("the settings of a new domain", () => {
   });
 
   it("are refused in one error with the shared ones", () => {
-    expect(faultsOf(() => readSettings([parcels], { LOCKERS: "0", NODES: "x" }))).toEqual(
-      [
-        "NODES must be a whole number from 1 to 32",
-        "LOCKERS must be a whole number from 1 to 99",
-      ],
-    );
+    expect(
+      collectProblems(() => readSettings([parcels], { LOCKERS: "0", NODES: "x" })),
+    ).toEqual([
+      "NODES must be a whole number from 1 to 32",
+      "LOCKERS must be a whole number from 1 to 99",
+    ]);
   });
 
   it("can't take a name that exists", () => {
@@ -101,7 +101,7 @@ describe("the rules that the product's domains declare", () => {
         "PUBLIC_URL must be an https:// URL when NODE_ENV=production and SMTP_URL is set, because e-mails link to it",
       ],
     ],
-  ])("answer %j with %j", (given, faults) => {
-    expect(faultsOf(() => readEnv(given))).toEqual(faults);
+  ])("answer %j with %j", (source, expectedProblems) => {
+    expect(collectProblems(() => readEnv(source))).toEqual(expectedProblems);
   });
 });

@@ -1,16 +1,16 @@
-/** A domain that is put together wrongly does not start. */
+/** Tests that a domain whose implementation doesn't match its contract fails to start. */
 import { describe, expect, it } from "@jest/globals";
 import { action, type Contract, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { AnyImplementation } from "#shared/domain/implement";
 
-const doing = (...names: string[]): Contract => {
-  const one = action({
+const contractWithActions = (...names: string[]): Contract => {
+  const actionDefinition = action({
     summary: "Does it",
     access: "public",
     params: {},
   });
-  const actions = Object.fromEntries(names.map((name) => [name, one]));
+  const actions = Object.fromEntries(names.map((name) => [name, actionDefinition]));
   return defineContract({
     service: "lifts",
     summary: "Lifts",
@@ -28,19 +28,19 @@ describe("the declaration of a domain", () => {
   it.each([
     [
       "an action without an implementation",
-      doing("stop", "go"),
+      contractWithActions("stop", "go"),
       ["go"],
       "lifts.stop has no implementation.",
     ],
     [
       "an implementation of nothing",
-      doing("go"),
+      contractWithActions("go"),
       ["go", "fly"],
       "lifts.fly is implemented, but not in the contract",
     ],
     [
       "a name of the backbone's",
-      doing("traceEvent"),
+      contractWithActions("traceEvent"),
       ["traceEvent"],
       "lifts.traceEvent has the name of one of the backbone's actions",
     ],

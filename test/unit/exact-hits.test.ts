@@ -1,3 +1,4 @@
+/** Tests which flats a search query matches exactly by their label or a person's name. */
 import { expect, it } from "@jest/globals";
 import { findExactHits } from "../../services/stream/exact-hits.ts";
 
@@ -13,6 +14,8 @@ it.each([
   ["Müll", []],
   ["Ahornweg", []],
   ["(.*", []],
-])("takes %s to name the flats %j", (q, named) => {
-  expect(findExactHits(q, FLATS, (flat) => [flat])).toEqual(named.map((at) => FLATS[at]));
+])("takes %s to name the flats %j", (q, expectedIndexes) => {
+  expect(findExactHits(q, FLATS, (flat) => [flat])).toEqual(
+    expectedIndexes.map((index) => FLATS[index]),
+  );
 });

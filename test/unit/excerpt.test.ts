@@ -1,4 +1,4 @@
-/** Where texts are cut. */
+/** Tests that texts are shortened without splitting a character. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { characterStart, excerpt } from "#backbone/basics";
@@ -32,8 +32,8 @@ describe("an excerpt", () => {
     ["cafe\u0301 latte", 6, "cafe\u0301…"],
     ["👨‍👩‍👧‍👦 family", 10, "…"],
     ["मीटर कमरा", 3, "मी…"],
-  ])("of %j in %i units is %j", (text, length, wanted) =>
-    expect(excerpt(text, length)).toBe(wanted),
+  ])("of %j in %i units is %j", (text, length, expected) =>
+    expect(excerpt(text, length)).toBe(expected),
   );
 
   it("without an ellipsis is a beginning of the text", () => {
@@ -43,17 +43,17 @@ describe("an excerpt", () => {
   it("is never longer than asked for, and whole characters, whatever the text is made of", () => {
     const text = fc
       .array(fc.constantFrom(...CHARACTERS), { maxLength: 60 })
-      .map((all) => all.join(""));
+      .map((characters) => characters.join(""));
     const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
-    const charactersOf = (text: string): string[] =>
+    const splitCharacters = (text: string): string[] =>
       [...segmenter.segment(text)].map(({ segment }) => segment);
     fc.assert(
       fc.property(text, fc.integer({ min: 1, max: 80 }), (text, length) => {
         const short = excerpt(text, length, "");
         expect(short.length).toBeLessThanOrEqual(length);
         expect(excerpt(text, length).length).toBeLessThanOrEqual(length);
-        expect(charactersOf(text).slice(0, charactersOf(short).length)).toEqual(
-          charactersOf(short),
+        expect(splitCharacters(text).slice(0, splitCharacters(short).length)).toEqual(
+          splitCharacters(short),
         );
       }),
       { numRuns: 500 },
@@ -61,19 +61,19 @@ describe("an excerpt", () => {
   });
 
   it("of a character without an end is cut between two code points, and costs what a copy costs", () => {
-    const piled = `z${"\u0301".repeat(2_000_000)}`;
-    expect(excerpt(piled, 200)).toHaveLength(200);
+    const combiningMarks = `z${"\u0301".repeat(2_000_000)}`;
+    expect(excerpt(combiningMarks, 200)).toHaveLength(200);
     const tags = `🏴${"\u{e0061}".repeat(500)}`;
     for (const length of [99, 100, 101, 102])
       expect(excerpt(tags, length).isWellFormed()).toBe(true);
-    const begun = process.threadCpuUsage();
-    for (let n = 0; n < 1_000; n++) excerpt(piled, 200);
-    expect(process.threadCpuUsage(begun).user / 1_000).toBeLessThan(1_000);
+    const cpuBefore = process.threadCpuUsage();
+    for (let n = 0; n < 1_000; n++) excerpt(combiningMarks, 200);
+    expect(process.threadCpuUsage(cpuBefore).user / 1_000).toBeLessThan(1_000);
   });
 
   it("a place inside of a character is moved to its start, one outside of the text to its edge", () => {
-    expect([-1, 0, 1, 2, 3, 4, 5, 9].map((at) => characterStart("a🇩🇪", at))).toEqual([
-      0, 0, 1, 1, 1, 1, 5, 5,
-    ]);
+    expect(
+      [-1, 0, 1, 2, 3, 4, 5, 9].map((index) => characterStart("a🇩🇪", index)),
+    ).toEqual([0, 0, 1, 1, 1, 1, 5, 5]);
   });
 });

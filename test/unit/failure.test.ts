@@ -1,3 +1,4 @@
+/** Tests which errors count as infrastructure failures, and which use up an event's attempts. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { Errors } from "moleculer";
 import {
@@ -18,14 +19,14 @@ import {
   isUnauthorized,
 } from "../../mixins/util/errors/failure.ts";
 
-const server = (code: number) =>
+const serverError = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });
 
 describe("a failure of MongoDB", () => {
   it.each([2, 9, 14, 22, 66, 121, 10_334, 11_000, 17_419, 40_324, 51_108])(
     "is the data's own with code %i",
     (code) => {
-      expect(isInfrastructureFailure(server(code))).toBe(false);
+      expect(isInfrastructureFailure(serverError(code))).toBe(false);
     },
   );
 
@@ -44,24 +45,24 @@ describe("a failure of MongoDB", () => {
     ["what nobody has heard of yet", 9_999],
     ["a check that nobody has heard of yet", 5_999_123],
   ])("passes, with the server, where it tells of %s", (_, code) => {
-    expect(isInfrastructureFailure(server(code))).toBe(true);
+    expect(isInfrastructureFailure(serverError(code))).toBe(true);
   });
 
   it("passes where nobody answers", () => {
     expect(isInfrastructureFailure(new MongoNetworkError("reset"))).toBe(true);
     expect(isInfrastructureFailure(new UnavailableError("iam is away"))).toBe(true);
     for (const code of ["EPIPE", "ECONNRESET"]) {
-      const ended = Object.assign(new Error(`write ${code}`), { code });
-      expect([isInfrastructureFailure(ended), affectsAllOperations(ended)]).toEqual([
-        true,
-        true,
-      ]);
+      const socketError = Object.assign(new Error(`write ${code}`), { code });
+      expect([
+        isInfrastructureFailure(socketError),
+        affectsAllOperations(socketError),
+      ]).toEqual([true, true]);
     }
     expect(isInfrastructureFailure(new TypeError("a bug"))).toBe(false);
   });
 
   it("of several writes at once passes as soon as one of them does", () => {
-    const bulk = (codes: readonly number[]) =>
+    const bulkError = (codes: readonly number[]) =>
       new MongoBulkWriteError(
         {
           message: "no",
@@ -70,8 +71,8 @@ describe("a failure of MongoDB", () => {
         },
         { getWriteConcernError: () => undefined } as never,
       );
-    expect(isInfrastructureFailure(bulk([11_000, 121]))).toBe(false);
-    expect(isInfrastructureFailure(bulk([11_000, 371]))).toBe(true);
+    expect(isInfrastructureFailure(bulkError([11_000, 121]))).toBe(false);
+    expect(isInfrastructureFailure(bulkError([11_000, 371]))).toBe(true);
   });
 
   it("of the driver passes where its client is closed, and is the work's where it was used wrongly", () => {
@@ -82,12 +83,14 @@ describe("a failure of MongoDB", () => {
   });
 
   it("to keep our own records passes whatever its code, but for what others do to them at the same time", async () => {
-    const failed = (code: number) =>
-      bookkeeping("The inbox", Promise.reject(server(code))).catch((error) => error);
-    expect(isInfrastructureFailure(await failed(121))).toBe(true);
-    expect(await failed(121)).toMatchObject({ message: "The inbox failed: code 121" });
-    expect(isInfrastructureFailure(await failed(11_000))).toBe(false);
-    expect(isInfrastructureFailure(await failed(112))).toBe(false);
+    const bookkeepingError = (code: number) =>
+      bookkeeping("The inbox", Promise.reject(serverError(code))).catch((error) => error);
+    expect(isInfrastructureFailure(await bookkeepingError(121))).toBe(true);
+    expect(await bookkeepingError(121)).toMatchObject({
+      message: "The inbox failed: code 121",
+    });
+    expect(isInfrastructureFailure(await bookkeepingError(11_000))).toBe(false);
+    expect(isInfrastructureFailure(await bookkeepingError(112))).toBe(false);
   });
 });
 
@@ -116,12 +119,12 @@ it.each([
 describe("a failure of a batch", () => {
   it("concerns all of it where the server tells of its state; any other answer may be about one of them", () => {
     for (const code of [10_107, 11_600, 14_031, 371, 13])
-      expect(affectsAllOperations(server(code))).toBe(true);
+      expect(affectsAllOperations(serverError(code))).toBe(true);
     expect(affectsAllOperations(new MongoNetworkError("reset"))).toBe(true);
     for (const error of [
-      server(1),
-      server(9_999),
-      server(11_000),
+      serverError(1),
+      serverError(9_999),
+      serverError(11_000),
       new UnavailableError("iam is away"),
     ])
       expect(affectsAllOperations(error)).toBe(false);
@@ -140,24 +143,24 @@ describe("a pause", () => {
         pause() {},
         resume: (count) => fetched.push(count),
       };
-      const probing = new OutageProber({
+      const prober = new OutageProber({
         subscription,
         retry: async () => false,
         moveToBack: async (probe) => moved.push(probe),
       });
-      probing.start();
-      await probing.begin(["first"]);
-      const running = probing.run();
+      prober.start();
+      await prober.begin(["first"]);
+      const running = prober.run();
       await jest.advanceTimersByTimeAsync(59_000);
       expect([moved, fetched]).toEqual([[], []]);
       await jest.advanceTimersByTimeAsync(21_000);
       expect([moved, fetched]).toEqual([["first"], [1]]);
-      probing.admit("second");
+      prober.admit("second");
       await jest.advanceTimersByTimeAsync(45_000);
       expect(moved).toEqual(["first"]);
       await jest.advanceTimersByTimeAsync(25_000);
       expect(moved).toEqual(["first", "second"]);
-      probing.stop();
+      prober.stop();
       await running;
     } finally {
       jest.useRealTimers();
@@ -173,9 +176,9 @@ describe("a handler's error", () => {
     new Errors.MoleculerServerError("no price"),
     new Errors.MoleculerRetryableError("no price yet"),
     new Errors.MoleculerClientError("no such article", 404),
-    server(121),
-    server(50),
-    server(5_999_123),
+    serverError(121),
+    serverError(50),
+    serverError(5_999_123),
   ])("counts as an attempt: %s", (error) => expect(countsAsAttempt(error)).toBe(true));
 
   it.each([
@@ -188,9 +191,9 @@ describe("a handler's error", () => {
     new Errors.QueueIsFullError(call),
     new Errors.BrokerDisconnectedError(),
     new MongoNetworkError("reset"),
-    server(112),
-    server(462),
+    serverError(112),
+    serverError(462),
     new MongoServerError({ code: 473, errorLabels: ["SystemOverloadedError"] }),
-    server(10_107),
+    serverError(10_107),
   ])("lets the event wait: %s", (error) => expect(countsAsAttempt(error)).toBe(false));
 });

@@ -1,4 +1,4 @@
-/** The parts of the fault suite other than its checker. */
+/** Tests the fault suite's scenario selection, mutants (injected bugs) and report. */
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +18,7 @@ import { ROOT } from "../../proof/world/root.ts";
 import { findTier, listTestFiles } from "../../scripts/testing/suites.ts";
 
 describe("the suite's own pieces", () => {
-  const some = [
+  const scenarios = [
     { row: 1, name: "a" },
     { row: 12, name: "b" },
     { row: 12, name: "c" },
@@ -26,7 +26,7 @@ describe("the suite's own pieces", () => {
 
   it("picks scenarios by row and by name, and tells wrong words", () => {
     const names = (words: string[]) => {
-      const selected = selectScenarios(some, words);
+      const selected = selectScenarios(scenarios, words);
       return "wrong" in selected ? selected : selected.map(({ name }) => name);
     };
     expect(names([])).toEqual(["a", "b", "c"]);
@@ -36,8 +36,8 @@ describe("the suite's own pieces", () => {
   });
 
   it("holds a shared machine to counts and memory, not to durations", () => {
-    const promises = ["s", "messages", "ms", "MB", ""].map((unit) => ({ unit }));
-    expect(withoutDurations(promises).map(({ unit }) => unit)).toEqual([
+    const limits = ["s", "messages", "ms", "MB", ""].map((unit) => ({ unit }));
+    expect(withoutDurations(limits).map(({ unit }) => unit)).toEqual([
       "messages",
       "MB",
       "",
@@ -58,14 +58,16 @@ describe("the suite's own pieces", () => {
   });
 
   it("refuses a mutant whose text is no longer there, or there twice", () => {
-    const made = (source: string, ...edits: [find: string, replace: string][]) =>
+    const applyEdits = (source: string, ...edits: [find: string, replace: string][]) =>
       mutatedFiles(
         { edits: edits.map(([find, replace]) => ({ file: "f", find, replace })) },
         () => source,
       ).get("f");
-    expect(made("abc", ["b", "$&x"], ["a", ""])).toBe("$&xc");
-    expect(() => made("abc", ["z", ""])).toThrow("f has the text to be changed 0 times");
-    expect(() => made("bb", ["b", ""])).toThrow("2 times");
+    expect(applyEdits("abc", ["b", "$&x"], ["a", ""])).toBe("$&xc");
+    expect(() => applyEdits("abc", ["z", ""])).toThrow(
+      "f has the text to be changed 0 times",
+    );
+    expect(() => applyEdits("bb", ["b", ""])).toThrow("2 times");
   });
 
   it.each(mutants)("the mutant $name still fits the code", (mutant) => {
@@ -124,12 +126,12 @@ describe("the kept results", () => {
     caughtBy: "1",
     how,
   });
-  const old: FaultReport = {
+  const savedReport: FaultReport = {
     ...readReport(),
     mutants: ["a", "b"].map((name) => ({ ...mutant(name, "old"), commit: "one" })),
   };
-  const keptAt = (commit: string, isWhole: boolean) =>
-    mergeRun(old, { mutants: [mutant("a", "new")] }, { commit, isWhole });
+  const mergeAtCommit = (commit: string, isWhole: boolean) =>
+    mergeRun(savedReport, { mutants: [mutant("a", "new")] }, { commit, isWhole });
 
   it("are what docs/contributors/faults.md shows: else run npm run faults -- --page", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/faults.md"), "utf8")).toBe(
@@ -137,38 +139,44 @@ describe("the kept results", () => {
     ));
 
   it("name the scenarios that have run on another commit than the rest", () => {
-    const results = old.results.map((one) => ({ ...one, commit: "one" }));
+    const results = savedReport.results.map((result) => ({ ...result, commit: "one" }));
     const [first] = results;
     const run = { commit: "two", isWhole: false };
-    expect(renderPage({ ...old, results })).toContain("- all scenarios: one\n");
+    expect(renderPage({ ...savedReport, results })).toContain("- all scenarios: one\n");
     expect(
-      renderPage(mergeRun({ ...old, results }, { results: [first] }, run)),
+      renderPage(mergeRun({ ...savedReport, results }, { results: [first] }, run)),
     ).toContain(`- ${first.name}: two\n- all other scenarios: one\n`);
   });
 
   it("name the release above the tables, and its commit only in the run log", () => {
-    const results = old.results.map((one) => ({ ...one, commit: "79d39ae5" }));
-    const [head, log] = renderPage({ ...old, results }).split("## Run log");
+    const results = savedReport.results.map((result) => ({
+      ...result,
+      commit: "79d39ae5",
+    }));
+    const [head, log] = renderPage({ ...savedReport, results }).split("## Run log");
     expect(head).toContain("passed | 1.4.0 |");
     expect(head).not.toContain("79d39ae5");
     expect(log).toContain("79d39ae5");
   });
 
   it("a whole run at another commit replaces its table, and no other", () => {
-    const report = keptAt("two", true);
+    const report = mergeAtCommit("two", true);
     expect(report).toEqual({
-      ...old,
+      ...savedReport,
       mutants: [{ ...mutant("a", "new"), commit: "two" }],
     });
     expect(renderPage(report)).toContain("| 1 of 1 were caught | two |");
   });
 
   it("a partial run replaces only its rows, which name their commit", () => {
-    expect(keptAt("two", false).mutants.map(({ commit }) => commit)).toEqual([
+    expect(mergeAtCommit("two", false).mutants.map(({ commit }) => commit)).toEqual([
       "two",
       "one",
     ]);
-    expect(keptAt("one", false).mutants.map(({ how }) => how)).toEqual(["new", "old"]);
+    expect(mergeAtCommit("one", false).mutants.map(({ how }) => how)).toEqual([
+      "new",
+      "old",
+    ]);
   });
 
   it("a measured limit is rounded like its value", () =>

@@ -1,4 +1,4 @@
-/** Runs and corrections: every day of a unit is charged once, and to the one whose day it is. */
+/** Tests that fee runs and corrections charge each day of a unit once, to the right payer. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { countDays } from "../../services/billing/house-fees/calendar.ts";
@@ -45,7 +45,7 @@ const holder = (
 const unit = (holders: Holder[], joint: Holder[] = []): UnitFacts[] => [
   { unitId: "u", name: "A1", share: null, listedShare: null, area: null, holders, joint },
 ];
-const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvoice => ({
+const toInvoice = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvoice => ({
   _id: days.from,
   unitId: "u",
   period: days,
@@ -54,25 +54,25 @@ const invoiceOf = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvo
   buyer: { name: name ?? "" },
   total: amount,
 });
-function wrongAmong(standing, units, amount = 100) {
-  const pricing = pricePeriod(plan(amount), "2027-03", units, standing);
-  return checkPayers(pricing, standing)
+function findWrongInvoices(invoices, units, amount = 100) {
+  const pricing = pricePeriod(plan(amount), "2027-03", units, invoices);
+  return checkPayers(pricing, invoices)
     .filter(({ isWrong }) => isWrong)
-    .map((one) => ({ ...one, recharges: listRecharges(pricing, one) }));
+    .map((check) => ({ ...check, recharges: listRecharges(pricing, check) }));
 }
-const sum = (all: readonly number[]): number => all.reduce((a, b) => a + b, 0);
-/** `2027-03-05 Ann`, for every day. */
-const daily = (invoices: readonly FeeInvoice[]): string[] =>
+const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
+/** Returns one string such as `2027-03-05 Ann` for every invoiced day. */
+const listChargedDays = (invoices: readonly FeeInvoice[]): string[] =>
   invoices
     .flatMap(({ period, buyer }) =>
       Array.from(
         { length: countDays(period) },
-        (_, at) => `${day(Number(period.from.slice(8)) + at)} ${buyer.name}`,
+        (_, index) => `${day(Number(period.from.slice(8)) + index)} ${buyer.name}`,
       ),
     )
     .toSorted();
 
-/** Who holds the unit in March, with days in between that are nobody's. */
+/** Random sequences of the unit's payers in March, including gaps without a payer. */
 const histories = fc
   .uniqueArray(
     fc.tuple(
@@ -85,9 +85,9 @@ const histories = fc
     },
   )
   .map((moves) => {
-    const all = [[1, "Ann"] as const, ...moves.toSorted(([a], [b]) => a - b)];
-    return all.flatMap(([first, name], at) =>
-      name ? holder(name, day(first), day((all[at + 1]?.[0] ?? 32) - 1)) : [],
+    const periods = [[1, "Ann"] as const, ...moves.toSorted(([a], [b]) => a - b)];
+    return periods.flatMap(([first, name], index) =>
+      name ? holder(name, day(first), day((periods[index + 1]?.[0] ?? 32) - 1)) : [],
     );
   });
 const amounts = fc.integer({ min: 1_000, max: 9_999_999 });
@@ -97,21 +97,22 @@ describe("a run", () => {
     const rounds = fc.array(fc.record({ known: fc.nat(63), kept: fc.nat(63) }), {
       maxLength: 4,
     });
-    const some = <T>(all: T[], bits: number): T[] =>
-      all.filter((_, at) => bits & (1 << at));
+    const pickByBits = <T>(items: T[], bits: number): T[] =>
+      items.filter((_, index) => bits & (1 << index));
     fc.assert(
       fc.property(histories, amounts, rounds, (holders, amount, earlier) => {
-        const run = (known: Holder[], standing: FeeInvoice[]) => [
-          ...standing,
+        const run = (knownHolders: Holder[], invoices: FeeInvoice[]) => [
+          ...invoices,
           ...computeCharges(
             plan(amount),
             "2027-03",
-            unit(known),
-            standing,
-          ).missingCharges.map(invoiceOf),
+            unit(knownHolders),
+            invoices,
+          ).missingCharges.map(toInvoice),
         ];
         const before = earlier.reduce<FeeInvoice[]>(
-          (standing, { known, kept }) => some(run(some(holders, known), standing), kept),
+          (invoices, { known, kept }) =>
+            pickByBits(run(pickByBits(holders, known), invoices), kept),
           [],
         );
         const after = run(holders, before);
@@ -123,7 +124,7 @@ describe("a run", () => {
         );
         expect(missing).toEqual([]);
         expect(after.toSorted((a, b) => a._id.localeCompare(b._id))).toEqual(
-          charges.map(invoiceOf),
+          charges.map(toInvoice),
         );
       }),
     );
@@ -131,43 +132,52 @@ describe("a run", () => {
 
   it("charges no day twice when the payers change, and its correction gives each day to its payer", () => {
     fc.assert(
-      fc.property(histories, histories, amounts, (thought, real, amount) => {
-        // Those who were charged are still known, from an earlier stay.
-        const units = unit(
-          real,
-          ["Ann", "Bob", "Cem"].map((name) => holder(name, null, "2020-01-01")),
-        );
-        const first = computeCharges(
-          plan(amount),
-          "2027-03",
-          unit(thought),
-        ).missingCharges.map(invoiceOf);
-        const { charges, missingCharges: missing } = computeCharges(
-          plan(amount),
-          "2027-03",
-          units,
-          first,
-        );
-        const standing = [...first, ...missing.map(invoiceOf)];
-        const days = daily(standing).map((one) => one.slice(0, 10));
-        expect(new Set(days).size).toBe(days.length);
-        const wrong = wrongAmong(standing, units, amount);
-        const corrected = [
-          ...standing.filter((one) => !wrong.some(({ invoice }) => invoice === one)),
-          ...wrong.flatMap(({ recharges }) => recharges.map(invoiceOf)),
-        ];
-        expect(daily(corrected)).toEqual(daily(charges.map(invoiceOf)));
-        expect(wrongAmong(corrected, units, amount)).toEqual([]);
-        if (daily(corrected).length === 31)
-          expect(sum(corrected.map(({ total }) => total))).toBe(amount);
-      }),
+      fc.property(
+        histories,
+        histories,
+        amounts,
+        (assumedHolders, actualHolders, amount) => {
+          // The people who were charged first remain known to the unit through an earlier stay.
+          const units = unit(
+            actualHolders,
+            ["Ann", "Bob", "Cem"].map((name) => holder(name, null, "2020-01-01")),
+          );
+          const first = computeCharges(
+            plan(amount),
+            "2027-03",
+            unit(assumedHolders),
+          ).missingCharges.map(toInvoice);
+          const { charges, missingCharges: missing } = computeCharges(
+            plan(amount),
+            "2027-03",
+            units,
+            first,
+          );
+          const invoices = [...first, ...missing.map(toInvoice)];
+          const days = listChargedDays(invoices).map((entry) => entry.slice(0, 10));
+          expect(new Set(days).size).toBe(days.length);
+          const wrongInvoices = findWrongInvoices(invoices, units, amount);
+          const corrected = [
+            ...invoices.filter(
+              (candidate) => !wrongInvoices.some(({ invoice }) => invoice === candidate),
+            ),
+            ...wrongInvoices.flatMap(({ recharges }) => recharges.map(toInvoice)),
+          ];
+          expect(listChargedDays(corrected)).toEqual(
+            listChargedDays(charges.map(toInvoice)),
+          );
+          expect(findWrongInvoices(corrected, units, amount)).toEqual([]);
+          if (listChargedDays(corrected).length === 31)
+            expect(sum(corrected.map(({ total }) => total))).toBe(amount);
+        },
+      ),
     );
   });
 });
 
 describe("an invoice is not wrong", () => {
-  const olgas = [
-    invoiceOf({
+  const olgasInvoices = [
+    toInvoice({
       unitId: "u",
       unitName: "A1",
       holder: holder("Olga Owner"),
@@ -175,23 +185,26 @@ describe("an invoice is not wrong", () => {
       amount: 100,
     }),
   ];
-  const joined = (name) => ({
+  const holderWithAccount = (name) => ({
     ...holder(""),
     payerId: "olga",
     name: null,
     knownAs: [name],
   });
-  const wrong = (units: UnitFacts[]) => wrongAmong(olgas, units).length;
+  const countWrongInvoices = (units: UnitFacts[]) =>
+    findWrongInvoices(olgasInvoices, units).length;
 
   it("because its payer has joined", () => {
-    expect(wrong(unit([joined("olga  owner")]))).toBe(0);
-    expect(wrong(unit([joined("Bea Buyer")]))).toBe(1);
+    expect(countWrongInvoices(unit([holderWithAccount("olga  owner")]))).toBe(0);
+    expect(countWrongInvoices(unit([holderWithAccount("Bea Buyer")]))).toBe(1);
   });
   it("because it went to the other joint owner", () => {
-    expect(wrong(unit([holder("Otto Owner")], [holder("Olga Owner")]))).toBe(0);
+    expect(countWrongInvoices(unit([holder("Otto Owner")], [holder("Olga Owner")]))).toBe(
+      0,
+    );
   });
   it("because its payer was deleted from the list, or its unit retired", () => {
-    expect([wrong(unit([])), wrong([])]).toEqual([0, 0]);
+    expect([countWrongInvoices(unit([])), countWrongInvoices([])]).toEqual([0, 0]);
   });
 });
 
@@ -199,7 +212,7 @@ describe("a sale", () => {
   const person = (
     name: string,
     hasLogin: boolean,
-    more: Partial<Occupant>,
+    overrides: Partial<Occupant>,
   ): Occupant => ({
     unitId: "u",
     userId: hasLogin ? name : null,
@@ -209,7 +222,7 @@ describe("a sale", () => {
     to: null,
     since: "2027-04-02T10:00:00Z",
     until: null,
-    ...more,
+    ...overrides,
   });
 
   it.each([

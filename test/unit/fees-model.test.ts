@@ -1,4 +1,4 @@
-/** House fees: what each unit owes for a period, to the day and to the last minor unit. */
+/** Tests how much house fee each unit owes for a period, exact to the day and the cent. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -22,7 +22,7 @@ import {
 import type { UnitFacts } from "../../services/billing/house-fees/unit-history.ts";
 
 const NOW = new Date("2026-12-18T10:00:00Z");
-const plan = (more: Partial<PlanDoc> = {}): PlanDoc => ({
+const plan = (overrides: Partial<PlanDoc> = {}): PlanDoc => ({
   ...newPlan(
     "plan",
     {
@@ -35,7 +35,7 @@ const plan = (more: Partial<PlanDoc> = {}): PlanDoc => ({
     "b",
     NOW,
   ),
-  ...more,
+  ...overrides,
 });
 const holder = (
   payerId: string,
@@ -51,7 +51,7 @@ const holder = (
 const occupant = (
   userId: string,
   since: string,
-  more: Partial<Occupant> = {},
+  overrides: Partial<Occupant> = {},
 ): Occupant => ({
   unitId: "u",
   userId,
@@ -61,22 +61,21 @@ const occupant = (
   to: null,
   since,
   until: null,
-  ...more,
+  ...overrides,
 });
-const unit = (holders: Holder[], more: Partial<UnitFacts> = {}): UnitFacts => ({
+const unit = (holders: Holder[], overrides: Partial<UnitFacts> = {}): UnitFacts => ({
   unitId: "u",
   name: "A1",
   share: null,
   listedShare: null,
   area: null,
   holders,
-  ...more,
+  ...overrides,
 });
-const amounts = (of: PlanDoc, period: string, units: UnitFacts[]) =>
-  computeCharges(of, period, units).charges.map(({ holder: { payerId }, amount }) => [
-    payerId,
-    amount,
-  ]);
+const computeAmounts = (chargePlan: PlanDoc, period: string, units: UnitFacts[]) =>
+  computeCharges(chargePlan, period, units).charges.map(
+    ({ holder: { payerId }, amount }) => [payerId, amount],
+  );
 
 describe("who moves within a month", () => {
   it.each([
@@ -88,7 +87,7 @@ describe("who moves within a month", () => {
     const span = periodToSpan("month", period);
     expect(span && countDays(span)).toBe(days);
     const next = `${last.slice(0, 8)}08`;
-    const charged = amounts(plan(), period, [
+    const charged = computeAmounts(plan(), period, [
       unit([holder("old", null, last), holder("new", next)]),
     ]);
     expect(charged).toEqual([
@@ -110,18 +109,21 @@ describe("who moves within a month", () => {
   });
 
   it("is known from who was verified when; the first owner has always been there, the next follows without a gap", () => {
-    const found = [
+    const occupants = [
       occupant("second", "2027-04-20T10:00:00Z"),
       occupant("first", "2027-01-05T10:00:00Z", { until: "2027-04-10T22:30:00Z" }),
       occupant("spouse", "2027-04-21T10:00:00Z"),
     ];
-    const owners = computeHolders(found, "owner", "Europe/Berlin");
+    const owners = computeHolders(occupants, "owner", "Europe/Berlin");
     expect(owners).toEqual([
       holder("first", null, "2027-04-11"),
       holder("second", "2027-04-12"),
     ]);
-    expect(computeHolders(found, "tenant", "Europe/Berlin")).toEqual([]);
-    const tenants = found.map((one) => ({ ...one, relation: "tenant" as const }));
+    expect(computeHolders(occupants, "tenant", "Europe/Berlin")).toEqual([]);
+    const tenants = occupants.map((person) => ({
+      ...person,
+      relation: "tenant" as const,
+    }));
     expect(computeHolders(tenants, "tenant", "Europe/Berlin")[1]).toEqual(
       holder("second", "2027-04-20"),
     );
@@ -131,7 +133,7 @@ describe("who moves within a month", () => {
     const tenants = [
       occupant("old", "2027-01-05T10:00:00Z", { from: "2026-06-01", to: "2027-03-31" }),
       occupant("new", "2027-01-06T10:00:00Z", { from: "2027-04-15" }),
-    ].map((one) => ({ ...one, relation: "tenant" as const }));
+    ].map((person) => ({ ...person, relation: "tenant" as const }));
     expect(computeHolders(tenants, "tenant", "Europe/Berlin")).toEqual([
       holder("old", "2026-06-01", "2027-03-31"),
       holder("new", "2027-04-15"),
@@ -144,14 +146,14 @@ describe("who moves within a month", () => {
       userId: null,
       name: "Olga Owner",
     };
-    const other = occupant("ann", "2027-02-05T10:00:00Z");
+    const withAccount = occupant("ann", "2027-02-05T10:00:00Z");
     const payers = (people: Occupant[]) =>
       computeHolders(people, "owner", "Europe/Berlin").map(({ payerId, name }) => [
         payerId,
         name,
       ]);
     expect(payers([listed])).toEqual([[null, "Olga Owner"]]);
-    expect(payers([listed, other])).toEqual([["ann", null]]);
+    expect(payers([listed, withAccount])).toEqual([["ann", null]]);
   });
 
   it("never shares a day with somebody else", () => {
@@ -178,8 +180,8 @@ describe("a charge plan", () => {
         cuts,
         fc.integer({ min: 100, max: 9_999_999 }),
         fc.integer({ min: 1, max: 27 }),
-        (at, amount, day) => {
-          const edges = [0, ...at.toSorted((a, b) => a - b), 10_000];
+        (cutPoints, amount, day) => {
+          const edges = [0, ...cutPoints.toSorted((a, b) => a - b), 10_000];
           const shares = edges.slice(1).map((edge, index) => edge - (edges[index] ?? 0));
           const days = String(day).padStart(2, "0");
           const movers = [
@@ -194,15 +196,17 @@ describe("a charge plan", () => {
             "2027-02",
             units,
           ).charges;
-          expect(charged.reduce((sum, one) => sum + one.amount, 0)).toBe(amount);
+          expect(charged.reduce((sum, charge) => sum + charge.amount, 0)).toBe(amount);
         },
       ),
     );
   });
 
   it("goes by the units' own parts where no shares were set, and needs one of each", () => {
-    const parts = (...all: (number | null)[]) =>
-      all.map((part, index) => unit(owners, { listedShare: part, unitId: `u${index}` }));
+    const parts = (...listedShares: (number | null)[]) =>
+      listedShares.map((part, index) =>
+        unit(owners, { listedShare: part, unitId: `u${index}` }),
+      );
     const charge = (units: ReturnType<typeof parts>) =>
       computeCharges(
         plan({ basis: "share", amount: 1_000 }),
@@ -228,7 +232,7 @@ describe("a charge plan", () => {
 
   it("charges by the square metre, and names the unit whose area is missing", () => {
     const area = plan({ basis: "area", amount: 250 });
-    expect(amounts(area, "2027-01", [unit(owners, { area: 7_250 })])).toEqual([
+    expect(computeAmounts(area, "2027-01", [unit(owners, { area: 7_250 })])).toEqual([
       ["p", 18_125],
     ]);
     expect(() => computeCharges(area, "2027-01", [unit(owners)])).toThrow(
@@ -237,11 +241,17 @@ describe("a charge plan", () => {
   });
 
   it("begins and ends with its own days", () => {
-    const life = plan({ from: "2027-01-22", to: "2027-03-05" });
-    expect(amounts(life, "2027-01", [unit(owners)])).toEqual([["p", 9_677]]);
-    expect(amounts(life, "2027-02", [unit(owners)])).toEqual([["p", 30_000]]);
-    expect(amounts(life, "2027-03", [unit(owners)])).toEqual([["p", 4_839]]);
-    expect(() => computeCharges(life, "2027-04", [unit(owners)])).toThrow(
+    const limitedPlan = plan({ from: "2027-01-22", to: "2027-03-05" });
+    expect(computeAmounts(limitedPlan, "2027-01", [unit(owners)])).toEqual([
+      ["p", 9_677],
+    ]);
+    expect(computeAmounts(limitedPlan, "2027-02", [unit(owners)])).toEqual([
+      ["p", 30_000],
+    ]);
+    expect(computeAmounts(limitedPlan, "2027-03", [unit(owners)])).toEqual([
+      ["p", 4_839],
+    ]);
+    expect(() => computeCharges(limitedPlan, "2027-04", [unit(owners)])).toThrow(
       expect.objectContaining({ code: "PLAN_NOT_DUE" }),
     );
   });
@@ -299,19 +309,19 @@ describe("a unit that changes", () => {
     enteredOn,
     at: `${enteredOn}T10:00:00.000Z`,
   });
-  const always = (first, ...changes) => ({ first, changes });
+  const valueHistory = (first, ...changes) => ({ first, changes });
   const flat = (name: string, history = {}) =>
     unit([holder(name)], {
       unitId: name,
       history: {
-        inUse: always(true),
-        listedShare: always(1),
-        share: always(null),
-        area: always(null),
+        inUse: valueHistory(true),
+        listedShare: valueHistory(1),
+        share: valueHistory(null),
+        area: valueHistory(null),
         ...history,
       },
     });
-  const shared = plan({ basis: "share", amount: 90_000 });
+  const sharePlan = plan({ basis: "share", amount: 90_000 });
   const invoice = (unitId: string) => ({
     _id: unitId,
     unitId,
@@ -323,54 +333,71 @@ describe("a unit that changes", () => {
     issuedAt: new Date("2027-04-01T06:00Z"),
   });
   const issued = ["a", "b", "c"].map(invoice);
-  const owed = (of, period, third, standing = []) =>
-    computeCharges(of, period, [flat("a"), flat("b"), third], standing).charges.map(
-      ({ amount }) => amount,
-    );
+  const computeOwedAmounts = (chargePlan, period, thirdUnit, activeInvoices = []) =>
+    computeCharges(
+      chargePlan,
+      period,
+      [flat("a"), flat("b"), thirdUnit],
+      activeInvoices,
+    ).charges.map(({ amount }) => amount);
 
   it("without a day leaves past and issued periods as they are", () => {
     const removed = {
-      ...flat("c", { inUse: always(true, change(false, "2027-04-20")) }),
+      ...flat("c", { inUse: valueHistory(true, change(false, "2027-04-20")) }),
       isRetired: true,
     };
-    expect(owed(shared, "2027-03", removed)).toEqual([30_000, 30_000, 30_000]);
-    expect(owed(shared, "2027-04", { ...removed, holders: [] }, issued)).toEqual([
+    expect(computeOwedAmounts(sharePlan, "2027-03", removed)).toEqual([
       30_000, 30_000, 30_000,
     ]);
-    expect(owed(shared, "2027-04", removed)).toEqual([45_000, 45_000]);
-    const grown = flat("c", { listedShare: always(1, change(4, "2027-04-20")) });
-    expect(owed(shared, "2027-04", grown, issued)).toEqual([30_000, 30_000, 30_000]);
-    expect(owed(shared, "2027-05", grown)).toEqual([15_000, 15_000, 60_000]);
+    expect(
+      computeOwedAmounts(sharePlan, "2027-04", { ...removed, holders: [] }, issued),
+    ).toEqual([30_000, 30_000, 30_000]);
+    expect(computeOwedAmounts(sharePlan, "2027-04", removed)).toEqual([45_000, 45_000]);
+    const grown = flat("c", { listedShare: valueHistory(1, change(4, "2027-04-20")) });
+    expect(computeOwedAmounts(sharePlan, "2027-04", grown, issued)).toEqual([
+      30_000, 30_000, 30_000,
+    ]);
+    expect(computeOwedAmounts(sharePlan, "2027-05", grown)).toEqual([
+      15_000, 15_000, 60_000,
+    ]);
   });
 
   it("owes nothing from before it was added, unless that is dated back", () => {
     const added = (from = null) =>
-      flat("c", { inUse: always(false, change(true, "2027-04-21", from)) });
-    expect(owed(plan(), "2027-03", added())).toEqual([30_000, 30_000]);
-    expect(owed(plan(), "2027-04", added())).toEqual([30_000, 30_000, 10_000]);
-    expect(owed(shared, "2027-04", added(), issued.slice(0, 2))).toEqual([
-      45_000, 45_000,
+      flat("c", { inUse: valueHistory(false, change(true, "2027-04-21", from)) });
+    expect(computeOwedAmounts(plan(), "2027-03", added())).toEqual([30_000, 30_000]);
+    expect(computeOwedAmounts(plan(), "2027-04", added())).toEqual([
+      30_000, 30_000, 10_000,
     ]);
-    expect(owed(shared, "2027-04", added("2027-04-16"))).toEqual([
+    expect(computeOwedAmounts(sharePlan, "2027-04", added(), issued.slice(0, 2))).toEqual(
+      [45_000, 45_000],
+    );
+    expect(computeOwedAmounts(sharePlan, "2027-04", added("2027-04-16"))).toEqual([
       37_500, 37_500, 15_000,
     ]);
   });
 
   it("owes nothing if it is added by mistake and removed again", () => {
-    const inUse = always(false, change(true, "2027-04-20"), change(false, "2027-04-21"));
-    expect(owed(plan(), "2027-04", flat("c", { inUse }), issued.slice(0, 2))).toEqual([
-      30_000, 30_000,
-    ]);
+    const inUse = valueHistory(
+      false,
+      change(true, "2027-04-20"),
+      change(false, "2027-04-21"),
+    );
+    expect(
+      computeOwedAmounts(plan(), "2027-04", flat("c", { inUse }), issued.slice(0, 2)),
+    ).toEqual([30_000, 30_000]);
   });
 
   it("keeps an invoice that an earlier release has issued for its past", () => {
-    const added = flat("c", { inUse: always(false, change(true, "2027-06-01")) });
-    for (const one of [plan(), shared])
-      expect(owed(one, "2027-04", added, issued)).toEqual([30_000, 30_000, 30_000]);
+    const added = flat("c", { inUse: valueHistory(false, change(true, "2027-06-01")) });
+    for (const chargePlan of [plan(), sharePlan])
+      expect(computeOwedAmounts(chargePlan, "2027-04", added, issued)).toEqual([
+        30_000, 30_000, 30_000,
+      ]);
   });
 
   it("has its first area from the beginning, and a later one from its day", () => {
-    const area = always(
+    const area = valueHistory(
       null,
       change(5_000, "2027-06-01"),
       change(10_000, "2027-06-02", "2027-04-16"),

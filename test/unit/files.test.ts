@@ -1,4 +1,4 @@
-/** Files that people attach: parts of them, links to them, and what is left of a camera's notes. */
+/** Tests attachments: file names, byte ranges, signed links and the removal of metadata. */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { newId } from "#backbone/basics";
@@ -18,8 +18,8 @@ it.each([
   ["page.html", "page.png"],
   ["tap.PNG", "tap.PNG"],
   [".exe", "file.png"],
-])("a PNG that is called %s is kept as %s", (asked, kept) => {
-  expect(withMatchingExtension(asked, "png")).toBe(kept);
+])("a PNG that is called %s is kept as %s", (uploadedName, storedName) => {
+  expect(withMatchingExtension(uploadedName, "png")).toBe(storedName);
 });
 
 describe("a range", () => {
@@ -34,7 +34,9 @@ describe("a range", () => {
     ["bytes=9-1", undefined],
     ["lines=1-2", undefined],
     ["bytes=-", undefined],
-  ])("%s of 100 bytes", (range, part) => expect(parseRange(range, 100)).toEqual(part));
+  ])("%s of 100 bytes", (range, expected) =>
+    expect(parseRange(range, 100)).toEqual(expected),
+  );
 
   it("outside of the file is refused", () => {
     expect(codeOf(() => parseRange("bytes=100-", 100))).toBe("RANGE_NOT_SATISFIABLE");
@@ -75,12 +77,16 @@ describe("a photo", () => {
       .toBuffer();
 
   it("keeps nothing of where it was taken, and stands upright", async () => {
-    const taken = await photo();
-    expect((await sharp(taken).metadata()).exif).toBeDefined();
-    const clean = await sharp(await removeMetadata(taken, "image/jpeg")).metadata();
-    expect([clean.exif, clean.width, clean.height]).toEqual([undefined, 600, 1_200]);
+    const original = await photo();
+    expect((await sharp(original).metadata()).exif).toBeDefined();
+    const cleaned = await sharp(await removeMetadata(original, "image/jpeg")).metadata();
+    expect([cleaned.exif, cleaned.width, cleaned.height]).toEqual([
+      undefined,
+      600,
+      1_200,
+    ]);
     const small = await sharp(
-      await resizePicture(taken, { width: 480, height: 480 }, "webp"),
+      await resizePicture(original, { width: 480, height: 480 }, "webp"),
     ).metadata();
     expect([small.exif, small.format, small.width, small.height]).toEqual([
       undefined,
@@ -91,7 +97,7 @@ describe("a photo", () => {
   });
 
   it("that has not arrived whole, or is larger than we unpack, keeps no place either", async () => {
-    const whole = await photo();
+    const completePhoto = await photo();
     const large = await sharp({
       create: { width: 12_000, height: 9_000, channels: 3, background: "blue" },
     })
@@ -99,11 +105,19 @@ describe("a photo", () => {
       .withMetadata({ orientation: 6 })
       .jpeg()
       .toBuffer();
-    for (const taken of [whole.subarray(0, whole.length - 200), large]) {
-      const clean = await removeMetadata(taken, "image/jpeg");
-      expect([taken.includes("Camera"), clean.includes("Camera")]).toEqual([true, false]);
-      const { orientation } = await sharp(clean, { limitInputPixels: false }).metadata();
-      expect([clean.length, orientation]).toEqual([taken.length, 6]);
+    for (const original of [
+      completePhoto.subarray(0, completePhoto.length - 200),
+      large,
+    ]) {
+      const cleaned = await removeMetadata(original, "image/jpeg");
+      expect([original.includes("Camera"), cleaned.includes("Camera")]).toEqual([
+        true,
+        false,
+      ]);
+      const { orientation } = await sharp(cleaned, {
+        limitInputPixels: false,
+      }).metadata();
+      expect([cleaned.length, orientation]).toEqual([original.length, 6]);
     }
     await expect(resizePicture(large, { width: 9, height: 9 }, "png")).rejects.toThrow(
       "at most 100 megapixels",
@@ -148,11 +162,14 @@ describe("what phones write into their files", () => {
       ["image/avif", avif],
     ] as const) {
       expect(picture.includes("Camera")).toBe(true);
-      const clean = await removeMetadata(picture, type);
-      expect([clean.includes("Camera"), clean.length]).toEqual([false, picture.length]);
+      const cleaned = await removeMetadata(picture, type);
+      expect([cleaned.includes("Camera"), cleaned.length]).toEqual([
+        false,
+        picture.length,
+      ]);
       const [before, after] = [
         await sharp(picture).metadata(),
-        await sharp(clean).metadata(),
+        await sharp(cleaned).metadata(),
       ];
       expect([after.width, after.height]).toEqual([before.width, before.height]);
       expect(after.exif?.subarray(14).some((byte) => byte !== 0)).toBe(false);
@@ -170,12 +187,12 @@ describe("what phones write into their files", () => {
   });
 
   it("goes from films: the place, and nothing else", async () => {
-    const film = Buffer.from(
+    const video = Buffer.from(
       "moov \u00a9xyz+52.5200+013.4050+034.500/ mdat +1.5 -2/",
       "latin1",
     );
-    const clean = await removeMetadata(film, "video/mp4");
-    expect(clean.toString("latin1")).toBe(
+    const cleaned = await removeMetadata(video, "video/mp4");
+    expect(cleaned.toString("latin1")).toBe(
       "moov \u00a9xyz+00.0000+000.0000+000.000/ mdat +1.5 -2/",
     );
   });

@@ -1,3 +1,4 @@
+/** Tests the management firm's branding settings and their use in e-mails. */
 import { randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";

@@ -1,4 +1,4 @@
-/** Envelopes as other teams write them. */
+/** Tests accepting event envelopes from external producers. */
 import { describe, expect, it } from "@jest/globals";
 import { decode, parseEnvelopeFields } from "#backbone/operations";
 import { defineContract, event } from "#shared/contract";
@@ -25,8 +25,8 @@ const envelope = {
   timestamp: "2026-03-01T12:00:00Z",
   payload: { buildingId },
 };
-const bytes = (fields: object = {}, before = "") =>
-  Buffer.from(before + JSON.stringify({ ...envelope, ...fields }));
+const encode = (fields: object = {}, prefix = "") =>
+  Buffer.from(prefix + JSON.stringify({ ...envelope, ...fields }));
 const read = (content: Buffer, meta = {}) => {
   const decoded = decode(
     content,
@@ -39,7 +39,7 @@ const read = (content: Buffer, meta = {}) => {
 
 describe("an envelope", () => {
   it("may have a byte order mark and a GUID without version bits, also as a dead letter", () => {
-    const content = bytes({}, "\ufeff");
+    const content = encode({}, "\ufeff");
     expect(read(content)).toMatchObject({ eventId: GUID.toLowerCase() });
     expect(parseEnvelopeFields(content).eventId).toBe(GUID.toLowerCase());
   });
@@ -51,8 +51,8 @@ describe("an envelope", () => {
     ["2026-03-01T06:30:00-0530", "2026-03-01T12:00:00.000Z"],
     ["2026-03-01T13:00+01:00[Europe/Berlin]", "2026-03-01T12:00:00.000Z"],
     ["2026-03-01", "2026-03-01T00:00:00.000Z"],
-  ])("with the timestamp %s is of %s", (timestamp, meant) => {
-    expect(read(bytes({ timestamp }))).toMatchObject({ timestamp: new Date(meant) });
+  ])("with the timestamp %s is of %s", (timestamp, expected) => {
+    expect(read(encode({ timestamp }))).toMatchObject({ timestamp: new Date(expected) });
   });
 
   it.each([
@@ -64,14 +64,14 @@ describe("an envelope", () => {
     "2026-03-01T25:00:00Z",
     1,
   ])("with the timestamp %p is refused", (timestamp) => {
-    expect(read(bytes({ timestamp }))).toBe("NO_ENVELOPE");
+    expect(read(encode({ timestamp }))).toBe("NO_ENVELOPE");
   });
 });
 
 describe("a type without a contract", () => {
   it("is accepted as it is where a wildcard matches it", () => {
     const parcel = { eventType: "parcel.created", version: "v7", payload: { any: 1 } };
-    expect(read(bytes(parcel), { producer: "parcels" })).toMatchObject(parcel);
+    expect(read(encode(parcel), { producer: "parcels" })).toMatchObject(parcel);
   });
 
   it.each([
@@ -84,11 +84,11 @@ describe("a type without a contract", () => {
     ],
     ["it can't be a routing key", `${"x".repeat(300)}.created`, {}],
   ])("is refused if %s", (_, eventType, meta) => {
-    expect(read(bytes({ eventType }), meta)).toBe("UNKNOWN_TYPE");
+    expect(read(encode({ eventType }), meta)).toBe("UNKNOWN_TYPE");
   });
 
   it("differs from an unknown version of a known type", () => {
-    expect(read(bytes({ version: "v7" }))).toBe("UNKNOWN_VERSION");
+    expect(read(encode({ version: "v7" }))).toBe("UNKNOWN_VERSION");
   });
 });
 
@@ -96,13 +96,13 @@ describe.each([
   ["payload", { payload: envelope.payload }],
   ["body", { body: envelope }],
 ])("editing the %s of a dead letter", (_, edit) => {
-  const from = (old: string) =>
-    decideEdit(bytes({ payload: { buildingId: old } }), edit, registry);
+  const editWithBuilding = (oldBuildingId: string) =>
+    decideEdit(encode({ payload: { buildingId: oldBuildingId } }), edit, registry);
 
   it.each(["rose-house", "", buildingId.toUpperCase()])(
     "corrects the building %p",
-    (old) => {
-      expect(from(old)).toMatchObject({
+    (oldBuildingId) => {
+      expect(editWithBuilding(oldBuildingId)).toMatchObject({
         tenant: { buildingId },
         eventId: GUID.toLowerCase(),
       });
@@ -110,6 +110,6 @@ describe.each([
   );
 
   it("does not move it from one building to another", () => {
-    expect(() => from(GUID)).toThrow("The building can't be edited");
+    expect(() => editWithBuilding(GUID)).toThrow("The building can't be edited");
   });
 });

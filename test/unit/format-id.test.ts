@@ -1,3 +1,4 @@
+/** Tests that formatId ignores JSON values that can't be ids. */
 import { expect, it } from "@jest/globals";
 import { formatId } from "../../mixins/util/values/ids.ts";
 

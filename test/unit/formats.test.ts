@@ -1,4 +1,4 @@
-/** The formats of our schemas: what is one form, what is refused, and with which words. */
+/** Tests how the schemas' string formats normalise input, and their error messages. */
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { newId } from "#backbone/basics";
@@ -13,16 +13,16 @@ import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
 
 const ID = "01932b6e-7c00-7abc-8def-00000000000a";
-const UPPER = ID.toUpperCase();
-const canonical = (format: string, sent: string): string =>
-  FORMATS[format]?.canonical?.(sent) ?? sent;
-const faultOf = (format: string, sent: string): string | undefined =>
-  FORMATS[format]?.fault(canonical(format, sent));
+const UPPERCASE_ID = ID.toUpperCase();
+const canonical = (format: string, input: string): string =>
+  FORMATS[format]?.canonical?.(input) ?? input;
+const findProblem = (format: string, input: string): string | undefined =>
+  FORMATS[format]?.fault(canonical(format, input));
 
 describe("one form", () => {
   it.each<[format: string, sent: string, kept: string]>([
-    ["uuid", UPPER, ID],
-    ["reference", `community:${UPPER}`, `community:${ID}`],
+    ["uuid", UPPERCASE_ID, ID],
+    ["reference", `community:${UPPERCASE_ID}`, `community:${ID}`],
     ["reference", "My-Request", "My-Request"],
     ["email", " Ann@Example.COM ", "ann@example.com"],
     ["email", "ann＠example．com", "ann@example.com"],
@@ -54,9 +54,12 @@ describe("one form", () => {
     ]),
     ["currency", "EUR", "EUR"],
     ["currency", "XOF", "XOF"],
-  ])("%s %j is kept as %j", (format, sent, kept) => {
-    expect([canonical(format, sent), faultOf(format, sent)]).toEqual([kept, undefined]);
-    expect(canonical(format, kept)).toBe(kept);
+  ])("%s %j is kept as %j", (format, input, expected) => {
+    expect([canonical(format, input), findProblem(format, input)]).toEqual([
+      expected,
+      undefined,
+    ]);
+    expect(canonical(format, expected)).toBe(expected);
   });
 });
 
@@ -107,7 +110,9 @@ describe("refused", () => {
     ["file-name", "..", /not of a folder/],
     ["file-name", "a\u202egnp.exe", /U\+202E/],
     ["query", "\u200b ", /blank/],
-  ])("%s %j", (format, sent, words) => expect(faultOf(format, sent)).toMatch(words));
+  ])("%s %j", (format, input, expectedMessage) =>
+    expect(findProblem(format, input)).toMatch(expectedMessage),
+  );
 });
 
 describe("a number to call", () => {
@@ -119,8 +124,8 @@ describe("a number to call", () => {
     ["+490309018200", "use +49309018200, without the zero"],
     ["+15551234", "numbering plan"],
     ["+999123456789", "numbering plan"],
-  ])("%s does not", async (phone, words) =>
-    expect(checkPhone(phone)).rejects.toThrow(words),
+  ])("%s does not", async (phone, expectedMessage) =>
+    expect(checkPhone(phone)).rejects.toThrow(expectedMessage),
   );
 });
 
@@ -142,42 +147,42 @@ describe("a door", () => {
     },
     { additionalProperties: false },
   );
-  const open = compileValidator(schema);
+  const validate = compileValidator(schema);
 
   it("puts the one form everywhere: fields, lists, what is nested, records, choices", () => {
-    const sent = {
-      id: UPPER,
-      ids: [ID, UPPER],
-      nested: { unitIds: [UPPER], note: UPPER },
-      maybe: UPPER,
-      byName: { [UPPER]: UPPER },
-      cause: UPPER,
+    const input = {
+      id: UPPERCASE_ID,
+      ids: [ID, UPPERCASE_ID],
+      nested: { unitIds: [UPPERCASE_ID], note: UPPERCASE_ID },
+      maybe: UPPERCASE_ID,
+      byName: { [UPPERCASE_ID]: UPPERCASE_ID },
+      cause: UPPERCASE_ID,
       name: "  Ka\u0308fig ",
     };
-    const before = structuredClone(sent);
-    expect(open(sent)).toEqual({
+    const before = structuredClone(input);
+    expect(validate(input)).toEqual({
       errors: [],
       value: {
         id: ID,
         ids: [ID, ID],
-        nested: { unitIds: [ID], note: UPPER },
+        nested: { unitIds: [ID], note: UPPERCASE_ID },
         maybe: ID,
-        byName: { [UPPER]: ID },
+        byName: { [UPPERCASE_ID]: ID },
         cause: ID,
         name: "Käfig",
       },
     });
-    expect(sent).toEqual(before);
+    expect(input).toEqual(before);
   });
 
   it("hands on what is in that form as it is, without a copy", () => {
-    const sent = {
+    const input = {
       id: ID,
       ids: [newId()],
       nested: { unitIds: [ID], note: "x" },
       maybe: null,
     };
-    expect(open(sent).value).toBe(sent);
+    expect(validate(input).value).toBe(input);
   });
 
   it.each<[object, { path: string; message: string }[]]>([
@@ -198,22 +203,22 @@ describe("a door", () => {
       ],
     ],
     [{ id: ID, "a/b": 1 }, [{ path: "/a/b", message: "is not a known field" }]],
-  ])("%j is told in a sentence", (sent, errors) =>
-    expect(open(sent).errors).toEqual(errors),
+  ])("%j is told in a sentence", (input, errors) =>
+    expect(validate(input).errors).toEqual(errors),
   );
 });
 
 it("an event's ids are read in one form: the eventId, those of the payload, the correlation", () => {
-  const payload = { userId: UPPER, version: 1 };
+  const payload = { userId: UPPERCASE_ID, version: 1 };
   const envelope = {
-    eventId: UPPER,
+    eventId: UPPERCASE_ID,
     version: "v1",
     eventType: "user.deleted",
     timestamp: new Date().toISOString(),
     payload,
   };
   const meta = readEventMeta({
-    properties: { correlationId: UPPER, headers: {} },
+    properties: { correlationId: UPPERCASE_ID, headers: {} },
   } as never);
   const decoded = decode(
     Buffer.from(JSON.stringify(envelope)),
@@ -232,15 +237,18 @@ describe("the contracts", () => {
     format?: string;
     errorMessage?: string;
   }
-  function* nodesOf(value: unknown, path: string): Generator<[path: string, node: Node]> {
+  function* walkStringSchemas(
+    value: unknown,
+    path: string,
+  ): Generator<[path: string, node: Node]> {
     if (typeof value !== "object" || value === null) return;
     if ((value as { type?: unknown }).type === "string") yield [path, value as Node];
     for (const [key, child] of Object.entries(value))
-      yield* nodesOf(child, `${path}/${key}`);
+      yield* walkStringSchemas(child, `${path}/${key}`);
   }
   const nodes = contracts.flatMap(({ service, actions }) =>
     Object.entries(actions).flatMap(([name, { params }]) => [
-      ...nodesOf(params, `${service}.${name}`),
+      ...walkStringSchemas(params, `${service}.${name}`),
     ]),
   );
 
@@ -268,8 +276,10 @@ describe("the contracts", () => {
   it("take no id in upper case as another one", () => {
     expect(
       nodes
-        .filter(([, { pattern }]) => pattern && new RegExp(pattern, "u").test(UPPER))
-        .filter(([, node]) => compileValidator(node)(UPPER).value !== ID)
+        .filter(
+          ([, { pattern }]) => pattern && new RegExp(pattern, "u").test(UPPERCASE_ID),
+        )
+        .filter(([, node]) => compileValidator(node)(UPPERCASE_ID).value !== ID)
         .map(([path]) => path),
     ).toEqual([]);
   });

@@ -1,3 +1,4 @@
+/** Tests the generated OpenAPI and AsyncAPI documents and the events page. */
 import { createRequire } from "node:module";
 import { describe, expect, it } from "@jest/globals";
 import { Validator } from "@seriousme/openapi-schema-validator";
@@ -13,7 +14,7 @@ import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.t
 import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import { things } from "../support/gateway-domain.ts";
 
-const isOpenApi = async (document: JsonObject) =>
+const validateOpenApi = async (document: JsonObject) =>
   (await new Validator().validate(structuredClone(document))) as {
     valid: boolean;
     errors?: unknown;
@@ -47,12 +48,12 @@ describe("the OpenAPI document", () => {
   const document = buildOpenApiDocument(contracts);
 
   it("is valid by the official schema of OpenAPI 3.1", async () => {
-    expect(await isOpenApi(document)).toMatchObject({ valid: true });
-    expect(await isOpenApi(buildOpenApiDocument([things]))).toMatchObject({
+    expect(await validateOpenApi(document)).toMatchObject({ valid: true });
+    expect(await validateOpenApi(buildOpenApiDocument([things]))).toMatchObject({
       valid: true,
     });
     expect(
-      await isOpenApi({ ...document, paths: { "/x": { get: { responses: 5 } } } }),
+      await validateOpenApi({ ...document, paths: { "/x": { get: { responses: 5 } } } }),
     ).toMatchObject({
       valid: false,
     });
@@ -68,10 +69,10 @@ describe("the OpenAPI document", () => {
         operationId: route.action,
         security: route.def.access === "public" ? [] : [{ bearer: [] }],
       });
-      const named = (
+      const parameters = (
         (operation?.parameters ?? []) as { name?: string; in?: string }[]
       ).filter(({ in: place }) => place !== undefined);
-      expect(named.map(({ name, in: place }) => `${place} ${name}`)).toEqual([
+      expect(parameters.map(({ name, in: place }) => `${place} ${name}`)).toEqual([
         ...route.inPath.map((name) => `path ${name}`),
         ...route.inQuery.map((name) => `query ${name}`),
         ...Object.values(route.headers).map((name) => `header ${name}`),
@@ -115,7 +116,7 @@ describe("the OpenAPI document", () => {
     ];
     return { route, operation: operation?.[route.method.toLowerCase()] as JsonObject };
   });
-  const contentOf = (part: unknown) =>
+  const getJsonContent = (part: unknown) =>
     (
       part as
         | { content?: Record<string, { schema: JsonObject; example?: unknown }> }
@@ -127,64 +128,75 @@ describe("the OpenAPI document", () => {
     expect(Object.keys(schemas)).toEqual(
       expect.arrayContaining(["Problem", "Ticket", "Booking", "Message"]),
     );
-    const nameless = operations.filter(({ route, operation }) => {
-      const answer = contentOf((operation.responses as JsonObject)[route.status])?.schema;
+    const unnamedResponses = operations.filter(({ route, operation }) => {
+      const responseSchema = getJsonContent(
+        (operation.responses as JsonObject)[route.status],
+      )?.schema;
       return (
-        answer !== undefined &&
-        ["id", "version"].every((name) => name in ((answer.properties ?? {}) as object))
+        responseSchema !== undefined &&
+        ["id", "version"].every(
+          (name) => name in ((responseSchema.properties ?? {}) as object),
+        )
       );
     });
-    expect(nameless.map(({ route }) => route.action)).toEqual([]);
+    expect(unnamedResponses.map(({ route }) => route.action)).toEqual([]);
   });
 
   it("refers to named schemas that are there, in lists and inside of one another", () => {
     const [list] = operations.filter(({ route }) => route.action === "tickets.list");
     expect(
-      contentOf((list?.operation.responses as JsonObject | undefined)?.[200])?.schema,
+      getJsonContent((list?.operation.responses as JsonObject | undefined)?.[200])
+        ?.schema,
     ).toMatchObject({
       properties: { items: { items: { $ref: "#/components/schemas/Ticket" } } },
     });
     const { schemas } = document.components as { schemas: JsonObject };
-    const named = [
+    const referencedNames = [
       ...JSON.stringify(document).matchAll(/"#\/components\/schemas\/([^"]+)"/g),
     ].map(([, name]) => name);
-    expect([...new Set(named)].filter((name) => !(String(name) in schemas))).toEqual([]);
+    expect(
+      [...new Set(referencedNames)].filter((name) => !(String(name) in schemas)),
+    ).toEqual([]);
   });
 
   it("refuses two schemas of one name", () => {
-    const again = {
+    const duplicateContract = {
       ...things,
       service: "others",
       actions: {},
       schemas: { Ticket: Type.Object({ id: Type.String() }) },
     };
-    expect(() => buildOpenApiDocument([...contracts, again])).toThrow(
+    expect(() => buildOpenApiDocument([...contracts, duplicateContract])).toThrow(
       "others and another contract both declare a schema Ticket",
     );
   });
 
   it("has an example for every request body, which the action takes", () => {
-    const bodies = operations.filter(({ operation }) => contentOf(operation.requestBody));
+    const bodies = operations.filter(({ operation }) =>
+      getJsonContent(operation.requestBody),
+    );
     expect(bodies.length).toBeGreaterThan(40);
-    const wrong = bodies.flatMap(({ route: { action, def, inBody }, operation }) => {
-      const required = ((def.params.required ?? []) as string[]).filter((name) =>
-        inBody.includes(name),
-      );
-      const faults = compileCheck({ ...def.params, required } as typeof def.params);
-      return faults(contentOf(operation.requestBody)?.example).map(
-        ({ path, message }) => `${action}${path} ${message}`,
-      );
-    });
-    expect(wrong).toEqual([]);
+    const invalidExamples = bodies.flatMap(
+      ({ route: { action, def, inBody }, operation }) => {
+        const required = ((def.params.required ?? []) as string[]).filter((name) =>
+          inBody.includes(name),
+        );
+        const validate = compileCheck({ ...def.params, required } as typeof def.params);
+        return validate(getJsonContent(operation.requestBody)?.example).map(
+          ({ path, message }) => `${action}${path} ${message}`,
+        );
+      },
+    );
+    expect(invalidExamples).toEqual([]);
   });
 
   it("has examples that make sense: one of several alternatives, and an address for an address", () => {
-    const exampleOf = (action: string): unknown => {
+    const getExample = (action: string): unknown => {
       const found = operations.find(({ route }) => route.action === action);
-      return contentOf(found?.operation.requestBody)?.example;
+      return getJsonContent(found?.operation.requestBody)?.example;
     };
-    expect(exampleOf("residency.claim")).toEqual({ code: "K7QM2-9XWPT" });
-    expect(exampleOf("residency.createBuilding")).toEqual({
+    expect(getExample("residency.claim")).toEqual({ code: "K7QM2-9XWPT" });
+    expect(getExample("residency.createBuilding")).toEqual({
       name: "Lime House",
       address: "1 Lime Street, Berlin",
       timeZone: "Europe/Berlin",
@@ -192,23 +204,25 @@ describe("the OpenAPI document", () => {
   });
 
   it("offers If-Match where a resource is changed, and nowhere else", () => {
-    const offers = operations
+    const actionsWithIfMatch = operations
       .filter(({ operation }) =>
         JSON.stringify(operation.parameters).includes("/IfMatch"),
       )
       .map(({ route }) => route.action);
-    expect(offers).toEqual(
+    expect(actionsWithIfMatch).toEqual(
       expect.arrayContaining(["tickets.update", "tickets.assign", "booking.cancel"]),
     );
-    expect(offers).not.toEqual(expect.arrayContaining(["tickets.create"]));
+    expect(actionsWithIfMatch).not.toEqual(expect.arrayContaining(["tickets.create"]));
     expect(
-      offers.filter((action) => /login|register|create|readAll|import/i.test(action)),
+      actionsWithIfMatch.filter((action) =>
+        /login|register|create|readAll|import/i.test(action),
+      ),
     ).toEqual([]);
   });
 });
 
 describe("the AsyncAPI document", () => {
-  // The official schema, compiled as any other.
+  // The official AsyncAPI schema, compiled like any other JSON schema.
   const schema = createRequire(import.meta.url)(
     "@asyncapi/specs/schemas/3.0.0-without-$id.json",
   ) as object;
@@ -264,10 +278,10 @@ describe("the AsyncAPI document", () => {
     expect(schemas.AiModerationResultV2Payload?.properties).toMatchObject({
       subject: { $ref: "#/components/schemas/AiModerationResultV2PayloadSubject" },
     });
-    const withNameless = Object.entries(schemas).filter(([, { properties }]) =>
+    const withInlineObjects = Object.entries(schemas).filter(([, { properties }]) =>
       JSON.stringify(properties).includes('"properties":'),
     );
-    expect(withNameless).toEqual([]);
+    expect(withInlineObjects).toEqual([]);
   });
 
   it("every reference leads somewhere", () => {
@@ -322,10 +336,11 @@ it("OpenAPI says that a list in a query is separated by commas", () => {
       { get: { parameters: { name?: string; explode?: boolean }[] } }
     >;
   };
-  const explodeOf = (path: string, name: string) =>
-    paths[`${API_PREFIX}${path}`]?.get.parameters.find((one) => one.name === name)
-      ?.explode;
-  expect(explodeOf("/tickets", "status")).toBe(false);
-  expect(explodeOf("/invoices", "status")).toBe(false);
-  expect(explodeOf("/tickets", "limit")).toBeUndefined();
+  const getExplode = (path: string, name: string) =>
+    paths[`${API_PREFIX}${path}`]?.get.parameters.find(
+      (parameter) => parameter.name === name,
+    )?.explode;
+  expect(getExplode("/tickets", "status")).toBe(false);
+  expect(getExplode("/invoices", "status")).toBe(false);
+  expect(getExplode("/tickets", "limit")).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** An orderly stop of an HTTP server: who is answered, and who is cut. */
+/** Tests which requests the HTTP server still answers during a graceful shutdown. */
 import { once } from "node:events";
 import { createServer, type Server, type ServerResponse } from "node:http";
 import { type AddressInfo, connect, type Socket } from "node:net";
@@ -9,31 +9,32 @@ import { drain, InFlight } from "../../services/gateway/drain.ts";
 
 const REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 const LONG_MS = 10_000;
-const undo: (() => unknown)[] = [];
+const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
-  for (const one of undo.splice(0)) await one();
+  for (const cleanup of cleanups.splice(0)) await cleanup();
 });
 
 async function serve(
-  answer: (res: ServerResponse) => void,
+  respond: (res: ServerResponse) => void,
 ): Promise<{ server: Server; inFlight: InFlight; port: number }> {
   const inFlight = new InFlight();
   const server = createServer((_, res) => {
     inFlight.add(res);
-    answer(res);
+    respond(res);
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  undo.push(() => server.closeAllConnections());
+  cleanups.push(() => server.closeAllConnections());
   return { server, inFlight, port: (server.address() as AddressInfo).port };
 }
 
-const soon = (res: ServerResponse): void => void setTimeout(() => res.end("done"), 20);
+const respondSoon = (res: ServerResponse): void =>
+  void setTimeout(() => res.end("done"), 20);
 
-async function visitor(
+async function connectClient(
   port: number,
 ): Promise<{ socket: Socket; heard: Promise<string> }> {
   const socket = connect(port, "127.0.0.1");
-  undo.push(() => socket.destroy());
+  cleanups.push(() => socket.destroy());
   await once(socket, "connect");
   let text = "";
   socket.on("data", (chunk) => {
@@ -48,8 +49,11 @@ async function visitor(
   };
 }
 
-/** Requests from another thread, each on a connection of its own, once it is told to. Answers their statuses or errors. */
-const CLIENTS = `
+/**
+ * A worker script. When it gets a message, it sends `count` requests on separate connections, and posts back their
+ * status codes or errors.
+ */
+const CLIENTS_SCRIPT = `
   const { parentPort, workerData: { port, count, sent } } = require("node:worker_threads");
   const { request } = require("node:http");
   const one = () => new Promise((resolve) => {
@@ -63,11 +67,11 @@ const CLIENTS = `
 
 describe("drain", () => {
   it("answers all who connected while the event loop was busy, and nobody who comes later", async () => {
-    const { server, inFlight, port } = await serve(soon);
+    const { server, inFlight, port } = await serve(respondSoon);
     const sent = new Int32Array(new SharedArrayBuffer(4));
     const workerData = { port, count: 50, sent };
-    const clients = new Worker(CLIENTS, { eval: true, workerData });
-    undo.push(() => clients.terminate());
+    const clients = new Worker(CLIENTS_SCRIPT, { eval: true, workerData });
+    cleanups.push(() => clients.terminate());
     await once(clients, "message");
     const answers = once(clients, "message");
     clients.postMessage("go");
@@ -77,12 +81,12 @@ describe("drain", () => {
     await drain(server, inFlight, { noticeMs: 0, deadlineMs: LONG_MS });
     const [statuses] = await answers;
     expect(statuses).toEqual(Array(50).fill(200));
-    await expect(visitor(port)).rejects.toThrow("ECONNREFUSED");
+    await expect(connectClient(port)).rejects.toThrow("ECONNREFUSED");
   });
 
   it("answers who has connected and asks a moment later", async () => {
-    const { server, inFlight, port } = await serve(soon);
-    const { socket, heard } = await visitor(port);
+    const { server, inFlight, port } = await serve(respondSoon);
+    const { socket, heard } = await connectClient(port);
     const drained = drain(server, inFlight, { noticeMs: 0, deadlineMs: LONG_MS });
     await delay(100);
     socket.write(REQUEST);
@@ -91,17 +95,17 @@ describe("drain", () => {
   });
 
   it("does not wait for who says nothing", async () => {
-    const { server, inFlight, port } = await serve(soon);
-    const { heard } = await visitor(port);
-    const since = performance.now();
+    const { server, inFlight, port } = await serve(respondSoon);
+    const { heard } = await connectClient(port);
+    const startedAt = performance.now();
     await drain(server, inFlight, { noticeMs: 0, deadlineMs: LONG_MS });
-    expect(performance.now() - since).toBeLessThan(LONG_MS / 2);
+    expect(performance.now() - startedAt).toBeLessThan(LONG_MS / 2);
     expect(await heard).toBe("");
   });
 
   it("cuts what is not answered by its deadline, tells how many, and may be called again", async () => {
     const { server, inFlight, port } = await serve(() => {});
-    const { socket, heard } = await visitor(port);
+    const { socket, heard } = await connectClient(port);
     socket.write(REQUEST);
     await once(server, "request");
     expect(await drain(server, inFlight, { noticeMs: 0, deadlineMs: 100 })).toBe(1);

@@ -1,4 +1,4 @@
-/** Routes, parameters and JSON bodies. */
+/** Tests how the gateway builds routes and reads parameters, forms and JSON bodies. */
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -86,8 +86,8 @@ describe("routes", () => {
         buildRoutes([contract({ a: { method: "POST", path: "/x", query: ["nope"] } })]),
       "nope",
     ],
-  ])("refuse %s", (_, make, message) => {
-    expect(make).toThrow(message);
+  ])("refuse %s", (_, buildRoutes, message) => {
+    expect(buildRoutes).toThrow(message);
   });
 
   it("fixed words go before parameters, longer fixed parts before bare ones", () => {
@@ -193,14 +193,14 @@ describe("the input of a request", () => {
   });
 
   it("never lets a key through that the route does not name (any query, any body)", () => {
-    const known = ["id", "flag", "size", "name"];
+    const allowedKeys = ["id", "flag", "size", "name"];
     fc.assert(
       fc.property(
         fc.webQueryParameters(),
         fc.dictionary(fc.string(), fc.jsonValue()),
         (search, body) => {
           try {
-            expect(known).toEqual(
+            expect(allowedKeys).toEqual(
               expect.arrayContaining(Object.keys(read(search, body))),
             );
           } catch (error) {
@@ -227,12 +227,12 @@ describe("the input of a request", () => {
   });
 });
 
-/** Every key at every level. */
-function keysOf(value: unknown): string[] {
+/** Returns the keys at every nesting level. */
+function listKeys(value: unknown): string[] {
   const keys: string[] = [];
-  JSON.stringify(value, (key, one) => {
+  JSON.stringify(value, (key, child) => {
     keys.push(key);
-    return one;
+    return child;
   });
   return keys;
 }
@@ -254,8 +254,8 @@ it.each([
   ["50% off.png", "50% off.png"],
   ["50%FF.png", "50%FF.png"],
   ["C:\\\\fakepath\\\\a.png", "a.png"],
-])("a file of a form that is called %s has the name %s", async (sent, name) => {
-  const part = `Content-Disposition: form-data; name="file"; filename="${sent}"`;
+])("a file of a form that is called %s has the name %s", async (fileName, name) => {
+  const part = `Content-Disposition: form-data; name="file"; filename="${fileName}"`;
   const body = Readable.from([Buffer.from(`--b\r\n${part}\r\n\r\nx\r\n--b--\r\n`)]);
   const headers = { "content-type": "multipart/form-data; boundary=b" };
   const form = await readForm(Object.assign(body, { headers }) as never, 100);
@@ -268,7 +268,7 @@ describe("the guard of JSON bodies", () => {
       !/^\$|\.|\0/.test(key) && !["__proto__", "constructor", "prototype"].includes(key);
     const harmless = fc
       .jsonValue({ maxDepth: 10 })
-      .filter((value) => keysOf(value).every(isHarmless));
+      .filter((value) => listKeys(value).every(isHarmless));
     fc.assert(
       fc.property(harmless, (value) => expect(() => assertSafeJson(value)).not.toThrow()),
     );

@@ -1,4 +1,4 @@
-/** The kit's validator, error regenerator and paging, which the gateway and every service stand on. */
+/** Tests the validator, the transfer of errors between nodes, and pagination, which all services share. */
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { Errors, ServiceBroker } from "moleculer";
 import {
@@ -18,7 +18,7 @@ import { ConflictError } from "../../mixins/util/errors/errors.ts";
 const broker = new ServiceBroker({ logger: false, validator: new TypeBoxValidator() });
 broker.createService({
   name: "probe",
-  // A mixin's actions are copied deeply by Moleculer, which loses TypeBox's hidden marks.
+  // Declared in a mixin on purpose: Moleculer deep-copies a mixin's actions, which drops TypeBox's hidden markers.
   mixins: [
     {
       actions: {
@@ -42,7 +42,7 @@ broker.createService({
 beforeAll(() => broker.start());
 afterAll(() => broker.stop());
 
-const fault = (action: string, params: object): Promise<AppError> =>
+const catchCallError = (action: string, params: object): Promise<AppError> =>
   broker.call(action, params).then(
     () => Promise.reject(new Error("It passed.")),
     (error) => error,
@@ -85,7 +85,7 @@ describe("the validator", () => {
       [{ path: "/eventId", message: "The 'eventId' field is required." }],
     ],
   ])("%s %j: every fault is named, once", async (action, params, errors) => {
-    const error = await fault(action, params);
+    const error = await catchCallError(action, params);
     expect(error).toBeInstanceOf(InvalidInputError);
     expect(error.data.errors).toEqual(errors);
   });
@@ -94,16 +94,18 @@ describe("the validator", () => {
 describe("an error on its way to another node", () => {
   const regenerator = new AppErrorRegenerator();
   regenerator.init(broker);
-  const travel = (error: Error): Error =>
+  const sendToOtherNode = (error: Error): Error =>
     regenerator.restore(
       JSON.parse(JSON.stringify(regenerator.extractPlainError(error))) as never,
       { sender: "far" },
     );
 
   it("keeps status, code, data and name", () => {
-    const arrived = travel(new ConflictError("Not now.", { legal: ["open"] }));
-    expect(isAppError(arrived)).toBe(true);
-    expect(arrived).toMatchObject({
+    const receivedError = sendToOtherNode(
+      new ConflictError("Not now.", { legal: ["open"] }),
+    );
+    expect(isAppError(receivedError)).toBe(true);
+    expect(receivedError).toMatchObject({
       status: 409,
       code: "CONFLICT",
       name: "ConflictError",
@@ -113,32 +115,32 @@ describe("an error on its way to another node", () => {
   });
 
   it("of the database arrives as unavailable", () => {
-    const arrived = travel(
+    const receivedError = sendToOtherNode(
       new MongoServerSelectionError("connect 10.0.0.7", {} as never),
     );
-    expect(arrived).toMatchObject({
+    expect(receivedError).toMatchObject({
       status: 503,
       code: "UNAVAILABLE",
       message: "The database is currently unavailable.",
     });
-    expect(isInfrastructureFailure(arrived)).toBe(true);
+    expect(isInfrastructureFailure(receivedError)).toBe(true);
   });
 
   it("of Moleculer stays what it is, any other stays unknown", () => {
-    expect(travel(new Errors.ServiceNotFoundError({ action: "a.b" }))).toBeInstanceOf(
-      Errors.ServiceNotFoundError,
-    );
-    expect(isAppError(travel(new TypeError("x")))).toBe(false);
+    expect(
+      sendToOtherNode(new Errors.ServiceNotFoundError({ action: "a.b" })),
+    ).toBeInstanceOf(Errors.ServiceNotFoundError);
+    expect(isAppError(sendToOtherNode(new TypeError("x")))).toBe(false);
   });
 });
 
 describe("a failure", () => {
   it("of the connection to MongoDB passes by, also where the driver throws Node's own error (seen in a chaos run)", () => {
-    const ended = Object.assign(
+    const socketError = Object.assign(
       new Error("This socket has been ended by the other party"),
       { code: "EPIPE" },
     );
-    expect(isInfrastructureFailure(ended)).toBe(true);
+    expect(isInfrastructureFailure(socketError)).toBe(true);
     expect(
       isInfrastructureFailure(
         Object.assign(new Error("No such file"), { code: "ENOENT" }),
@@ -149,11 +151,14 @@ describe("a failure", () => {
   it("to reach MongoDB passes by in a bulk as well, whose error hides it (seen in a chaos run); a refusal stays one", () => {
     const bulk = (error: object) =>
       new MongoBulkWriteError(error as never, { insertedCount: 0 } as never);
-    const ended = Object.assign(
+    const socketError = Object.assign(
       new Error("This socket has been ended by the other party"),
       { code: "EPIPE" },
     );
-    for (const cause of [new MongoServerSelectionError("timed out", {} as never), ended])
+    for (const cause of [
+      new MongoServerSelectionError("timed out", {} as never),
+      socketError,
+    ])
       expect(isInfrastructureFailure(bulk(cause))).toBe(true);
     expect(
       isInfrastructureFailure(bulk({ message: "E11000", code: 11000, writeErrors: [] })),
@@ -187,7 +192,7 @@ describe("paging", () => {
     const id = newId();
     expect(decodeCursor(encodeCursor(id))).toBe(id);
     expect(decodeCursor(encodeCursor("7|x"), /^\d\|x$/)).toBe("7|x");
-    const foreign = [
+    const invalidCursors = [
       "!",
       "a b",
       "===",
@@ -198,10 +203,12 @@ describe("paging", () => {
       encodeCursor(`${id} `),
       `${encodeCursor(id)}=`,
     ];
-    for (const cursor of foreign)
+    for (const cursor of invalidCursors)
       expect(() => decodeCursor(cursor)).toThrow(InvalidInputError);
     expect(decodeCursor(encodeCursor(id, ".posts"), undefined, ".posts")).toBe(id);
-    for (const other of [encodeCursor(id), encodeCursor(id, ".units")])
-      expect(() => decodeCursor(other, undefined, ".posts")).toThrow(InvalidInputError);
+    for (const otherCursor of [encodeCursor(id), encodeCursor(id, ".units")])
+      expect(() => decodeCursor(otherCursor, undefined, ".posts")).toThrow(
+        InvalidInputError,
+      );
   });
 });

@@ -1,4 +1,4 @@
-/** Errors and headers of responses. */
+/** Tests the gateway's error responses and its parsing of request headers. */
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError } from "mongodb";
 import { InvalidInputError, NotFoundError, RateLimitedError } from "#backbone/basics";
@@ -97,8 +97,10 @@ describe("headers", () => {
     ["unknown", "unknown"],
   ])(
     "no new port and no other address of one home makes a new client: %s is %s",
-    (told, address) => {
-      expect(getClientIp("10.0.0.1", { "x-forwarded-for": told }, true)).toBe(address);
+    (forwardedFor, address) => {
+      expect(getClientIp("10.0.0.1", { "x-forwarded-for": forwardedFor }, true)).toBe(
+        address,
+      );
     },
   );
 
@@ -108,7 +110,7 @@ describe("headers", () => {
       "Bearer <access token>",
     );
     expect(parseIfMatch({ "if-match": '"12"' })).toBe(12);
-    // As proxies give it on that compress answers.
+    // Proxies that compress responses rewrite the ETag into these forms.
     for (const tag of ['W/"12"', '"12-gzip"', 'W/"12--br"'])
       expect(parseIfMatch({ "if-match": tag })).toBe(12);
     for (const tag of ["12", '"12", "13"', '"a"'])

@@ -1,3 +1,4 @@
+/** Tests that responses are reduced to the fields that their schema declares. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
 import { compileProjection } from "#shared/domain/projection";
@@ -36,23 +37,27 @@ describe("a projection", () => {
   });
 
   it("takes the choice that fits, else the one that knows most of the fields", () => {
-    const either = compileProjection(
+    const projectUnion = compileProjection(
       Type.Union([
         Type.Object({ kind: Type.Literal("a"), a: Type.Integer() }),
         Type.Object({ kind: Type.Literal("b"), b: Type.Integer(), c: Type.Integer() }),
       ]),
     );
-    expect(either({ kind: "b", a: 1, b: 2, c: 3 })).toEqual({ kind: "b", b: 2, c: 3 });
-    expect(either({ kind: "b", b: "wrong", c: 3, secret: 1 })).toEqual({
+    expect(projectUnion({ kind: "b", a: 1, b: 2, c: 3 })).toEqual({
+      kind: "b",
+      b: 2,
+      c: 3,
+    });
+    expect(projectUnion({ kind: "b", b: "wrong", c: 3, secret: 1 })).toEqual({
       kind: "b",
       b: "wrong",
       c: 3,
     });
-    expect(either(null)).toBeNull();
+    expect(projectUnion(null)).toBeNull();
   });
 
   it("keeps open parts as they are: records, unknown values, dates", () => {
-    const open = compileProjection(
+    const projectOpenFields = compileProjection(
       Type.Object({
         detail: Type.Record(Type.String(), Type.Unknown()),
         any: Type.Unknown(),
@@ -60,7 +65,7 @@ describe("a projection", () => {
       }),
     );
     const at = new Date();
-    expect(open({ detail: { a: { b: 1 } }, any: [{ c: 1 }], at })).toEqual({
+    expect(projectOpenFields({ detail: { a: { b: 1 } }, any: [{ c: 1 }], at })).toEqual({
       detail: { a: { b: 1 } },
       any: [{ c: 1 }],
       at,

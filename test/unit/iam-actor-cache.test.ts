@@ -1,3 +1,4 @@
+/** Tests the one-second cache of authenticated users and their rights. */
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { ActorCache } from "../../services/iam/sessions/actor-cache.ts";
@@ -8,17 +9,17 @@ let now = 0;
 beforeEach(() => void mock.method(performance, "now", () => now));
 afterEach(() => mock.restoreAll());
 
-async function loadedDuring(happen) {
+async function loadWithInterference(interfere) {
   const cache = new ActorCache();
   const loading = cache.load("token", date, async () => ann);
-  happen(cache);
+  interfere(cache);
   expect(await loading).toBe(ann);
   return cache;
 }
 
 describe("the cache of callers", () => {
   it("keeps rights for a second from the start of their read", async () => {
-    const cache = await loadedDuring(() => {
+    const cache = await loadWithInterference(() => {
       now += 999;
     });
     expect(cache.get("token", date)).toBe(ann);
@@ -27,7 +28,7 @@ describe("the cache of callers", () => {
   });
 
   it("ends with a clock that jumps ahead, and gains nothing from one that jumps back", async () => {
-    const cache = await loadedDuring(() => {});
+    const cache = await loadWithInterference(() => {});
     const get = (ms) => cache.get("token", new Date(+date + ms));
     expect([get(999), get(1_000)]).toEqual([ann, undefined]);
     now += 1_000;
@@ -35,7 +36,9 @@ describe("the cache of callers", () => {
   });
 
   it.each(["drop", "clear"])("keeps no read that a %s has overtaken", async (change) => {
-    const cache = await loadedDuring((one) => one[change]("ann"));
+    const cache = await loadWithInterference((loadingCache) =>
+      loadingCache[change]("ann"),
+    );
     expect(cache.get("token", date)).toBeUndefined();
     await cache.load("token", date, async () => ann);
     expect(cache.get("token", date)).toBe(ann);

@@ -1,4 +1,4 @@
-/** Sessions, roles, and what iam knows of residencies. */
+/** Tests refresh tokens, role grants, and iam's copy of the residencies. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
@@ -63,7 +63,7 @@ describe("roles", () => {
 });
 
 describe("what is known of residencies", () => {
-  const news = (residencyId: string, version: number): ResidencyCopy => ({
+  const residencyCopy = (residencyId: string, version: number): ResidencyCopy => ({
     residencyId,
     version,
     verified: version % 2 === 0,
@@ -74,12 +74,15 @@ describe("what is known of residencies", () => {
 
   it("ends up the same in whatever order, and however often, its events arrive", () => {
     const events = ["a", "b", "c"].flatMap((id) =>
-      [1, 2, 3].map((version) => news(id, version)),
+      [1, 2, 3].map((version) => residencyCopy(id, version)),
     );
-    const apply = (all: readonly ResidencyCopy[]) =>
-      all.reduce<ResidencyCopy[]>((known, one) => withResidency(known, one) ?? known, []);
-    const byId = (known: ResidencyCopy[]) =>
-      Object.fromEntries(known.map((one) => [one.residencyId, one.version]));
+    const apply = (updates: readonly ResidencyCopy[]) =>
+      updates.reduce<ResidencyCopy[]>(
+        (copies, copy) => withResidency(copies, copy) ?? copies,
+        [],
+      );
+    const byId = (copies: ResidencyCopy[]) =>
+      Object.fromEntries(copies.map((copy) => [copy.residencyId, copy.version]));
     fc.assert(
       fc.property(
         fc.shuffledSubarray([...events, ...events], { minLength: 18, maxLength: 18 }),
@@ -89,8 +92,8 @@ describe("what is known of residencies", () => {
   });
 
   it("only what is verified makes a member", () => {
-    expect(listMemberships({ residencies: [news("a", 1), news("b", 2)] })).toEqual([
-      { buildingId: "house", unitId: "unit", relation: "tenant" },
-    ]);
+    expect(
+      listMemberships({ residencies: [residencyCopy("a", 1), residencyCopy("b", 2)] }),
+    ).toEqual([{ buildingId: "house", unitId: "unit", relation: "tenant" }]);
   });
 });

@@ -1,4 +1,4 @@
-/** Secrets at rest, and the tokens of mailed links. */
+/** Tests encrypted secrets and the tokens in e-mailed links. */
 import { describe, expect, it } from "@jest/globals";
 import {
   buildEmailToken,
@@ -28,9 +28,9 @@ describe("a sealed secret", () => {
     expect(sealer.seal("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);
     expect(() => sealer.open(sealed, B)).toThrow();
     expect(() => new Sealer(Buffer.from("another")).open(sealed, A)).toThrow();
-    const changed = Buffer.from(sealed, "base64url");
-    changed[changed.length - 1] = (changed.at(-1) ?? 0) ^ 1;
-    expect(() => sealer.open(changed.toString("base64url"), A)).toThrow();
+    const tampered = Buffer.from(sealed, "base64url");
+    tampered[tampered.length - 1] = (tampered.at(-1) ?? 0) ^ 1;
+    expect(() => sealer.open(tampered.toString("base64url"), A)).toThrow();
   });
 });
 
@@ -38,7 +38,7 @@ describe("a mailed token", () => {
   it("of an invitation is of no use for another one, or for a change of address", () => {
     const token = buildInvitationToken(keys, A);
     expect(readInvitationToken(keys, token)).toBe(A);
-    for (const bad of [
+    for (const invalidToken of [
       "",
       ".",
       A,
@@ -47,7 +47,7 @@ describe("a mailed token", () => {
       token.slice(0, -1),
       buildEmailToken(keys, A, B, "old"),
     ])
-      expect(() => readInvitationToken(keys, bad)).toThrow(
+      expect(() => readInvitationToken(keys, invalidToken)).toThrow(
         expect.objectContaining({ code: "INVITATION_INVALID" }),
       );
   });
@@ -55,14 +55,14 @@ describe("a mailed token", () => {
   it("of a change of address speaks for one side of one change of one person", () => {
     const token = buildEmailToken(keys, A, B, "old");
     expect(readEmailToken(keys, token)).toEqual({ userId: A, changeId: B, side: "old" });
-    for (const bad of [
+    for (const invalidToken of [
       "",
       "...",
       token.replace(".old.", ".new."),
       token.replace(A, B),
       token.slice(0, -2),
     ])
-      expect(() => readEmailToken(keys, bad)).toThrow(
+      expect(() => readEmailToken(keys, invalidToken)).toThrow(
         expect.objectContaining({ code: "EMAIL_TOKEN_INVALID" }),
       );
   });
@@ -74,11 +74,11 @@ describe("a mailed token", () => {
       confirmed: [],
       expiresAt: new Date(0),
     };
-    const once = confirmSide(change, "new");
-    expect([once.waitingFor, confirmSide(once.next, "new").waitingFor]).toEqual([
-      "old",
-      "old",
-    ]);
-    expect(confirmSide(once.next, "old").waitingFor).toBeNull();
+    const afterFirstConfirmation = confirmSide(change, "new");
+    expect([
+      afterFirstConfirmation.waitingFor,
+      confirmSide(afterFirstConfirmation.next, "new").waitingFor,
+    ]).toEqual(["old", "old"]);
+    expect(confirmSide(afterFirstConfirmation.next, "old").waitingFor).toBeNull();
   });
 });

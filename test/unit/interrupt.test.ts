@@ -1,3 +1,4 @@
+/** Tests that a command cleans up after SIGINT or an uncaught error. */
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
@@ -21,12 +22,12 @@ const program = `
 const afterTest = deferPerTest();
 
 /**
- * Runs a command whose clean-up takes `clearMs` and makes its other work fail. Sends it SIGINT at the given times after
- * it is ready.
+ * Runs a command whose cleanup takes `clearMs` and causes an unhandled rejection. Sends it SIGINT at the given times
+ * after it is ready.
  */
-async function interrupted(
+async function runAndInterrupt(
   clearMs: number,
-  ...at: number[]
+  ...signalTimesMs: number[]
 ): Promise<{ code: number | null; lines: string[] }> {
   const args = [
     "--disable-warning=ExperimentalWarning",
@@ -45,10 +46,10 @@ async function interrupted(
   });
   const exited = once(child, "close");
   await once(child.stdout, "data");
-  let passed = 0;
-  for (const ms of at) {
-    await delay(ms - passed);
-    passed = ms;
+  let elapsedMs = 0;
+  for (const ms of signalTimesMs) {
+    await delay(ms - elapsedMs);
+    elapsedMs = ms;
     child.kill("SIGINT");
   }
   const [code] = await exited;
@@ -57,14 +58,14 @@ async function interrupted(
 
 describe("an interrupted command", () => {
   it("clears away once, also when npm passes the terminal's signal on a second time", async () => {
-    expect(await interrupted(300, 0, 50)).toEqual({
+    expect(await runAndInterrupt(300, 0, 50)).toEqual({
       code: 130,
       lines: ["ready", "clearing", "cleared"],
     });
   });
 
   it("does not wait when it is interrupted again later", async () => {
-    expect(await interrupted(60_000, 0, 1_500)).toEqual({
+    expect(await runAndInterrupt(60_000, 0, 1_500)).toEqual({
       code: 130,
       lines: ["ready", "clearing"],
     });

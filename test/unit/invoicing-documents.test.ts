@@ -1,4 +1,4 @@
-/** What an invoice looks like to people and to machines: the PDF is read back, the XML checked by the norm's own rules. */
+/** Tests invoice documents: the PDF by reading its text back, and the XML against the rules of EN 16931. */
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { issued, line, NOW } from "../../proof/world/invoice.ts";
@@ -14,7 +14,7 @@ import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
 import { brokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";
-const read = async (invoice: InvoiceDoc): Promise<string[]> => {
+const readPdfPages = async (invoice: InvoiceDoc): Promise<string[]> => {
   const pdf = await renderPdf({ invoice, timeZone });
   return (await extractText(new Uint8Array(pdf))).text;
 };
@@ -28,7 +28,7 @@ describe("the PDF of an invoice", () => {
   it.each(["en", "de", "uk"] as const)(
     "can be read in %s, with Cyrillic names and umlauts",
     async (language) => {
-      const [page] = await read(issued([line(12_345)], { language }));
+      const [page] = await readPdfPages(issued([line(12_345)], { language }));
       const text = page?.replaceAll(/\s/g, " ");
       for (const part of [
         ...expected[language],
@@ -42,14 +42,14 @@ describe("the PDF of an invoice", () => {
   );
 
   it("is the same to the last byte for the same invoice", async () => {
-    const [one, two] = await Promise.all(
+    const [firstPdf, secondPdf] = await Promise.all(
       [1, 2].map(() => renderPdf({ invoice: issued([line(100)]), timeZone })),
     );
-    expect(one?.equals(two ?? Buffer.alloc(0))).toBe(true);
+    expect(firstPdf?.equals(secondPdf ?? Buffer.alloc(0))).toBe(true);
   });
 
   it("goes on on further pages, each with its number", async () => {
-    const pages = await read(issued(Array.from({ length: 60 }, () => line(100))));
+    const pages = await readPdfPages(issued(Array.from({ length: 60 }, () => line(100))));
     expect(pages.length).toBeGreaterThan(1);
     pages.forEach((page, index) => {
       expect(page).toContain(`Seite ${index + 1} von ${pages.length}`);
@@ -57,7 +57,7 @@ describe("the PDF of an invoice", () => {
   });
 
   it("asks nobody for money that has come", async () => {
-    const [page] = await read(
+    const [page] = await readPdfPages(
       applyPayment(issued([line(1_000)], { paymentDays: null }), 1_000, NOW),
     );
     expect(page).toContain("Bezahlt: 10,00");
@@ -66,10 +66,10 @@ describe("the PDF of an invoice", () => {
 
   it("shows yen without, and dinars with three digits behind the point", async () => {
     expect(
-      (await read(issued([line(1_500)], { currency: "JPY", language: "en" })))[0],
+      (await readPdfPages(issued([line(1_500)], { currency: "JPY", language: "en" })))[0],
     ).toMatch(/JPY\s1,500\b(?!\.)/);
     expect(
-      (await read(issued([line(1_500)], { currency: "KWD", language: "en" })))[0],
+      (await readPdfPages(issued([line(1_500)], { currency: "KWD", language: "en" })))[0],
     ).toMatch(/KWD\s1\.500/);
   });
 });

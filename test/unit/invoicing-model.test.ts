@@ -1,4 +1,4 @@
-/** Invoices: sums to the last minor unit, numbers, references, what may follow what. */
+/** Tests invoice totals, numbers, payment references and status transitions. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor } from "#shared/actor";
@@ -48,7 +48,7 @@ describe("the sums of an invoice", () => {
     const { lines, taxes, net, tax, total } = draft([line(10), line(10), line(10)]);
     expect({ net, tax, total }).toEqual({ net: 25, tax: 5, total: 30 });
     expect(taxes).toEqual([{ category: "S", rate: 1900, gross: 30, net: 25, tax: 5 }]);
-    expect(lines.map((one) => one.net)).toEqual([9, 8, 8]);
+    expect(lines.map((invoiceLine) => invoiceLine.net)).toEqual([9, 8, 8]);
   });
 
   it("always add up: lines to rates, rates to the total, net and tax to gross, whatever the currency", () => {
@@ -62,11 +62,12 @@ describe("the sums of an invoice", () => {
     );
     fc.assert(
       fc.property(lines, fc.constantFrom("EUR", "JPY", "KWD"), (rows, currency) => {
-        const made = rows.map(({ unitPrice, taxRate, quantity }) =>
+        const invoiceLines = rows.map(({ unitPrice, taxRate, quantity }) =>
           line(unitPrice, taxRate, { quantity }),
         );
-        const invoice = draft([...made, line(1)], { currency });
-        const sum = (of: readonly number[]) => of.reduce((all, one) => all + one, 0);
+        const invoice = draft([...invoiceLines, line(1)], { currency });
+        const sum = (values: readonly number[]) =>
+          values.reduce((total, value) => total + value, 0);
         expect(invoice.net + invoice.tax).toBe(invoice.total);
         expect(sum(invoice.lines.map(({ gross }) => gross))).toBe(invoice.total);
         expect(sum(invoice.lines.map(({ net }) => net))).toBe(invoice.net);
@@ -86,13 +87,13 @@ describe("the sums of an invoice", () => {
     expect(() => draft([line(99_999_999), line(1)])).toThrow(
       expect.objectContaining({ code: "AMOUNT_TOO_LARGE" }),
     );
-    const wrong = [
+    const invalidLineSets = [
       [line(100, 0, { taxCategory: "S" })],
       [line(100, 1900, { taxCategory: "E" })],
       [line(100, 0, { taxCategory: "AE" })],
       [line(100, 0, { taxCategory: "O" }), line(100)],
     ];
-    for (const lines of wrong)
+    for (const lines of invalidLineSets)
       expect(() => draft(lines)).toThrow(
         expect.objectContaining({ code: "TAX_CATEGORY" }),
       );
@@ -138,19 +139,25 @@ describe("an invoice", () => {
 
   it("shows by its state what has come: a part, all, too much, nothing in time", () => {
     const invoice = issued([line(1_000)]);
-    const part = applyPayment(invoice, 400, NOW);
-    expect([part.status, computeOutstanding(part)]).toEqual(["partly_paid", 600]);
-    expect(refreshStatus(part, later(15)).status).toBe("overdue");
-    expect(refreshStatus(part, later(13))).toBe(part);
-    const all = applyPayment(part, 700, NOW);
-    expect([all.status, computeOutstanding(all)]).toEqual(["paid", -100]);
-    expect(refreshStatus(all, later(15)).status).toBe("paid");
+    const partlyPaid = applyPayment(invoice, 400, NOW);
+    expect([partlyPaid.status, computeOutstanding(partlyPaid)]).toEqual([
+      "partly_paid",
+      600,
+    ]);
+    expect(refreshStatus(partlyPaid, later(15)).status).toBe("overdue");
+    expect(refreshStatus(partlyPaid, later(13))).toBe(partlyPaid);
+    const overpaid = applyPayment(partlyPaid, 700, NOW);
+    expect([overpaid.status, computeOutstanding(overpaid)]).toEqual(["paid", -100]);
+    expect(refreshStatus(overpaid, later(15)).status).toBe("paid");
   });
 
   it("is never credited above its rest: 409, which tells the rest", () => {
-    const once = applyCredit(issued([line(1_000)]), 700, NOW);
-    expect([once.status, computeOutstanding(once)]).toEqual(["issued", 300]);
-    expect(() => applyCredit(once, 301, NOW)).toThrow(
+    const partlyCredited = applyCredit(issued([line(1_000)]), 700, NOW);
+    expect([partlyCredited.status, computeOutstanding(partlyCredited)]).toEqual([
+      "issued",
+      300,
+    ]);
+    expect(() => applyCredit(partlyCredited, 301, NOW)).toThrow(
       expect.objectContaining({
         code: "CREDIT_ABOVE_REST",
         status: 409,
@@ -158,7 +165,7 @@ describe("an invoice", () => {
         message: expect.stringContaining("3.00 EUR"),
       }),
     );
-    expect(applyCredit(once, 300, NOW).status).toBe("void");
+    expect(applyCredit(partlyCredited, 300, NOW).status).toBe("void");
     expect(() => applyCredit(draft([line(1_000)]), 1, NOW)).toThrow(
       expect.objectContaining({ code: "INVOICE_NOT_ISSUED" }),
     );
@@ -169,12 +176,12 @@ describe("an invoice", () => {
     const actor = (
       userId: string,
       role?: "manager" | "staff",
-      of = buildingId,
+      roleBuildingId = buildingId,
     ): Actor => ({
       userId,
       sessionId: "",
       memberships: [],
-      roles: role ? [{ role, buildingId: of }] : [],
+      roles: role ? [{ role, buildingId: roleBuildingId }] : [],
     });
     expect(canSee(actor(payerId ?? ""), draft([line(1)]))).toBe(false);
     expect(canSee(actor(payerId ?? ""), issued([line(1)]))).toBe(true);
@@ -205,19 +212,19 @@ describe("credit notes", () => {
         fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 12 }),
         (amounts) => {
           let invoice = issued([line(1_234), line(777, 700)]);
-          const back = new Map<number, number>();
-          const take = (amount: number) => {
+          const creditedByRate = new Map<number, number>();
+          const credit = (amount: number) => {
             const note = newCreditNote(invoice, { id: "id", amount, text: "Back" }, NOW);
             expect(note.total).toBe(amount);
             for (const { rate, gross } of note.taxes)
-              back.set(rate, (back.get(rate) ?? 0) + gross);
+              creditedByRate.set(rate, (creditedByRate.get(rate) ?? 0) + gross);
             invoice = applyCredit(invoice, amount, NOW);
           };
           for (const amount of amounts)
-            if (amount < invoice.total - invoice.credited) take(amount);
-          take(invoice.total - invoice.credited);
+            if (amount < invoice.total - invoice.credited) credit(amount);
+          credit(invoice.total - invoice.credited);
           expect(invoice.status).toBe("void");
-          expect(back).toEqual(
+          expect(creditedByRate).toEqual(
             new Map(invoice.taxes.map(({ rate, gross }) => [rate, gross])),
           );
         },
@@ -265,7 +272,7 @@ describe("references of bank transfers (ISO 11649)", () => {
 });
 
 it("an invoice takes exactly the steps that its table of states lists", () => {
-  const taken = new Set(["draft issued", "draft void"]);
+  const observedTransitions = new Set(["draft issued", "draft void"]);
   const fresh = issued([line(300)]);
   for (const [then, now] of [
     [NOW, NOW],
@@ -276,12 +283,12 @@ it("an invoice takes exactly the steps that its table of states lists", () => {
       const before = applyPayment(fresh, paid, then);
       const payments = [0, 100, 300].map((sum) => applyPayment(before, sum - paid, now));
       for (const { status } of [...payments, applyCredit(before, 300, now)].filter(
-        (one) => one.status !== before.status,
+        (changed) => changed.status !== before.status,
       ))
-        taken.add(`${before.status} ${status}`);
+        observedTransitions.add(`${before.status} ${status}`);
     }
-  const listed = Object.entries(invoiceStates.steps).flatMap(([from, next]) =>
-    next.map((to) => `${from} ${to}`),
+  const declaredTransitions = Object.entries(invoiceStates.steps).flatMap(
+    ([from, next]) => next.map((to) => `${from} ${to}`),
   );
-  expect(taken).toEqual(new Set(listed));
+  expect(observedTransitions).toEqual(new Set(declaredTransitions));
 });

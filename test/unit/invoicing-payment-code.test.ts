@@ -1,4 +1,4 @@
-/** What an invoice tells its payer's banking app, and what it says about earlier invoices. */
+/** Tests an invoice's payment QR code, its previous balance, and printing several invoices together. */
 import { inflateSync } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
@@ -17,23 +17,26 @@ const timeZone = "Europe/Berlin";
 const PIXELS_PER_POINT = 2;
 const [WIDTH, HEIGHT] = [200 * PIXELS_PER_POINT, 842 * PIXELS_PER_POINT];
 
-/** Paints the rectangles at the left of the pages, as a camera would see them, and scans the picture. */
+/**
+ * Rasterises the rectangles in the left part of the PDF's pages, and scans the image for a QR code. Returns the code's
+ * lines.
+ */
 async function scan(invoice: InvoiceDoc): Promise<string[] | undefined> {
   const pdf = (await renderPdf({ invoice, timeZone })).toString("latin1");
   const picture = new Uint8ClampedArray(WIDTH * HEIGHT * 4).fill(255);
-  const drawn = pdf
+  const operations = pdf
     .split("\nstream\n")
     .slice(1)
     .flatMap((stream) =>
       inflateSync(Buffer.from(stream, "latin1")).toString("latin1").split("\n"),
     );
-  // A rectangle that clips a cell of a table is followed by `W n`.
-  for (const rectangle of drawn.filter(
-    (one, at) => one.endsWith(" re") && drawn[at + 1] !== "W n",
+  // A rectangle followed by `W n` only clips a table cell, so it is not painted.
+  for (const rectangle of operations.filter(
+    (operation, index) => operation.endsWith(" re") && operations[index + 1] !== "W n",
   )) {
     const [x = 0, y = 0, width = 0, height = 0] = rectangle
       .split(" ")
-      .map((one) => Number(one) * PIXELS_PER_POINT);
+      .map((coordinate) => Number(coordinate) * PIXELS_PER_POINT);
     for (let row = Math.round(y); row < Math.round(y + height); row++)
       picture.fill(
         0,
@@ -43,7 +46,7 @@ async function scan(invoice: InvoiceDoc): Promise<string[] | undefined> {
   }
   return jsQR(picture, WIDTH, HEIGHT)?.data.split("\n");
 }
-const pagesOf = async (pdf: Buffer): Promise<string[]> =>
+const extractPages = async (pdf: Buffer): Promise<string[]> =>
   (await extractText(new Uint8Array(pdf))).text.map((page) =>
     page.replaceAll(/\s/g, " "),
   );
@@ -83,36 +86,38 @@ describe("the QR code of an invoice", () => {
       ...invoice,
       seller: { ...invoice.seller, iban },
     });
-    for (const other of [
+    for (const variant of [
       applyPayment(invoice, 12_345, NOW),
       { ...invoice, currency: "CHF" },
       toAccount(null),
       toAccount("UA213223130000026007233566001"),
     ])
-      expect(await scan(other)).toBeUndefined();
+      expect(await scan(variant)).toBeUndefined();
   });
 });
 
 it("prints the previous balance beside the invoice's own sum", async () => {
-  const textOf = async (more: Partial<Letter["invoice"]>) => {
-    const invoice = { ...issued([line(10_000)], { language: "en" }), ...more };
-    return (await pagesOf(await renderPdf({ invoice, timeZone }))).join();
+  const renderText = async (overrides: Partial<Letter["invoice"]>) => {
+    const invoice = { ...issued([line(10_000)], { language: "en" }), ...overrides };
+    return (await extractPages(await renderPdf({ invoice, timeZone }))).join();
   };
-  const inDebt = await textOf({ previousBalance: 25_000 });
+  const inDebt = await renderText({ previousBalance: 25_000 });
   expect(inDebt).toContain("Previous balance: EUR 250.00. It is still open");
   expect(inDebt).toContain("Please pay EUR 100.00");
-  expect(await textOf({ previousBalance: -500 })).toContain("EUR 5.00 in your favour");
-  expect(await textOf({})).not.toContain("Previous balance");
+  expect(await renderText({ previousBalance: -500 })).toContain(
+    "EUR 5.00 in your favour",
+  );
+  expect(await renderText({})).not.toContain("Previous balance");
 });
 
 it("prints several invoices in one document as each is printed alone", async () => {
   const invoices = [1, 40, 2].map((count) =>
     issued(Array.from({ length: count }, () => line(100))),
   );
-  const alone = await Promise.all(
-    invoices.map(async (invoice) => pagesOf(await renderPdf({ invoice, timeZone }))),
+  const separatePages = await Promise.all(
+    invoices.map(async (invoice) => extractPages(await renderPdf({ invoice, timeZone }))),
   );
   expect(
-    await pagesOf(await renderLetters(await pack(invoices), timeZone, "Run")),
-  ).toEqual(alone.flat());
+    await extractPages(await renderLetters(await pack(invoices), timeZone, "Run")),
+  ).toEqual(separatePages.flat());
 });

@@ -1,4 +1,4 @@
-/** When an invoice is overdue, and when its payer is reminded. */
+/** Tests when an invoice becomes overdue, and when its payer is reminded. */
 import { describe, expect, it } from "@jest/globals";
 import { draft, line } from "../../proof/world/invoice.ts";
 import {
@@ -24,19 +24,19 @@ describe("the due day", () => {
     [0, "2030-01-10T12:00+01:00", "2030-01-10T23:59+01:00", "2030-01-11T00:00+01:00"],
     [14, "2030-01-10T00:30+01:00", "2030-01-24T23:59+01:00", "2030-01-25T00:00+01:00"],
     [14, "2030-03-25T23:30+01:00", "2030-04-08T23:59+02:00", "2030-04-09T00:00+02:00"],
-  ])("%s days from %s last until %s", (paymentDays, issuedAt, inTime, late) => {
+  ])("%s days from %s last until %s", (paymentDays, issuedAt, inTime, overdueAt) => {
     const invoice = issue(draft([line(100)], { paymentDays }), "A-1", at(issuedAt), ZONE);
     expect(refreshStatus(invoice, at(inTime)).status).toBe("issued");
     expect(applyPayment(invoice, 1, at(inTime)).status).toBe("partly_paid");
-    expect(refreshStatus(invoice, at(late)).status).toBe("overdue");
+    expect(refreshStatus(invoice, at(overdueAt)).status).toBe("overdue");
   });
 });
 
 describe("the next reminder, on days 3 and 10", () => {
   const dueAt = at("2030-01-10T23:59:59.999+01:00");
   const day = (number: number): Date => at(`2030-01-${number}T09:00+01:00`);
-  const next = (more: Partial<ReminderHistory>, days = [3, 10]) =>
-    computeNextReminder({ dueAt, reminders: 0, ...more }, days, ZONE);
+  const next = (overrides: Partial<ReminderHistory>, days = [3, 10]) =>
+    computeNextReminder({ dueAt, reminders: 0, ...overrides }, days, ZONE);
 
   it("comes in the morning of its day, until none is left", () => {
     expect(next({})).toEqual({ at: day(13), level: 1, isRepeat: false });
@@ -57,12 +57,12 @@ describe("the next reminder, on days 3 and 10", () => {
 });
 
 describe("the reminders of an account", () => {
-  const debt = (dueOn: string, more = {}) => ({
+  const debt = (dueOn: string, overrides = {}) => ({
     dueAt: at(`${dueOn}T23:59:59.999+01:00`),
     since: "2030-01-01",
     dueOn,
     reminders: 0,
-    ...more,
+    ...overrides,
   });
   const plan = createPlanner([7, 21], ZONE, null);
   const days = (...debts) =>
@@ -89,8 +89,8 @@ describe("the reminders of an account", () => {
     [{ undecidedDays: ["2030-01-10"] }, "transfers"],
     [{ undecidedDays: ["2029-12-31", "2030-01-11"] }, null],
   ])("with the bank at %j wait for %s", (bank, wait) => {
-    const usual = { bookedUntil: "2030-02-28", gaps: [], undecidedDays: [] };
-    expect(findWaitReason(debt("2030-01-10"), { ...usual, ...bank })).toBe(wait);
+    const defaults = { bookedUntil: "2030-02-28", gaps: [], undecidedDays: [] };
+    expect(findWaitReason(debt("2030-01-10"), { ...defaults, ...bank })).toBe(wait);
   });
 });
 
@@ -99,7 +99,7 @@ describe("what was paid by a day", () => {
     { id: "january", day: "2030-01-01", amount: 250 },
     { id: "february", day: "2030-02-01", amount: 250 },
   ];
-  const paid = (day: string, isAutomatic = false) =>
+  const listPaid = (day: string, isAutomatic = false) =>
     listPaidDebtIds(
       "2030-02-10",
       debts,
@@ -108,10 +108,10 @@ describe("what was paid by a day", () => {
     );
 
   it("follows the payer's choice, if the invoice existed by then", () => {
-    expect(paid("2030-02-02")).toEqual(["february"]);
-    expect(paid("2030-02-02", true)).toEqual(["january"]);
-    expect(paid("2030-01-02")).toEqual(["january"]);
-    expect(paid("2030-02-11")).toEqual([]);
+    expect(listPaid("2030-02-02")).toEqual(["february"]);
+    expect(listPaid("2030-02-02", true)).toEqual(["january"]);
+    expect(listPaid("2030-01-02")).toEqual(["january"]);
+    expect(listPaid("2030-02-11")).toEqual([]);
   });
 });
 

@@ -1,4 +1,4 @@
-/** Invoices of jobs: who sells, to whom, with which tax, and what is left where a part has gone back. */
+/** Tests invoices for marketplace jobs: seller, buyer, tax and partial refunds. */
 import { describe, expect, it } from "@jest/globals";
 import { content, NOW } from "../../proof/world/invoice.ts";
 import {
@@ -41,7 +41,7 @@ const untaxed = [{ text: "Six windows", amount: 100, taxRate: 0 }];
 
 describe("the invoice of a job", () => {
   const { lines, ...sale } = buildJobSale(job, "Olga", settings);
-  const made = newDraft(
+  const draftInvoice = newDraft(
     "id",
     {
       ...content([]),
@@ -51,7 +51,11 @@ describe("the invoice of a job", () => {
     },
     NOW,
   );
-  const invoice = applyPayment(issue(made, "INV-JOB-2026-1", NOW, "UTC"), 10_000, NOW);
+  const invoice = applyPayment(
+    issue(draftInvoice, "INV-JOB-2026-1", NOW, "UTC"),
+    10_000,
+    NOW,
+  );
 
   it("is the provider's, for who has ordered it, on the day of the work by the building's clock", () => {
     expect(sale).toMatchObject({
@@ -75,23 +79,27 @@ describe("the invoice of a job", () => {
   });
 
   it("is outside of the scope of tax for who has no tax id, and has no XML where tax is told without one", () => {
-    const nobody = { ...seller, taxId: null };
-    const categories = (more: object) =>
-      buildJobSale({ ...job, ...more }, "Olga", settings).lines.map(
-        (one) => one.taxCategory,
+    const sellerWithoutTaxId = { ...seller, taxId: null };
+    const categories = (overrides: object) =>
+      buildJobSale({ ...job, ...overrides }, "Olga", settings).lines.map(
+        (saleLine) => saleLine.taxCategory,
       );
     expect(categories({})).toEqual(["S", "E"]);
     expect(categories({ lines: untaxed })).toEqual(["E"]);
-    expect(categories({ lines: untaxed, seller: nobody })).toEqual(["O"]);
+    expect(categories({ lines: untaxed, seller: sellerWithoutTaxId })).toEqual(["O"]);
     expect(isElectronic(invoice)).toBe(true);
     const { iban } = invoice.seller;
-    expect(isElectronic({ ...invoice, seller: { ...nobody, iban } })).toBe(false);
+    expect(isElectronic({ ...invoice, seller: { ...sellerWithoutTaxId, iban } })).toBe(
+      false,
+    );
   });
 
   it("is about what has not gone back, line by line, and says so of work that was cancelled", () => {
     const cancelled = buildJobSale({ ...job, isCancelled: true }, "Olga", settings);
     expect(cancelled.lines[0]?.text).toBe("Cancellation fee: Six windows");
-    const left = buildInvoiceLines({ lines }, 3_333).map(({ unitPrice }) => unitPrice);
-    expect(left).toEqual([3_000, 333]);
+    const remainingAmounts = buildInvoiceLines({ lines }, 3_333).map(
+      ({ unitPrice }) => unitPrice,
+    );
+    expect(remainingAmounts).toEqual([3_000, 333]);
   });
 });

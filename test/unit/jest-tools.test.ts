@@ -1,4 +1,4 @@
-/** Jest's usual tools work with the runtime of test/support/jest. */
+/** Tests that Jest's usual tools work with the custom runtime in test/support/jest. */
 import { expect, jest, test } from "@jest/globals";
 
 test("jest.fn records its calls, and returns promises of this context", async () => {

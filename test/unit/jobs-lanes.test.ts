@@ -1,9 +1,13 @@
+/** Tests the weighted scheduling between the lanes (priority queues) of a job pool. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { Lanes } from "../../mixins/jobs/lanes.ts";
 
-/** The next turns while every lane has work. */
-const turns = (lanes: Lanes, count: number): string[] =>
+/**
+ * Returns the lanes that get the next `count` turns. Each lane is reopened after its turn, as if it always had more
+ * jobs.
+ */
+const takeTurns = (lanes: Lanes, count: number): string[] =>
   Array.from({ length: count }, () => {
     const lane = lanes.take() as string;
     lanes.open(lane);
@@ -14,17 +18,17 @@ describe("lanes", () => {
   it("share the turns by weight, and none of them waits longer than one round", () => {
     const lanes = new Lanes({ a: 4, b: 2, c: 1 });
     for (const lane of lanes.names) lanes.open(lane);
-    const round = turns(lanes, 7);
+    const round = takeTurns(lanes, 7);
     expect([...round].sort()).toEqual(["a", "a", "a", "a", "b", "b", "c"]);
-    expect(turns(lanes, 7)).toEqual(round);
+    expect(takeTurns(lanes, 7)).toEqual(round);
   });
 
   it("one that was empty gets its next turn as if it had never been: it has saved none up", () => {
     const lanes = new Lanes({ bulk: 1, urgent: 1 });
     lanes.open("bulk");
-    turns(lanes, 50);
+    takeTurns(lanes, 50);
     lanes.open("urgent");
-    expect(turns(lanes, 4).filter((lane) => lane === "urgent")).toHaveLength(2);
+    expect(takeTurns(lanes, 4).filter((lane) => lane === "urgent")).toHaveLength(2);
     lanes.take();
     lanes.take();
     lanes.empty("bulk");
@@ -69,9 +73,11 @@ describe("lanes", () => {
           );
           for (const lane of lanes.names) lanes.open(lane);
           const total = weights.reduce((sum, weight) => sum + weight, 0);
-          const got = turns(lanes, total * 3);
+          const takenLanes = takeTurns(lanes, total * 3);
           weights.forEach((weight, index) => {
-            expect(got.filter((lane) => lane === `l${index}`)).toHaveLength(weight * 3);
+            expect(takenLanes.filter((lane) => lane === `l${index}`)).toHaveLength(
+              weight * 3,
+            );
           });
         },
       ),

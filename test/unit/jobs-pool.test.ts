@@ -1,9 +1,12 @@
+/** Tests how a job pool polls for due jobs. */
 import { describe, expect, it } from "@jest/globals";
 import type { JobDoc } from "#backbone/operations";
 import { JobPool } from "../../mixins/jobs/pool.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 
-/** A pool with two lanes, whose jobs are the names in `due`. */
+/**
+ * Starts a pool with two lanes. The ids pushed to `due` are its due jobs, and `asked` records its database operations.
+ */
 function startPool() {
   const due = { urgent: [] as string[], bulk: [] as string[] };
   const asked: ("poll" | "claim")[] = [];
@@ -15,9 +18,9 @@ function startPool() {
         asked.push("poll");
         return due.urgent.length + due.bulk.length > 0 ? lanes : [];
       },
-      claim: async (lane: keyof typeof due, most) => {
+      claim: async (lane: keyof typeof due, maxCount) => {
         asked.push("claim");
-        return due[lane].splice(0, most).map((_id) => ({ _id }) as JobDoc);
+        return due[lane].splice(0, maxCount).map((_id) => ({ _id }) as JobDoc);
       },
       run: async ({ _id }) => void done.push(_id),
       release: async () => {},

@@ -1,3 +1,4 @@
+/** Tests how the supervisor restarts and stops a child process. */
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -12,39 +13,41 @@ import {
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
-const script = (program: string): ChildProcess =>
+const spawnScript = (program: string): ChildProcess =>
   spawn(process.execPath, ["--eval", program], { stdio: "ignore" });
-const lasting = (): ChildProcess => script("setInterval(() => {}, 1_000)");
+const spawnLongRunning = (): ChildProcess => spawnScript("setInterval(() => {}, 1_000)");
 
 const afterTest = deferPerTest();
 afterEach(() => mock.restoreAll());
 
 describe("a process that is kept alive", () => {
   it("is started again after its end, and after a start that fails", async () => {
-    const said: string[] = [];
-    mock.method(console, "log", (line: unknown) => void said.push(String(line)));
+    const logLines: string[] = [];
+    mock.method(console, "log", (line: unknown) => void logLines.push(String(line)));
     const launches: (() => ChildProcess)[] = [
-      () => script("process.exit(3)"),
+      () => spawnScript("process.exit(3)"),
       () => {
         throw new Error("too many open files");
       },
-      lasting,
+      spawnLongRunning,
     ];
     const pids: (number | undefined)[] = [];
-    const kept: SupervisedProcess = new SupervisedProcess({
+    const supervised: SupervisedProcess = new SupervisedProcess({
       name: "it",
       launch: () => (launches.shift() as () => ChildProcess)(),
       log: "/nowhere",
-      onChange: () => pids.push(kept.pid),
+      onChange: () => pids.push(supervised.pid),
     });
-    afterTest(() => kept.stop(1_000));
-    kept.start();
-    kept.enableRestarts();
-    await waitFor(() => launches.length === 0 && kept.pid, { message: "the third" });
-    expect(said.join("\n")).toMatch(
+    afterTest(() => supervised.stop(1_000));
+    supervised.start();
+    supervised.enableRestarts();
+    await waitFor(() => launches.length === 0 && supervised.pid, {
+      message: "the third",
+    });
+    expect(logLines.join("\n")).toMatch(
       /it exited \(exit code 3\).*in 0.5 s[\s\S]*it exited \(too many open files\).*in 1 s/,
     );
-    expect(pids).toEqual([expect.any(Number), undefined, kept.pid]);
+    expect(pids).toEqual([expect.any(Number), undefined, supervised.pid]);
   });
 
   it("has its error among its last lines, instead of Node's own stack", () => {
@@ -60,17 +63,17 @@ describe("a process that is kept alive", () => {
   });
 
   it("stays away when it is told to stop", async () => {
-    const kept: SupervisedProcess = new SupervisedProcess({
+    const supervised: SupervisedProcess = new SupervisedProcess({
       name: "it",
-      launch: lasting,
+      launch: spawnLongRunning,
       log: "/nowhere",
     });
-    afterTest(() => kept.stop(1_000));
-    const pid = kept.start() as number;
-    kept.enableRestarts();
-    expect(await kept.stop(1_000)).toBe(true);
+    afterTest(() => supervised.stop(1_000));
+    const pid = supervised.start() as number;
+    supervised.enableRestarts();
+    expect(await supervised.stop(1_000)).toBe(true);
     expect(isAlive(pid)).toBe(false);
-    await waitFor(() => kept.pid === undefined, { message: "its end" });
+    await waitFor(() => supervised.pid === undefined, { message: "its end" });
   });
 
   it("waits longer after each end in a row, and ten seconds at most", () => {

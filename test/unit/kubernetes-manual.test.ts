@@ -1,4 +1,4 @@
-/** The blocks of docs/operators/kubernetes.md in a shell, with a `kubectl` that only notes its arguments: what follows what? */
+/** Runs the shell blocks of docs/operators/kubernetes.md with a stub `kubectl`, to check the order of their commands. */
 import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,13 +10,13 @@ const paragraphs = readFileSync(join(ROOT, "docs/operators/kubernetes.md"), "utf
 );
 const blocks = paragraphs.filter((text) => text.startsWith("    "));
 
-const STAND_INS = `
+const STUB_COMMANDS = `
   kubectl() { echo "\${*//$'\\n'/}" >&2; [[ -z $FAILING || $* != *$FAILING* ]]; }
   docker() { :; }; node() { :; }`;
 
-function run(part, FAILING = "") {
+function runBlock(part, FAILING = "") {
   const block = blocks.findLast((text) => text.includes(part));
-  const { status, stderr } = spawnSync("bash", ["-c", `${STAND_INS}\n${block}`], {
+  const { status, stderr } = spawnSync("bash", ["-c", `${STUB_COMMANDS}\n${block}`], {
     env: { PATH: process.env.PATH, FAILING },
     encoding: "utf8",
   });
@@ -33,10 +33,10 @@ const [INSTALL, RENEW, UPGRADE, RESTORE] = [
 it.each([INSTALL, RENEW, UPGRADE, RESTORE])(
   "the block with `%s` succeeds only when its job has, and every deployment is ready",
   (part) => {
-    const { status, calls } = run(part);
+    const { status, calls } = runBlock(part);
     expect([status, calls.at(-1)]).toEqual([0, "rollout status deployment"]);
-    expect(run(part, "rollout status").status).toBe(1);
-    const failed = run(part, "condition=complete");
+    expect(runBlock(part, "rollout status").status).toBe(1);
+    const failed = runBlock(part, "condition=complete");
     expect(failed.status).toBe(1);
     expect(failed.calls.at(-1)).toMatch(/^wait --for=condition=complete/);
   },
@@ -47,14 +47,17 @@ it.each([
   [UPGRADE, "setup", "apply"],
   ["create job backup-now", "backup-now", "create job"],
   [RESTORE, "restore", "create job"],
-])("the block with `%s` does not take an earlier job for its own", (part, job, makes) => {
-  expect(run(part).calls.join("\n")).toMatch(
-    new RegExp(`^delete job ${job} --ignore-not-found$.+^${makes}`, "ms"),
-  );
-});
+])(
+  "the block with `%s` does not take an earlier job for its own",
+  (part, job, createCommand) => {
+    expect(runBlock(part).calls.join("\n")).toMatch(
+      new RegExp(`^delete job ${job} --ignore-not-found$.+^${createCommand}`, "ms"),
+    );
+  },
+);
 
 it("a restore begins when the nodes are gone, and they start when it has succeeded", () => {
-  expect(run(RESTORE).calls.join("\n")).toMatch(
+  expect(runBlock(RESTORE).calls.join("\n")).toMatch(
     /replicas=0.+wait --for=delete pod.+create job restore.+condition=complete job\/restore.+paused-replicas-.+replicas=2/s,
   );
 });

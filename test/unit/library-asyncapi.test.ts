@@ -1,3 +1,4 @@
+/** Tests the AsyncAPI document that the library builds from contracts. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
 import { asyncApiOf, event } from "#backbone/contracts";

@@ -1,4 +1,4 @@
-/** Mistakes in setting the library up end the start with the reason and the remedy. */
+/** Tests that mistakes in the library's setup fail at startup with the reason and a remedy. */
 import { readFileSync } from "node:fs";
 import { expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
@@ -10,7 +10,7 @@ const urls = {
   mongoUrl: "mongodb://localhost/?replicaSet=rs0",
   amqpUrl: "amqp://localhost",
 };
-const brokerWith = (...middlewares) =>
+const createBroker = (...middlewares) =>
   new ServiceBroker({ logger: false, skipProcessEventRegistration: true, middlewares });
 const contracts = [{ service: "shipping", events: {}, consumes: ["order.*"] }];
 const handle = async () => {};
@@ -63,17 +63,17 @@ it.each([
   [{ name: "my shop", mixins: [outboxMixin()] }, "can't name a database and a queue"],
 ])("wrong service %#", (schema, message) => {
   expect(() =>
-    brokerWith(backbone(urls)).createService({ name: "shipping", ...schema }),
+    createBroker(backbone(urls)).createService({ name: "shipping", ...schema }),
   ).toThrow(message);
 });
 
 it("a mixin without the middleware, or the middleware twice", () => {
   expect(() =>
-    brokerWith().createService({ name: "orders", mixins: [outboxMixin()] }),
+    createBroker().createService({ name: "orders", mixins: [outboxMixin()] }),
   ).toThrow(
     /its broker has no backbone\. Remedy: new ServiceBroker\(\{ middlewares: \[backbone/,
   );
-  expect(() => backbone(urls).created(brokerWith(backbone(urls)))).toThrow(
+  expect(() => backbone(urls).created(createBroker(backbone(urls)))).toThrow(
     "two backbones",
   );
 });
@@ -86,11 +86,11 @@ it("a handler that its contract does not bind, and two versions of a service on 
     consumes,
   });
   expect(() =>
-    brokerWith(backbone({ ...urls, contracts })).createService(
+    createBroker(backbone({ ...urls, contracts })).createService(
       shipping({ "mail.sent": handle }),
     ),
   ).toThrow("would never be called");
-  const broker = brokerWith(backbone(urls));
+  const broker = createBroker(backbone(urls));
   broker.createService(shipping({ "order.placed": handle }, 1));
   expect(() => broker.createService(shipping({ "order.paid": handle }, 2))).toThrow(
     "would share the queue shipping.q",
@@ -113,12 +113,14 @@ it("the manual describes every option", () => {
     "utf8",
   );
   const [table] = page.split("\n## ");
-  const described = [...table.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);
-  expect(() => backbone({ unknown: 1 })).toThrow(`there are ${described.join(", ")}.`);
+  const documentedOptions = [...table.matchAll(/^\| `(\w+)`/gm)].map(([, name]) => name);
+  expect(() => backbone({ unknown: 1 })).toThrow(
+    `there are ${documentedOptions.join(", ")}.`,
+  );
 });
 
 it("a service with the methods of @moleculer/database gets one warning with the remedy", () => {
-  const broker = brokerWith(backbone(urls));
+  const broker = createBroker(backbone(urls));
   const warn = jest.fn();
   jest.spyOn(broker, "getLogger").mockReturnValue({ ...broker.logger, warn });
   broker.createService({

@@ -1,3 +1,4 @@
+/** Tests the third-party licence notices, and which dependencies have install scripts. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,7 +18,7 @@ const read = (path: string): string => readFileSync(join(ROOT, path), "utf8").tr
 it("the product's notices cover its dependencies, with fonts, data and native libraries", () => {
   const notices = renderProductLicences(ROOT);
   const { dependencies } = JSON.parse(read("package.json"));
-  const wanted = [
+  const expectedTexts = [
     ...Object.entries(dependencies).map(([name, version]) => `\n${name} ${version}\n`),
     ...Object.keys(VENDORED).map((name) => `\n${name} `),
     read("LICENSE"),
@@ -29,7 +30,7 @@ it("the product's notices cover its dependencies, with fonts, data and native li
     "GNU LESSER GENERAL PUBLIC LICENSE",
     "Contains PDF.js",
   ];
-  expect(wanted.filter((text) => !notices.includes(text))).toEqual([]);
+  expect(expectedTexts.filter((text) => !notices.includes(text))).toEqual([]);
   expect(notices.includes("\njest ")).toBe(false);
 });
 
@@ -38,7 +39,7 @@ it("only known packages run a script when the product is installed", () => {
   const withScript = Object.keys(packages).filter(
     (path) => path !== "" && packages[path].hasInstallScript && !packages[path].dev,
   );
-  // The first only prints a message, and the second brings Node.
+  // es5-ext's script only prints a message, and the `node` package's script installs Node.
   expect(withScript).toEqual(["node_modules/es5-ext", "node_modules/node"]);
 });
 

@@ -1,3 +1,4 @@
+/** Tests the format of log lines, their context ids, and the redaction of secrets. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { withLogContext } from "#backbone/support";
@@ -5,41 +6,41 @@ import { formatJsonLine, formatReadableLine, redact } from "#shared/node/log";
 import type { LogContext } from "../../mixins/util/process/log-context.ts";
 
 const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
-const lineOf = (...args: unknown[]) =>
+const formatLine = (...args: unknown[]) =>
   JSON.parse(formatJsonLine("warn", args, bindings)[0] as string);
 
 describe("a line of the log", () => {
   it("is one JSON object with level, node and text", () => {
-    const line = lineOf("The lease", "is taken.", { by: "node-2" });
+    const line = formatLine("The lease", "is taken.", { by: "node-2" });
     expect(line).toMatchObject({ level: "warn", nodeID: "node-1", mod: "relay" });
     expect(line.message).toBe('The lease is taken. {"by":"node-2"}');
     expect(new Date(line.time).toISOString()).toBe(line.time);
   });
 
   it("carries the ids of what is being done, also after waiting, and of nothing else", async () => {
-    const during = await withLogContext(
+    const lineInContext = await withLogContext(
       { requestId: "r-1", eventId: "e-1" },
       async () => {
         await delay(1);
-        return lineOf("failed");
+        return formatLine("failed");
       },
     );
-    expect(during).toMatchObject({ requestId: "r-1", eventId: "e-1" });
-    expect(lineOf("idle")).not.toHaveProperty("requestId");
+    expect(lineInContext).toMatchObject({ requestId: "r-1", eventId: "e-1" });
+    expect(formatLine("idle")).not.toHaveProperty("requestId");
   });
 
   it("keeps the ids of the event or job that a call of its own request belongs to", () => {
-    const within = (inner: LogContext) =>
+    const logInNestedContext = (inner: LogContext) =>
       withLogContext({ requestId: "r-1", jobId: "j-1" }, () =>
-        withLogContext(inner, () => lineOf("called")),
+        withLogContext(inner, () => formatLine("called")),
       );
-    expect(within({ requestId: "r-1" })).toMatchObject({
+    expect(logInNestedContext({ requestId: "r-1" })).toMatchObject({
       requestId: "r-1",
       jobId: "j-1",
     });
-    expect(within({ requestId: "r-2" })).toMatchObject({ requestId: "r-2" });
-    expect(within({ requestId: "r-2" })).not.toHaveProperty("jobId");
-    expect(within({ requestId: "r-1", eventId: "e-1" })).toMatchObject({
+    expect(logInNestedContext({ requestId: "r-2" })).toMatchObject({ requestId: "r-2" });
+    expect(logInNestedContext({ requestId: "r-2" })).not.toHaveProperty("jobId");
+    expect(logInNestedContext({ requestId: "r-1", eventId: "e-1" })).toMatchObject({
       requestId: "r-1",
       eventId: "e-1",
     });
@@ -47,7 +48,9 @@ describe("a line of the log", () => {
 
   it("names the trace that it belongs to, as other logs do", () => {
     const traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
-    const line = withLogContext({ requestId: "r-1", traceparent }, () => lineOf("slow"));
+    const line = withLogContext({ requestId: "r-1", traceparent }, () =>
+      formatLine("slow"),
+    );
     expect(line).toMatchObject({ trace_id: "4bf92f3577b34da6a3ce929d0e0e4736" });
     expect(line).not.toHaveProperty("traceparent");
   });
@@ -74,7 +77,7 @@ describe("a line of the log", () => {
     ["the password of a URL", "amqp://residents:canary@127.0.0.1:5672/events"],
     ["a code that opens a door", { code: "canary-1234" }],
   ])("shows nothing of %s", (_, arg) => {
-    expect(lineOf(arg).message).not.toContain("canary");
+    expect(formatLine(arg).message).not.toContain("canary");
   });
 
   it("leaves what is no secret: an error's code, a URL without a password", () => {

@@ -1,6 +1,6 @@
 /**
- * Texts on which a backtracking pattern fails again and again. They are so long that such a pattern would need many
- * minutes, so no test has to measure time.
+ * Tests that very long input causes no catastrophic backtracking in regular expressions. A vulnerable pattern would
+ * need many minutes for these texts, so the tests don't have to measure time.
  */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
@@ -20,7 +20,7 @@ import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 const LONG = 1_000_000;
 const routes = buildRoutes(contracts);
 const response = {} as ServerResponse;
-const sent = (type: string): IncomingMessage =>
+const createRequest = (type: string): IncomingMessage =>
   Object.assign(Readable.from([Buffer.from("{}")]), {
     headers: { "content-type": type, "content-length": "2" },
   }) as unknown as IncomingMessage;
@@ -37,21 +37,26 @@ describe("a Content-Type", () => {
   it.each(readers)(
     "%s for %s is judged by its type and charset alone",
     async (type, _, read, body) => {
-      expect(await read(sent(`${type}${padding};x`), response)).toBe("{}");
-      expect(await read(sent(`${type.toUpperCase()} ; Charset="UTF8"`), response)).toBe(
-        "{}",
+      expect(await read(createRequest(`${type}${padding};x`), response)).toBe("{}");
+      expect(
+        await read(createRequest(`${type.toUpperCase()} ; Charset="UTF8"`), response),
+      ).toBe("{}");
+      const utf16Result = read(
+        createRequest(`${type}${padding};charset=utf-16`),
+        response,
       );
-      const other = read(sent(`${type}${padding};charset=utf-16`), response);
-      if (body.otherBytes) expect(await other).toBe("{}");
-      else await expect(other).rejects.toMatchObject({ status: 415 });
+      if (body.otherBytes) expect(await utf16Result).toBe("{}");
+      else await expect(utf16Result).rejects.toMatchObject({ status: 415 });
     },
   );
 
   it("of JSON is recognised in any case and with any parameters", async () => {
     const read = createJsonReader(100);
     for (const type of [`Application/JSON${padding};x`, "application/merge-patch+json"])
-      expect(await read(sent(type), response)).toEqual({});
-    await expect(read(sent("application/jsonp"), response)).rejects.toMatchObject({
+      expect(await read(createRequest(type), response)).toEqual({});
+    await expect(
+      read(createRequest("application/jsonp"), response),
+    ).rejects.toMatchObject({
       status: 415,
     });
   });
@@ -62,8 +67,8 @@ describe("a very long text", () => {
     const route = routes.find(({ path }) => path === "/ops/deliveries") as Route;
     const read = (to: string): unknown =>
       assembleParams(route, { path: {}, search: `to=${to}`, body: undefined }).to;
-    const signs = "@".repeat(LONG);
-    expect(read(`a+${signs}/`)).toBe(`a ${signs}/`);
+    const atSigns = "@".repeat(LONG);
+    expect(read(`a+${atSigns}/`)).toBe(`a ${atSigns}/`);
     expect(read("ann+home@example.com")).toBe("ann+home@example.com");
   });
 

@@ -1,4 +1,4 @@
-/** The steps before and after VitePress in `npm run manual`. */
+/** Tests the steps before and after VitePress in `npm run manual`. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -59,9 +59,17 @@ it("every page of the manual is in the sidebar that it shows", () => {
 });
 
 it("a link in the built site is dead if its file or heading is missing, or lies outside the base path", () => {
-  const alive = ["/m/", "b.html#größe", "#top", "/m/a.png", "https://example.com/gone"];
-  const dead = ["/m/gone.html", "b.html#gone", "#gone", "/docs/b.html"];
-  const links = [...alive, ...dead].map((link) => `<a class="x" href="${link}">`);
+  const validLinks = [
+    "/m/",
+    "b.html#größe",
+    "#top",
+    "/m/a.png",
+    "https://example.com/gone",
+  ];
+  const deadLinks = ["/m/gone.html", "b.html#gone", "#gone", "/docs/b.html"];
+  const links = [...validLinks, ...deadLinks].map(
+    (link) => `<a class="x" href="${link}">`,
+  );
   const folder = writeFolder({
     "index.html": "",
     "a.png": "",
@@ -69,6 +77,6 @@ it("a link in the built site is dead if its file or heading is missing, or lies 
     "docs/b.html": '<h2 id="größe">',
   });
   expect(findDeadLinks(folder, "/m/")).toEqual(
-    [...dead, "gone.png"].map((link) => `docs/a.html: ${link}`),
+    [...deadLinks, "gone.png"].map((link) => `docs/a.html: ${link}`),
   );
 });

@@ -1,4 +1,4 @@
-/** Providers, quotes and jobs as pure decisions, rule by rule. */
+/** Tests the marketplace's rules for providers, quotes and jobs. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -45,18 +45,22 @@ const nick = someone("nick", ["oak"]);
 describe("a provider", () => {
   it("works where managers have admitted them, while verified", () => {
     expect(listWorkingBuildings(verified)).toEqual(["lime"]);
-    const both = admit(verified, "oak", nick, start);
-    expect(listWorkingBuildings(both)).toEqual(["lime", "oak"]);
-    expect(listWorkingBuildings(dismiss(both, "lime", start))).toEqual(["oak"]);
+    const inTwoBuildings = admit(verified, "oak", nick, start);
+    expect(listWorkingBuildings(inTwoBuildings)).toEqual(["lime", "oak"]);
+    expect(listWorkingBuildings(dismiss(inTwoBuildings, "lime", start))).toEqual(["oak"]);
     expect(
-      listWorkingBuildings(changeProfile(both, { buildingIds: ["oak"] }, start)),
+      listWorkingBuildings(
+        changeProfile(inTwoBuildings, { buildingIds: ["oak"] }, start),
+      ),
     ).toEqual(["oak"]);
-    expect(listWorkingBuildings({ ...both, status: "suspended" })).toEqual([]);
+    expect(listWorkingBuildings({ ...inTwoBuildings, status: "suspended" })).toEqual([]);
   });
 
   it("is suspended by a manager only in that manager's buildings, and never judges themselves", () => {
-    const both = admit(verified, "oak", nick, start);
-    expect(listWorkingBuildings(suspend(both, mara, "No.", start))).toEqual(["oak"]);
+    const inTwoBuildings = admit(verified, "oak", nick, start);
+    expect(listWorkingBuildings(suspend(inTwoBuildings, mara, "No.", start))).toEqual([
+      "oak",
+    ]);
     expect(suspend(verified, mara, "No.", start).status).toBe("suspended");
     const pat = someone("pat", ["lime", "oak"]);
     expect(codeOf(() => verify({ ...draft, status: "pending_review" }, pat, start))).toBe(
@@ -70,16 +74,19 @@ describe("a provider", () => {
 
 describe("a request", () => {
   it("has five places, one for each provider, until a quote is accepted", () => {
-    const rivals = ["a", "b", "c", "d"].map((providerId, seat) => ({
+    const competingQuotes = ["a", "b", "c", "d"].map((providerId, seat) => ({
       seat,
       providerId,
       status: "requested" as const,
     }));
-    expect(pickFreeSeat(rivals.slice(1), "e")).toBe(0);
-    expect(pickFreeSeat(rivals, "e")).toBe(4);
-    const full = [...rivals, { seat: 4, providerId: "e", status: "declined" as const }];
+    expect(pickFreeSeat(competingQuotes.slice(1), "e")).toBe(0);
+    expect(pickFreeSeat(competingQuotes, "e")).toBe(4);
+    const full = [
+      ...competingQuotes,
+      { seat: 4, providerId: "e", status: "declined" as const },
+    ];
     expect(codeOf(() => pickFreeSeat(full, "f"))).toBe("RIVALS_TOO_MANY");
-    expect(codeOf(() => pickFreeSeat(rivals, "a"))).toBe("PROVIDER_ASKED_TWICE");
+    expect(codeOf(() => pickFreeSeat(competingQuotes, "a"))).toBe("PROVIDER_ASKED_TWICE");
     expect(
       codeOf(() => pickFreeSeat([{ seat: 0, providerId: "a", status: "accepted" }], "f")),
     ).toBe("REQUEST_DECIDED");
@@ -97,7 +104,7 @@ describe("contact data in texts", () => {
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
     ],
-  ])("%s: %s", (text, shown) => expect(maskContacts(text)).toBe(shown));
+  ])("%s: %s", (text, expected) => expect(maskContacts(text)).toBe(expected));
 
   it("are looked for in linear time", () => {
     const before = process.threadCpuUsage();
@@ -150,20 +157,35 @@ describe("a job", () => {
 
   it("is moved once both sides have named the same hours, as long as the work has not begun", () => {
     const [customer, firm] = [someone("olga"), someone("pat")];
-    const at = (hours: number) => ({
+    const shiftedSpan = (hours: number) => ({
       from: new Date(span.from.getTime() + hours * HOUR),
       to: new Date(span.to.getTime() + hours * HOUR),
     });
-    const asked = move(booked, at(24), firm, start);
-    expect(asked).toMatchObject({ ...span, proposal: { ...at(24), by: "provider" } });
-    expect(move(asked, at(24), firm, start)).toMatchObject(span);
-    const other = move(asked, at(48), customer, start);
-    expect(other).toMatchObject({ ...span, proposal: { ...at(48), by: "customer" } });
-    expect(move(other, at(48), firm, start)).toMatchObject({ ...at(48), proposal: null });
-    expect(codeOf(() => move(booked, at(-999), firm, start))).toBe("OFFER_HOURS");
+    const proposed = move(booked, shiftedSpan(24), firm, start);
+    expect(proposed).toMatchObject({
+      ...span,
+      proposal: { ...shiftedSpan(24), by: "provider" },
+    });
+    expect(move(proposed, shiftedSpan(24), firm, start)).toMatchObject(span);
+    const counterProposed = move(proposed, shiftedSpan(48), customer, start);
+    expect(counterProposed).toMatchObject({
+      ...span,
+      proposal: { ...shiftedSpan(48), by: "customer" },
+    });
+    expect(move(counterProposed, shiftedSpan(48), firm, start)).toMatchObject({
+      ...shiftedSpan(48),
+      proposal: null,
+    });
+    expect(codeOf(() => move(booked, shiftedSpan(-999), firm, start))).toBe(
+      "OFFER_HOURS",
+    );
     for (const job of [pending, { ...booked, status: "in_progress" as const }])
-      expect(codeOf(() => move(job, at(24), firm, start))).toBe("JOB_TIME_FIXED");
-    expect(codeOf(() => move(booked, at(24), mara, start))).toBe("JOB_TIME_FIXED");
+      expect(codeOf(() => move(job, shiftedSpan(24), firm, start))).toBe(
+        "JOB_TIME_FIXED",
+      );
+    expect(codeOf(() => move(booked, shiftedSpan(24), mara, start))).toBe(
+      "JOB_TIME_FIXED",
+    );
   });
 
   it("takes the steps of its state machine only, each by who may take it", () => {
@@ -181,10 +203,10 @@ describe("a job", () => {
   });
 
   it("can't be disputed once its money has gone to the provider", () => {
-    const done: JobDoc = { ...booked, status: "completed", completedAt: start };
+    const completedJob: JobDoc = { ...booked, status: "completed", completedAt: start };
     const dispute = (days: number) => () =>
       transition(
-        done,
+        completedJob,
         { to: "disputed", reason: "So." },
         someone("olga"),
         new Date(start.getTime() + days * DAY),

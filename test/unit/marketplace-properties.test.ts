@@ -1,4 +1,4 @@
-/** What stays true of quotes and jobs, whatever the two sides, billing and time do. */
+/** Property tests for quotes and jobs under random actions of customers, providers, billing and time. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -39,7 +39,9 @@ import {
   start,
 } from "../support/fixtures/marketplace-model.ts";
 
-/** What the service does around the decisions, without a database: three providers, one of them in two requests. */
+/**
+ * An in-memory version of the marketplace service. It has three providers, and one of them has quotes in two requests.
+ */
 class Market {
   now = start;
   quotes = new Map(
@@ -51,14 +53,14 @@ class Market {
     ].map((quote) => [quote._id, quote]),
   );
   jobs = new Map<string, JobDoc>();
-  /** paymentId -> what it came to. */
+  /** The outcome of each payment, by payment id. */
   payments = new Map<string, "booked" | "refused">();
   released = 0;
 
   put = (quote: QuoteDoc): void => void this.quotes.set(quote._id, quote);
   rivals = ({ _id, requestId }: QuoteDoc): QuoteDoc[] =>
     [...this.quotes.values()].filter(
-      (one) => one.requestId === requestId && one._id !== _id,
+      (quote) => quote.requestId === requestId && quote._id !== _id,
     );
   claimed = (providerId: string): number[] =>
     [...this.jobs.values()]
@@ -69,13 +71,14 @@ class Market {
     const id = `job-${this.jobs.size}`;
     const accepted = accept(quote, { offerVersion }, id, this.now);
     const job = newJob(id, accepted.quote, accepted.offer, accepted.span, this.now);
-    const taken = new Set(this.claimed(job.providerId));
-    if (computeSlots(job).some((slot) => taken.has(slot))) throw new Error("HOURS_TAKEN");
+    const takenSlots = new Set(this.claimed(job.providerId));
+    if (computeSlots(job).some((slot) => takenSlots.has(slot)))
+      throw new Error("HOURS_TAKEN");
     this.jobs.set(id, job);
     this.put(accepted.quote);
-    for (const rival of this.rivals(quote))
-      if (OPEN_STATUSES.includes(rival.status))
-        this.put(closeCompetingQuote(rival, this.now));
+    for (const competitor of this.rivals(quote))
+      if (OPEN_STATUSES.includes(competitor.status))
+        this.put(closeCompetingQuote(competitor, this.now));
   }
 
   end(job: JobDoc): void {
@@ -85,14 +88,16 @@ class Market {
       return;
     this.put(reopenAcceptedQuote(quote, "Not paid.", this.now));
     this.released++;
-    for (const rival of this.rivals(quote))
-      if (rival.status === "closed") this.put(reopenCompetingQuote(rival, this.now));
+    for (const competitor of this.rivals(quote))
+      if (competitor.status === "closed")
+        this.put(reopenCompetingQuote(competitor, this.now));
   }
 
   pay(quoteId: string): void {
     const paymentId = `payment-${this.payments.size}`;
     const job = [...this.jobs.values()].find(
-      (one) => one.quoteId === quoteId && one.status === "payment_pending",
+      (candidate) =>
+        candidate.quoteId === quoteId && candidate.status === "payment_pending",
     );
     this.payments.set(paymentId, job ? "booked" : "refused");
     if (job) this.jobs.set(job._id, book(job, paymentId, this.now));
@@ -126,52 +131,56 @@ const steps = fc.constantFrom<JobStatus>(
   "cancelled",
   "disputed",
 );
-const quoteIn = (market: Market, id: string): QuoteDoc =>
+const getQuote = (market: Market, id: string): QuoteDoc =>
   market.quotes.get(id) as QuoteDoc;
-/** What leads to a job comes more often than what ends the deal: else few runs would ever see one. */
+/**
+ * Moves that lead to a job are weighted higher than moves that end a deal. Otherwise few runs would ever create a job.
+ */
 const often = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 5 });
 const seldom = (arbitrary: fc.Arbitrary<Move>) => ({ arbitrary, weight: 1 });
 const moves: fc.Arbitrary<Move> = fc.oneof(
   often(
     fc.tuple(ids, fc.integer({ min: 1, max: 12 })).map(([id, inHours]) => (market) => {
       const from = (Math.floor(market.now.getTime() / HOUR) + inHours) * HOUR;
-      market.put(makeOffer(quoteIn(market, id), offerAt(from), market.now));
+      market.put(makeOffer(getQuote(market, id), offerAt(from), market.now));
     }),
   ),
   often(
-    fc.tuple(ids, fc.integer({ min: 0, max: 1 })).map(([id, behind]) => (market) => {
-      const quote = quoteIn(market, id);
-      market.accept(quote, (getLatestOffer(quote)?.version ?? 1) - behind);
-    }),
+    fc
+      .tuple(ids, fc.integer({ min: 0, max: 1 }))
+      .map(([id, versionsBehind]) => (market) => {
+        const quote = getQuote(market, id);
+        market.accept(quote, (getLatestOffer(quote)?.version ?? 1) - versionsBehind);
+      }),
   ),
   often(ids.map((id) => (market) => market.pay(id))),
   seldom(
     ids.map(
       (id) => (market) =>
-        market.put(makeCounterOffer(quoteIn(market, id), { amount: 1 }, market.now)),
+        market.put(makeCounterOffer(getQuote(market, id), { amount: 1 }, market.now)),
     ),
   ),
   seldom(
     fc.tuple(ids, sides).map(
       ([id, side]) =>
         (market) =>
-          market.put(withdraw(quoteIn(market, id), side, null, market.now)),
+          market.put(withdraw(getQuote(market, id), side, null, market.now)),
     ),
   ),
   seldom(
     fc.tuple(ids, sides).map(
       ([id, side]) =>
         (market) =>
-          market.put(decline(quoteIn(market, id), side, null, market.now)),
+          market.put(decline(getQuote(market, id), side, null, market.now)),
     ),
   ),
   seldom(
     fc
       .tuple(ids, steps, fc.constantFrom("olga", "pat"))
-      .map(([id, to, who]) => (market) => {
+      .map(([id, to, userId]) => (market) => {
         const job = [...market.jobs.values()].findLast(({ quoteId }) => quoteId === id);
         if (job)
-          market.end(transition(job, { to, reason: "So." }, someone(who), market.now));
+          market.end(transition(job, { to, reason: "So." }, someone(userId), market.now));
       }),
   ),
   seldom(
@@ -181,24 +190,25 @@ const moves: fc.Arbitrary<Move> = fc.oneof(
   ),
 );
 
-/** The first thing that must never be; undefined: all is well. */
-function faultIn({ quotes, jobs, payments, claimed }: Market): string | undefined {
-  const all = [...quotes.values()];
-  const accepted = all
+/** Describes the first violated invariant, or returns undefined if all hold. */
+function findViolation({ quotes, jobs, payments, claimed }: Market): string | undefined {
+  const allQuotes = [...quotes.values()];
+  const accepted = allQuotes
     .filter(({ status }) => status === "accepted")
     .map(({ requestId }) => requestId);
   if (new Set(accepted).size < accepted.length)
     return "a request has two accepted quotes";
-  const odd = all.find(
+  const inconsistentQuote = allQuotes.find(
     ({ jobId, status }) => (jobId !== null) !== (status === "accepted"),
   );
-  if (odd) return `a quote that is ${odd.status} has the job ${odd.jobId}`;
+  if (inconsistentQuote)
+    return `a quote that is ${inconsistentQuote.status} has the job ${inconsistentQuote.jobId}`;
   for (const providerId of ["bright", "other", "third"]) {
     const hours = claimed(providerId);
     if (new Set(hours).size < hours.length)
       return `${providerId} works twice in one hour`;
   }
-  const used = [...jobs.values()].flatMap(({ paymentId }) => paymentId ?? []);
+  const usedPaymentIds = [...jobs.values()].flatMap(({ paymentId }) => paymentId ?? []);
   for (const { status, paymentId } of jobs.values())
     if (
       !["payment_pending", "cancelled"].includes(status) &&
@@ -206,20 +216,24 @@ function faultIn({ quotes, jobs, payments, claimed }: Market): string | undefine
     )
       return `a job that is ${status} was never paid`;
   for (const [paymentId, outcome] of payments)
-    if (used.filter((one) => one === paymentId).length !== (outcome === "booked" ? 1 : 0))
+    if (
+      usedPaymentIds.filter((usedId) => usedId === paymentId).length !==
+      (outcome === "booked" ? 1 : 0)
+    )
       return `${paymentId} was ${outcome}, and has another number of jobs`;
   return undefined;
 }
 
-/** A refusal changes nothing; anything else is a mistake of ours. */
+/** Recognises an expected rejection of a move, which changes nothing. Any other error is a bug. */
 const isRefusal = (error: unknown): boolean =>
   (error as Error).message === "HOURS_TAKEN" ||
   (error as { status?: number }).status !== undefined;
 
 describe("whatever the two sides, billing and time do", () => {
   it("no job is without a payment, no payment without a job or its way back, and no hour is given twice", () => {
-    // What the runs have met: a test that meets none of it proves nothing.
-    const met = { booked: 0, refused: 0, released: 0 };
+    // Counts the outcomes over all runs, to check at the end that each occurred often enough for the test to be
+    // meaningful.
+    const outcomeCounts = { booked: 0, refused: 0, released: 0 };
     fc.assert(
       fc.property(fc.array(moves, { minLength: 30, maxLength: 80 }), (steps) => {
         const market = new Market();
@@ -229,15 +243,15 @@ describe("whatever the two sides, billing and time do", () => {
           } catch (error) {
             if (!isRefusal(error)) throw error;
           }
-          const fault = faultIn(market);
-          if (fault) throw new Error(fault);
+          const violation = findViolation(market);
+          if (violation) throw new Error(violation);
         }
-        for (const outcome of market.payments.values()) met[outcome]++;
-        met.released += market.released;
+        for (const outcome of market.payments.values()) outcomeCounts[outcome]++;
+        outcomeCounts.released += market.released;
       }),
       { numRuns: 500 },
     );
 
-    expect(Object.values(met).filter((count) => count < 20)).toEqual([]);
+    expect(Object.values(outcomeCounts).filter((count) => count < 20)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-/** An application names the metrics with its prefix, and adds its own to the backbone's. */
+/** Tests that an application can set a prefix for the metrics and add its own metrics to the library's. */
 import { describe, expect, it } from "@jest/globals";
 import type { MetricsOf, MetricTable } from "#backbone/support";
 import { takeSnapshot } from "#shared/metrics/minute";

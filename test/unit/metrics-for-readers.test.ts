@@ -1,4 +1,4 @@
-/** Samplers that ask a server run only when somebody reads the metrics. */
+/** Tests that metric samplers which query a server run only when the metrics are read. */
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { afterEach, beforeEach, expect, it } from "@jest/globals";
@@ -10,14 +10,14 @@ beforeEach(() => {
 });
 afterEach(() => mock.reset());
 
-async function pass(seconds: number): Promise<void> {
+async function advanceSeconds(seconds: number): Promise<void> {
   for (let n = 0; n < seconds; n++) {
     mock.timers.tick(1_000);
     await setImmediate();
   }
 }
 
-function started(readersRefresh: boolean) {
+function startMetrics(readersRefresh: boolean) {
   const metrics = new Metrics();
   const calls = { always: 0, forReaders: 0 };
   metrics.serveThrough(() => () => {}, { readersRefresh });
@@ -28,29 +28,29 @@ function started(readersRefresh: boolean) {
 }
 
 it("asks nothing while nobody reads, and once for readers that follow each other", async () => {
-  const { metrics, calls } = started(true);
-  await pass(15);
+  const { metrics, calls } = startMetrics(true);
+  await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 0 });
   await metrics.refresh();
   await metrics.refresh();
   expect(calls.forReaders).toBe(1);
-  await pass(5);
+  await advanceSeconds(5);
   await metrics.refresh();
   expect(calls.forReaders).toBe(2);
 });
 
 it("asks every 5 s where readers do not announce themselves", async () => {
-  const { calls } = started(false);
-  await pass(15);
+  const { calls } = startMetrics(false);
+  await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 3 });
 });
 
 it("does not keep a reader waiting for a server that hangs or fails", async () => {
-  const { metrics, calls } = started(true);
+  const { metrics, calls } = startMetrics(true);
   metrics.sampleForReaders(() => new Promise(() => {}));
   metrics.sampleForReaders(() => Promise.reject(new Error("away")));
   const refreshing = metrics.refresh();
-  await pass(1);
+  await advanceSeconds(1);
   await expect(refreshing).resolves.toBeUndefined();
   expect(calls.forReaders).toBe(1);
 });

@@ -1,3 +1,4 @@
+/** Tests how the metrics server chooses and opens its port. */
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -11,7 +12,7 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const afterTest = deferPerTest();
 
 describe("the page of metrics", () => {
-  const open = (
+  const startServer = (
     address: MetricsAddress,
     warn: (text: unknown) => void = () => {},
   ): MetricsServer => {
@@ -31,43 +32,43 @@ describe("the page of metrics", () => {
     return page;
   };
   const get = (port: number) =>
-    fetch(`http://127.0.0.1:${port}/metrics`).then((answer) => answer.text());
+    fetch(`http://127.0.0.1:${port}/metrics`).then((response) => response.text());
 
   it("waits for a port that another program has, and the node runs meanwhile", async () => {
-    const other = createServer().listen(0, "127.0.0.1");
-    await once(other, "listening");
-    const { port } = other.address() as AddressInfo;
-    afterTest(() => other.close());
-    const said: string[] = [];
-    open(
+    const blockingServer = createServer().listen(0, "127.0.0.1");
+    await once(blockingServer, "listening");
+    const { port } = blockingServer.address() as AddressInfo;
+    afterTest(() => blockingServer.close());
+    const warnings: string[] = [];
+    startServer(
       { host: "127.0.0.1", port, retryMs: 20 },
-      (text) => void said.push(String(text)),
+      (text) => void warnings.push(String(text)),
     );
-    await waitFor(() => said.length > 0, { message: "a word about the port" });
-    expect(said[0]).toMatch(
+    await waitFor(() => warnings.length > 0, { message: "a word about the port" });
+    expect(warnings[0]).toMatch(
       new RegExp(
         `port ${port} is used by another program.*remedy: free the port, or set METRICS_PORT`,
       ),
     );
-    other.close();
+    blockingServer.close();
     const text = await waitFor(() => get(port).catch(() => ""), { message: "the page" });
     expect(text).toContain('node="node-2"');
   });
 
   it("listens on loopback only, also on a port of the system's choice", async () => {
-    const { server } = open({ host: "127.0.0.1", port: 0 });
+    const { server } = startServer({ host: "127.0.0.1", port: 0 });
     await waitFor(() => server.listening, { message: "a listening page" });
     expect((server.address() as AddressInfo).address).toBe("127.0.0.1");
   });
 
   it("has a port of its own on every node, whatever other programs listen on", async () => {
-    const wanted = await claimRandomPort();
-    const other = createServer().listen(wanted + 1, "127.0.0.1");
-    await once(other, "listening");
-    afterTest(() => other.close());
-    const ports = await claimPorts(3, wanted, [wanted + 2]);
-    expect(new Set([...ports, wanted + 1, wanted + 2]).size).toBe(5);
-    expect(ports[0]).toBe(wanted);
+    const preferredPort = await claimRandomPort();
+    const blockingServer = createServer().listen(preferredPort + 1, "127.0.0.1");
+    await once(blockingServer, "listening");
+    afterTest(() => blockingServer.close());
+    const ports = await claimPorts(3, preferredPort, [preferredPort + 2]);
+    expect(new Set([...ports, preferredPort + 1, preferredPort + 2]).size).toBe(5);
+    expect(ports[0]).toBe(preferredPort);
     expect(new Set([0, ...(await claimPorts(2, 0))]).size).toBe(3);
   });
 });

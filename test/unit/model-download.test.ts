@@ -1,4 +1,4 @@
-/** The download of the language model, from a hub on this machine. */
+/** Tests downloading the language model, from a local mock of the model hub. */
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,8 +13,8 @@ import { installModel } from "../../cli/model/install.ts";
 const file = { name: "weights", bytes: 6, sha256: hash("sha256", "abcdef") };
 const folder = mkdtempSync(join(tmpdir(), "model-"));
 const path = join(folder, file.name);
-let answer: RequestListener;
-const hub = createServer((request, response) => answer(request, response)).listen(
+let handleRequest: RequestListener;
+const hub = createServer((request, response) => handleRequest(request, response)).listen(
   0,
   "127.0.0.1",
 );
@@ -32,13 +32,16 @@ it.each([
   [200, "abcdef"],
 ])("continues a download if the hub answers %d", async (status, body) => {
   writeFileSync(path, "abc");
-  let sent = {};
-  answer = ({ headers }, response) => {
-    sent = headers;
+  let requestHeaders = {};
+  handleRequest = ({ headers }, response) => {
+    requestHeaders = headers;
     response.writeHead(status).end(body);
   };
   await download(file, folder, { HF_ENDPOINT, HF_TOKEN: "token" });
-  expect(sent).toMatchObject({ range: "bytes=3-", authorization: "Bearer token" });
+  expect(requestHeaders).toMatchObject({
+    range: "bytes=3-",
+    authorization: "Bearer token",
+  });
   expect(readFileSync(path, "utf8")).toBe("abcdef");
 });
 
@@ -48,7 +51,7 @@ it.each<[string, RequestListener, object]>([
   ["nothing came", () => {}, { HF_HUB_DOWNLOAD_TIMEOUT: "0.05" }],
   ["HF_HUB_OFFLINE is set", () => {}, { HF_HUB_OFFLINE: "1" }],
 ])("keeps nothing and says: %s", async (reason, listener, env) => {
-  answer = listener;
+  handleRequest = listener;
   await expect(download(file, folder, { HF_ENDPOINT, ...env })).rejects.toThrow(reason);
   expect(readdirSync(folder)).toEqual([]);
 });

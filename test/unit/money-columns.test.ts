@@ -1,4 +1,4 @@
-/** Which column of a table has the amounts, and which their signs. */
+/** Tests how imported tables choose the column of amounts and the column of their signs. */
 import { expect, it } from "@jest/globals";
 import {
   readAmounts,
@@ -13,8 +13,8 @@ const house = {
   now: new Date("2026-03-01"),
 };
 const READERS = {
-  balances: (sent) => readBalances(sent, house, "debt"),
-  fees: (sent) => readAmounts(sent, house),
+  balances: (input) => readBalances(input, house, "debt"),
+  fees: (input) => readAmounts(input, house),
   charges: ({ csv, ...options }) => {
     const [head, ...rows] = csv.split("\n");
     const lines = [`${head};text;due`, ...rows.map((row) => `${row};Key;2026-03-31`)];
@@ -22,7 +22,7 @@ const READERS = {
   },
 };
 
-/** @returns the amounts, or the code of the first question or error */
+/** Imports a table in which `|` separates the rows. Returns the amounts, or the code of the first error. */
 const read = (kind, csv, columns?) =>
   READERS[kind]({ csv: csv.replaceAll("|", "\n"), columns }).then(
     ({ rows, faults }) => faults[0]?.code ?? rows.map(({ amount }) => amount),
@@ -99,11 +99,14 @@ it.each([
 it.each([
   ["+", "-", [-25_000, 10_000]],
   ["S", "H", [25_000, -10_000]],
-])("reads %s and %s where a positive balance is credit", async (one, other, expected) => {
-  const csv = `unit;Saldo;Vorzeichen\n1;250;${one}\n2;100;${other}`;
-  const { rows } = await readBalances({ csv }, house, "credit");
-  expect(rows.map(({ amount }) => amount)).toEqual(expected);
-});
+])(
+  "reads %s and %s where a positive balance is credit",
+  async (firstSign, secondSign, expected) => {
+    const csv = `unit;Saldo;Vorzeichen\n1;250;${firstSign}\n2;100;${secondSign}`;
+    const { rows } = await readBalances({ csv }, house, "credit");
+    expect(rows.map(({ amount }) => amount)).toEqual(expected);
+  },
+);
 
 it("takes either answer about a column of signs", async () => {
   const csv = "unit;amount;Art|1;250;Nachzahlung|2;100;Guthaben";
@@ -111,7 +114,7 @@ it("takes either answer about a column of signs", async () => {
   expect(await read("charges", csv, "ignore:C")).toEqual([25_000, 10_000]);
 });
 
-const warningsOf = async (kind, csv, options = {}) =>
+const readWarnings = async (kind, csv, options = {}) =>
   (await READERS[kind]({ csv: csv.replaceAll("|", "\n"), ...options })).warnings.map(
     ({ values }) => values.words,
   );
@@ -139,7 +142,7 @@ it.each([
 ])(
   "warns of two values in any words, and takes the answer: %s, %s",
   async (kind, csv, debtWord, creditWord) => {
-    expect(await warningsOf(kind, csv)).toEqual([[debtWord, creditWord]]);
+    expect(await readWarnings(kind, csv)).toEqual([[debtWord, creditWord]]);
     const { rows, faults, warnings } = await READERS[kind]({
       csv: csv.replaceAll("|", "\n"),
       columns: "direction:C",
@@ -159,7 +162,7 @@ it.each(["", "-", "n/a"])(
   "warns of two words beside a cell with '%s', and then refuses that balance",
   async (blank) => {
     const csv = `unit;amount;x\n1;150;N\n2;40;G\n2;10;${blank}`;
-    expect(await warningsOf("balances", csv)).toEqual([["N", "G"]]);
+    expect(await readWarnings("balances", csv)).toEqual([["N", "G"]]);
     const answer = { columns: "direction:C", debtWord: "N", creditWord: "G" };
     expect(await READERS.balances({ csv, ...answer })).toMatchObject({
       faults: [{ path: "line 4, column direction" }],
@@ -176,7 +179,7 @@ it.each([
   ["another one has the signs", "unit;amount;x;S/H|1;150;N;S|2;40;G;H"],
   ["it is ignored", "unit;amount;x|1;150;N|2;40;G", { columns: "ignore:C" }],
 ])("does not warn of a column if %s", async (_, csv, options = {}) => {
-  expect(await warningsOf("balances", csv, options)).toEqual([]);
+  expect(await readWarnings("balances", csv, options)).toEqual([]);
 });
 
 it.each(["€(30.00)", "(30.00) €", "(€30.00)", "EUR (30,00)"])(

@@ -1,9 +1,10 @@
+/** Tests how names are normalised for comparing and searching. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { nameKey, unitKey } from "#shared/text/name-key";
 import { buildSpellingPatterns, parsePhoneDigits } from "#shared/text/spellings";
 
-const SAME: [what: string, a: string, b: string][] = [
+const EQUIVALENT_NAMES: [what: string, a: string, b: string][] = [
   ["case", "WE 1a", "we 1A"],
   ["no-break space", "WE 1", "WE\u00a01"],
   ["thin, ideographic and Braille spaces", "WE 1", "WE\u2009\u3000\u28001"],
@@ -31,7 +32,7 @@ const SAME: [what: string, a: string, b: string][] = [
   ["an accent that stands for an apostrophe", "O'Brien", "O´Brien"],
 ];
 
-it.each(SAME)("two names that differ by %s are one", (_what, a, b) => {
+it.each(EQUIVALENT_NAMES)("two names that differ by %s are one", (_what, a, b) => {
   expect(nameKey(b)).toBe(nameKey(a));
 });
 
@@ -74,7 +75,7 @@ it("a key's key is the key, and no form of a name has another one", () => {
 });
 
 describe("a name that is looked for", () => {
-  const finds = (typed: string, name: string): boolean =>
+  const matchesName = (typed: string, name: string): boolean =>
     buildSpellingPatterns(typed).every((word) => new RegExp(word, "iu").test(name));
 
   it.each([
@@ -88,13 +89,15 @@ describe("a name that is looked for", () => {
     ["O'Neil", "O’Neil"],
     ["олена", "Олена"],
     ["a.(b]^\\-", "a.(b]^\\-"],
-  ])("%s finds %s", (typed, name) => expect(finds(typed, name)).toBe(true));
+  ])("%s finds %s", (typed, name) => expect(matchesName(typed, name)).toBe(true));
 
   it.each([
     ["Doerfler", "Dürfler"],
     ["a.b", "axb"],
     ["Ingrid Roth", "Ingrid Dörfler"],
-  ])("%s does not find %s", (typed, name) => expect(finds(typed, name)).toBe(false));
+  ])("%s does not find %s", (typed, name) =>
+    expect(matchesName(typed, name)).toBe(false),
+  );
 
   it.each([
     ["030 / 23125-100", "3023125100"],

@@ -1,11 +1,11 @@
-/** A service without due jobs leaves MongoDB alone, and misses none. */
+/** Tests the cached time of the next due job, which spares MongoDB needless polls without missing a job. */
 import { expect, it } from "@jest/globals";
 import { MAX_CACHE_AGE_MS, NextDue } from "../../mixins/jobs/next-due.ts";
 import { deferred } from "../../mixins/util/values/deferred.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
 
-function watching(read: () => Promise<Date | undefined>) {
+function createNextDue(read: () => Promise<Date | undefined>) {
   const state = { reads: 0, ms: 0 };
   const next = new NextDue(
     () => {
@@ -22,7 +22,7 @@ function watching(read: () => Promise<Date | undefined>) {
 }
 
 it("reads once for all pools, and not again until a job is due", async () => {
-  const { state, poll } = watching(async () => at(5_000));
+  const { state, poll } = createNextDue(async () => at(5_000));
   expect(await Promise.all([poll(0), poll(0), poll(0)])).toEqual([false, false, false]);
   expect(await poll(4_000)).toBe(false);
   expect(state.reads).toBe(1);
@@ -31,7 +31,7 @@ it("reads once for all pools, and not again until a job is due", async () => {
 
 it("finds the job of another node by reading again", async () => {
   const stored: Date[] = [];
-  const { poll } = watching(async () => stored[0]);
+  const { poll } = createNextDue(async () => stored[0]);
   await poll(0);
   stored.push(at(1));
   expect([await poll(MAX_CACHE_AGE_MS - 1), await poll(MAX_CACHE_AGE_MS)]).toEqual([
@@ -42,7 +42,7 @@ it("finds the job of another node by reading again", async () => {
 
 it("knows a job of this node at once, even if a running read misses it", async () => {
   const answers = [deferred<Date | undefined>()];
-  const { next, poll } = watching(async () => answers.pop()?.promise ?? at(2_000));
+  const { next, poll } = createNextDue(async () => answers.pop()?.promise ?? at(2_000));
   const [first] = answers;
   const polling = poll(0);
   next.expect(at(2_000));
@@ -55,7 +55,7 @@ it("knows a job of this node at once, even if a running read misses it", async (
 });
 
 it("rests again when the job has gone", async () => {
-  const { next, state, poll } = watching(async () => undefined);
+  const { next, state, poll } = createNextDue(async () => undefined);
   await poll(0);
   next.expect(at(500));
   expect([await poll(1_000), await poll(2_000)]).toEqual([false, false]);
@@ -64,7 +64,7 @@ it("rests again when the job has gone", async () => {
 
 it("reads again at the next poll after a failure", async () => {
   const failures = [new Error("away")];
-  const { poll } = watching(async () => {
+  const { poll } = createNextDue(async () => {
     const failure = failures.pop();
     if (failure) throw failure;
     return at(0);

@@ -1,4 +1,4 @@
-/** Attempts to deliver a message, and the addresses it goes to. */
+/** Tests delivery attempts for notifications, push endpoints and unsubscribe tokens. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_SLOT_WAIT_MS } from "../../mixins/jobs/gate.ts";
@@ -120,17 +120,21 @@ describe("what a mail server's answer means", () => {
       RefusedError,
     ],
     [{}, ChannelUnavailableError],
-  ])("%j", (failure, verdict) => expect(verdictOf(failure)).toBeInstanceOf(verdict));
+  ])("%j", (failure, expectedError) =>
+    expect(verdictOf(failure)).toBeInstanceOf(expectedError),
+  );
 });
 
 describe("tries", () => {
-  const away = new ChannelUnavailableError("away");
+  const unavailableError = new ChannelUnavailableError("away");
   it("go on with back-off until a day has passed", () => {
     expect(
-      [1, 2, 3, 4, 5, 6, 7, 20].map((attempt) => retryAfter(attempt, away, now, now)),
+      [1, 2, 3, 4, 5, 6, 7, 20].map((attempt) =>
+        retryAfter(attempt, unavailableError, now, now),
+      ),
     ).toEqual([1_000, 5_000, 30_000, 120_000, 600_000, 3_600_000, 3_600_000, 3_600_000]);
     expect(
-      retryAfter(30, away, now, new Date(now.getTime() + MAX_AGE_MS - 1_000)),
+      retryAfter(30, unavailableError, now, new Date(now.getTime() + MAX_AGE_MS - 1_000)),
     ).toBeNull();
   });
 
@@ -205,7 +209,7 @@ describe("unsubscribe tokens", () => {
     ["with more after it", `${token}.x`],
     ["cut short", token.slice(0, -5)],
     ["empty", ""],
-  ])("%s: refused", (_, wrong) =>
-    expect(() => parseUnsubscribeToken(secret, wrong)).toThrow("link is invalid"),
+  ])("%s: refused", (_, invalidToken) =>
+    expect(() => parseUnsubscribeToken(secret, invalidToken)).toThrow("link is invalid"),
   );
 });

@@ -1,3 +1,4 @@
+/** Tests the wording and formatting of notification e-mails. */
 import { describe, expect, it } from "@jest/globals";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { renderHtml } from "../../services/notifications/mail/html.ts";
@@ -17,8 +18,8 @@ const slot = {
 };
 const sum = { amount: 1_250, currency: "EUR" };
 const invoice = { number: "R-1", dueAt: slot.endsAt, timeZone: "UTC", link: null };
-/** Variables as earlier releases stored them. */
-const STORED: [Template, object][] = [
+/** Template variables in the shape in which earlier releases stored them. */
+const LEGACY_VARIABLES: [Template, object][] = [
   ["booking_created", { ...slot, resource: "Sauna", status: "pending_payment" }],
   [
     "booking_status_changed",
@@ -47,16 +48,16 @@ describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
         channels.includes("email"),
       );
       if (!mail) continue;
-      const [, first = "", ...others] = mail.text.split("\n\n");
+      const [, first = "", ...otherParagraphs] = mail.text.split("\n\n");
       expect(first).toMatch(greeting);
-      expect(others).not.toContain(first);
+      expect(otherParagraphs).not.toContain(first);
       expect(mail.text).not.toMatch(
         /undefined|null|false(?! alarm)|\[object|\n\n\n|\d{4}-\d\d-\d\dT/,
       );
     }
   });
 
-  it.each(STORED)(
+  it.each(LEGACY_VARIABLES)(
     "%s of an earlier release is whole, with and without details",
     (template, variables) => {
       for (const details of [{}, sampleDetails(template)]) {
@@ -92,10 +93,10 @@ it("an invoice without a bank account asks for no transfer", () => {
 
 it("a deadline is on the reader's clock, or else on the building's", () => {
   const details = sampleDetails("ticket_assigned");
-  const shown = (zone: string) =>
+  const renderInZone = (zone: string) =>
     render("ticket_assigned", "email", { number: 7 }, "en", zone, details).body;
-  expect(shown("UTC")).toContain("4 Mar 2030, 13:00");
-  expect(shown("Europe/Kyiv")).toContain("4 Mar 2030, 14:00");
+  expect(renderInZone("UTC")).toContain("4 Mar 2030, 13:00");
+  expect(renderInZone("Europe/Kyiv")).toContain("4 Mar 2030, 14:00");
 });
 
 it("what somebody wrote is set apart in HTML, without markup or links", () => {

@@ -1,4 +1,4 @@
-/** Who is notified about what, on which channels and when. */
+/** Tests who is notified about what, on which channels and when. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import {
@@ -46,32 +46,39 @@ const recipient = (changes: Partial<Recipient> = {}): Recipient => ({
   ...changes,
 });
 
-const channels = (
+const listPlannedChannels = (
   template: Parameters<typeof planChannels>[1],
   changes: Partial<Recipient> = {},
 ) => planChannels(recipient(changes), template, now).map(({ channel }) => channel);
 
 describe("who is told by what", () => {
   it("by the topic's own channels, unless the person says otherwise", () => {
-    expect(channels("ticket_created")).toEqual(["in_app", "email", "push"]);
+    expect(listPlannedChannels("ticket_created")).toEqual(["in_app", "email", "push"]);
     const types = { tickets: { email: false, sms: true } };
-    expect(channels("ticket_created", { preferences: preferences({ types }) })).toEqual([
-      "in_app",
-      "sms",
-      "push",
-    ]);
     expect(
-      channels("ticket_created", {
+      listPlannedChannels("ticket_created", { preferences: preferences({ types }) }),
+    ).toEqual(["in_app", "sms", "push"]);
+    expect(
+      listPlannedChannels("ticket_created", {
         preferences: preferences({ types: { tickets: { in_app: false } } }),
       }),
     ).not.toContain("in_app");
   });
 
   it("emergencies and security go everywhere, at once, whatever is preferred and however late it is", () => {
-    const off = { in_app: false, email: false, sms: false, push: false };
-    const types = Object.fromEntries(OPTIONAL_TOPICS.map((topic) => [topic, off]));
-    const quiet = preferences({ types, quietHours: { from: "00:00", to: "23:59" } });
-    const planned = planChannels(recipient({ preferences: quiet }), "emergency", now);
+    const allChannelsOff = { in_app: false, email: false, sms: false, push: false };
+    const types = Object.fromEntries(
+      OPTIONAL_TOPICS.map((topic) => [topic, allChannelsOff]),
+    );
+    const quietPreferences = preferences({
+      types,
+      quietHours: { from: "00:00", to: "23:59" },
+    });
+    const planned = planChannels(
+      recipient({ preferences: quietPreferences }),
+      "emergency",
+      now,
+    );
     expect(planned.map(({ channel }) => channel)).toEqual([
       "in_app",
       "email",
@@ -79,36 +86,45 @@ describe("who is told by what", () => {
       "push",
     ]);
     expect(planned.map(({ dueAt }) => dueAt)).toEqual([now, now, now, now]);
-    expect(channels("reset_password", { preferences: quiet })).toEqual(["email"]);
-    expect(channels("ticket_created", { preferences: quiet })).toEqual([]);
+    expect(
+      listPlannedChannels("reset_password", { preferences: quietPreferences }),
+    ).toEqual(["email"]);
+    expect(
+      listPlannedChannels("ticket_created", { preferences: quietPreferences }),
+    ).toEqual([]);
   });
 
   it("only where there is an address that works", () => {
     expect(
-      channels("emergency", { push: false, person: { ...person, phone: null } }),
+      listPlannedChannels("emergency", {
+        push: false,
+        person: { ...person, phone: null },
+      }),
     ).toEqual(["in_app", "email"]);
     const dead = {
       email: { reason: "ADDRESS_DEAD", at: now },
       sms: { reason: "ADDRESS_DEAD", at: now },
     };
-    expect(channels("emergency", { person: { ...person, dead } })).toEqual([
+    expect(listPlannedChannels("emergency", { person: { ...person, dead } })).toEqual([
       "in_app",
       "push",
     ]);
-    expect(channels("emergency", { person: createTombstone(userId, 9) })).toEqual([]);
+    expect(
+      listPlannedChannels("emergency", { person: createTombstone(userId, 9) }),
+    ).toEqual([]);
   });
 
   it("somebody whose registration is still on its way gets the e-mail when it has come", () => {
-    expect(channels("verify_email", { person: undefined, push: false })).toEqual([
-      "email",
-    ]);
+    expect(
+      listPlannedChannels("verify_email", { person: undefined, push: false }),
+    ).toEqual(["email"]);
   });
 
   it("quiet hours defer what leaves the house, not what lies in the app", () => {
     const night = new Date("2030-03-01T22:30:00Z");
-    const quiet = preferences({ quietHours: { from: "22:00", to: "07:00" } });
+    const quietPreferences = preferences({ quietHours: { from: "22:00", to: "07:00" } });
     const planned = planChannels(
-      recipient({ preferences: quiet }),
+      recipient({ preferences: quietPreferences }),
       "ticket_created",
       night,
     );
@@ -132,12 +148,12 @@ describe("who is told by what", () => {
       now,
     );
     expect(single).toEqual({ channel: "email", dueAt: now, digest: false });
-    const late = preferences({
+    const lateDigest = preferences({
       digestAt: "23:00",
       quietHours: { from: "22:00", to: "07:00" },
     });
     expect(
-      planChannels(recipient({ preferences: late }), "post_created", now)[1]?.dueAt,
+      planChannels(recipient({ preferences: lateDigest }), "post_created", now)[1]?.dueAt,
     ).toEqual(new Date("2030-03-02T06:00:00Z"));
   });
 
@@ -153,15 +169,15 @@ describe("who is told by what", () => {
   });
 
   it("every choice is shown, and each is what is done", () => {
-    const chosen = preferences({ types: { posts: { push: true } } });
-    const all = resolveChoices(chosen);
-    expect(Object.keys(all).sort()).toEqual([...OPTIONAL_TOPICS].sort());
+    const userPreferences = preferences({ types: { posts: { push: true } } });
+    const choices = resolveChoices(userPreferences);
+    expect(Object.keys(choices).sort()).toEqual([...OPTIONAL_TOPICS].sort());
     for (const topic of OPTIONAL_TOPICS)
       for (const channel of ["in_app", "email", "sms", "push"] as const)
-        expect([topic, channel, isChannelEnabled(chosen, topic, channel)]).toEqual([
+        expect([
           topic,
           channel,
-          all[topic][channel],
-        ]);
+          isChannelEnabled(userPreferences, topic, channel),
+        ]).toEqual([topic, channel, choices[topic][channel]]);
   });
 });

@@ -1,4 +1,4 @@
-/** What notifications knows about people and their buildings. */
+/** Tests the notification service's copies of people and building managers. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
@@ -31,9 +31,9 @@ const person: PersonDoc = {
 
 describe("who manages a building", () => {
   const building = { _id: newId(), managerId: "named" };
-  const role = (of: string, held: boolean, name = "manager"): RoleDoc => ({
-    _id: `${of}/${building._id}/${name}`,
-    userId: of,
+  const role = (holderId: string, held: boolean, name = "manager"): RoleDoc => ({
+    _id: `${holderId}/${building._id}/${name}`,
+    userId: holderId,
     buildingId: building._id,
     role: name,
     held,
@@ -71,15 +71,15 @@ describe("what is known of a person", () => {
     { fields: { locale: "de", phone: "+4930999999" }, version: 3 },
     { fields: { timeZone: "Europe/Kyiv" }, version: 4 },
   ];
-  const learn = (order: readonly number[]) =>
-    order.reduce<PersonDoc | null>((known, index) => {
+  const applyChanges = (order: readonly number[]) =>
+    order.reduce<PersonDoc | null>((current, index) => {
       const { fields, version } = changes[index] as (typeof changes)[number];
-      return applyNewerFields(known, userId, fields, version) ?? known;
+      return applyNewerFields(current, userId, fields, version) ?? current;
     }, null);
 
   it("is the same in whatever order, and however often, it is told", () => {
-    const { fieldVersions: _, ...wanted } = learn([0, 1, 2, 3]) as PersonDoc;
-    expect(wanted).toMatchObject({
+    const { fieldVersions: _, ...expected } = applyChanges([0, 1, 2, 3]) as PersonDoc;
+    expect(expected).toMatchObject({
       email: "ann@example.com",
       phone: "+4930999999",
       locale: "de",
@@ -89,7 +89,11 @@ describe("what is known of a person", () => {
       minLength: 8,
       maxLength: 8,
     });
-    fc.assert(fc.property(order, (told) => expect(learn(told)).toMatchObject(wanted)));
+    fc.assert(
+      fc.property(order, (shuffledOrder) =>
+        expect(applyChanges(shuffledOrder)).toMatchObject(expected),
+      ),
+    );
   });
 
   it("nothing brings a deleted one back", () => {
@@ -99,9 +103,9 @@ describe("what is known of a person", () => {
   });
 
   it("a document of a release before takes only what is newer than itself", () => {
-    const old = { ...person, version: 3 };
-    expect(applyNewerFields(old, userId, { locale: "de" }, 3)).toBeUndefined();
-    expect(applyNewerFields(old, userId, { locale: "de" }, 4)).toMatchObject({
+    const legacyPerson = { ...person, version: 3 };
+    expect(applyNewerFields(legacyPerson, userId, { locale: "de" }, 3)).toBeUndefined();
+    expect(applyNewerFields(legacyPerson, userId, { locale: "de" }, 4)).toMatchObject({
       locale: "de",
       version: 4,
     });
@@ -112,25 +116,25 @@ describe("what is known of a person", () => {
       email: { reason: "ADDRESS_DEAD", at: now },
       sms: { reason: "ADDRESS_DEAD", at: now },
     };
-    const without = { ...person, dead };
+    const withDeadAddresses = { ...person, dead };
     expect([
-      getUsableAddress(without, "email"),
-      getUsableAddress(without, "sms"),
+      getUsableAddress(withDeadAddresses, "email"),
+      getUsableAddress(withDeadAddresses, "sms"),
     ]).toEqual([undefined, undefined]);
-    expect(viewAddress(without, "sms")).toEqual({
+    expect(viewAddress(withDeadAddresses, "sms")).toEqual({
       address: "+4930123456",
       state: "dead",
       reason: "ADDRESS_DEAD",
     });
     const renamed = applyNewerFields(
-      without,
+      withDeadAddresses,
       userId,
       { displayName: "Anna" },
       2,
     ) as PersonDoc;
     expect(getUsableAddress(renamed, "sms")).toBeUndefined();
     const corrected = applyNewerFields(
-      without,
+      withDeadAddresses,
       userId,
       { phone: "+4930123457" },
       2,

@@ -1,3 +1,4 @@
+/** Tests the notification templates in every language and channel. */
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "@jest/globals";
 import { LANGUAGE_CODES } from "#shared/languages";
@@ -19,10 +20,10 @@ import {
 } from "../../services/notifications/templates/templates.ts";
 import { isCritical, TOPIC_NAMES } from "../../services/notifications/topics.ts";
 
-const every = TEMPLATE_NAMES.flatMap((template) =>
+const templateLocalePairs = TEMPLATE_NAMES.flatMap((template) =>
   LANGUAGE_CODES.map((locale) => [template, locale] as const),
 );
-const shown = (
+const renderText = (
   template: Template,
   channel: (typeof CHANNELS)[number],
   locale: string,
@@ -33,11 +34,11 @@ const shown = (
 };
 
 describe("templates", () => {
-  it.each(every)(
+  it.each(templateLocalePairs)(
     "%s reads well in %s, in every channel, with all of its variables",
     (template, locale) => {
       for (const channel of TEMPLATES[template].channels) {
-        const text = shown(template, channel, locale);
+        const text = renderText(template, channel, locale);
         expect(text).not.toMatch(/undefined|null|\[object|NaN|Invalid/);
         expect(text.length).toBeGreaterThan(20);
       }
@@ -45,8 +46,8 @@ describe("templates", () => {
   );
 
   it.each(LANGUAGE_CODES)("%s uses each variable that a template declares", (locale) => {
-    // Words of the events are translated, times shown on the local clock, a yes or no chooses the words: what they become
-    // is in the previews.
+    // These variables don't appear verbatim, so they are skipped: enum values are translated, times are formatted, and
+    // booleans select a wording. The snapshot of the previews covers them.
     const translated = [
       "to",
       "status",
@@ -74,7 +75,7 @@ describe("templates", () => {
       "timeZone",
     ];
     for (const template of TEMPLATE_NAMES) {
-      const texts = CHANNELS.map((channel) => shown(template, channel, locale)).join(
+      const texts = CHANNELS.map((channel) => renderText(template, channel, locale)).join(
         "\n",
       );
       for (const [name, value] of Object.entries(SAMPLES[template])) {
@@ -94,7 +95,7 @@ describe("templates", () => {
   });
 
   it("every channel that a preference can switch on says something", () => {
-    const silent = TEMPLATE_NAMES.filter((template) => {
+    const incompleteTemplates = TEMPLATE_NAMES.filter((template) => {
       const { topic, channels } = TEMPLATES[template];
       return (
         !isCritical(topic) && CHANNELS.some((channel) => !channels.includes(channel))
@@ -102,13 +103,14 @@ describe("templates", () => {
     });
     const remedy =
       "needs `channels: CHANNELS`, because users choose the channels of its topic; set the defaults in topics.ts";
-    expect(silent.map((template) => `${template} ${remedy}`)).toEqual([]);
+    expect(incompleteTemplates.map((template) => `${template} ${remedy}`)).toEqual([]);
   });
 
   it("no language is another one's copy", () => {
     for (const template of TEMPLATE_NAMES)
       expect(
-        new Set(LANGUAGE_CODES.map((locale) => shown(template, "email", locale))).size,
+        new Set(LANGUAGE_CODES.map((locale) => renderText(template, "email", locale)))
+          .size,
       ).toBe(LANGUAGE_CODES.length);
   });
 
@@ -118,22 +120,29 @@ describe("templates", () => {
     ["en-GB", "en"],
     ["fr", "en"],
     ["", "en"],
-  ])("who reads %s reads %s", (asked, got) => expect(resolveLanguage(asked)).toBe(got));
+  ])("who reads %s reads %s", (requested, expected) =>
+    expect(resolveLanguage(requested)).toBe(expected),
+  );
 
   it("without a name it is a former resident; without a building, one's own", () => {
     for (const locale of LANGUAGE_CODES) {
       expect(
-        shown("message_sent", "in_app", locale, { name: null, text: "Hello." }),
+        renderText("message_sent", "in_app", locale, { name: null, text: "Hello." }),
       ).not.toMatch(/null/);
       expect(
-        shown("emergency", "email", locale, { ...SAMPLES.emergency, building: null }),
+        renderText("emergency", "email", locale, {
+          ...SAMPLES.emergency,
+          building: null,
+        }),
       ).not.toMatch(/null/);
     }
   });
 
   it("a word of a newer contract is shown as it is", () => {
     const variables = { number: 7, to: "frozen", reason: null };
-    expect(shown("ticket_status_changed", "in_app", "de", variables)).toContain("frozen");
+    expect(renderText("ticket_status_changed", "in_app", "de", variables)).toContain(
+      "frozen",
+    );
   });
 
   it("a booking's time is the building's, with the second day where there is one", () => {
@@ -143,11 +152,11 @@ describe("templates", () => {
       endsAt: "2030-07-01T22:30:00Z",
       timeZone: "Europe/Kyiv",
     };
-    expect(shown("booking_to_approve", "in_app", "en", slot)).toContain(
+    expect(renderText("booking_to_approve", "in_app", "en", slot)).toContain(
       "1 Jul 2030, 23:00 – 2 Jul 2030, 01:30",
     );
     expect(
-      shown("booking_to_approve", "in_app", "de", {
+      renderText("booking_to_approve", "in_app", "de", {
         ...slot,
         endsAt: "2030-07-01T20:45:00Z",
       }),
@@ -155,22 +164,24 @@ describe("templates", () => {
   });
 
   it("a reader elsewhere is told their own time as well, and when something is due on their clock", () => {
-    const on = (
+    const renderInZone = (
       template: "booking_to_approve" | "ticket_overdue",
       zone: string,
     ): string => render(template, "in_app", SAMPLES[template] as never, "en", zone).body;
-    expect(on("booking_to_approve", "Europe/Kyiv")).toBe(
+    expect(renderInZone("booking_to_approve", "Europe/Kyiv")).toBe(
       "2 Mar 2030, 18:00 – 20:00 (your time: 2 Mar 2030, 19:00 – 21:00)",
     );
-    expect(on("booking_to_approve", "Europe/Rome")).toBe("2 Mar 2030, 18:00 – 20:00");
-    expect(on("ticket_overdue", "America/New_York")).toContain("07:00");
-    // An account that has never said where it is.
-    expect(on("ticket_overdue", "UTC")).toContain("13:00");
+    expect(renderInZone("booking_to_approve", "Europe/Rome")).toBe(
+      "2 Mar 2030, 18:00 – 20:00",
+    );
+    expect(renderInZone("ticket_overdue", "America/New_York")).toContain("07:00");
+    // UTC means that the user has never set a time zone, so the building's zone is used.
+    expect(renderInZone("ticket_overdue", "UTC")).toContain("13:00");
   });
 
   it("money has its currency's digits", () => {
     const cancelled = (refund: object) =>
-      shown("booking_cancelled", "in_app", "en", {
+      renderText("booking_cancelled", "in_app", "en", {
         ...SAMPLES.booking_cancelled,
         refund,
       });

@@ -1,3 +1,4 @@
+/** Tests the tools for a single-server installation: init, doctor, log rotation and demo logins. */
 import {
   closeSync,
   mkdirSync,
@@ -36,14 +37,14 @@ function captureOutput(): () => string {
 }
 
 describe("init", () => {
-  const needed = [
+  const requiredArgs = [
     "--url=https://München.example/",
     "--admin=ann@example.com",
     "--smtp=none",
     "--port=3000",
   ];
-  const create = async (...more: string[]) =>
-    createSettings(parseOptions([...needed, ...more]), undefined);
+  const create = async (...extraArgs: string[]) =>
+    createSettings(parseOptions([...requiredArgs, ...extraArgs]), undefined);
 
   it("writes valid settings for production, with new secrets", async () => {
     const from = `"O'Hara #1" <office@example.com>`;
@@ -66,7 +67,9 @@ describe("init", () => {
     ["--port=443", "behind the proxy"],
     ["--keep=0", "1 to 30"],
     ["--key=a.key", "belong together"],
-  ])("refuses %s", (option, fault) => expect(create(option)).rejects.toThrow(fault));
+  ])("refuses %s", (option, expectedMessage) =>
+    expect(create(option)).rejects.toThrow(expectedMessage),
+  );
 
   it("refuses a certificate that is not there", () =>
     expect(create("--certificate=a.pem", "--key=a.key")).rejects.toThrow(
@@ -84,7 +87,7 @@ describe("init", () => {
 });
 
 describe("a command", () => {
-  function prepare(uid: number, files = [".env", SERVICE_UNIT]): string {
+  function prepareInstallation(uid: number, files = [".env", SERVICE_UNIT]): string {
     const getuid = jest
       .spyOn(process as { getuid(): number }, "getuid")
       .mockReturnValue(uid);
@@ -96,26 +99,32 @@ describe("a command", () => {
   }
 
   it("refuses root only where init has run", () => {
-    expect(() => checkUserAndFolder(prepare(0))).toThrow("sudo -iu residents");
-    expect(() => checkUserAndFolder(prepare(0, [".env"]))).not.toThrow();
+    expect(() => checkUserAndFolder(prepareInstallation(0))).toThrow(
+      "sudo -iu residents",
+    );
+    expect(() => checkUserAndFolder(prepareInstallation(0, [".env"]))).not.toThrow();
   });
 
   it("refuses a subfolder of the installation, unless that has its own settings", () => {
-    const home = prepare(1_000);
-    const below = join(home, "etc/systemd");
+    const home = prepareInstallation(1_000);
+    const subfolder = join(home, "etc/systemd");
     expect(() => checkUserAndFolder(home)).not.toThrow();
-    expect(() => checkUserAndFolder(below)).toThrow(`run this in ${home}.`);
-    writeFileSync(join(below, ".env"), "");
-    expect(() => checkUserAndFolder(below)).not.toThrow();
+    expect(() => checkUserAndFolder(subfolder)).toThrow(`run this in ${home}.`);
+    writeFileSync(join(subfolder, ".env"), "");
+    expect(() => checkUserAndFolder(subfolder)).not.toThrow();
   });
 
   it("names systemctl only where init has run", () => {
-    expect(serviceCommand("stop", prepare(1_000))).toBe("sudo systemctl stop residents");
-    expect(serviceCommand("start", prepare(1_000, [".env"]))).toBe("npm start");
+    expect(serviceCommand("stop", prepareInstallation(1_000))).toBe(
+      "sudo systemctl stop residents",
+    );
+    expect(serviceCommand("start", prepareInstallation(1_000, [".env"]))).toBe(
+      "npm start",
+    );
   });
 
   it("names the units' installation on a server that lacks them", () => {
-    const home = prepare(1_000);
+    const home = prepareInstallation(1_000);
     expect(serviceCommand("start", home, newFolder(defer))).toMatch(
       /^sudo cp .+ enable --now residents residents-backup.timer$/,
     );
@@ -173,10 +182,10 @@ describe("logs", () => {
   it.each([formatJsonLine, formatReadableLine])(
     "show their warnings in the format of %p",
     (format) => {
-      const shown = ["debug", "info", "warn", "error", "fatal"].filter((level) =>
+      const warningLevels = ["debug", "info", "warn", "error", "fatal"].filter((level) =>
         format(level, ["text"], { nodeID: "a", ns: "app", mod: "iam" }).some(isWarning),
       );
-      expect(shown).toEqual(["warn", "error", "fatal"]);
+      expect(warningLevels).toEqual(["warn", "error", "fatal"]);
     },
   );
 
@@ -222,7 +231,11 @@ describe("logs", () => {
 });
 
 describe("demo logins", () => {
-  const offered = ({ settings = {}, headers = {}, remoteAddress = "127.0.0.1" }) =>
+  const listOfferedLogins = ({
+    settings = {},
+    headers = {},
+    remoteAddress = "127.0.0.1",
+  }) =>
     listDemoLogins(
       readEnv({ DEMO_LOGINS: "manager:mara@example.com:secret", ...settings }),
       {
@@ -232,7 +245,7 @@ describe("demo logins", () => {
     );
 
   it("are offered to a browser on this machine", () =>
-    expect(offered({})).toHaveLength(1));
+    expect(listOfferedLogins({})).toHaveLength(1));
 
   it.each([
     { settings: { PUBLIC_URL: "https://example.com" } },
@@ -241,5 +254,5 @@ describe("demo logins", () => {
     { headers: { host: "example.com" } },
     { headers: { "x-forwarded-for": "127.0.0.1" } },
     { headers: { connection: "close" } },
-  ])("are withheld with %j", (request) => expect(offered(request)).toEqual([]));
+  ])("are withheld with %j", (request) => expect(listOfferedLogins(request)).toEqual([]));
 });

@@ -1,3 +1,4 @@
+/** Tests the decisions of bulk operations on dead letters. */
 import { describe, expect, it } from "@jest/globals";
 import {
   addRefusals,
@@ -52,8 +53,15 @@ describe("what comes next in a bulk operation", () => {
   });
 
   it("passes by a service that is away, and asks it again in a moment", () => {
-    const away = markUnavailable(share("lab", { selecting: true }), "no answer", now);
-    const operation = { status: "running" as const, shares: [away, share("annex")] };
+    const unavailable = markUnavailable(
+      share("lab", { selecting: true }),
+      "no answer",
+      now,
+    );
+    const operation = {
+      status: "running" as const,
+      shares: [unavailable, share("annex")],
+    };
     expect(decideNextAction(operation, now)).toMatchObject({
       kind: "step",
       services: ["annex"],
@@ -62,7 +70,7 @@ describe("what comes next in a bulk operation", () => {
       kind: "wait",
       until: later(UNAVAILABLE_RETRY_MS),
     });
-    expect(decideNextAction({ ...operation, shares: [away] }, now)).toEqual({
+    expect(decideNextAction({ ...operation, shares: [unavailable] }, now)).toEqual({
       kind: "wait",
       until: later(UNAVAILABLE_RETRY_MS),
     });
@@ -72,12 +80,12 @@ describe("what comes next in a bulk operation", () => {
   });
 
   it("is the end, with the reason, once a service has been away for an hour", () => {
-    const first = markUnavailable(share("lab"), "no answer", now);
-    const again = markUnavailable(first, "still none", later(1_000));
-    expect(again.away?.since).toEqual(now);
+    const firstFailure = markUnavailable(share("lab"), "no answer", now);
+    const secondFailure = markUnavailable(firstFailure, "still none", later(1_000));
+    expect(secondFailure.away?.since).toEqual(now);
     expect(
       decideNextAction(
-        { status: "running", shares: [again] },
+        { status: "running", shares: [secondFailure] },
         later(MAX_UNAVAILABLE_MS + 1),
       ),
     ).toEqual({
@@ -111,16 +119,16 @@ describe("what comes next in a bulk operation", () => {
 
 describe("reasons of refusals", () => {
   it("are counted by code, the most frequent first, with a few messages that differ", () => {
-    const some = addRefusals(
+    const initialReasons = addRefusals(
       [],
       [refused("lab:1", "A", "one"), refused("lab:2", "B", "two")],
     );
-    const more = [3, 4, 5, 6, 7].map((n) =>
+    const laterRefusals = [3, 4, 5, 6, 7].map((n) =>
       refused(`lab:${n}`, "B", n === 3 ? "two" : `message ${n}`),
     );
     expect(
-      addRefusals(some, [
-        ...more,
+      addRefusals(initialReasons, [
+        ...laterRefusals,
         { id: "lab:8", outcome: "done", code: null, message: null },
       ]),
     ).toEqual([
@@ -138,13 +146,13 @@ describe("reasons of refusals", () => {
   });
 
   it("do not grow without end, and lose no letter", () => {
-    const all = addRefusals(
+    const reasons = addRefusals(
       [],
       Array.from({ length: 1_000 }, (_, n) => refused(`lab:${n}`, `CODE_${n}`, "no")),
     );
-    expect(all.length).toBeLessThanOrEqual(51);
-    expect(all[0]).toMatchObject({ code: "OTHERS" });
-    expect(all.reduce((sum, { count }) => sum + count, 0)).toBe(1_000);
+    expect(reasons.length).toBeLessThanOrEqual(51);
+    expect(reasons[0]).toMatchObject({ code: "OTHERS" });
+    expect(reasons.reduce((sum, { count }) => sum + count, 0)).toBe(1_000);
   });
 });
 
@@ -165,12 +173,14 @@ describe("a selection", () => {
   });
 
   it("lies in chunks of at most 100 letters, numbered on from those before", () => {
-    const letters = Array.from({ length: 250 }, (_, n) => ({
+    const deadLetters = Array.from({ length: 250 }, (_, n) => ({
       id: `lab:${n}`,
       episode: 1,
     }));
-    const chunks = buildChunks({ _id: "op", chunks: 7 }, "lab", letters, now);
-    expect(chunks.map(({ _id, letters: some }) => [_id, some.length])).toEqual([
+    const chunks = buildChunks({ _id: "op", chunks: 7 }, "lab", deadLetters, now);
+    expect(
+      chunks.map(({ _id, letters: chunkItems }) => [_id, chunkItems.length]),
+    ).toEqual([
       ["op/00000007", 100],
       ["op/00000008", 100],
       ["op/00000009", 50],

@@ -1,11 +1,12 @@
+/** Tests finding the MongoDB transactions that a crashed client left open. */
 import { describe, expect, it } from "@jest/globals";
 import { createMongoClient, DRIVER_NAME } from "../../mixins/mongo/client.ts";
 import { selectOrphanedSessions } from "../../mixins/mongo/orphans.ts";
 
-const of = (version, name = `nodejs|${DRIVER_NAME}`) => ({
+const clientInfo = (version, name = `nodejs|${DRIVER_NAME}`) => ({
   clientMetadata: { driver: { name, version } },
 });
-const idle = (id, client) => ({
+const idleSession = (id, client) => ({
   type: "idleSession",
   lsid: { id },
   active: false,
@@ -16,20 +17,22 @@ const idle = (id, client) => ({
 describe("selectOrphanedSessions", () => {
   it("finds the transactions of clients without a connection, and no others, however long they wait", () => {
     const operations = [
-      { type: "op", ...of("b") },
-      idle("living", of("b")),
-      idle("dead", of("a")),
+      { type: "op", ...clientInfo("b") },
+      idleSession("living", clientInfo("b")),
+      idleSession("dead", clientInfo("a")),
     ];
     expect(selectOrphanedSessions(operations)).toEqual([{ id: "dead" }]);
   });
 
   it("leaves the transactions of other code alone", () => {
-    expect(selectOrphanedSessions([idle("theirs", of("a", "nodejs"))])).toEqual([]);
+    expect(
+      selectOrphanedSessions([idleSession("theirs", clientInfo("a", "nodejs"))]),
+    ).toEqual([]);
   });
 
   it("leaves sessions without a transaction, and running operations, alone", () => {
-    const session = { ...idle("a", of("a")), transaction: undefined };
-    const running = { ...idle("b", of("a")), type: "op", active: true };
+    const session = { ...idleSession("a", clientInfo("a")), transaction: undefined };
+    const running = { ...idleSession("b", clientInfo("a")), type: "op", active: true };
     expect(selectOrphanedSessions([session, running])).toEqual([]);
   });
 });

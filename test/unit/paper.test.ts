@@ -1,4 +1,7 @@
-/** Names of the whole world on a PDF. A character without a shape would be missing in what is read back. */
+/**
+ * Tests names in many scripts and postal addresses on PDFs. The text is read back, which reveals any character without
+ * a glyph.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { getDocumentProxy } from "unpdf";
@@ -8,7 +11,7 @@ import { drawPdf } from "#shared/documents/pdf";
 import { splitIntoRuns } from "#shared/documents/runs";
 import { extractPdfText } from "#shared/documents/text-of-pdf";
 
-const read = async (text: string, font = "regular"): Promise<string> => {
+const printAndReadBack = async (text: string, font = "regular"): Promise<string> => {
   const pdf = await drawPdf({ title: "Names", language: "en" }, (paper) => {
     paper.addPage().font(font).text(text);
   });
@@ -26,12 +29,12 @@ describe("text on a PDF", () => {
     ["Hebrew", "דוד כהן"],
     ["emoji", "Anna 🎉 😀"],
   ])("is printed in %s", async (_, name) => {
-    expect(await read(name)).toBe(name);
-    expect(await read(name, "bold")).toBe(name);
+    expect(await printAndReadBack(name)).toBe(name);
+    expect(await printAndReadBack(name, "bold")).toBe(name);
   });
 
   it("has Latin letters where no font has the script", async () => {
-    expect(await read("Flat 3, রহিম")).toBe("Flat 3, rhim");
+    expect(await printAndReadBack("Flat 3, রহিম")).toBe("Flat 3, rhim");
   });
 
   it("reads a limited number of fonts for a line of rare characters", () => {

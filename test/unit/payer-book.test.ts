@@ -1,4 +1,4 @@
-/** The rules of allocation, of finding a payer's account, and of reading a transfer's text. */
+/** Tests allocating payments, finding a payer's account, and matching bank transfers. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
@@ -55,24 +55,25 @@ describe("a book", () => {
             (ledger.get(accountId + currency) ?? 0) + amount,
           );
         for (const { what, amount, pick, ...owner } of steps) {
-          const any = <T>(all: T[]): T[] => all.slice(pick % all.length).slice(0, 1);
-          const about = { _id: newId(), ...owner };
-          const item = { ...about, buildingId: "b", day: "2026-01-01", amount };
+          const pickOne = <T>(list: T[]): T[] =>
+            list.slice(pick % list.length).slice(0, 1);
+          const identity = { _id: newId(), ...owner };
+          const item = { ...identity, buildingId: "b", day: "2026-01-01", amount };
           const change = (move: (id: string) => number) =>
-            any(book.items.all).map((one) =>
-              post(one, (one.side === "debt" ? -1 : 1) * move(one._id)),
+            pickOne(book.items.all).map((target) =>
+              post(target, (target.side === "debt" ? -1 : 1) * move(target._id)),
             );
           ({
             invoice() {
               book.markForSettlement(
-                book.invoices.put({ ...sample, ...about, total: amount })._id,
+                book.invoices.put({ ...sample, ...identity, total: amount })._id,
               );
               post(owner, amount);
             },
             receipt() {
               book.add(
                 newItem(item, NOW),
-                any(book.invoices.all).map(({ _id }) => _id),
+                pickOne(book.invoices.all).map(({ _id }) => _id),
               );
               post(owner, -amount);
             },
@@ -81,16 +82,16 @@ describe("a book", () => {
               post(owner, amount);
             },
             note() {
-              for (const one of any(book.invoices.all)) {
-                const most = Math.min(amount, one.total - one.credited);
-                book.credit(one._id, most);
-                post(one, -most);
+              for (const invoice of pickOne(book.invoices.all)) {
+                const creditAmount = Math.min(amount, invoice.total - invoice.credited);
+                book.credit(invoice._id, creditAmount);
+                post(invoice, -creditAmount);
               }
             },
             takeBack: () => change((id) => book.takeBack(id, amount)),
             restore: () => change((id) => -book.restore(id, amount)),
             undo: () =>
-              any(book.allocations.all).map(({ _id }) => book.undo(_id, amount)),
+              pickOne(book.allocations.all).map(({ _id }) => book.undo(_id, amount)),
           })[what]();
           book.settle();
         }
@@ -99,15 +100,18 @@ describe("a book", () => {
           allocationFaults({ invoices, items, allocations: book.allocations.all }),
         ).toEqual([]);
         for (const invoice of invoices) post(invoice, -computeOutstanding(invoice));
-        for (const one of items) post(one, one.side === "debt" ? -one.open : one.open);
+        for (const entry of items)
+          post(entry, entry.side === "debt" ? -entry.open : entry.open);
         expect([...ledger.values()].filter((rest) => rest !== 0)).toEqual([]);
         const isUndone = steps.some(({ what }) => what === "undo");
-        const waiting = new Set(
-          book.listCredits().map((one) => one.accountId + one.currency),
+        const accountsWithCredit = new Set(
+          book.listCredits().map((credit) => credit.accountId + credit.currency),
         );
         const unpaid = book
           .listOpenDebts()
-          .filter((one) => waiting.has(one.accountId + one.currency));
+          .filter((openDebt) =>
+            accountsWithCredit.has(openDebt.accountId + openDebt.currency),
+          );
         expect(isUndone || unpaid.length === 0).toBe(true);
       },
     );
@@ -133,10 +137,12 @@ describe("a payer without a login", () => {
     ["as a namesake in another flat", { unitId: "2", address: "Elm, 2" }, false],
     ["as the flat's buyer", { name: "Bea" }, false],
     ["as a login that calls itself so", { payerId: "u", ledger: "u" }, false],
-  ])("%s", (_, other, isSame) => {
+  ])("%s", (_, overrides, isSame) => {
     const book = new AccountBook(NOW);
     const { _id } = findOrOpenAccount(book, "b", ida);
-    expect(findOrOpenAccount(book, "b", { ...ida, ...other })._id === _id).toBe(isSame);
+    expect(findOrOpenAccount(book, "b", { ...ida, ...overrides })._id === _id).toBe(
+      isSame,
+    );
   });
 });
 
@@ -148,8 +154,8 @@ describe("a transfer", () => {
     open,
     ageKey: id,
   });
-  const [one, two] = [debt("one", 1_000), debt("two", 2_000)];
-  const transfer = (more: Partial<TransferDoc>) =>
+  const [smallDebt, largeDebt] = [debt("one", 1_000), debt("two", 2_000)];
+  const transfer = (overrides: Partial<TransferDoc>) =>
     ({
       _id: newId(),
       buildingId: "b",
@@ -160,24 +166,24 @@ describe("a transfer", () => {
       name: null,
       iban: null,
       text: "",
-      references: extractReferences(more.text ?? ""),
-      ...more,
+      references: extractReferences(overrides.text ?? ""),
+      ...overrides,
     }) as TransferDoc;
 
   it("belongs to the payer of the invoice that it names, whatever it comes to and whoever sends it", () => {
     expect(
-      splitTransfer(700, { namedInvoices: [one], accountIds: ["bob"], debts: [] }),
+      splitTransfer(700, { namedInvoices: [smallDebt], accountIds: ["bob"], debts: [] }),
     ).toEqual([{ accountId: "ann", amount: 700, invoiceIds: ["one"] }]);
   });
 
   it("of a known payer prefers the one invoice that it fits; of an unknown one it waits", () => {
-    const first = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
+    const findPreferredInvoices = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
       splitTransfer(amount, { namedInvoices: [], accountIds, debts })?.[0]?.invoiceIds;
-    expect(first(2_000, [one, two])).toEqual(["two"]);
-    expect(first(1_500, [one, two])).toEqual([]);
-    expect(first(1_000, [one, debt("twin", 1_000)])).toEqual([]);
-    expect(first(1_000, [], [])).toBeUndefined();
-    expect(first(1_000, [one], ["ann", "bob"])).toBeUndefined();
+    expect(findPreferredInvoices(2_000, [smallDebt, largeDebt])).toEqual(["two"]);
+    expect(findPreferredInvoices(1_500, [smallDebt, largeDebt])).toEqual([]);
+    expect(findPreferredInvoices(1_000, [smallDebt, debt("twin", 1_000)])).toEqual([]);
+    expect(findPreferredInvoices(1_000, [], [])).toBeUndefined();
+    expect(findPreferredInvoices(1_000, [smallDebt], ["ann", "bob"])).toBeUndefined();
   });
 
   it("names numbers as people type them", () => {
@@ -189,7 +195,7 @@ describe("a transfer", () => {
   });
 
   it("does not name an invoice whose reference or number is the beginning of the one it quotes", () => {
-    const invoiceOf = (count: number) => {
+    const createInvoice = (count: number) => {
       const number = `LIME-2026-${count}`;
       return {
         buildingId: "b",
@@ -197,39 +203,43 @@ describe("a transfer", () => {
         reference: numberToReference(number),
       } as InvoiceDoc;
     };
-    const all = Array.from({ length: 2_000 }, (_, index) => invoiceOf(index + 1));
+    const allInvoices = Array.from({ length: 2_000 }, (_, index) =>
+      createInvoice(index + 1),
+    );
     const invoices = new Map(
-      all.flatMap((one) =>
-        [one.number, one.reference].map((word) => [`${word}`, [one]] as const),
+      allInvoices.flatMap((invoice) =>
+        [invoice.number, invoice.reference].map(
+          (word) => [`${word}`, [invoice]] as const,
+        ),
       ),
     );
-    const known = { invoices, neighbours: [], accountIds: [] };
-    const wrong = all.filter((invoice) =>
+    const candidates = { invoices, neighbours: [], accountIds: [] };
+    const mismatches = allInvoices.filter((invoice) =>
       [`${invoice.reference} 2026`, `${invoice.reference}`.replace(/.{4}/g, "$& ")].some(
         (text) => {
-          const { ownInvoices: own } = findMentions(transfer({ text }), known);
-          return own.length !== 1 || own[0] !== invoice;
+          const { ownInvoices: mentioned } = findMentions(transfer({ text }), candidates);
+          return mentioned.length !== 1 || mentioned[0] !== invoice;
         },
       ),
     );
-    expect(wrong).toEqual([]);
+    expect(mismatches).toEqual([]);
   });
 
   it("is taken back by a reversal that resembles it, unless two payers' do so equally", () => {
-    const from = (accountId: string, more: Partial<TransferDoc>) =>
-      transfer({ parts: [{ accountId, amount: 100 }], text: "Fee", ...more });
+    const creditFrom = (accountId: string, overrides: Partial<TransferDoc>) =>
+      transfer({ parts: [{ accountId, amount: 100 }], text: "Fee", ...overrides });
     const [january, march] = [
-      from("ann", { iban: "A", day: "2026-01-02" }),
-      from("ann", { iban: "A" }),
+      creditFrom("ann", { iban: "A", day: "2026-01-02" }),
+      creditFrom("ann", { iban: "A" }),
     ];
     const credits = [
       january,
       march,
-      from("bob", { iban: "B" }),
-      from("ann", { iban: "A", day: "2026-04-02" }),
+      creditFrom("bob", { iban: "B" }),
+      creditFrom("ann", { iban: "A", day: "2026-04-02" }),
     ];
-    const debit = (more: Partial<TransferDoc>) =>
-      transfer({ amount: -100, text: "Fee", ...more });
+    const debit = (overrides: Partial<TransferDoc>) =>
+      transfer({ amount: -100, text: "Fee", ...overrides });
     expect(pickReturnedCredit(debit({ iban: "A" }), credits)).toBe(march);
     expect(pickReturnedCredit(debit({}), credits)).toBeUndefined();
     expect(pickReturnedCredit(debit({ iban: "C" }), credits)).toBeUndefined();

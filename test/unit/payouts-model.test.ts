@@ -1,4 +1,4 @@
-/** What providers earn, and the run that pays them. */
+/** Tests providers' earnings and the payout runs that pay them. */
 import { describe, expect, it } from "@jest/globals";
 import {
   applyJobEventToEarning,
@@ -12,7 +12,7 @@ import { renderSepaTransferFile } from "../../services/billing/payouts/sepa-file
 import { codeOf } from "../support/code-of.ts";
 
 const now = new Date("2027-03-01T09:00:00Z");
-const step = (changes: Partial<JobEvent> = {}): JobEvent => ({
+const jobEvent = (changes: Partial<JobEvent> = {}): JobEvent => ({
   jobId: "job",
   quoteId: "quote",
   title: "Windows",
@@ -31,24 +31,31 @@ const step = (changes: Partial<JobEvent> = {}): JobEvent => ({
   version: 2,
   ...changes,
 });
-const earned = (...steps: Partial<JobEvent>[]): EarningDoc | null =>
+const applyEvents = (...steps: Partial<JobEvent>[]): EarningDoc | null =>
   steps.reduce<EarningDoc | null>(
-    (before, changes) => applyJobEventToEarning(before, step(changes), now) ?? before,
+    (before, changes) => applyJobEventToEarning(before, jobEvent(changes), now) ?? before,
     null,
   );
 
 describe("what a provider earns", () => {
   it("is held until the job is completed, then payable after the time for disputes", () => {
-    expect(earned({})?.status).toBe("held");
-    const done = earned({}, { from: "delivered", to: "completed", version: 5 });
-    expect(done).toMatchObject({ status: "payable", amount: 1_000, commission: 100 });
-    expect(done?.dueAt?.getTime()).toBeGreaterThan(now.getTime() + 2 * 24 * 3_600_000);
+    expect(applyEvents({})?.status).toBe("held");
+    const completed = applyEvents({}, { from: "delivered", to: "completed", version: 5 });
+    expect(completed).toMatchObject({
+      status: "payable",
+      amount: 1_000,
+      commission: 100,
+    });
+    expect(completed?.dueAt?.getTime()).toBeGreaterThan(
+      now.getTime() + 2 * 24 * 3_600_000,
+    );
   });
 
   it("is nothing for a job that was never paid, and is not changed by late news", () => {
-    expect(earned({ to: "cancelled", refundAmount: 0 })).toBeNull();
+    expect(applyEvents({ to: "cancelled", refundAmount: 0 })).toBeNull();
     expect(
-      earned({ from: "delivered", to: "completed", version: 5 }, { version: 2 })?.status,
+      applyEvents({ from: "delivered", to: "completed", version: 5 }, { version: 2 })
+        ?.status,
     ).toBe("payable");
   });
 
@@ -60,31 +67,43 @@ describe("what a provider earns", () => {
       commission: 50,
     });
     const cancel = (refundAmount: number) =>
-      earned({}, { from: "booked", to: "cancelled", version: 3, refundAmount });
+      applyEvents({}, { from: "booked", to: "cancelled", version: 3, refundAmount });
     expect(cancel(400)).toMatchObject({ status: "payable", amount: 600, commission: 60 });
     expect(cancel(1_000)).toMatchObject({ status: "returned", amount: 0, commission: 0 });
   });
 
   it("gives its part of a refund, with the commission on it, and ends with the last of it", () => {
-    const done = earned({}, { from: "delivered", to: "completed", version: 5 });
-    const left = (refundedAmount: number) =>
-      deductRefunds(done as EarningDoc, { amount: 1_000, refundedAmount }, now);
-    expect(left(0)).toBe(done);
-    expect(left(250)).toMatchObject({ status: "payable", amount: 750, commission: 75 });
-    expect(left(1_000)).toMatchObject({ status: "returned", amount: 0, commission: 0 });
+    const completed = applyEvents({}, { from: "delivered", to: "completed", version: 5 });
+    const afterRefund = (refundedAmount: number) =>
+      deductRefunds(completed as EarningDoc, { amount: 1_000, refundedAmount }, now);
+    expect(afterRefund(0)).toBe(completed);
+    expect(afterRefund(250)).toMatchObject({
+      status: "payable",
+      amount: 750,
+      commission: 75,
+    });
+    expect(afterRefund(1_000)).toMatchObject({
+      status: "returned",
+      amount: 0,
+      commission: 0,
+    });
   });
 
   it("is stopped by a dispute", () => {
     const disputed = { from: "completed", to: "disputed", version: 6 } as const;
     expect(
-      earned({}, { from: "delivered", to: "completed", version: 5 }, disputed)?.status,
+      applyEvents({}, { from: "delivered", to: "completed", version: 5 }, disputed)
+        ?.status,
     ).toBe("stopped");
   });
 });
 
 describe("a payout run", () => {
   const earning = (changes: Partial<EarningDoc>): EarningDoc => ({
-    ...(earned({}, { from: "delivered", to: "completed", version: 5 }) as EarningDoc),
+    ...(applyEvents(
+      {},
+      { from: "delivered", to: "completed", version: 5 },
+    ) as EarningDoc),
     ...changes,
   });
   const stamp = { version: 1, createdAt: now, updatedAt: now };
@@ -102,15 +121,19 @@ describe("a payout run", () => {
   const jobs = [earning({}), earning({ _id: "other-job", amount: 500, commission: 50 })];
 
   it("pays each provider once for all jobs, and leaves out who has no account", () => {
-    const nobody = earning({ _id: "third", providerId: "rob", providerUserId: "rob" });
-    const run = newRun("run", house, [...jobs, nobody], [account], now);
+    const earningWithoutAccount = earning({
+      _id: "third",
+      providerId: "rob",
+      providerUserId: "rob",
+    });
+    const run = newRun("run", house, [...jobs, earningWithoutAccount], [account], now);
     expect(run.payouts).toMatchObject([
       { providerId: "bright", amount: 1_350, jobIds: ["job", "other-job"] },
     ]);
     expect(run.amount).toBe(1_350);
-    expect(codeOf(() => newRun("run", house, [nobody], [account], now))).toBe(
-      "NOTHING_TO_PAY_OUT",
-    );
+    expect(
+      codeOf(() => newRun("run", house, [earningWithoutAccount], [account], now)),
+    ).toBe("NOTHING_TO_PAY_OUT");
     expect(
       codeOf(() => newRun("run", { ...house, iban: null }, jobs, [account], now)),
     ).toBe("HOUSE_ACCOUNT_MISSING");

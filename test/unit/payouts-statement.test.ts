@@ -1,4 +1,4 @@
-/** The statement that a provider of services prints. */
+/** Tests the PDF statement of a marketplace provider's earnings. */
 import { describe, expect, it } from "@jest/globals";
 import type { EarningDoc } from "../../services/billing/payouts/model.ts";
 import {
@@ -31,12 +31,12 @@ const earning = (changes: Partial<EarningDoc> = {}): EarningDoc => ({
 
 describe("a provider's statement", () => {
   it("adds up what was earned, each currency by itself, and nothing that went back", () => {
-    const all = [
+    const earnings = [
       earning(),
       earning({ status: "returned" }),
       earning({ amount: 1, commission: 0, currency: "JPY" }),
     ];
-    expect(computeTotals(all)).toEqual([
+    expect(computeTotals(earnings)).toEqual([
       { currency: "EUR", amount: 8_000, commission: 800, net: 7_200 },
       { currency: "JPY", amount: 1, commission: 0, net: 1 },
     ]);
@@ -54,25 +54,25 @@ describe("a provider's statement", () => {
       language,
     });
     const text = (await textOfPdf(pdf)).replaceAll("\u00a0", " ");
-    for (const wanted of [title, "Вікна помито", state, net])
-      expect(text).toContain(wanted);
+    for (const expected of [title, "Вікна помито", state, net])
+      expect(text).toContain(expected);
   });
 
   it("goes on over many pages, and says so where there is nothing", async () => {
-    const many = Array.from({ length: 200 }, () => earning());
-    const long = await renderStatement({
-      earnings: many,
+    const manyEarnings = Array.from({ length: 200 }, () => earning());
+    const longPdf = await renderStatement({
+      earnings: manyEarnings,
       from: at,
       to: at,
       language: "en",
     });
-    expect((await textOfPdf(long)).match(/Вікна/g)).toHaveLength(200);
-    const none = await renderStatement({
+    expect((await textOfPdf(longPdf)).match(/Вікна/g)).toHaveLength(200);
+    const emptyPdf = await renderStatement({
       earnings: [],
       from: at,
       to: at,
       language: "en",
     });
-    expect(await textOfPdf(none)).toContain("There were no jobs in this time.");
+    expect(await textOfPdf(emptyPdf)).toContain("There were no jobs in this time.");
   });
 });

@@ -1,3 +1,4 @@
+/** Tests the calculations behind the portal's booking calendar. */
 import { describe, expect, it } from "@jest/globals";
 import { parsePeriod, toInstants } from "../../portal/language/period.ts";
 import { listMonths, listRun, listWeeks, rateDay } from "../../portal/rooms/days.ts";
@@ -56,8 +57,8 @@ it.each([
     ],
   ],
   ["none", []],
-])("a day is %s with the slots %j", (occupancy, all) => {
-  const slots = all.map(([reason, free]) => ({ reason, free }));
+])("a day is %s with the slots %j", (occupancy, slotRows) => {
+  const slots = slotRows.map(([reason, free]) => ({ reason, free }));
   expect(rateDay({ slots }, { capacity: 2 })).toBe(occupancy);
 });
 
@@ -66,12 +67,12 @@ describe("the slots that a booking can cover", () => {
     date,
     slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
   });
-  const listEnds = (days, start, rules, own) =>
+  const listEnds = (days, start, rules, ownBookingStart) =>
     listRun(
       days,
       start,
       { minSlots: 1, maxSlots: 3, ...rules },
-      ({ from }) => from === own,
+      ({ from }) => from === ownBookingStart,
     ).map(({ to }) => to);
 
   it("go past midnight, and end at a break, a buffer, an own booking or the longest booking", () => {

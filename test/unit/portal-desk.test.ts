@@ -1,3 +1,4 @@
+/** Tests the building id in the portal's URLs, and the CSV export of its tables. */
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { formatCsv } from "../../portal/data-table/csv.ts";

@@ -1,3 +1,4 @@
+/** Tests the text filter of the portal's tables. */
 import { expect, it } from "@jest/globals";
 import { toMatcher } from "../../portal/data-table/matcher.ts";
 

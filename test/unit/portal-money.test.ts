@@ -1,3 +1,4 @@
+/** Tests how the portal names billing periods, and guesses country and currency from an IBAN. */
 import { expect, it } from "@jest/globals";
 import { formatPeriod } from "../../portal/language/format-period.ts";
 import { guessFromIban } from "../../portal/setup/guess-from-iban.ts";

@@ -1,3 +1,4 @@
+/** Tests how the portal parses numbers and amounts that users type. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { parseNumber } from "../../portal/language/parse-number.ts";
@@ -79,6 +80,9 @@ it.each([
   ["1,255", ",", 2, { values: ["1255"] }],
   ["1.255", ".", 3, { value: "1.255" }],
   ["1.255", ",", 3, { values: ["1255", "1.255"] }],
-])("%s with the decimal mark '%s' and %i places is %j", (typed, mark, places, read) => {
-  expect(parse(typed, mark, places)).toMatchObject(read);
-});
+])(
+  "%s with the decimal mark '%s' and %i places is %j",
+  (typed, mark, places, expected) => {
+    expect(parse(typed, mark, places)).toMatchObject(expected);
+  },
+);

@@ -1,3 +1,4 @@
+/** Tests how the portal groups flats by staircase. */
 import { expect, it } from "@jest/globals";
 import { findSections } from "../../portal/posts/sections.ts";
 
@@ -12,9 +13,9 @@ it.each([
 });
 
 it("prefers the staircase that a manager has entered", () => {
-  const flats = ["A 1", "A 2", "A 3"].map((unitName, at) => ({
+  const flats = ["A 1", "A 2", "A 3"].map((unitName, index) => ({
     unitName,
-    staircase: at > 0 ? "Garden side" : null,
+    staircase: index > 0 ? "Garden side" : null,
   }));
   expect(findSections(flats)).toEqual([["Garden side", flats.slice(1)]]);
 });

@@ -1,3 +1,4 @@
+/** Tests the portal's ticket timeline, and finding a phone number in a contact line. */
 import { expect, it } from "@jest/globals";
 import { findPhoneNumber } from "../../portal/start/phone-number.ts";
 import { listEntries } from "../../portal/tickets/entries.ts";

@@ -1,3 +1,4 @@
+/** Tests the build step that removes unused CSS rules from the portal. */
 import { expect, it } from "@jest/globals";
 import { dropUnusedRules } from "../../scripts/build/unused-css.ts";
 
@@ -20,6 +21,6 @@ it.each([
   [".modal{top:0}.card-body{top:0}.card{top:0}", ".card{top:0}"],
   [".card.show,.modal p{top:0}", ""],
   ["@media print{.modal{top:0}.card{top:0}}", "@media print{.card{top:0}}"],
-])("drops the unused rules of %s", (rules, left) => {
-  expect(trim(rules)).toBe(left);
+])("drops the unused rules of %s", (rules, expected) => {
+  expect(trim(rules)).toBe(expected);
 });

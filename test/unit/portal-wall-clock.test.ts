@@ -1,3 +1,4 @@
+/** Tests the portal's conversion between a building's local time and UTC. */
 import { describe, expect, it } from "@jest/globals";
 import { instant, wallClock } from "../../portal/marketplace/wall-clock.ts";
 

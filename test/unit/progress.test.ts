@@ -1,4 +1,4 @@
-/** When work that does not move becomes a problem. Times are leases of 5 s. */
+/** Tests when the health monitor reports stalled work as a problem. The monitor measures time in leases of 5 s. */
 import { EventEmitter } from "node:events";
 import { describe, expect, it } from "@jest/globals";
 import { buildHeartbeatReport } from "../../mixins/consumer/heartbeat-report.ts";
@@ -12,23 +12,26 @@ import { Backlogs, SymptomTracker } from "../../mixins/health/symptom-tracker.ts
 
 const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false };
 
-/** Looks at a queue every 10 s for five minutes. @returns each change: `"{seconds} {codes}"` */
-function observe(stateAt, watch = new SymptomTracker()) {
+/**
+ * Checks a queue every 10 s for five minutes. Returns each change of its problems as `"{seconds} {codes}"`, and the
+ * last problem's message.
+ */
+function observe(stateAt, tracker = new SymptomTracker()) {
   const backlogs = new Backlogs();
   const changes = [];
   let [last, message] = ["", ""];
   for (let seconds = 0; seconds <= 300; seconds += 10) {
     const { messages = 0, consumers = 1, nodes = [{}], fails } = stateAt(seconds);
-    const reports = nodes.map((one, at) => ({
-      node: `node-${at}`,
-      workers: [{ consumer: "shop", ...IDLE, ...one }],
+    const reports = nodes.map((report, index) => ({
+      node: `node-${index}`,
+      workers: [{ consumer: "shop", ...IDLE, ...report }],
     }));
     const isGrowing = backlogs.measure("shop.q", messages, seconds / 5) === "growing";
     const queue = { name: "shop.q", service: "shop", messages, consumers, isGrowing };
     const findings = fails
       ? [{ uncheckedCodes: QUEUE_CODES }]
       : findQueueSymptoms(queue, reports, 5_000);
-    const problems = watch.update(findings, seconds / 5);
+    const problems = tracker.update(findings, seconds / 5);
     const codes = problems.map(({ code }) => code).join();
     if (codes !== last) changes.push(`${seconds} ${codes || "ended"}`);
     last = codes;
@@ -37,7 +40,7 @@ function observe(stateAt, watch = new SymptomTracker()) {
   return { changes, message };
 }
 
-const working = (seconds) => [{ holdsForMs: 1, results: seconds }];
+const workingNodes = (seconds) => [{ holdsForMs: 1, results: seconds }];
 
 describe("a queue", () => {
   it.each([
@@ -48,12 +51,12 @@ describe("a queue", () => {
     ],
     [
       "has no consumer during a restart",
-      (s) => ({ messages: 5, consumers: +(s > 30), nodes: working(s) }),
+      (s) => ({ messages: 5, consumers: +(s > 30), nodes: workingNodes(s) }),
     ],
-    ["drains slowly", (s) => ({ messages: 9_000 - s, nodes: working(s) })],
+    ["drains slowly", (s) => ({ messages: 9_000 - s, nodes: workingNodes(s) })],
     [
       "gets a burst while it drains",
-      (s) => ({ messages: (s < 100 ? 500 : 9_000) - s, nodes: working(s) }),
+      (s) => ({ messages: (s < 100 ? 500 : 9_000) - s, nodes: workingNodes(s) }),
     ],
     [
       "waits for a slow handler, or a retry",
@@ -61,7 +64,7 @@ describe("a queue", () => {
     ],
     [
       "is ordered, and has a node that stands by",
-      (s) => ({ messages: 5, nodes: [{}, ...working(s)] }),
+      (s) => ({ messages: 5, nodes: [{}, ...workingNodes(s)] }),
     ],
     ["is consumed by a release that does not report", () => ({ messages: 5, nodes: [] })],
     [
@@ -86,7 +89,7 @@ describe("a queue", () => {
   it("is stalled once a handler's time is up, even if another node works", () => {
     const { changes, message } = observe((s) => ({
       nodes: [
-        ...working(s),
+        ...workingNodes(s),
         { holdsForMs: 1, isWithinLimits: s < 70, results: s < 200 ? 0 : s },
       ],
     }));
@@ -100,17 +103,16 @@ describe("a queue", () => {
 
   it("grows, also unevenly, until it gets shorter", () => {
     const sizeAt = (s) => (s <= 200 ? 100 + s - (s % 20) * 2 : 500 - s);
-    expect(observe((s) => ({ messages: sizeAt(s), nodes: working(s) })).changes).toEqual([
-      "100 queue_growing",
-      "230 ended",
-    ]);
+    expect(
+      observe((s) => ({ messages: sizeAt(s), nodes: workingNodes(s) })).changes,
+    ).toEqual(["100 queue_growing", "230 ended"]);
   });
 
   it("keeps its problem when another relay takes over", () => {
-    const watch = new SymptomTracker([{ code: "no_consumer", subject: "shop.q" }]);
+    const tracker = new SymptomTracker([{ code: "no_consumer", subject: "shop.q" }]);
     const { changes } = observe(
       (s) => ({ messages: +(s !== 100), consumers: +(s === 100), fails: s === 0 }),
-      watch,
+      tracker,
     );
     expect(changes).toEqual(["0 no_consumer", "100 ended", "150 no_consumer"]);
   });
@@ -131,10 +133,10 @@ describe("a queue", () => {
 });
 
 it("the relay is stalled from 15 s after the broker's last answer until its next one", () => {
-  const watch = new SymptomTracker();
-  const isStalled = (isEmpty, answers, now) =>
-    watch.update(
-      findRelaySymptoms({ backlog: { isEmpty, outcomeCount: answers } }, "steady", 5_000),
+  const tracker = new SymptomTracker();
+  const isStalled = (isEmpty, outcomeCount, now) =>
+    tracker.update(
+      findRelaySymptoms({ backlog: { isEmpty, outcomeCount } }, "steady", 5_000),
       now,
     ).length > 0;
   expect([0, 2, 3].map((now) => isStalled(false, 7, now))).toEqual([false, false, true]);
@@ -158,11 +160,15 @@ it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", (
 it("a consumer is within its limits for the time of a handler, and while an event waits on purpose", () => {
   const work = { receivedAt: 0, delivery: { message: { fields: {} } } };
   const running = [{ items: [work] }];
-  const at = (now, buffer = []) =>
+  const isWithinLimitsAt = (now, buffer = []) =>
     buildHeartbeatReport(buffer, running, now).isWithinLimits;
-  expect([at(1_000), at(60_000), at(62_000)]).toEqual([true, true, false]);
-  expect(at(62_000, [work])).toBe(false);
-  expect(at(62_000, [{ ...work, dueAt: 600_000 }])).toBe(true);
+  expect([
+    isWithinLimitsAt(1_000),
+    isWithinLimitsAt(60_000),
+    isWithinLimitsAt(62_000),
+  ]).toEqual([true, true, false]);
+  expect(isWithinLimitsAt(62_000, [work])).toBe(false);
+  expect(isWithinLimitsAt(62_000, [{ ...work, dueAt: 600_000 }])).toBe(true);
 });
 
 describe("replicas", () => {
@@ -193,7 +199,10 @@ describe("replicas", () => {
 
 describe("the members of MongoDB", () => {
   const primary = { isWritablePrimary: true, hosts: ["a:1", "B:1"], passives: ["c:1"] };
-  /** @param heartbeats an address with its reply, if it has one */
+  /**
+   * Emits the heartbeats and returns the start of each warning. A heartbeat is `[address, reply]`, without a reply if
+   * it failed.
+   */
   function find(...heartbeats) {
     const client = new EventEmitter();
     const members = new MongoMembers(client);

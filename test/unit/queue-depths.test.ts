@@ -1,3 +1,4 @@
+/** Tests reading the depths of RabbitMQ queues. */
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
@@ -13,14 +14,14 @@ const channel = () => ({
     return { messageCount: 2, consumerCount: 1 };
   },
 });
-const connectionOf = (createChannel: () => Promise<unknown>, connected = true) =>
+const fakeConnection = (createChannel: () => Promise<unknown>, connected = true) =>
   ({ connected, createChannel }) as object as Connection;
 
 describe("the depth of queues", () => {
   it("tells each of them, also after one that does not exist, and closes its channel", async () => {
-    const made = [channel(), channel()];
+    const channels = [channel(), channel()];
     const depths = await queueDepths(
-      connectionOf(async () => made.shift()),
+      fakeConnection(async () => channels.shift()),
       ["a.q", "gone.q", "b.q"],
     );
     expect(depths).toEqual([
@@ -28,13 +29,13 @@ describe("the depth of queues", () => {
       { name: "gone.q", messages: null, consumers: null },
       { name: "b.q", messages: 2, consumers: 1 },
     ]);
-    expect(made).toEqual([]);
+    expect(channels).toEqual([]);
   });
 
   it("says so at once while RabbitMQ is not connected, and asks for no channel that would wait", async () => {
     const createChannel = mock.fn(async () => channel());
     await expect(
-      queueDepths(connectionOf(createChannel, false), ["a.q"]),
+      queueDepths(fakeConnection(createChannel, false), ["a.q"]),
     ).rejects.toMatchObject({
       code: "BROKER_AWAY",
       status: 503,
@@ -45,19 +46,19 @@ describe("the depth of queues", () => {
   it("says so after 3 s when RabbitMQ hangs, and closes a channel that comes later", async () => {
     mock.timers.enable({ apis: ["setTimeout"] });
     try {
-      const late = channel();
-      let come: (value: unknown) => void = () => {};
-      const answer = expect(
+      const lateChannel = channel();
+      let resolveChannel: (value: unknown) => void = () => {};
+      const rejection = expect(
         queueDepths(
-          connectionOf(() => new Promise((resolve) => (come = resolve))),
+          fakeConnection(() => new Promise((resolve) => (resolveChannel = resolve))),
           ["a.q"],
         ),
       ).rejects.toThrow("RabbitMQ did not respond within 3 seconds.");
       mock.timers.tick(3_000);
-      await answer;
-      come(late);
+      await rejection;
+      resolveChannel(lateChannel);
       await setImmediate();
-      expect(late.close.mock.callCount()).toBe(1);
+      expect(lateChannel.close.mock.callCount()).toBe(1);
     } finally {
       mock.timers.reset();
     }

@@ -1,3 +1,4 @@
+/** Tests when notifications are sent after quiet hours, and the time of the next digest. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { DateTime } from "luxon";
@@ -16,8 +17,8 @@ describe("quiet hours", () => {
     ["in the evening", "2030-01-10T22:15:30.000Z", "2030-01-11T06:00:00.000Z"],
     ["after midnight", "2030-01-11T02:00:00.000Z", "2030-01-11T06:00:00.000Z"],
     ["as they end", "2030-01-11T06:00:00.000Z", "2030-01-11T06:00:00.000Z"],
-  ])("over midnight, %s", (_, now, wanted) =>
-    expect(quietUntil(now, "22:00", "07:00", "Europe/Berlin")).toBe(wanted),
+  ])("over midnight, %s", (_, now, expected) =>
+    expect(quietUntil(now, "22:00", "07:00", "Europe/Berlin")).toBe(expected),
   );
 
   it("within a day, and none at all", () => {
@@ -36,7 +37,7 @@ describe("quiet hours", () => {
     expect(quietUntil("2030-03-30T22:00:00Z", "22:00", "07:00", "Europe/Berlin")).toBe(
       "2030-03-31T05:00:00.000Z",
     );
-    // 02:30 does not exist that night: they end when the clock jumps over it.
+    // 02:30 does not exist that night, so the quiet hours end when the clock jumps past it.
     expect(quietUntil("2030-03-31T00:30:00Z", "22:00", "02:30", "Europe/Berlin")).toBe(
       "2030-03-31T01:00:00.000Z",
     );
@@ -65,7 +66,7 @@ describe("quiet hours", () => {
       fc.integer({ min: 0, max: 23 }),
       fc.integer({ min: 0, max: 59 }),
     );
-    const text = ([h, m]: [number, number]) =>
+    const formatClock = ([h, m]: [number, number]) =>
       `${String(h).padStart(2, "0")}:${String(m).padStart(2, "0")}`;
     const zones = fc.constantFrom(
       "UTC",
@@ -81,14 +82,17 @@ describe("quiet hours", () => {
     });
     fc.assert(
       fc.property(year, clock, clock, zones, (now, start, end, zone) => {
-        const [from, to] = [text(start), text(end)];
-        const got = afterQuietHours(now, { from, to }, zone);
-        const wall = DateTime.fromJSDate(got, { zone }).toFormat("HH:mm");
-        const quiet = from <= to ? wall >= from && wall < to : wall >= from || wall < to;
+        const [from, to] = [formatClock(start), formatClock(end)];
+        const sendAt = afterQuietHours(now, { from, to }, zone);
+        const localTime = DateTime.fromJSDate(sendAt, { zone }).toFormat("HH:mm");
+        const isQuiet =
+          from <= to
+            ? localTime >= from && localTime < to
+            : localTime >= from || localTime < to;
         expect([
-          quiet,
-          got >= now,
-          got.getTime() - now.getTime() < 2 * 24 * 3_600_000,
+          isQuiet,
+          sendAt >= now,
+          sendAt.getTime() - now.getTime() < 2 * 24 * 3_600_000,
         ]).toEqual([false, true, true]);
       }),
       { numRuns: 300 },
@@ -109,9 +113,9 @@ describe("the next digest", () => {
       "2030-03-30T20:00:00Z",
       "2030-03-31T16:00:00.000Z",
     ],
-  ])("%s", (_, now, wanted) =>
+  ])("%s", (_, now, expected) =>
     expect(nextLocalTime(new Date(now), "18:00", "Europe/Berlin").toISOString()).toBe(
-      wanted,
+      expected,
     ),
   );
 

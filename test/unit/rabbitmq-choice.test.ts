@@ -1,3 +1,4 @@
+/** Tests which RabbitMQ installation `npm start` chooses. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,7 +12,7 @@ import {
   type RabbitProgram,
 } from "../../cli/servers/rabbitmq-program.ts";
 
-/** The series that each source has. `?`: one that doesn't tell. */
+/** The RabbitMQ release series that each source offers on a machine. `?` means that the series is unknown. */
 interface Machine {
   path?: string;
   system?: string;
@@ -20,20 +21,23 @@ interface Machine {
   conda?: true;
 }
 
-async function chosen(machine: Machine, needs: Partial<RabbitRequirements> = {}) {
-  const from = (server: string, series: string | undefined): RabbitProgram | undefined =>
+async function choose(machine: Machine, requirements: Partial<RabbitRequirements> = {}) {
+  const programFrom = (
+    server: string,
+    series: string | undefined,
+  ): RabbitProgram | undefined =>
     series ? { server, series: series === "?" ? undefined : series, env: {} } : undefined;
-  const system = () => from("system", machine.system);
-  const unpacked = () => from("unpacked", machine.unpacked);
+  const system = () => programFrom("system", machine.system);
+  const unpacked = () => programFrom("unpacked", machine.unpacked);
   const { server, series } = await chooseRabbit(
     {
-      path: () => from("path", machine.path),
+      path: () => programFrom("path", machine.path),
       system,
       unpacked,
-      conda: async (series) => from("conda", machine.conda && series),
-      debian: async () => system() ?? unpacked() ?? from("apt", machine.apt),
+      conda: async (series) => programFrom("conda", machine.conda && series),
+      debian: async () => system() ?? unpacked() ?? programFrom("apt", machine.apt),
     },
-    { platform: "linux", ...needs },
+    { platform: "linux", ...requirements },
   );
   return `${server} ${series ?? "?"}`;
 }
@@ -50,7 +54,7 @@ describe("the RabbitMQ of a start", () => {
     [{ unpacked: "3.10", apt: "3.10" }, "unpacked 3.10"],
     [{ apt: "3.10" }, "apt 3.10"],
   ])("on %o is: %s", async (machine, expected) => {
-    expect(await chosen(machine)).toBe(expected);
+    expect(await choose(machine)).toBe(expected);
   });
 
   it.each<[string | undefined, Machine, string]>([
@@ -60,29 +64,29 @@ describe("the RabbitMQ of a start", () => {
     [undefined, { path: "4.2", system: "3.10", conda: true }, "system 3.10"],
     [undefined, { apt: "3.10", conda: true }, "apt 3.10"],
   ])("for data of %s on %o is: %s", async (series, machine, expected) => {
-    expect(await chosen(machine, { ...writtenBy(series), version: "4.1" })).toBe(
+    expect(await choose(machine, { ...writtenBy(series), version: "4.1" })).toBe(
       expected,
     );
   });
 
   it("follows RABBITMQ_VERSION", async () => {
     const machine: Machine = { apt: "3.10", conda: true };
-    expect(await chosen(machine, { version: "3.10" })).toBe("apt 3.10");
-    expect(await chosen(machine, { version: "4.1.3" })).toBe("conda 4.1");
-    await expect(chosen(machine, { version: "new" })).rejects.toThrow(
+    expect(await choose(machine, { version: "3.10" })).toBe("apt 3.10");
+    expect(await choose(machine, { version: "4.1.3" })).toBe("conda 4.1");
+    await expect(choose(machine, { version: "new" })).rejects.toThrow(
       "RABBITMQ_VERSION is new; remedy",
     );
   });
 
   it("is never another version than the one that wrote the data", async () => {
-    await expect(chosen({ system: "3.10" }, writtenBy("4.2"))).rejects.toThrow(
+    await expect(choose({ system: "3.10" }, writtenBy("4.2"))).rejects.toThrow(
       "RabbitMQ 4.2, which wrote /data/rabbitmq, was not found; remedy",
     );
   });
 
   it("comes with the system's remedy if there is none", async () => {
-    await expect(chosen({})).rejects.toThrow("remedy: install rabbitmq-server");
-    await expect(chosen({}, { platform: "darwin" })).rejects.toThrow(
+    await expect(choose({})).rejects.toThrow("remedy: install rabbitmq-server");
+    await expect(choose({}, { platform: "darwin" })).rejects.toThrow(
       "remedy: brew install rabbitmq",
     );
   });

@@ -1,3 +1,4 @@
+/** Tests the relay's bounded buffer between the change stream and the publisher. */
 import { describe, expect, it } from "@jest/globals";
 import { ReadAheadBuffer } from "../../mixins/relay/read-ahead-buffer.ts";
 
@@ -12,11 +13,11 @@ const isSettled = async (promise: Promise<void>): Promise<boolean> => {
 
 describe("what is read ahead of the publisher", () => {
   it("comes out in order, and only once", () => {
-    const ahead = new ReadAheadBuffer<string>({ items: 10, bytes: 100 });
-    ahead.push("a", 1);
-    ahead.push("b", 1);
-    expect([ahead.take(), ahead.take(), ahead.take()]).toEqual(["a", "b", undefined]);
-    expect(ahead.isEmpty).toBe(true);
+    const buffer = new ReadAheadBuffer<string>({ items: 10, bytes: 100 });
+    buffer.push("a", 1);
+    buffer.push("b", 1);
+    expect([buffer.take(), buffer.take(), buffer.take()]).toEqual(["a", "b", undefined]);
+    expect(buffer.isEmpty).toBe(true);
   });
 
   it.each([
@@ -25,22 +26,22 @@ describe("what is read ahead of the publisher", () => {
   ])(
     "makes the reader wait at its limit of %s, until something is taken",
     async (_, limits, bytes) => {
-      const ahead = new ReadAheadBuffer<string>(limits);
-      expect(ahead.hasCapacity).toBe(true);
-      ahead.push("a", bytes);
-      expect(ahead.hasCapacity).toBe(false);
-      const room = ahead.waitForCapacity();
-      expect(await isSettled(room)).toBe(false);
-      ahead.take();
-      expect(await isSettled(room)).toBe(true);
+      const buffer = new ReadAheadBuffer<string>(limits);
+      expect(buffer.hasCapacity).toBe(true);
+      buffer.push("a", bytes);
+      expect(buffer.hasCapacity).toBe(false);
+      const capacity = buffer.waitForCapacity();
+      expect(await isSettled(capacity)).toBe(false);
+      buffer.take();
+      expect(await isSettled(capacity)).toBe(true);
     },
   );
 
   it("makes the taker wait while it is empty", async () => {
-    const ahead = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
-    const arrival = ahead.waitForItem();
+    const buffer = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
+    const arrival = buffer.waitForItem();
     expect(await isSettled(arrival)).toBe(false);
-    ahead.push("a", 1);
+    buffer.push("a", 1);
     expect(await isSettled(arrival)).toBe(true);
   });
 

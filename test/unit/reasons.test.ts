@@ -1,3 +1,4 @@
+/** Tests the translation of stored English reasons, such as why a booking was cancelled. */
 import { expect, it } from "@jest/globals";
 import { fillReason, REASONS, translateReason } from "#shared/reasons";
 import { render } from "../../services/notifications/templates/render.ts";
@@ -12,13 +13,15 @@ it.each([
   ["Merged into ticket 12.", "Mit Meldung 12 zusammengeführt."],
   ["It was not paid in time. Sorry!", "It was not paid in time. Sorry!"],
   [null, null],
-])("shows the stored reason %s in German as %s", (stored, shown) =>
-  expect(translateReason(stored, "de-AT")).toBe(shown),
+])("shows the stored reason %s in German as %s", (stored, expected) =>
+  expect(translateReason(stored, "de-AT")).toBe(expected),
 );
 
 it.each(["de", "uk"])("has every reason in %s", (locale) => {
-  const all = Object.values(REASONS).map((reason) => fillReason(reason, 7));
-  expect(all.filter((reason) => translateReason(reason, locale) === reason)).toEqual([]);
+  const reasons = Object.values(REASONS).map((reason) => fillReason(reason, 7));
+  expect(reasons.filter((reason) => translateReason(reason, locale) === reason)).toEqual(
+    [],
+  );
 });
 
 it.each([

@@ -1,8 +1,12 @@
+/** Tests the duration and validity of the relay's lease, a lock that expires unless renewed. */
 import { describe, expect, it } from "@jest/globals";
 import { LeaseLength, LocalLease } from "../../mixins/relay/lease-rules.ts";
 
 describe("the length of the relay's next lease", () => {
-  /** Terms one after the other: how long each lasts, and whether its lease lapsed. */
+  /**
+   * Returns the next lease's duration after a series of terms as the active relay. Each term is its length and whether
+   * it ended with an expired lease.
+   */
   const lengthAfter = (...terms: [ms: number, hasLapsed: boolean][]): number => {
     const length = new LeaseLength(5_000);
     let now = 0;
@@ -35,22 +39,23 @@ describe("the length of the relay's next lease", () => {
 });
 
 describe("the holder's view of a lease of 1 s", () => {
-  const renewedAt = (...renewals) => {
-    const tenancy = new LocalLease();
-    tenancy.onAcquired(1, 0, 1_000);
-    for (const [asked, answered] of renewals) tenancy.onRenewed(asked, answered, 1_000);
-    return tenancy;
+  const leaseWithRenewals = (...renewals) => {
+    const lease = new LocalLease();
+    lease.onAcquired(1, 0, 1_000);
+    for (const [requestedAt, answeredAt] of renewals)
+      lease.onRenewed(requestedAt, answeredAt, 1_000);
+    return lease;
   };
 
   it("counts from the latest request, in whichever order the answers arrive", () => {
-    const tenancy = renewedAt([600, 700], [300, 800]);
-    expect([tenancy.isValid(1_599), tenancy.isValid(1_600)]).toEqual([true, false]);
+    const lease = leaseWithRenewals([600, 700], [300, 800]);
+    expect([lease.isValid(1_599), lease.isValid(1_600)]).toEqual([true, false]);
   });
 
   it("stays lapsed after a late renewal, until the lease is granted again", () => {
-    const tenancy = renewedAt([600, 1_000], [1_100, 1_110]);
-    expect(tenancy.isValid(1_110)).toBe(false);
-    tenancy.onAcquired(2, 1_200, 1_000);
-    expect(tenancy.isValid(1_210)).toBe(true);
+    const lease = leaseWithRenewals([600, 1_000], [1_100, 1_110]);
+    expect(lease.isValid(1_110)).toBe(false);
+    lease.onAcquired(2, 1_200, 1_000);
+    expect(lease.isValid(1_210)).toBe(true);
   });
 });

@@ -1,3 +1,4 @@
+/** Tests when the relay abandons its position in the change stream after errors. */
 import { describe, expect, it } from "@jest/globals";
 import { MongoNetworkError, MongoServerError } from "mongodb";
 import {

@@ -1,4 +1,4 @@
-/** The relay's checkpoint never passes an unconfirmed event. */
+/** Tests that the relay's checkpoint never passes an unconfirmed event. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -12,13 +12,13 @@ describe("the watermark", () => {
         fc.array(fc.boolean(), { maxLength: 4_000 }),
         fc.infiniteStream(fc.nat()),
         (steps, picks) => {
-          const mark = new Watermark<number>();
+          const watermark = new Watermark<number>();
           const open: WatermarkEntry<number>[] = [];
           let added = 0;
           for (const add of steps) {
-            if (add || open.length === 0) open.push(mark.add(added++));
+            if (add || open.length === 0) open.push(watermark.add(added++));
             else
-              mark.done(
+              watermark.done(
                 open.splice(
                   (picks.next().value as number) % open.length,
                   1,
@@ -26,8 +26,8 @@ describe("the watermark", () => {
               );
             const firstOpen =
               open.length === 0 ? added : Math.min(...open.map(({ index }) => index));
-            expect(mark.token).toBe(firstOpen === 0 ? undefined : firstOpen - 1);
-            expect(mark.pending).toBe(added - firstOpen);
+            expect(watermark.token).toBe(firstOpen === 0 ? undefined : firstOpen - 1);
+            expect(watermark.pending).toBe(added - firstOpen);
           }
         },
       ),
@@ -36,26 +36,30 @@ describe("the watermark", () => {
   });
 
   it("keeps little of what is done behind an event that stays open", () => {
-    const mark = new Watermark<number>();
-    const open = mark.add(0);
-    for (let n = 1; n <= 10_000; n++) mark.done(mark.add(n));
-    let kept = 0;
+    const watermark = new Watermark<number>();
+    const open = watermark.add(0);
+    for (let n = 1; n <= 10_000; n++) watermark.done(watermark.add(n));
+    let entryCount = 0;
     for (let entry: WatermarkEntry<number> | undefined = open; entry; entry = entry.next)
-      kept++;
-    expect([kept, mark.token, mark.pending]).toEqual([2, undefined, 10_001]);
-    mark.done(open);
-    expect([mark.token, mark.pending]).toEqual([10_000, 0]);
+      entryCount++;
+    expect([entryCount, watermark.token, watermark.pending]).toEqual([
+      2,
+      undefined,
+      10_001,
+    ]);
+    watermark.done(open);
+    expect([watermark.token, watermark.pending]).toEqual([10_000, 0]);
   });
 
   it("ignores a second confirm of an event, however late it comes", () => {
-    const mark = new Watermark<string>();
-    const handles = Array.from({ length: 5_000 }, (_, n) => mark.add(String(n)));
-    for (const handle of handles) mark.done(handle);
-    for (const handle of handles) mark.done(handle);
-    expect([mark.token, mark.pending]).toEqual(["4999", 0]);
-    mark.add("next");
-    mark.done(handles[0] as WatermarkEntry<string>);
-    expect([mark.token, mark.pending]).toEqual(["4999", 1]);
+    const watermark = new Watermark<string>();
+    const handles = Array.from({ length: 5_000 }, (_, n) => watermark.add(String(n)));
+    for (const handle of handles) watermark.done(handle);
+    for (const handle of handles) watermark.done(handle);
+    expect([watermark.token, watermark.pending]).toEqual(["4999", 0]);
+    watermark.add("next");
+    watermark.done(handles[0] as WatermarkEntry<string>);
+    expect([watermark.token, watermark.pending]).toEqual(["4999", 1]);
   });
 });
 
@@ -63,14 +67,14 @@ describe("a row that the change stream leaves to the sweep", () => {
   it("keeps the checkpoint back until a sweep that began later has ended", () => {
     const pipeline = new PublishPipeline<number>();
     pipeline.skipEvent(1);
-    const early = pipeline.onSweepStart();
+    const earlySweep = pipeline.onSweepStart();
     pipeline.deferToSweep();
     pipeline.skipEvent(2);
-    pipeline.onSweepEnd(early);
+    pipeline.onSweepEnd(earlySweep);
     expect(pipeline.safeToken(2)).toBe(1);
-    const late = pipeline.onSweepStart();
+    const laterSweep = pipeline.onSweepStart();
     pipeline.deferToSweep();
-    pipeline.onSweepEnd(late);
+    pipeline.onSweepEnd(laterSweep);
     expect(pipeline.safeToken(2)).toBe(1);
     pipeline.onSweepEnd(pipeline.onSweepStart());
     expect(pipeline.safeToken(2)).toBe(2);

@@ -1,3 +1,4 @@
+/** Tests which range of the outbox the relay's sweep, its search for unpublished rows, has to read. */
 import { describe, expect, it } from "@jest/globals";
 import { sweep } from "../../mixins/relay/sweep.ts";
 import {
@@ -7,15 +8,23 @@ import {
   SweepRange,
 } from "../../mixins/relay/sweep-range.ts";
 
-const settled = (arrived: bigint) => ({ arrived, isFinished: true });
-const open = (arrived: bigint) => ({ arrived, isFinished: false });
+const finishedRow = (arrived: bigint) => ({ arrived, isFinished: true });
+const unfinishedRow = (arrived: bigint) => ({ arrived, isFinished: false });
 
 describe("the time up to which an outbox is settled", () => {
   it.each([
     ["stays where nothing has arrived", [], 3n],
-    ["is that of the last row", [settled(4n), settled(6n)], 6n],
-    ["stops before a row without a result", [settled(4n), open(5n), settled(6n)], 4n],
-    ["stops before rows of the same time", [settled(4n), settled(5n), open(5n)], 4n],
+    ["is that of the last row", [finishedRow(4n), finishedRow(6n)], 6n],
+    [
+      "stops before a row without a result",
+      [finishedRow(4n), unfinishedRow(5n), finishedRow(6n)],
+      4n,
+    ],
+    [
+      "stops before rows of the same time",
+      [finishedRow(4n), finishedRow(5n), unfinishedRow(5n)],
+      4n,
+    ],
   ])("%s", (_, rows, expected) => {
     expect(computeFinishedUpTo(3n, rows)).toBe(expected);
   });
@@ -39,24 +48,24 @@ describe("the horizon", () => {
 });
 
 describe("the sweep's position", () => {
-  const range = () => new SweepRange(new CommitHorizon(), () => 0, true);
+  const createRange = () => new SweepRange(new CommitHorizon(), () => 0, true);
 
   it("is where the last sweep has stopped, until everything has to be read again", () => {
-    const reading = range();
-    expect(reading.begin("a", 5n, 1n).after).toBe(5n);
-    reading.startOver();
-    const again = reading.begin("a", 5n, 1n);
-    expect(again.after).toBe(1n);
-    again.done();
-    expect(reading.begin("a", 5n, 1n).after).toBe(5n);
+    const sweepRange = createRange();
+    expect(sweepRange.begin("a", 5n, 1n).after).toBe(5n);
+    sweepRange.startOver();
+    const fullScan = sweepRange.begin("a", 5n, 1n);
+    expect(fullScan.after).toBe(1n);
+    fullScan.done();
+    expect(sweepRange.begin("a", 5n, 1n).after).toBe(5n);
   });
 
   it("does not count a reading during which the change stream has lost its position", () => {
-    const reading = range();
-    const { done } = reading.begin("a", 5n, 1n);
-    reading.startOver();
+    const sweepRange = createRange();
+    const { done } = sweepRange.begin("a", 5n, 1n);
+    sweepRange.startOver();
     done();
-    expect(reading.begin("a", 5n, 1n).after).toBe(1n);
+    expect(sweepRange.begin("a", 5n, 1n).after).toBe(1n);
   });
 
   it.each([
@@ -65,7 +74,7 @@ describe("the sweep's position", () => {
   ])("%s", (_, time, after) => {
     const steps = sweep({
       databases: ["a"],
-      range: range(),
+      range: createRange(),
       isKnown: () => false,
       shouldContinue: () => true,
     });

@@ -1,4 +1,4 @@
-/** Today's library against the entries, exports, types and options of every release. */
+/** Checks that the library still offers the entry points, exports, types and options of every release. */
 import { readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -31,8 +31,8 @@ it("the next release would freeze the types that the entries pass on from compat
 
 it("reports planted breaks, and no additions", async () => {
   const real = join(ROOT, "mixins");
-  const planted = makeScratch();
-  defer(() => rmSync(planted, { recursive: true }));
+  const modifiedLibrary = makeScratch();
+  defer(() => rmSync(modifiedLibrary, { recursive: true }));
   const manifest = JSON.parse(readFileSync(join(real, "package.json"), "utf8"));
   const entries = readEntries(real).map(toEntryFile);
   const files = Object.fromEntries(
@@ -58,11 +58,11 @@ it("reports planted breaks, and no additions", async () => {
   files["entries/basics.ts"] += `
     export const newId = (kind: string): string => kind;
     export const added = 1;`;
-  writeFiles(planted, files);
+  writeFiles(modifiedLibrary, files);
 
   const breaks = await findLibraryBreaks(
     libraries.filter(([release]) => release === "1.0.0"),
-    planted,
+    modifiedLibrary,
   );
   const subjects = breaks.map((line) => /^1\.0\.0 ([^:]+)/.exec(line)?.[1] ?? line);
   expect([...new Set(subjects)].sort()).toEqual([
@@ -89,13 +89,13 @@ it("lists every export in the manual, unless it is released and deprecated", () 
     );
     const names = [...source.matchAll(/^export [^{]*\{([^}]*)\} from/gm)]
       .flatMap(([, list]) => list.split(","))
-      .filter((one) => one.trim());
+      .filter((exportName) => exportName.trim());
     const row = read("docs/options.md")
       .split("\n")
       .find((line) => line.startsWith(`| \`${join("/", entry)}\` |`));
-    for (const one of names)
+    for (const exportName of names)
       expect(
-        one.includes("@deprecated") ? released[join(entry, "index.ts")] : row,
-      ).toMatch(new RegExp(`\\b${one.trim().split(" ").at(-1)}\\b`));
+        exportName.includes("@deprecated") ? released[join(entry, "index.ts")] : row,
+      ).toMatch(new RegExp(`\\b${exportName.trim().split(" ").at(-1)}\\b`));
   }
 });

@@ -1,4 +1,7 @@
-/** Which changes of a schema break a program depends on whether it sends the data or reads them. */
+/**
+ * Tests which schema changes break a client. "takes" means that the change breaks input, and "gives" that it breaks
+ * output.
+ */
 import { expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { closed, Id, line, nullable, oneOf, Time } from "#shared/fields";
@@ -6,10 +9,10 @@ import { findSchemaBreaks } from "../../scripts/released/schema-breaks.ts";
 import { stripDocumentation } from "../../scripts/released/surface.ts";
 
 const text = Type.String();
-const none = Type.Object({});
+const emptyObject = Type.Object({});
 const titled = Type.Object({ title: text });
 const maybeTitled = Type.Partial(titled);
-const tableOf = (value: TSchema): TSchema => Type.Record(text, value);
+const recordOf = (value: TSchema): TSchema => Type.Record(text, value);
 
 it.each<[string, TSchema, TSchema, string[]]>([
   [
@@ -19,12 +22,12 @@ it.each<[string, TSchema, TSchema, string[]]>([
     [],
   ],
   ["an extension", text, Type.String({ "x-hint": true }), []],
-  ["a new optional field", none, maybeTitled, []],
-  ["a new required field", none, titled, ["takes"]],
-  ["a removed field", maybeTitled, none, ["takes", "gives"]],
+  ["a new optional field", emptyObject, maybeTitled, []],
+  ["a new required field", emptyObject, titled, ["takes"]],
+  ["a removed field", maybeTitled, emptyObject, ["takes", "gives"]],
   ["a field that becomes required", maybeTitled, titled, ["takes"]],
   ["a field that becomes optional", titled, maybeTitled, ["gives"]],
-  ["refusing other fields", none, Type.Object({}, closed), ["takes"]],
+  ["refusing other fields", emptyObject, Type.Object({}, closed), ["takes"]],
   ["another type", text, Type.Boolean(), ["takes", "gives"]],
   ["fractions", Type.Integer(), Type.Number(), ["gives"]],
   ["another format", Id, Time, ["takes", "gives"]],
@@ -48,20 +51,29 @@ it.each<[string, TSchema, TSchema, string[]]>([
   [
     "a removed field of what may be null",
     nullable(titled),
-    nullable(none),
+    nullable(emptyObject),
     ["takes", "gives"],
   ],
-  ["a removed field of items", Type.Array(titled), Type.Array(none), ["takes", "gives"]],
+  [
+    "a removed field of items",
+    Type.Array(titled),
+    Type.Array(emptyObject),
+    ["takes", "gives"],
+  ],
   [
     "a removed field of a record's values",
-    tableOf(titled),
-    tableOf(none),
+    recordOf(titled),
+    recordOf(emptyObject),
     ["takes", "gives"],
   ],
-])("%s", (_, old, now, broken) => {
-  const ways = (["takes", "gives"] as const).filter(
-    (way) =>
-      findSchemaBreaks(way, stripDocumentation(old), stripDocumentation(now)).length > 0,
+])("%s", (_, oldSchema, newSchema, expectedDirections) => {
+  const brokenDirections = (["takes", "gives"] as const).filter(
+    (direction) =>
+      findSchemaBreaks(
+        direction,
+        stripDocumentation(oldSchema),
+        stripDocumentation(newSchema),
+      ).length > 0,
   );
-  expect(ways).toEqual(broken);
+  expect(brokenDirections).toEqual(expectedDirections);
 });

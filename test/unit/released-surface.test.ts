@@ -1,4 +1,7 @@
-/** A program written against a release keeps working. Each kind of break is planted once, to show that it is found. */
+/**
+ * Checks that applications written for a release keep working. Each kind of breaking change is also injected once, to
+ * show that the check finds it.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -48,7 +51,7 @@ import { SETTINGS } from "../../services/settings.ts";
 import { tickets } from "../../services/tickets/contract.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
-const today = await loadCurrentSurface();
+const currentSurface = await loadCurrentSurface();
 const defer = deferPerTest();
 
 describe("today's code", () => {
@@ -57,12 +60,15 @@ describe("today's code", () => {
   });
 
   it.each(listReleases())("offers all that release %s did", (release) => {
-    expect(findSurfaceBreaks(readFrozenSurface(release), today)).toEqual([]);
+    expect(findSurfaceBreaks(readFrozenSurface(release), currentSurface)).toEqual([]);
   });
 });
 
-/** Compares what is read from a part of the product with what is read from its changed copy. */
-const breaksBy =
+/**
+ * Returns a function that lists the breaking changes between `part` of the product and a changed copy of it. `read`
+ * extracts the public interface of each.
+ */
+const createBreakFinder =
   <T>(read: (part: T) => Surface | Promise<Surface>, part: T) =>
   async (changed: T): Promise<string[]> =>
     findSurfaceBreaks(await read(part), await read(changed));
@@ -81,11 +87,11 @@ const withGet = (change: Partial<ActionDef>): Contract => ({
 const withField = (schema: object, field: Type.TSchema): TObject =>
   Type.Object({ ...(schema as TObject).properties, colour: field });
 const withoutTitle = Type.Omit(get.result, ["title"]);
-const maybe = Type.Optional(Type.String());
+const optionalString = Type.Optional(Type.String());
 
 describe("a route", () => {
-  const breaks = breaksBy<Contract>(
-    (one) => buildOpenApiSurface(buildOpenApiDocument([one])),
+  const breaks = createBreakFinder<Contract>(
+    (part) => buildOpenApiSurface(buildOpenApiDocument([part])),
     tickets,
   );
   const route = "route GET /api/v1/tickets/{id}";
@@ -103,7 +109,7 @@ describe("a route", () => {
   });
 
   it("may gain an optional parameter and a field", async () => {
-    const params = withField(get.params, maybe);
+    const params = withField(get.params, optionalString);
     expect(
       await breaks(withGet({ params, result: withField(get.result, Type.String()) })),
     ).toEqual([]);
@@ -113,8 +119,8 @@ describe("a route", () => {
 describe("an event", () => {
   const publishing = (events: Contract["events"]): Contract => ({ ...tickets, events });
   const title = Type.String();
-  const breaks = breaksBy<Contract>(
-    (one) => buildAsyncApiSurface(buildAsyncApiDocument([one])),
+  const breaks = createBreakFinder<Contract>(
+    (part) => buildAsyncApiSurface(buildAsyncApiDocument([part])),
     publishing({ "ticket.named": event({ title }) }),
   );
 
@@ -129,51 +135,53 @@ describe("an event", () => {
 
   it("may gain an optional field", async () => {
     expect(
-      await breaks(publishing({ "ticket.named": event({ title, colour: maybe }) })),
+      await breaks(
+        publishing({ "ticket.named": event({ title, colour: optionalString }) }),
+      ),
     ).toEqual([]);
   });
 });
 
 describe("an action", () => {
   const service = services.find(({ name }) => name === "tickets") as ServiceLike;
-  const ofContract = breaksBy<Contract>(
-    (one) => buildActionSurface([service], [one]),
+  const contractBreaks = createBreakFinder<Contract>(
+    (part) => buildActionSurface([service], [part]),
     tickets,
   );
-  const ofService = breaksBy<ServiceLike>(
-    (one) => buildActionSurface([one], [tickets]),
+  const serviceBreaks = createBreakFinder<ServiceLike>(
+    (part) => buildActionSurface([part], [tickets]),
     service,
   );
 
   it("keeps its parameters, its result and its callers", async () => {
-    expect(await ofContract(withGet({ params: Type.Object({}) }))).toEqual([
+    expect(await contractBreaks(withGet({ params: Type.Object({}) }))).toEqual([
       "action tickets.get: takes /id: it was removed",
     ]);
-    expect(await ofContract(withGet({ result: withoutTitle }))).toEqual([
+    expect(await contractBreaks(withGet({ result: withoutTitle }))).toEqual([
       "action tickets.get: gives /title: it was removed",
     ]);
-    expect(await ofContract(withGet({ access: "staff" }))).toContain(
+    expect(await contractBreaks(withGet({ access: "staff" }))).toContain(
       "action tickets.get: user is no longer among its callers",
     );
   });
 
   it("keeps its name, also outside the contract", async () => {
     const actions = without(service.actions ?? {}, "retained");
-    expect(await ofService({ ...service, actions })).toEqual([
+    expect(await serviceBreaks({ ...service, actions })).toEqual([
       "action tickets.retained: it was removed",
     ]);
   });
 
   it("may be added, or opened to more callers", async () => {
     expect(
-      await ofService({ ...service, actions: { ...service.actions, count: {} } }),
+      await serviceBreaks({ ...service, actions: { ...service.actions, count: {} } }),
     ).toEqual([]);
-    expect(await ofContract(withGet({ access: "public" }))).toEqual([]);
+    expect(await contractBreaks(withGet({ access: "public" }))).toEqual([]);
   });
 });
 
 describe("a setting", () => {
-  const breaks = breaksBy(buildSettingSurface, SETTINGS);
+  const breaks = createBreakFinder(buildSettingSurface, SETTINGS);
 
   it("keeps its name, its default and the values it accepts", async () => {
     expect(
@@ -191,16 +199,16 @@ describe("a setting", () => {
   });
 
   it("may be added, or accept more", async () => {
-    const more = {
+    const extendedSettings = {
       COLOUR: { read: oneOf(["red"]) },
       PORT: { read: integer(3000, -1, 70_000) },
     };
-    expect(await breaks({ ...SETTINGS, ...more })).toEqual([]);
+    expect(await breaks({ ...SETTINGS, ...extendedSettings })).toEqual([]);
   });
 });
 
 describe("a metric", () => {
-  const breaks = breaksBy(buildMetricSurface, newRegistry());
+  const breaks = createBreakFinder(buildMetricSurface, newRegistry());
   const depth = "residents_queue_messages";
   const replacedBy = (name: string, labelNames: string[]) => {
     const registry = newRegistry();
@@ -232,8 +240,8 @@ describe("a metric", () => {
 });
 
 describe("a command of the REPL", () => {
-  const breaks = breaksBy<ReplCommand>((one) => buildReplSurface([one]), dlq);
-  const verbs = today["repl dlq"]?.has?.verbs ?? [];
+  const breaks = createBreakFinder<ReplCommand>((part) => buildReplSurface([part]), dlq);
+  const verbs = currentSurface["repl dlq"]?.has?.verbs ?? [];
   const withVerbs = (words: readonly string[]): ReplCommand => ({
     ...dlq,
     completable: { ...dlq.completable, words: () => words },
@@ -259,33 +267,44 @@ describe("a command of the REPL", () => {
   });
 });
 
-const edited = (before: string | RegExp, after: string): Sources =>
+const editSources = (before: string | RegExp, after: string): Sources =>
   new Map([...sources].map(([file, text]) => [file, text.replace(before, after)]));
 
 describe("an npm command", () => {
-  const ofScripts = breaksBy((lines) => buildNpmSurface(lines, sources), scripts);
-  const ofSources = breaksBy((texts) => buildNpmSurface(scripts, texts), sources);
+  const scriptBreaks = createBreakFinder(
+    (lines) => buildNpmSurface(lines, sources),
+    scripts,
+  );
+  const sourceBreaks = createBreakFinder(
+    (texts) => buildNpmSurface(scripts, texts),
+    sources,
+  );
 
   it("keeps its name and its options", async () => {
-    expect(await ofScripts(without(scripts, "backup"))).toEqual([
+    expect(await scriptBreaks(without(scripts, "backup"))).toEqual([
       "npm backup: it was removed",
     ]);
     expect(
-      await ofSources(edited('replace: { type: "boolean"', 'force: { type: "boolean"')),
+      await sourceBreaks(
+        editSources('replace: { type: "boolean"', 'force: { type: "boolean"'),
+      ),
     ).toEqual(["npm restore: --replace is no longer among its options"]);
   });
 
   it("may be added", async () => {
-    expect(await ofScripts({ ...scripts, lint: "biome lint" })).toEqual([]);
+    expect(await scriptBreaks({ ...scripts, lint: "biome lint" })).toEqual([]);
   });
 });
 
 describe("a table", () => {
-  const breaks = breaksBy((texts) => buildTableSurface([tickets], texts), sources);
+  const breaks = createBreakFinder(
+    (texts) => buildTableSurface([tickets], texts),
+    sources,
+  );
 
   it("keeps the order of its columns", async () => {
     expect(
-      await breaks(edited('"number",\n  "status",', '"status",\n  "number",')),
+      await breaks(editSources('"number",\n  "status",', '"status",\n  "number",')),
     ).toEqual([
       "table /tickets/export: column 1 is no longer number",
       "table /tickets/export: column 2 is no longer status",
@@ -293,7 +312,7 @@ describe("a table", () => {
   });
 
   it("may gain a column at the end", async () => {
-    const longer = edited(/const COLUMNS = \[[^\]]*/, '$&"colour",');
+    const longer = editSources(/const COLUMNS = \[[^\]]*/, '$&"colour",');
     expect(
       buildTableSurface([tickets], longer)["table /tickets/export"]?.columns,
     ).toContain("colour");
@@ -302,7 +321,7 @@ describe("a table", () => {
 
   it("whose columns can't be found is not overlooked", () => {
     expect(() =>
-      buildTableSurface([tickets], edited("longSheetOf(items", "csvOf(items")),
+      buildTableSurface([tickets], editSources("longSheetOf(items", "csvOf(items")),
     ).toThrow("tickets.exportCsv must pass sheetOf");
   });
 });
@@ -317,7 +336,7 @@ it("a change that is listed as harmless is not reported, but the others are", ()
 describe("freezing", () => {
   const domain = { "contract.ts": "export {};\n" };
   const makeParts = async () => ({ domain });
-  async function frozenOnce(surface: Surface): Promise<string> {
+  async function freezeFirstRelease(surface: Surface): Promise<string> {
     const folder = mkdtempSync(join(tmpdir(), "frozen-"));
     defer(() => rmSync(folder, { recursive: true }));
     await freeze("1.0", surface, makeParts, folder);
@@ -325,11 +344,13 @@ describe("freezing", () => {
   }
 
   it("loses nothing, and leaves earlier releases as they are", async () => {
-    const first = { "npm start": today["npm start"] ?? {} };
-    const folder = await frozenOnce(first);
-    await freeze("1.1", today, makeParts, folder);
+    const first = { "npm start": currentSurface["npm start"] ?? {} };
+    const folder = await freezeFirstRelease(first);
+    await freeze("1.1", currentSurface, makeParts, folder);
     expect(readFrozenSurface("1.0", folder)).toEqual(first);
-    expect(JSON.stringify(readFrozenSurface("1.1", folder))).toBe(JSON.stringify(today));
+    expect(JSON.stringify(readFrozenSurface("1.1", folder))).toBe(
+      JSON.stringify(currentSurface),
+    );
     expect(readFrozenDomain("1.1", folder)).toEqual(domain);
   });
 
@@ -338,7 +359,7 @@ describe("freezing", () => {
     ["1.0", "is no name for a new release"],
     ["--help", "is no name for a new release"],
   ])("refuses %s, and writes nothing: %s", async (release, reason) => {
-    const folder = await frozenOnce({ "npm start": {} });
+    const folder = await freezeFirstRelease({ "npm start": {} });
     await expect(freeze(release, {}, makeParts, folder)).rejects.toThrow(reason);
     expect(listReleases(folder)).toEqual(["1.0"]);
   });

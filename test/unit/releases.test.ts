@@ -1,3 +1,4 @@
+/** Tests how a service's bindings and handled events are derived from its releases. */
 import { describe, expect, it } from "@jest/globals";
 import {
   findHandledPatterns,
@@ -19,8 +20,8 @@ const release = (since: number, fields: Partial<Release>): Release => ({
 });
 
 describe("the bindings of a service", () => {
-  const stopped = [1, 95, 100].map((at) =>
-    release(at, { consumes: [`at.${at}`], isRunning: false }),
+  const stopped = [1, 95, 100].map((time) =>
+    release(time, { consumes: [`at.${time}`], isRunning: false }),
   );
 
   it("are those of its running releases", () => {
@@ -46,8 +47,8 @@ describe("an event is wanted", () => {
       9,
     ],
     ["since its handler, if a wildcard has brought it", { consumes: ["#"] }, 9],
-  ])("%s", (_, earlier, since) => {
-    expect(findHandledPatterns([release(1, earlier), handling], "mail")).toEqual(
+  ])("%s", (_, earlierRelease, since) => {
+    expect(findHandledPatterns([release(1, earlierRelease), handling], "mail")).toEqual(
       new Map([["a", new Date(since)]]),
     );
   });

@@ -1,4 +1,4 @@
-/** Which saved files `npm run dev` notices. */
+/** Tests which saved files trigger a reload in `npm run dev`. */
 import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -28,21 +28,23 @@ it.each([
 it("notices each save in a new folder, also by an editor that replaces the file", async () => {
   const root = mkdtempSync(join(tmpdir(), "residents-watch-"));
   defer(() => rmSync(root, { recursive: true }));
-  const seen: string[] = [];
+  const changedPaths: string[] = [];
   defer(
     watchFolders(root, {
       includes: (path) => !path.endsWith("~"),
-      onChange: async (paths) => void seen.push(...paths),
+      onChange: async (paths) => void changedPaths.push(...paths),
     }),
   );
-  const next = () =>
-    waitFor(() => seen.length > 0 && seen.splice(0), { message: "a change" });
+  const waitForChange = () =>
+    waitFor(() => changedPaths.length > 0 && changedPaths.splice(0), {
+      message: "a change",
+    });
   mkdirSync(join(root, "parcels/actions"), { recursive: true });
-  expect(await next()).toEqual(["parcels"]);
+  expect(await waitForChange()).toEqual(["parcels"]);
   const file = join(root, "parcels/actions/create.ts");
   for (const text of ["first", "second", "third"]) {
     writeFileSync(`${file}~`, text);
     renameSync(`${file}~`, file);
-    expect(await next()).toEqual(["parcels/actions/create.ts"]);
+    expect(await waitForChange()).toEqual(["parcels/actions/create.ts"]);
   }
 });

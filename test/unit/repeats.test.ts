@@ -1,3 +1,4 @@
+/** Tests that repeated warnings are logged only once a minute. */
 import { mock } from "node:test";
 import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { toMessageKey, withLogContext } from "#backbone/support";
@@ -9,15 +10,16 @@ const MINUTE_MS = 60_000;
 describe("what comes again and again in the log", () => {
   const lines: string[] = [];
 
-  const open = (level: string) => {
+  const createLog = (level: string) => {
     const logger = new DeduplicatingLogger({
       level,
       formatter: formatReadableLine,
       colors: false,
     });
-    const put = (line: unknown): void =>
+    const recordLine = (line: unknown): void =>
       void lines.push(String(line).replace(/^\[[^\]]*\] /, ""));
-    for (const name of ["log", "warn", "error"] as const) mock.method(console, name, put);
+    for (const name of ["log", "warn", "error"] as const)
+      mock.method(console, name, recordLine);
     Object.assign(logger, { loggerFactory: { getBindingsIdentifier: () => "" } });
     return (mod: string, text: string, kind: "warn" | "error" | "info" = "warn") =>
       logger.getLogHandler({ nodeID: "n", ns: "app", mod })?.(kind, [text]);
@@ -33,9 +35,9 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is said once, and then once a minute with the count, as long as it comes", () => {
-    const say = open("info");
+    const log = createLog("info");
     for (let second = 0; second < 150; second++) {
-      say("mongo", "MongoDB is not ready (connect ECONNREFUSED); trying again.");
+      log("mongo", "MongoDB is not ready (connect ECONNREFUSED); trying again.");
       mock.timers.tick(1_000);
     }
     expect(lines).toEqual([
@@ -46,44 +48,44 @@ describe("what comes again and again in the log", () => {
   });
 
   it("is said at once when it comes anew after a quiet minute", () => {
-    const say = open("info");
-    say("mongo", "MongoDB is not ready.");
+    const log = createLog("info");
+    log("mongo", "MongoDB is not ready.");
     mock.timers.tick(2 * MINUTE_MS);
-    say("mongo", "MongoDB is not ready.");
+    log("mongo", "MongoDB is not ready.");
     expect(lines).toHaveLength(2);
   });
 
   it("is one thing when every service says it, in its own name and with its own numbers", () => {
-    const say = open("info");
-    for (const [at, service] of ["tickets", "booking", "iam"].entries()) {
-      say(service, "jobs: can't be read (MongoServerSelectionError); trying again");
-      say(service, `${service}.q: can't consume yet (Channel closed).`);
-      say(
+    const log = createLog("info");
+    for (const [index, service] of ["tickets", "booking", "iam"].entries()) {
+      log(service, "jobs: can't be read (MongoServerSelectionError); trying again");
+      log(service, `${service}.q: can't consume yet (Channel closed).`);
+      log(
         service,
-        `Publishing channel: closed by the broker; ${at} unconfirmed messages will be sent again.`,
+        `Publishing channel: closed by the broker; ${index} unconfirmed messages will be sent again.`,
       );
     }
     expect(lines).toHaveLength(3);
   });
 
   it("never swallows what is about another event, request or job, nor what is no warning", () => {
-    const say = open("info");
-    const [one, other] = [
+    const log = createLog("info");
+    const [firstId, secondId] = [
       "01a231fb-1e93-76f7-a751-2847a6c64058",
       "01a231fb-1e93-76f7-a751-2847a6c64059",
     ];
-    say("tickets", `tickets: ticket.created ${one} failed at attempt 1 (X).`);
-    say("tickets", `tickets: ticket.created ${one} failed at attempt 2 (X).`);
-    say("tickets", `tickets: ticket.created ${other} failed at attempt 1 (X).`);
+    log("tickets", `tickets: ticket.created ${firstId} failed at attempt 1 (X).`);
+    log("tickets", `tickets: ticket.created ${firstId} failed at attempt 2 (X).`);
+    log("tickets", `tickets: ticket.created ${secondId} failed at attempt 1 (X).`);
     for (const requestId of ["r1", "r2"])
-      withLogContext({ requestId }, () => say("api", "Unexpected end", "error"));
-    for (let times = 0; times < 2; times++) say("api", "started", "info");
+      withLogContext({ requestId }, () => log("api", "Unexpected end", "error"));
+    for (let times = 0; times < 2; times++) log("api", "started", "info");
     expect(lines).toHaveLength(7);
   });
 
   it("is said each time to whoever debugs", () => {
-    const say = open("debug");
-    for (let times = 0; times < 3; times++) say("mongo", "MongoDB is not ready.");
+    const log = createLog("debug");
+    for (let times = 0; times < 3; times++) log("mongo", "MongoDB is not ready.");
     expect(lines).toHaveLength(3);
   });
 

@@ -1,3 +1,4 @@
+/** Tests the output of the REPL's `health` command. */
 import { mock } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
@@ -5,7 +6,7 @@ import type { ServiceBroker } from "moleculer";
 import { health } from "../../repl/health.ts";
 
 const queue = { name: "lab.q", messages: 3, consumers: 1 };
-const answers: Record<string, () => Promise<unknown>> = {
+const actionResults: Record<string, () => Promise<unknown>> = {
   "ops.relays": async () => ({ items: [], unavailable: [] }),
   "relay.status": async () => ({
     state: "holder",
@@ -16,10 +17,10 @@ const answers: Record<string, () => Promise<unknown>> = {
   "ops.problems": async () => ({ items: [] }),
   "ops.groupDeadLetters": async () => ({ items: [], unavailable: [] }),
 };
-async function told(): Promise<string> {
+async function runHealthCommand(): Promise<string> {
   const printed = mock.method(console, "log", () => {});
   const broker = {
-    call: (action: string) => answers[action]?.(),
+    call: (action: string) => actionResults[action]?.(),
   } as object as ServiceBroker;
   try {
     await health.action(broker, { options: {} });
@@ -31,11 +32,11 @@ async function told(): Promise<string> {
 
 describe("health", () => {
   it("tells what it knows while one line hangs, and of that one what was known last", async () => {
-    expect(await told()).toMatch(/queues +ok +3 messages/);
+    expect(await runHealthCommand()).toMatch(/queues +ok +3 messages/);
     mock.timers.enable({ apis: ["setTimeout", "Date"], now: Date.now() });
     try {
-      answers["ops.queues"] = () => new Promise(() => {});
-      const text = told();
+      actionResults["ops.queues"] = () => new Promise(() => {});
+      const text = runHealthCommand();
       await setImmediate();
       mock.timers.tick(4_000);
       expect(await text).toMatch(/dead letters +ok +0 open[\s\S]*/);
@@ -49,41 +50,43 @@ describe("health", () => {
 
   it("misses no consumer where there is to be none, and tells where there is to be one", async () => {
     const idle = { messages: 0, consumers: 0 };
-    answers["ops.queues"] = async () => ({
+    actionResults["ops.queues"] = async () => ({
       items: [queue, { name: "parked.dlq", ...idle }, { name: "lab.retry.1s", ...idle }],
     });
-    expect(await told()).toMatch(/queues +ok +3 messages/);
-    answers["ops.queues"] = async () => ({
+    expect(await runHealthCommand()).toMatch(/queues +ok +3 messages/);
+    actionResults["ops.queues"] = async () => ({
       items: [queue, { name: "lab.dlq", ...idle }],
     });
-    expect(await told()).toMatch(/queues +look +3 messages; no consumer for lab.dlq/);
+    expect(await runHealthCommand()).toMatch(
+      /queues +look +3 messages; no consumer for lab.dlq/,
+    );
   });
 
   it("misses no consumer of a queue that is paused", async () => {
-    answers["ops.queues"] = async () => ({ items: [{ ...queue, consumers: 0 }] });
-    expect(await told()).toMatch(/queues +look/);
-    answers["ops.problems"] = async () => ({
+    actionResults["ops.queues"] = async () => ({ items: [{ ...queue, consumers: 0 }] });
+    expect(await runHealthCommand()).toMatch(/queues +look/);
+    actionResults["ops.problems"] = async () => ({
       items: [{ code: "paused", subject: "lab.q", message: "Paused", remedy: "resume" }],
     });
-    expect(await told()).toMatch(/queues +ok[\s\S]*progress +look +Paused/);
-    answers["ops.problems"] = async () => ({ items: [] });
+    expect(await runHealthCommand()).toMatch(/queues +ok[\s\S]*progress +look +Paused/);
+    actionResults["ops.problems"] = async () => ({ items: [] });
   });
 
   it("gives each problem a line with its remedy", async () => {
-    expect(await told()).toMatch(/progress +ok +all work moves/);
+    expect(await runHealthCommand()).toMatch(/progress +ok +all work moves/);
     const items = ["a.q", "b.q"].map((name) => ({
       message: `${name} stands`,
       remedy: "push",
     }));
-    answers["ops.problems"] = async () => ({ items });
-    expect(await told()).toMatch(
+    actionResults["ops.problems"] = async () => ({ items });
+    expect(await runHealthCommand()).toMatch(
       /progress +look +a.q stands; remedy: push.\nprogress +look +b.q stands/,
     );
   });
 
   it("says when the relay does not get on", async () => {
-    answers["ops.queues"] = async () => ({ items: [queue] });
-    expect(await told()).toMatch(
+    actionResults["ops.queues"] = async () => ({ items: [queue] });
+    expect(await runHealthCommand()).toMatch(
       /relay +look +holder, lease held by node-1; rows are waiting, but nothing is published/,
     );
   });

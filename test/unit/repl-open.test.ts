@@ -1,3 +1,4 @@
+/** Tests stopping the REPL's broker, and its read-only mode. */
 import { expect, it } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { checkAccess } from "#shared/access/access";
@@ -14,14 +15,14 @@ it("`quit` at the end of the input stops the broker once: both wait for the same
 });
 
 it("a shell that only watches may look at everything, and change nothing", async () => {
-  const asking: Actor[] = [];
+  const actors: Actor[] = [];
   const call = async (_action: string, _params: object, options: object) =>
-    void asking.push((options as { meta: { actor: Actor } }).meta.actor);
+    void actors.push((options as { meta: { actor: Actor } }).meta.actor);
   const broker = { call } as unknown as ServiceBroker;
   await createAsk(broker)("ops.queues");
   makeReadOnly(broker);
   await createAsk(broker)("ops.queues");
-  const [before, after] = asking;
+  const [before, after] = actors;
   expect(() => checkAccess("admin", before)).not.toThrow();
   expect(() => checkAccess("observer", after)).not.toThrow();
   expect(() => checkAccess("admin", after)).toThrow("Your role does not allow this.");

@@ -1,23 +1,28 @@
-/** What a list does with shares that have decimal places, shared addresses, and people who have joined. */
+/**
+ * Tests importing a resident list with decimal shares, shared e-mail addresses, and people who already have an account.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { newClaim } from "../../services/residency/model.ts";
 import type { JoinedResident } from "../../services/residency/spreadsheets/list-stays.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
 
 describe("shares with decimal places", () => {
-  const both = [
+  const twoUnits = [
     { unit: "1", share: "85.32" },
     { unit: "2", share: "914" },
   ];
-  const scaled = house(plan(both).units.added);
-  const whole = house([unit("a", "1", { share: 85 }), unit("b", "2", { share: 915 })]);
+  const scaled = house(plan(twoUnits).units.added);
+  const integerShares = house([
+    unit("a", "1", { share: 85 }),
+    unit("b", "2", { share: 915 }),
+  ]);
 
   it("keep their proportions", () => {
-    expect(plan(both, whole)).toMatchObject({
+    expect(plan(twoUnits, integerShares)).toMatchObject({
       shareFactor: 100,
       units: { changed: [{ share: 8532 }, { share: 91400 }] },
     });
-    expect(plan(both, scaled).units.unchanged).toBe(2);
+    expect(plan(twoUnits, scaled).units.unchanged).toBe(2);
   });
 
   it("of some units get the scale of the others", () => {
@@ -27,7 +32,9 @@ describe("shares with decimal places", () => {
   });
 
   it("are asked about if the scale of the others may differ", () => {
-    expect(() => plan(both.slice(0, 1), whole)).toThrow(/shareFactor=100 if they fit/);
+    expect(() => plan(twoUnits.slice(0, 1), integerShares)).toThrow(
+      /shareFactor=100 if they fit/,
+    );
     const third = [{ unit: "3", share: "90" }];
     expect(() => plan(third, scaled)).toThrow(/shareFactor=100 .* shareFactor=1 /);
     expect(plan(third, scaled, true, { shareFactor: 100 }).units.added).toMatchObject([
@@ -37,8 +44,10 @@ describe("shares with decimal places", () => {
       { unit: "1", share: "85.32" },
       { unit: "2", share: "914", email: "no" },
     ];
-    expect(plan(halfValid, whole).faults).toHaveLength(1);
-    expect(() => plan(halfValid, whole, true, { partial: true })).toThrow(/shareFactor/);
+    expect(plan(halfValid, integerShares).faults).toHaveLength(1);
+    expect(() => plan(halfValid, integerShares, true, { partial: true })).toThrow(
+      /shareFactor/,
+    );
   });
 });
 
@@ -56,8 +65,8 @@ describe("a couple with one address", () => {
       { name: "Bernd", email: null },
     ]);
     expect(leftOut).toMatchObject([{ path: "line 3, column email" }]);
-    for (const again of [rows, rows.toReversed()])
-      expect(plan(again, house(units.added, people.added)).people).toEqual({
+    for (const reimportedRows of [rows, rows.toReversed()])
+      expect(plan(reimportedRows, house(units.added, people.added)).people).toEqual({
         added: [],
         changed: [],
         unchanged: 2,
@@ -79,14 +88,14 @@ describe("the row of somebody who has joined", () => {
     to: "2026-06-30",
     account: { displayName: "Ann", email },
   };
-  const planned = (row: object, listed: object = {}) =>
+  const planRow = (row: object, listed: object = {}) =>
     plan([{ unit: "1", email, ...row }], {
       ...house([unit("u", "1")], [contact("u", { email, ...listed })]),
       joined: [ann],
     });
 
   it("changes the residency", () => {
-    expect(planned({ relation: "owner", to: "2026-06-30" }).stays).toEqual([
+    expect(planRow({ relation: "owner", to: "2026-06-30" }).stays).toEqual([
       { residencyId: "r", changes: { relation: "owner" } },
     ]);
   });
@@ -96,7 +105,7 @@ describe("the row of somebody who has joined", () => {
     ["move the person out", "to", "2026-02-28", {}],
     ["put off a stay that has begun", "from", "2026-03-02", {}],
   ])("does not %s, and says so", (_, column, value, listed) => {
-    expect(planned({ [column]: value }, listed)).toMatchObject({
+    expect(planRow({ [column]: value }, listed)).toMatchObject({
       stays: [],
       faults: [],
       leftOut: [{ path: `line 2, column ${column}` }],

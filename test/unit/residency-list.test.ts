@@ -1,4 +1,4 @@
-/** What a manager's list would change in a house. */
+/** Tests the changes that importing a manager's list of units and people would make. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -47,37 +47,42 @@ describe("a list", () => {
   });
 
   it("changes what it says otherwise, and nothing that it leaves blank", () => {
-    const known = house(
+    const existing = house(
       [unit("1", "A1", { floor: 1, share: 50 })],
       [contact("1", { email: "ann@example.com", name: "Ann", phone: "+4930901820" })],
     );
-    const same = plan(
+    const unchangedPlan = plan(
       [{ unit: "A1", floor: "1", email: "ann@example.com", phone: "" }],
-      known,
+      existing,
     );
-    expect([same.units, same.people]).toEqual([
+    expect([unchangedPlan.units, unchangedPlan.people]).toEqual([
       { added: [], changed: [], unchanged: 1 },
       { added: [], changed: [], unchanged: 1 },
     ]);
-    const other = plan(
+    const changedPlan = plan(
       [{ unit: "A1", floor: "2", email: "ann@example.com", name: "Ann Lee" }],
-      known,
+      existing,
     );
-    expect(other.units.changed).toMatchObject([{ floor: 2, share: 50, version: 2 }]);
-    expect(other.people.changed).toMatchObject([
+    expect(changedPlan.units.changed).toMatchObject([
+      { floor: 2, share: 50, version: 2 },
+    ]);
+    expect(changedPlan.people.changed).toMatchObject([
       { name: "Ann Lee", phone: "+4930901820" },
     ]);
   });
 
   it("knows a person again whose address has become known", () => {
-    const known = house([unit("1", "A1")], [contact("1", { email: null, name: "Ann" })]);
+    const existing = house(
+      [unit("1", "A1")],
+      [contact("1", { email: null, name: "Ann" })],
+    );
     const { people, replaced } = plan(
       [{ unit: "A1", name: "ann", email: "ann@example.com" }],
-      known,
+      existing,
     );
     expect(replaced).toEqual([contactKey({ unitId: "1", email: null, name: "Ann" })]);
     expect(people.added).toMatchObject([
-      { id: known.people[0]?.id, email: "ann@example.com" },
+      { id: existing.people[0]?.id, email: "ann@example.com" },
     ]);
   });
 
@@ -179,7 +184,7 @@ describe("a list", () => {
 
   it("of units that were told apart once, names the one that is written so", () => {
     const units = [unit("1", "Straße 1"), unit("2", "Gasse 2"), unit("3", "GASSE 2")];
-    const found = (name: string) => {
+    const resolveUnit = (name: string) => {
       const { people, faults } = plan(
         [{ unit: name, email: "Ann@Example.com" }],
         house(units),
@@ -188,12 +193,12 @@ describe("a list", () => {
       return people.added[0]?.unitId ?? faults[0]?.message;
     };
     for (const name of ["STRASSE\u00a01", " stra\u1e9ee  1", "Stra\u00adße 1\u200b"])
-      expect(found(name)).toBe("1");
-    expect(found("GASSE 2 ")).toBe("3");
-    expect(found("gasse 2")).toBe(
+      expect(resolveUnit(name)).toBe("1");
+    expect(resolveUnit("GASSE 2 ")).toBe("3");
+    expect(resolveUnit("gasse 2")).toBe(
       "is the name of several units in this building; rename one",
     );
-    expect(found("Gasse 3")).toBe("is not a unit of this building");
+    expect(resolveUnit("Gasse 3")).toBe("is not a unit of this building");
   });
 
   it("done twice changes nothing the second time, whatever is in it", () => {
@@ -217,18 +222,18 @@ describe("a list", () => {
       email: text,
       from: text,
     });
-    const rowsOf = (faults: readonly { path: string }[]) =>
+    const faultyLines = (faults: readonly { path: string }[]) =>
       new Set(faults.map(({ path }) => path.split(",")[0]));
     fc.assert(
       fc.property(fc.array(row, { maxLength: 12 }), (rows) => {
         const first = plan(rows);
-        const again = plan(rows, house(first.units.added, first.people.added));
-        expect(again.units.added).toEqual([]);
-        expect(again.people.added).toEqual([]);
-        expect(again.replaced).toEqual([]);
-        // A row that is not taken may have one more against it: a unit of a later row is there by then.
-        expect(again.faults).toEqual(expect.arrayContaining(first.faults));
-        expect(rowsOf(again.faults)).toEqual(rowsOf(first.faults));
+        const secondPlan = plan(rows, house(first.units.added, first.people.added));
+        expect(secondPlan.units.added).toEqual([]);
+        expect(secondPlan.people.added).toEqual([]);
+        expect(secondPlan.replaced).toEqual([]);
+        // A rejected row may get an additional error the second time, because a unit from a later row exists by then.
+        expect(secondPlan.faults).toEqual(expect.arrayContaining(first.faults));
+        expect(faultyLines(secondPlan.faults)).toEqual(faultyLines(first.faults));
       }),
     );
   });
@@ -272,7 +277,7 @@ it.each([
   ["Größe;Fläche", ["3 Zi.;72"], ["72"]],
   ["Nutzfläche;Fläche", ["9;72"], [undefined]],
 ])("reads square metres of %s %j, and refuses nothing", async (head, cells, areas) => {
-  const csv = [`Wohnung;${head}`, ...cells.map((cell, at) => `${at + 1};${cell}`)];
+  const csv = [`Wohnung;${head}`, ...cells.map((cell, index) => `${index + 1};${cell}`)];
   const { rows } = await readList(csv.join("\n"), {
     required: ["unit"],
     now: new Date(),
@@ -296,10 +301,10 @@ describe("a sale in a list", () => {
     relation: "owner",
     from: "2026-02-16",
   };
-  const owned = (...people) => house([unit("1", "1")], people);
-  const listed = owned(contact("1", sam));
+  const buildingWith = (...people) => house([unit("1", "1")], people);
+  const listed = buildingWith(contact("1", sam));
   const joined = (status) => ({
-    ...owned(),
+    ...buildingWith(),
     joined: [
       {
         _id: "r",
@@ -314,8 +319,8 @@ describe("a sale in a list", () => {
 
   it.each([listed, joined("verified")])(
     "is warned of if the file omits the present owner, who stays",
-    (known) => {
-      const { warnings, people, stays } = plan([bea], known);
+    (existing) => {
+      const { warnings, people, stays } = plan([bea], existing);
       expect(warnings).toMatchObject([
         { code: "OWNER_OMITTED", values: { formerName: "Sam", name: "Bea" } },
       ]);
@@ -333,25 +338,25 @@ describe("a sale in a list", () => {
     [
       "the seller has a last day",
       [bea],
-      owned(contact("1", { ...sam, to: "2026-02-15" })),
+      buildingWith(contact("1", { ...sam, to: "2026-02-15" })),
     ],
     ["the new person is a tenant", [{ ...bea, relation: "tenant" }], listed],
     [
       "the omitted person is a tenant",
       [bea],
-      owned(contact("1", { ...sam, relation: "tenant" })),
+      buildingWith(contact("1", { ...sam, relation: "tenant" })),
     ],
     [
       "both are known",
       [bea],
-      owned(contact("1", sam), contact("1", { name: "Bea", email: null })),
+      buildingWith(contact("1", sam), contact("1", { name: "Bea", email: null })),
     ],
-  ])("is not suspected if %s", (_, rows, known) => {
-    expect(plan(rows, known).warnings).toEqual([]);
+  ])("is not suspected if %s", (_, rows, existing) => {
+    expect(plan(rows, existing).warnings).toEqual([]);
   });
 
-  const sell = (row, known = listed) =>
-    plan([{ ...bea, email: sam.email, ...row }], known, true, { isSamePerson: false });
+  const sell = (row, existing = listed) =>
+    plan([{ ...bea, email: sam.email, ...row }], existing, true, { isSamePerson: false });
 
   it.each([
     ["", null, 1],
@@ -370,7 +375,7 @@ describe("a sale in a list", () => {
   );
 
   it("can be respelled and undone by another import", () => {
-    const sold = owned(...sell({}).people.changed);
+    const sold = buildingWith(...sell({}).people.changed);
     expect(sell({ name: "Bee" }, sold).people).toMatchObject({
       added: [],
       changed: [{ name: "Bee", predecessors: [{ name: "Sam" }] }],
@@ -390,9 +395,12 @@ describe("a sale in a list", () => {
   it.each([
     ["the tenant buys", { name: "Bea", relation: "tenant" }],
     ["the buyer is typed over one of two sellers", { name: "Sue", relation: "owner" }],
-  ])("warns of the omitted owner if %s", (_, other) => {
-    const known = owned(contact("1", sam), contact("1", { email: bea.email, ...other }));
-    expect(plan([bea], known).warnings.at(-1)).toMatchObject({
+  ])("warns of the omitted owner if %s", (_, otherPerson) => {
+    const existing = buildingWith(
+      contact("1", sam),
+      contact("1", { email: bea.email, ...otherPerson }),
+    );
+    expect(plan([bea], existing).warnings.at(-1)).toMatchObject({
       code: "OWNER_OMITTED",
       values: { formerName: "Sam" },
     });

@@ -1,4 +1,4 @@
-/** Residencies and codes. */
+/** Tests the state machine of residencies, and the codes that verify them. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
@@ -18,7 +18,14 @@ const claim = (status: ResidencyStatus = "pending") => ({
   ...newClaim("id", "user", { _id: "unit", buildingId: "house" }, "tenant", now),
   status,
 });
-const all = ["pending", "upcoming", "verified", "rejected", "ended", "revoked"] as const;
+const ALL_STATUSES = [
+  "pending",
+  "upcoming",
+  "verified",
+  "rejected",
+  "ended",
+  "revoked",
+] as const;
 
 describe("a residency", () => {
   it.each([
@@ -30,11 +37,15 @@ describe("a residency", () => {
     ["revoked", []],
   ] as const)("from %s it can become %j, and nothing else", (from, legal) => {
     expect(listNextStatuses(from)).toEqual(legal);
-    for (const to of all) {
-      const take = () => changeStatus(claim(from), to, { actorId: "manager" }, now);
+    for (const to of ALL_STATUSES) {
+      const applyTransition = () =>
+        changeStatus(claim(from), to, { actorId: "manager" }, now);
       if ((legal as readonly string[]).includes(to))
-        expect(take()).toMatchObject({ status: to, version: 2 });
-      else expect(take).toThrow(expect.objectContaining({ data: { legal: [...legal] } }));
+        expect(applyTransition()).toMatchObject({ status: to, version: 2 });
+      else
+        expect(applyTransition).toThrow(
+          expect.objectContaining({ data: { legal: [...legal] } }),
+        );
     }
   });
 
@@ -71,7 +82,7 @@ describe("a code", () => {
   });
 
   it("is refused when there is none, revoked, expired or used up, each with a code of its own", () => {
-    const refusal = (doc: Parameters<typeof checkCode>[0]): string => {
+    const checkResult = (doc: Parameters<typeof checkCode>[0]): string => {
       try {
         checkCode(doc, now);
         return "good";
@@ -79,21 +90,21 @@ describe("a code", () => {
         return (error as { code: string }).code;
       }
     };
-    expect(refusal(code())).toBe("good");
-    expect(refusal(code({ uses: 1 }))).toBe("good");
-    expect(refusal(null)).toBe("CODE_INVALID");
-    expect(refusal(code({ revokedAt: now }))).toBe("CODE_INVALID");
-    expect(refusal(code({ expiresAt: now }))).toBe("CODE_EXPIRED");
-    expect(refusal(code({ uses: 2 }))).toBe("CODE_USED_UP");
+    expect(checkResult(code())).toBe("good");
+    expect(checkResult(code({ uses: 1 }))).toBe("good");
+    expect(checkResult(null)).toBe("CODE_INVALID");
+    expect(checkResult(code({ revokedAt: now }))).toBe("CODE_INVALID");
+    expect(checkResult(code({ expiresAt: now }))).toBe("CODE_EXPIRED");
+    expect(checkResult(code({ uses: 2 }))).toBe("CODE_USED_UP");
   });
 
   it("has ten letters and digits that nobody mixes up, and is found however it is typed", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 10, maxLength: 16 }), (bytes) => {
-        const made = encodeCode(bytes);
-        expect(made).toMatch(/^[2-9A-HJKMNP-Z]{10}$/);
-        const typed = ` ${made.slice(0, 5).toLowerCase()}-${made.slice(5)} `;
-        // By a Ukrainian keyboard, and with the dash that a phone makes of a hyphen.
+        const generatedCode = encodeCode(bytes);
+        expect(generatedCode).toMatch(/^[2-9A-HJKMNP-Z]{10}$/);
+        const typed = ` ${generatedCode.slice(0, 5).toLowerCase()}-${generatedCode.slice(5)} `;
+        // The same code typed on a Ukrainian keyboard, with the hyphen autocorrected to a dash.
         const cyrillic = typed
           .replace("-", "–")
           .replace(/[aceptyxhkmb]/gi, (letter) =>
@@ -102,9 +113,9 @@ describe("a code", () => {
         const arabic = typed.replace(/\d/g, (digit) =>
           "٠١٢٣٤٥٦٧٨٩".charAt(Number(digit)),
         );
-        for (const one of [typed, cyrillic, arabic])
-          expect(normalizeTypedCode(one)).toBe(made);
-        expect(hashCode(cyrillic)).toBe(hashCode(made));
+        for (const variant of [typed, cyrillic, arabic])
+          expect(normalizeTypedCode(variant)).toBe(generatedCode);
+        expect(hashCode(cyrillic)).toBe(hashCode(generatedCode));
       }),
     );
   });

@@ -1,4 +1,4 @@
-/** The flat that a newcomer names, as people write it. */
+/** Tests matching the flat name that a new resident types to a unit. */
 import { describe, expect, it } from "@jest/globals";
 import { matchUnitByName } from "../../services/residency/units/find-named-unit.ts";
 

@@ -1,4 +1,4 @@
-/** A house as a spreadsheet, and how people name its columns. */
+/** Tests reading a resident list from a spreadsheet, and exporting one. */
 
 import { describe, expect, it } from "@jest/globals";
 import { sheetOf } from "#shared/text/spreadsheet";
@@ -8,7 +8,7 @@ import { COLUMNS } from "../../services/residency/spreadsheets/list-rows.ts";
 import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, now, plan, unit } from "../support/fixtures/residency-list.ts";
 
-const rowsOf = async (csv: string) =>
+const readRows = async (csv: string) =>
   (await readList(csv, { required: ["unit"], now }, { country: "DE" })).rows;
 
 describe("the columns of a CSV", () => {
@@ -20,7 +20,7 @@ describe("the columns of a CSV", () => {
     ["name,floor,share,relation,name,phone,from,to", "A1,1,2,owner,Ann,+49,1.4.21,y"],
     ["Квартира\tПоверх\tЧастка\tІм’я\tТелефон\tЗаселення", "A1\t1\t2\tAnn\t+49\t1.4.21"],
   ])("%s", async (header, line) => {
-    const [row] = await rowsOf(`${header}\n${line}\n`);
+    const [row] = await readRows(`${header}\n${line}\n`);
     expect(row).toMatchObject({
       place: "line 2",
       row: { unit: "A1", floor: 1, share: "2", name: "Ann", from: "2021-04-01" },
@@ -37,17 +37,17 @@ describe("the columns of a CSV", () => {
     ["\nLaden links\nCarport 1", ["Laden links", "Carport 1"]],
     ["Bäckerei Korn GmbH;Carl", ["Bäckerei Korn GmbH"]],
   ])("tells a footer from the last flats: %j", async (end, units) => {
-    const rows = await rowsOf(`Wohnung;Name\n1;Ann\n2;Bob\n${end}`);
+    const rows = await readRows(`Wohnung;Name\n1;Ann\n2;Bob\n${end}`);
     expect(rows.map(({ row }) => row.unit)).toEqual(["1", "2", ...units]);
   });
 
   it("reads a line break or a no-break space in a name as a blank", async () => {
-    const [first] = await rowsOf('unit,name\nWE\u00a01,"Ann \r\nvan\u202fLee"');
+    const [first] = await readRows('unit,name\nWE\u00a01,"Ann \r\nvan\u202fLee"');
     expect(first?.row).toEqual({ unit: "WE 1", name: "Ann van Lee" });
   });
 
   it("takes the first value of columns that mean the same", async () => {
-    const rows = await rowsOf(
+    const rows = await readRows(
       "Wohnung;Telefon;Handy\nA1;030 901821;\nA2;;0170 1234562\nA3;030 901823;0170 1234563",
     );
     expect(rows.map(({ row }) => row.phone)).toEqual([
@@ -58,10 +58,10 @@ describe("the columns of a CSV", () => {
   });
 
   it("refuses lines in which an unquoted separator has moved the cells", async () => {
-    await expect(rowsOf("unit,name\nA1,Ann,,\nA2,Smith, John\n")).rejects.toThrow(
+    await expect(readRows("unit,name\nA1,Ann,,\nA2,Smith, John\n")).rejects.toThrow(
       /^Line 3 has more cells than the first line; .* in quotes\.$/,
     );
-    expect(await rowsOf('unit,name\nA1,Ann,,\nA2,"Smith, John"\n')).toHaveLength(2);
+    expect(await readRows('unit,name\nA1,Ann,,\nA2,"Smith, John"\n')).toHaveLength(2);
   });
 
   it.each<[string, object[]]>([
@@ -90,13 +90,13 @@ describe("the columns of a CSV", () => {
       [{ email: "a@b.de" }],
     ],
   ])("finds the people in %j", async (csv, people) => {
-    expect((await rowsOf(csv)).map(({ row }) => row)).toEqual(
-      people.map((one) => ({ unit: "1", ...one })),
+    expect((await readRows(csv)).map(({ row }) => row)).toEqual(
+      people.map((person) => ({ unit: "1", ...person })),
     );
   });
 
   it("asks whose address it is if a row has an owner and a tenant", async () => {
-    const [row] = await rowsOf("Wohnung;Eigentümer;Mieter;E-Mail\n1;Anna;Otto;a@b.de");
+    const [row] = await readRows("Wohnung;Eigentümer;Mieter;E-Mail\n1;Anna;Otto;a@b.de");
     expect(row?.faults).toMatchObject({
       email: { code: "PERSON_AMBIGUOUS" },
     });
@@ -132,22 +132,22 @@ describe("a house as a spreadsheet", () => {
 
   it.each(["de", "en"])("(%s) is imported again without a change", async (language) => {
     const rows = buildExportRows({ units, listed, residents: [], accounts: new Map() });
-    const sent = await rowsOf(sheetOf(rows, COLUMNS, language));
+    const importedRows = await readRows(sheetOf(rows, COLUMNS, language));
     const {
-      units: houses,
+      units: unitChanges,
       people,
       faults,
     } = plan(
-      sent.map(({ row }) => row),
+      importedRows.map(({ row }) => row),
       house(units, listed),
     );
     expect(faults).toEqual([]);
-    expect([houses.added, houses.changed, people.added, people.changed]).toEqual([
-      [],
-      [],
-      [],
-      [],
-    ]);
+    expect([
+      unitChanges.added,
+      unitChanges.changed,
+      people.added,
+      people.changed,
+    ]).toEqual([[], [], [], []]);
   });
 });
 
@@ -157,7 +157,7 @@ describe("subheadings in the column of the units", () => {
       required: ["unit"],
       now,
     });
-  const unitsOf = async (lines: string) =>
+  const readUnitNames = async (lines: string) =>
     (await read(lines)).rows.map(({ row }) => row.unit).join();
 
   it.each([
@@ -166,7 +166,7 @@ describe("subheadings in the column of the units", () => {
     ["1-й під’їзд | 1;Оля | Під'їзд 2 | 2;Іван", "1,2"],
     ["Gewerbe: | Laden;Ann", "Laden"],
   ])("are left out: %s", async (lines, units) =>
-    expect(await unitsOf(lines)).toBe(units),
+    expect(await readUnitNames(lines)).toBe(units),
   );
 
   it.each([

@@ -1,4 +1,4 @@
-/** Days of a stay, on the clock of the building. */
+/** Tests the first and last day of a stay in the building's time zone. */
 import { describe, expect, it } from "@jest/globals";
 import {
   checkStay,
@@ -19,7 +19,7 @@ describe("a stay", () => {
     expect(endOfDay("2026-10-25", "Europe/Berlin").toISOString()).toBe(
       "2026-10-25T23:00:00.000Z",
     );
-    // Here the day begins at one: the clock has no midnight.
+    // Daylight saving skips midnight here, so the day begins at 01:00.
     expect(startOfDay("2026-09-06", "America/Santiago").toISOString()).toBe(
       "2026-09-06T04:00:00.000Z",
     );
@@ -27,19 +27,19 @@ describe("a stay", () => {
 
   it("has begun with the first moment of its first day, and is over with the last one of its last", () => {
     const stay = { from: "2026-04-01", to: "2026-04-30" };
-    const at = (time: string) => [
+    const stateAt = (time: string) => [
       hasBegun(stay, "Europe/Kyiv", new Date(time)),
       hasEnded(stay, "Europe/Kyiv", new Date(time)),
     ];
-    expect(at("2026-03-31T20:59:59Z")).toEqual([false, false]);
-    expect(at("2026-03-31T21:00:00Z")).toEqual([true, false]);
-    expect(at("2026-04-30T20:59:59Z")).toEqual([true, false]);
-    expect(at("2026-04-30T21:00:00Z")).toEqual([true, true]);
+    expect(stateAt("2026-03-31T20:59:59Z")).toEqual([false, false]);
+    expect(stateAt("2026-03-31T21:00:00Z")).toEqual([true, false]);
+    expect(stateAt("2026-04-30T20:59:59Z")).toEqual([true, false]);
+    expect(stateAt("2026-04-30T21:00:00Z")).toEqual([true, true]);
   });
 
   it("that ends before it begins, or has ended already, is none", () => {
     const now = new Date("2026-04-10T12:00:00Z");
-    const fault = (from: string | null, to: string | null) => {
+    const getErrorCode = (from: string | null, to: string | null) => {
       try {
         checkStay({ from, to }, "UTC", now);
         return undefined;
@@ -47,9 +47,9 @@ describe("a stay", () => {
         return (error as { code: string }).code;
       }
     };
-    expect(fault("2026-05-02", "2026-05-01")).toBe("STAY_EMPTY");
-    expect(fault(null, "2026-04-09")).toBe("STAY_OVER");
-    expect(fault(null, "2026-04-10")).toBeUndefined();
-    expect(fault("2026-05-01", "2026-05-01")).toBeUndefined();
+    expect(getErrorCode("2026-05-02", "2026-05-01")).toBe("STAY_EMPTY");
+    expect(getErrorCode(null, "2026-04-09")).toBe("STAY_OVER");
+    expect(getErrorCode(null, "2026-04-10")).toBeUndefined();
+    expect(getErrorCode("2026-05-01", "2026-05-01")).toBeUndefined();
   });
 });

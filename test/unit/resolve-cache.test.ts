@@ -1,4 +1,4 @@
-/** The hook that remembers where imports lead gives Node's own answers. */
+/** Tests that the hook which caches import resolution gives the same results as Node without it. */
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -54,7 +54,7 @@ it("for links, nested packages, both kinds of module, missing files and stack tr
         },
       ),
     );
-  const seen = run(...PRELOAD_FLAGS);
-  expect(seen).toEqual(run());
-  expect(seen["./fails.ts"][1]).toMatch(/fails\.ts:2:7$/);
+  const resolved = run(...PRELOAD_FLAGS);
+  expect(resolved).toEqual(run());
+  expect(resolved["./fails.ts"][1]).toMatch(/fails\.ts:2:7$/);
 });

@@ -1,8 +1,8 @@
-/** The async hook that tells a function's code from that of others. */
+/** Tests the async hook that tracks which task's code is currently running. */
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 
-// A copy of its own, because brokers of other test files may use the shared one.
+// Imports a separate copy of the module, because brokers from other test files may use the shared one.
 const { runAsTask, unwatchRunningCode, watchRunningCode } = await import(
   "../../mixins/compat/restore-input/run-as-task.ts?own"
 );
@@ -10,7 +10,7 @@ const { runAsTask, unwatchRunningCode, watchRunningCode } = await import(
 it("is on until its last user stops, and for a task without any", async () => {
   let resumes = 0;
   const task = { hasEnded: false, resume: () => resumes++, suspend() {} };
-  const isHeard = async (meanwhile) => {
+  const isResumeTracked = async (meanwhile) => {
     const { promise, resolve } = Promise.withResolvers();
     const ending = runAsTask(task, () => promise.then(() => resumes));
     await turn();
@@ -20,11 +20,11 @@ it("is on until its last user stops, and for a task without any", async () => {
     resolve();
     return (await ending) > before;
   };
-  const [one, other] = [{}, {}];
-  watchRunningCode(one);
-  watchRunningCode(other);
-  expect(await isHeard(() => unwatchRunningCode(one))).toBe(true);
-  expect(await isHeard(() => unwatchRunningCode(other))).toBe(false);
-  expect(await isHeard(() => {})).toBe(true);
-  unwatchRunningCode(one);
+  const [firstUser, secondUser] = [{}, {}];
+  watchRunningCode(firstUser);
+  watchRunningCode(secondUser);
+  expect(await isResumeTracked(() => unwatchRunningCode(firstUser))).toBe(true);
+  expect(await isResumeTracked(() => unwatchRunningCode(secondUser))).toBe(false);
+  expect(await isResumeTracked(() => {})).toBe(true);
+  unwatchRunningCode(firstUser);
 });

@@ -1,4 +1,4 @@
-/** Sagas as operators see them: the steps of a booking and of a job, what they wait for, and when they are stuck. */
+/** Tests how booking and job sagas are shown to operators: their steps, what they wait for, and when they are stuck. */
 import { describe, expect, it } from "@jest/globals";
 import type { PayloadOf } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
@@ -15,7 +15,7 @@ const ID = "01932b6e-7c00-7000-8000-000000000003";
 const at = (minute: number): Date => new Date(Date.UTC(2027, 2, 1, 9, minute));
 const iso = (minute: number): string => at(minute).toISOString();
 
-type Known =
+type SagaEventType =
   | "booking.created"
   | "booking.status_changed"
   | "payment.initiated"
@@ -27,37 +27,37 @@ type Known =
   | "job.refused"
   | "intervention.made"
   | "refund.issued";
-function logged<K extends Known>(
+function loggedEvent<K extends SagaEventType>(
   minute: number,
   eventType: K,
   payload: Partial<PayloadOf<K>>,
 ): EventDoc {
   const { def } = registry.event(eventType) ?? {};
   if (!def) throw new Error(`${eventType} is no event.`);
-  const about = {
+  const envelope = {
     eventId: `${eventType}-${minute}`,
     version: "v1" as const,
     timestamp: at(minute),
     meta: { actorId: "olga" },
   };
-  return buildEventDoc({ ...about, eventType, payload }, def, at(minute));
+  return buildEventDoc({ ...envelope, eventType, payload }, def, at(minute));
 }
 const money = { amount: 1_000, currency: "EUR" };
-const ofBooking = { subject: { type: "booking", id: BOOKING }, ...money } as const;
-const ofQuote = { subject: { type: "quote", id: QUOTE }, ...money } as const;
-const booked = [
-  logged(0, "booking.created", {
+const bookingPayment = { subject: { type: "booking", id: BOOKING }, ...money } as const;
+const quotePayment = { subject: { type: "quote", id: QUOTE }, ...money } as const;
+const bookingEvents = [
+  loggedEvent(0, "booking.created", {
     bookingId: BOOKING,
     status: "pending_payment",
     holdExpiresAt: iso(15),
     from: iso(600),
   }),
-  logged(1, "payment.initiated", { ...ofBooking, expiresAt: iso(15) }),
+  loggedEvent(1, "payment.initiated", { ...bookingPayment, expiresAt: iso(15) }),
 ];
 
 describe("a booking's saga", () => {
   it("waits for the payment until the hold ends, and is stuck when nobody has ended it long after", () => {
-    const story = buildStory(`booking/${BOOKING}`, booked, at(5));
+    const story = buildStory(`booking/${BOOKING}`, bookingEvents, at(5));
     expect(story).toMatchObject({
       kind: "booking",
       state: "running",
@@ -67,14 +67,14 @@ describe("a booking's saga", () => {
       "booking.created",
       "payment.initiated",
     ]);
-    expect(buildStory(`booking/${BOOKING}`, booked, at(24)).state).toBe("running");
-    expect(buildStory(`booking/${BOOKING}`, booked, at(26)).state).toBe("stuck");
+    expect(buildStory(`booking/${BOOKING}`, bookingEvents, at(24)).state).toBe("running");
+    expect(buildStory(`booking/${BOOKING}`, bookingEvents, at(26)).state).toBe("stuck");
   });
 
   it("has ended once it is paid and confirmed, or not paid in time", () => {
-    const paid = logged(2, "payment.succeeded", ofBooking);
-    const step = (to: "confirmed" | "expired") =>
-      logged(3, "booking.status_changed", {
+    const paid = loggedEvent(2, "payment.succeeded", bookingPayment);
+    const statusChange = (to: "confirmed" | "expired") =>
+      loggedEvent(3, "booking.status_changed", {
         bookingId: BOOKING,
         from: "pending_payment",
         to,
@@ -82,17 +82,20 @@ describe("a booking's saga", () => {
         startsAt: iso(600),
       });
     expect(
-      buildStory(`booking/${BOOKING}`, [...booked, paid, step("confirmed")], at(99))
-        .state,
+      buildStory(
+        `booking/${BOOKING}`,
+        [...bookingEvents, paid, statusChange("confirmed")],
+        at(99),
+      ).state,
     ).toBe("done");
-    const failed = logged(2, "payment.failed", {
-      ...ofBooking,
+    const failed = loggedEvent(2, "payment.failed", {
+      ...bookingPayment,
       code: "expired",
       reason: "It was not paid in time.",
     });
     const ended = buildStory(
       `booking/${BOOKING}`,
-      [...booked, failed, step("expired")],
+      [...bookingEvents, failed, statusChange("expired")],
       at(99),
     );
     expect(ended.steps.map(({ outcome }) => outcome)).toEqual([
@@ -105,13 +108,13 @@ describe("a booking's saga", () => {
 });
 
 describe("a job's saga", () => {
-  const step = (
+  const statusChange = (
     minute: number,
     from: PayloadOf<"job.status_changed">["from"],
     to: typeof from,
     refundAmount = 0,
   ) =>
-    logged(minute, "job.status_changed", {
+    loggedEvent(minute, "job.status_changed", {
       quoteId: QUOTE,
       from,
       to,
@@ -119,39 +122,44 @@ describe("a job's saga", () => {
       endsAt: iso(600),
       refundAmount,
     });
-  const begun = [
-    logged(0, "quote.requested", { quoteId: QUOTE }),
-    logged(1, "quote.accepted", { quoteId: QUOTE, offerVersion: 2, payBefore: iso(16) }),
-    logged(2, "payment.succeeded", ofQuote),
-    step(3, "payment_pending", "booked"),
+  const jobEvents = [
+    loggedEvent(0, "quote.requested", { quoteId: QUOTE }),
+    loggedEvent(1, "quote.accepted", {
+      quoteId: QUOTE,
+      offerVersion: 2,
+      payBefore: iso(16),
+    }),
+    loggedEvent(2, "payment.succeeded", quotePayment),
+    statusChange(3, "payment_pending", "booked"),
   ];
 
   it("names who has to do what next, whoever's requests it was made by", () => {
-    expect(buildStory(`job/${QUOTE}`, begun, at(4)).waitsFor).toEqual({
+    expect(buildStory(`job/${QUOTE}`, jobEvents, at(4)).waitsFor).toEqual({
       for: "the work",
       by: "provider",
       until: iso(600 + 14 * 24 * 60),
     });
     const delivered = buildStory(
       `job/${QUOTE}`,
-      [...begun, step(5, "booked", "delivered")],
+      [...jobEvents, statusChange(5, "booked", "delivered")],
       at(6),
     );
     expect(delivered.waitsFor).toMatchObject({ by: "customer" });
   });
 
   it("a cancelled job has ended, whether its refund comes earlier, later or never", () => {
-    const cancelled = step(5, "booked", "cancelled", 500);
-    const refunded = (minute: number) => logged(minute, "refund.issued", ofQuote);
+    const cancelled = statusChange(5, "booked", "cancelled", 500);
+    const refunded = (minute: number) =>
+      loggedEvent(minute, "refund.issued", quotePayment);
     for (const end of [[cancelled], [refunded(4), cancelled], [cancelled, refunded(7)]])
-      expect(buildStory(`job/${QUOTE}`, [...begun, ...end], at(999))).toMatchObject({
+      expect(buildStory(`job/${QUOTE}`, [...jobEvents, ...end], at(999))).toMatchObject({
         state: "done",
         waitsFor: null,
       });
   });
 
   it("is kept as its newest step has left it, whatever the order of the news", () => {
-    const [, accepted, , step3] = begun as [EventDoc, EventDoc, EventDoc, EventDoc];
+    const [, accepted, , step3] = jobEvents as [EventDoc, EventDoc, EventDoc, EventDoc];
     const expected = [{ _id: `job/${QUOTE}`, until: at(600 + 14 * 24 * 60), at: at(3) }];
     expect(computeSagaStates([accepted, step3])).toMatchObject(expected);
     expect(computeSagaStates([step3, accepted])).toMatchObject(expected);
@@ -161,10 +169,10 @@ describe("a job's saga", () => {
 it("events of others belong to no saga", () => {
   const { def } = registry.event("user.deleted") ?? {};
   if (!def) throw new Error("user.deleted is no event.");
-  const about = { eventId: ID, version: "v1" as const, timestamp: at(0), meta: {} };
+  const envelope = { eventId: ID, version: "v1" as const, timestamp: at(0), meta: {} };
   expect(
     buildEventDoc(
-      { ...about, eventType: "user.deleted", payload: { userId: ID } },
+      { ...envelope, eventType: "user.deleted", payload: { userId: ID } },
       def,
       at(0),
     ).sagaId,
@@ -172,6 +180,6 @@ it("events of others belong to no saga", () => {
 });
 
 it("a payment without a job does not make its saga wait for the refund", () => {
-  const rejected = logged(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
+  const rejected = loggedEvent(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
   expect(buildStory(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

@@ -1,3 +1,4 @@
+/** Tests the validation message for a value outside an enum. */
 import { describe, expect, it } from "@jest/globals";
 import Type, { type TSchema } from "typebox";
 import { Errors } from "typebox/value";

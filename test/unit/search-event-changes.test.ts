@@ -1,8 +1,9 @@
+/** Tests how events about a document update its chunks in the search index. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { toChanges } from "../../services/search/event-changes.ts";
 
-/** Returns for each changed piece of a document whether it is still listed. */
+/** Returns, for each chunk of the document that the event changes, whether the chunk stays searchable. */
 function listedAfter(eventType: string, pieces: string[], formerPieces: number) {
   const payload = {
     documentId: newId(),

@@ -1,4 +1,4 @@
-/** What search stores of a document, and who finds it. */
+/** Tests how the search index stores documents, and who can find them. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -15,9 +15,9 @@ import { computeShelf } from "../../services/search/shelves.ts";
 
 describe("changes of a document", () => {
   const at = new Date("2030-01-01T00:00:00Z");
-  const about = { type: "post", refId: "p1", buildingId: "b1" } as const;
+  const identity = { type: "post", refId: "p1", buildingId: "b1" } as const;
   const text = (version: number, body: string): Change => ({
-    ...about,
+    ...identity,
     version,
     text: {
       ownerId: "u1",
@@ -29,23 +29,26 @@ describe("changes of a document", () => {
     },
   });
   const status = (version: number, to: "visible" | "hidden" | "removed"): Change => ({
-    ...about,
+    ...identity,
     version,
     status: { status: to, listed: to === "visible", removed: to === "removed" },
   });
-  const told = (...changes: Change[]) =>
-    changes.reduce<SearchDoc | null>((doc, one) => applyChange(doc, one) ?? doc, null);
+  const applyAll = (...changes: Change[]) =>
+    changes.reduce<SearchDoc | null>(
+      (doc, change) => applyChange(doc, change) ?? doc,
+      null,
+    );
 
   it("in any order and any number of times, come to the same document", () => {
-    const all = [
+    const changes = [
       text(1, "one"),
       status(2, "hidden"),
       text(3, "three"),
       status(4, "visible"),
       text(5, "five"),
     ];
-    const wanted = told(...all);
-    expect(wanted).toMatchObject({
+    const expected = applyAll(...changes);
+    expect(expected).toMatchObject({
       body: "five",
       status: "visible",
       shelf: "home:b1",
@@ -54,28 +57,28 @@ describe("changes of a document", () => {
     });
     fc.assert(
       fc.property(
-        fc.shuffledSubarray([...all, ...all], { minLength: 10 }),
+        fc.shuffledSubarray([...changes, ...changes], { minLength: 10 }),
         (shuffled) => {
-          expect(told(...shuffled)).toEqual(wanted);
+          expect(applyAll(...shuffled)).toEqual(expected);
         },
       ),
     );
   });
 
   it("what is hidden is found by nobody, and by everybody again when it is shown", () => {
-    expect(told(text(1, "one"), status(2, "hidden"))).toMatchObject({
+    expect(applyAll(text(1, "one"), status(2, "hidden"))).toMatchObject({
       shelf: null,
       body: "one",
     });
-    expect(told(status(2, "hidden"), text(1, "one"))).toMatchObject({ shelf: null });
-    expect(told(text(1, "one"), status(2, "hidden"), status(3, "visible"))).toMatchObject(
-      { shelf: "home:b1" },
-    );
+    expect(applyAll(status(2, "hidden"), text(1, "one"))).toMatchObject({ shelf: null });
+    expect(
+      applyAll(text(1, "one"), status(2, "hidden"), status(3, "visible")),
+    ).toMatchObject({ shelf: "home:b1" });
   });
 
   it("what is removed leaves a tombstone, which no late text brings back to life", () => {
-    const gone = told(text(1, "secret"), status(3, "removed"));
-    expect(gone).toMatchObject({
+    const tombstone = applyAll(text(1, "secret"), status(3, "removed"));
+    expect(tombstone).toMatchObject({
       shelf: null,
       title: "",
       body: "",
@@ -83,8 +86,8 @@ describe("changes of a document", () => {
       titleWords: [],
       removed: true,
     });
-    for (const late of [text(2, "secret"), text(4, "secret")])
-      expect(told(status(3, "removed"), late)).toMatchObject({
+    for (const lateText of [text(2, "secret"), text(4, "secret")])
+      expect(applyAll(status(3, "removed"), lateText)).toMatchObject({
         shelf: null,
         body: "",
         words: [],
@@ -93,12 +96,12 @@ describe("changes of a document", () => {
 
   it("of two generations' states each part is taken from the newer one", () => {
     const [older, newer] = [
-      told(text(1, "one"), status(4, "hidden")),
-      told(text(3, "three")),
+      applyAll(text(1, "one"), status(4, "hidden")),
+      applyAll(text(3, "three")),
     ] as SearchDoc[];
-    const both = mergeDocs(older as SearchDoc, newer as SearchDoc);
-    expect(both).toMatchObject({ body: "three", status: "hidden", shelf: null });
-    expect(mergeDocs(newer as SearchDoc, older as SearchDoc)).toEqual(both);
+    const merged = mergeDocs(older as SearchDoc, newer as SearchDoc);
+    expect(merged).toMatchObject({ body: "three", status: "hidden", shelf: null });
+    expect(mergeDocs(newer as SearchDoc, older as SearchDoc)).toEqual(merged);
   });
 });
 
@@ -124,14 +127,16 @@ describe("who finds what", () => {
     publishedAt: movedIn as Date | undefined,
   });
   type Doc = ReturnType<typeof doc>;
-  /** The filters as MongoDB would read them; a shape that it does not know fails. */
-  const fits = (filter: Record<string, unknown>, one: Doc): boolean =>
-    Object.entries(filter).every(([field, wanted]) => {
+  /** Evaluates a MongoDB filter in memory. It throws on an operator that it doesn't support. */
+  const matchesFilter = (filter: Record<string, unknown>, candidate: Doc): boolean =>
+    Object.entries(filter).every(([field, expected]) => {
       if (field === "$or")
-        return (wanted as Record<string, unknown>[]).some((part) => fits(part, one));
-      const value = one[field as keyof Doc];
-      if (typeof wanted === "string") return [value].flat().includes(wanted);
-      const { $eq, $in, $ne, $gte, $exists } = wanted as {
+        return (expected as Record<string, unknown>[]).some((part) =>
+          matchesFilter(part, candidate),
+        );
+      const value = candidate[field as keyof Doc];
+      if (typeof expected === "string") return [value].flat().includes(expected);
+      const { $eq, $in, $ne, $gte, $exists } = expected as {
         $eq?: unknown;
         $in?: unknown[];
         $ne?: unknown;
@@ -143,18 +148,25 @@ describe("who finds what", () => {
       if ($exists === false) return value === undefined;
       if ($in)
         return Array.isArray(value)
-          ? value.some((each) => $in.includes(each))
+          ? value.some((element) => $in.includes(element))
           : $in.includes(value);
       if ($ne === null) return value !== null;
       throw new Error(`unknown filter ${field}`);
     });
-  const finds = (who: Actor, one: Doc, waiting: string[] = [], only?: string): boolean =>
+  const canFind = (
+    user: Actor,
+    candidate: Doc,
+    unverifiedBuildingIds: string[] = [],
+    onlyBuildingId?: string,
+  ): boolean =>
     buildSearchAccess(
-      who,
-      who.memberships.map((home) => ({ ...home, userId: "me", since: movedIn })),
-      waiting,
-      only,
-    ).filters.some((filter) => fits(filter as Record<string, unknown>, one));
+      user,
+      user.memberships.map((home) => ({ ...home, userId: "me", since: movedIn })),
+      unverifiedBuildingIds,
+      onlyBuildingId,
+    ).filters.some((filter) =>
+      matchesFilter(filter as Record<string, unknown>, candidate),
+    );
 
   const nobody = actor([]);
   const resident = actor([], [["a", "u1"]]);
@@ -174,47 +186,49 @@ describe("who finds what", () => {
     [["role:staff"], "staff manager admin"],
     [["role:resident"], "resident manager admin"],
     [["role:provider", "role:staff"], "provider staff manager admin"],
-  ] as [SearchDoc["audience"], string][])("%j: %s", (audience, wanted) => {
-    const found = Object.entries(people).filter(([, who]) => finds(who, doc(audience)));
-    expect(found.map(([name]) => name).join(" ")).toBe(wanted);
+  ] as [SearchDoc["audience"], string][])("%j: %s", (audience, expected) => {
+    const found = Object.entries(people).filter(([, user]) =>
+      canFind(user, doc(audience)),
+    );
+    expect(found.map(([name]) => name).join(" ")).toBe(expected);
   });
 
   it("what was addressed to a unit is not found by who moved in later, also in an older index", () => {
     const earlier = new Date(movedIn.getTime() - 1);
     const notice = doc(["unit:u1"]);
     const older = { ...notice, publishedAt: undefined };
-    expect(finds(resident, { ...notice, publishedAt: earlier })).toBe(false);
-    expect(finds(resident, { ...notice, refId: firstIdAt(earlier) })).toBe(true);
-    expect(finds(resident, { ...older, refId: firstIdAt(earlier) })).toBe(false);
-    expect(finds(resident, older)).toBe(true);
+    expect(canFind(resident, { ...notice, publishedAt: earlier })).toBe(false);
+    expect(canFind(resident, { ...notice, refId: firstIdAt(earlier) })).toBe(true);
+    expect(canFind(resident, { ...older, refId: firstIdAt(earlier) })).toBe(false);
+    expect(canFind(resident, older)).toBe(true);
   });
 
   it("who waits for the verification finds public notices, of that building only, and nothing else", () => {
-    expect(finds(nobody, doc("public"), ["a"])).toBe(true);
-    expect(finds(nobody, doc("public", "b"), ["a"])).toBe(false);
+    expect(canFind(nobody, doc("public"), ["a"])).toBe(true);
+    expect(canFind(nobody, doc("public", "b"), ["a"])).toBe(false);
     for (const audience of ["building", "staff", ["role:resident"]] as const)
-      expect(finds(nobody, doc(audience), ["a"])).toBe(false);
+      expect(canFind(nobody, doc(audience), ["a"])).toBe(false);
   });
 
   it("own tickets are found for ever, own posts as long as one belongs there, and nothing that is hidden", () => {
-    const mine = (type: string) => ({ ...doc("staff", "a", "me"), type });
+    const ownDoc = (type: string) => ({ ...doc("staff", "a", "me"), type });
     expect([
-      finds(resident, mine("ticket")),
-      finds(nobody, mine("ticket")),
-      finds(nobody, mine("post")),
+      canFind(resident, ownDoc("ticket")),
+      canFind(nobody, ownDoc("ticket")),
+      canFind(nobody, ownDoc("post")),
     ]).toEqual([true, true, false]);
-    expect(finds(resident, { ...mine("ticket"), shelf: null })).toBe(false);
-    expect(finds(admin, { ...mine("ticket"), shelf: null })).toBe(false);
+    expect(canFind(resident, { ...ownDoc("ticket"), shelf: null })).toBe(false);
+    expect(canFind(admin, { ...ownDoc("ticket"), shelf: null })).toBe(false);
   });
 
   it("a question about one building is answered from that one only", () => {
-    const both = actor([{ role: "manager", buildingId: "b" }], [["a", "u1"]]);
-    for (const who of [both, admin]) {
-      expect(finds(who, doc("building", "a"), [], "a")).toBe(true);
-      expect(finds(who, doc("building", "b"), [], "a")).toBe(false);
-      expect(finds(who, doc("public", "b"), ["b"], "a")).toBe(false);
+    const inTwoBuildings = actor([{ role: "manager", buildingId: "b" }], [["a", "u1"]]);
+    for (const user of [inTwoBuildings, admin]) {
+      expect(canFind(user, doc("building", "a"), [], "a")).toBe(true);
+      expect(canFind(user, doc("building", "b"), [], "a")).toBe(false);
+      expect(canFind(user, doc("public", "b"), ["b"], "a")).toBe(false);
     }
-    expect(finds(nobody, { ...doc("staff", "b", "me"), type: "ticket" }, [], "a")).toBe(
+    expect(canFind(nobody, { ...doc("staff", "b", "me"), type: "ticket" }, [], "a")).toBe(
       false,
     );
   });

@@ -1,4 +1,4 @@
-/** How results are ranked and shown. */
+/** Tests the ranking of search results and their snippets. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
@@ -16,7 +16,7 @@ import {
 import { buildSnippet } from "../../services/search/snippet.ts";
 
 describe("ranking", () => {
-  const only = (word: string) => ({ word, also: [] });
+  const queryWord = (word: string) => ({ word, also: [] });
   const at = new Date("2030-01-01");
   const doc = (title: string, body: string, when = at) => {
     const titleWords = extractWords(title);
@@ -31,10 +31,13 @@ describe("ranking", () => {
   it("the word itself counts more than its other forms, these more than beginnings, these more than typing errors, these more than parts", () => {
     const candidates = ["lake", "leek", "rainleak", "roof"];
     const query = [
-      addTypoTerms(buildCloseTerms(only("leak"), ["leaking"], ["leakproof"]), candidates),
+      addTypoTerms(
+        buildCloseTerms(queryWord("leak"), ["leaking"], ["leakproof"]),
+        candidates,
+      ),
     ];
-    const worse = ["leak", "leaking", "leakproof", "leek", "rainleak", "roof"];
-    const scores = worse.map((word) => rank(doc("", word), query).score);
+    const wordsByRank = ["leak", "leaking", "leakproof", "leek", "rainleak", "roof"];
+    const scores = wordsByRank.map((word) => rank(doc("", word), query).score);
     expect(scores).toEqual([...scores].sort((a, b) => b - a));
     expect(new Set(scores).size).toBe(6);
     expect(rank(doc("leak", ""), query).score).toBe(1);
@@ -55,10 +58,10 @@ describe("ranking", () => {
     ["OBrien", "O'Brien"],
   ])("%s asks for %s, and the word itself comes before", (query, text) => {
     const candidates = extractWords(text);
-    const widened = parseQueryWords(query).map((asked) =>
-      addTypoTerms(buildCloseTerms(asked, [], []), [
+    const widened = parseQueryWords(query).map((queryTerm) =>
+      addTypoTerms(buildCloseTerms(queryTerm, [], []), [
         ...candidates,
-        ...listLetterSwaps(asked.word),
+        ...listLetterSwaps(queryTerm.word),
       ]),
     );
     const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
@@ -68,8 +71,10 @@ describe("ranking", () => {
 
   it("half of a run without spaces is no match, more than half is", () => {
     const matches = (query: string, text: string) => {
-      const asked = parseQueryWords(query).map((one) => buildCloseTerms(one, [], []));
-      return hasMeaningfulMatch(asked, rank(doc(text, ""), asked).matches);
+      const terms = parseQueryWords(query).map((queryTerm) =>
+        buildCloseTerms(queryTerm, [], []),
+      );
+      return hasMeaningfulMatch(terms, rank(doc(text, ""), terms).matches);
     };
     expect(matches("エスカレーター", "エレベーター")).toBe(false);
     expect(matches("电梯坏了", "电梯今天坏了")).toBe(true);
@@ -90,40 +95,42 @@ describe("ranking", () => {
       ...about,
       text: { ...text, number: 61 },
     }) as SearchDoc;
-    const named = applyChange(null, {
+    const mentioningTicket = applyChange(null, {
       ...about,
       text: { ...text, number: 7, body: "see 61" },
     }) as SearchDoc;
     for (const query of ["61", "#61"]) {
-      const [own = 0, other = 0] = [ticket, named].map(
-        (one) =>
+      const [ownScore = 0, mentionScore = 0] = [ticket, mentioningTicket].map(
+        (candidate) =>
           rank(
-            one,
-            parseQueryWords(query).map((asked) => buildCloseTerms(asked, [], [])),
+            candidate,
+            parseQueryWords(query).map((queryTerm) => buildCloseTerms(queryTerm, [], [])),
           ).score,
       );
-      expect(own).toBeGreaterThan(other);
-      expect(other).toBeGreaterThan(0);
+      expect(ownScore).toBeGreaterThan(mentionScore);
+      expect(mentionScore).toBeGreaterThan(0);
     }
   });
 
   it("the order is total and the same at any time, so that a cursor names a place in it", () => {
-    const query = [buildCloseTerms(only("tap"), [], [])];
+    const query = [buildCloseTerms(queryWord("tap"), [], [])];
     const docs = Array.from({ length: 20 }, (_, n) =>
       doc(n % 3 === 0 ? "tap" : "", "tap", new Date(n % 4)),
     );
     const order = docs
-      .map((one) => toSortPosition(rank(one, query)))
+      .map((candidate) => toSortPosition(rank(candidate, query)))
       .sort(comparePositions);
     fc.assert(
       fc.property(fc.shuffledSubarray(docs, { minLength: 20 }), (shuffled) => {
         expect(
-          shuffled.map((one) => toSortPosition(rank(one, query))).sort(comparePositions),
+          shuffled
+            .map((candidate) => toSortPosition(rank(candidate, query)))
+            .sort(comparePositions),
         ).toEqual(order);
       }),
     );
     for (const [index, place] of order.entries())
-      expect(order.filter((other) => comparePositions(place, other) < 0)).toEqual(
+      expect(order.filter((position) => comparePositions(place, position) < 0)).toEqual(
         order.slice(index + 1),
       );
   });
@@ -131,17 +138,17 @@ describe("ranking", () => {
 
 describe("a snippet", () => {
   it("is inert HTML whatever the text and the words are, and marks what was found", () => {
-    const nasty = fc.string({
+    const hostileText = fc.string({
       unit: fc.constantFrom(..."<>&\"' leakmrscipt/=()*+[]\\é😀".split("")),
       maxLength: 300,
     });
     fc.assert(
-      fc.property(nasty, nasty, (text, query) => {
-        const left = buildSnippet(text, extractWords(query))
+      fc.property(hostileText, hostileText, (text, query) => {
+        const withoutMarks = buildSnippet(text, extractWords(query))
           .replaceAll("<mark>", "")
           .replaceAll("</mark>", "");
-        expect(left).not.toMatch(/[<>"]/);
-        expect(left).not.toMatch(/&(?!amp;|lt;|gt;|quot;|#39;)/);
+        expect(withoutMarks).not.toMatch(/[<>"]/);
+        expect(withoutMarks).not.toMatch(/&(?!amp;|lt;|gt;|quot;|#39;)/);
       }),
       { numRuns: 500 },
     );
@@ -158,29 +165,29 @@ describe("a snippet", () => {
     (character) => {
       for (let n = 100; n < 162; n++) {
         const text = `${"x".repeat(n)}${character} leak ${"x".repeat(n)}${character} tail`;
-        const shown = buildSnippet(text, ["leak"]).replace(/<.?mark>|…/g, "");
-        expect(shown.isWellFormed()).toBe(true);
-        expect(shown.replaceAll(character, "")).toMatch(/^x* leak x*[ tail]*$/);
+        const snippet = buildSnippet(text, ["leak"]).replace(/<.?mark>|…/g, "");
+        expect(snippet.isWellFormed()).toBe(true);
+        expect(snippet.replaceAll(character, "")).toMatch(/^x* leak x*[ tail]*$/);
       }
     },
   );
 
   it("marks words as they are written, and what pairs of characters have in common once", () => {
-    const marked = (text: string, query: string) =>
+    const highlight = (text: string, query: string) =>
       buildSnippet(
         text,
         parseQueryWords(query).map(({ word }) => word),
       );
-    expect(marked("Der Auf\u00adzug steht", "aufzug")).toBe(
+    expect(highlight("Der Auf\u00adzug steht", "aufzug")).toBe(
       "Der <mark>Auf\u00adzug</mark> steht",
     );
-    expect(marked("Wi-Fi, O’Brien", "wifi obrien")).toBe(
+    expect(highlight("Wi-Fi, O’Brien", "wifi obrien")).toBe(
       "<mark>Wi-Fi</mark>, <mark>O’Brien</mark>",
     );
-    expect(marked("今日エレベーターが故障", "エレベーター")).toBe(
+    expect(highlight("今日エレベーターが故障", "エレベーター")).toBe(
       "今日<mark>エレベーター</mark>が故障",
     );
-    expect(marked("電".repeat(300), "電電")).toBe(`<mark>${"電".repeat(160)}</mark>…`);
+    expect(highlight("電".repeat(300), "電電")).toBe(`<mark>${"電".repeat(160)}</mark>…`);
   });
 
   it("is around the first match of a long text", () => {

@@ -1,4 +1,4 @@
-/** The thesaurus: its data, the forms of its words, compounds, phrases and a building's own words. */
+/** Tests the search thesaurus: its data, word forms, compounds, phrases and a building's own synonyms. */
 import { describe, expect, it } from "@jest/globals";
 import { extractWords } from "#shared/text/words";
 import { normaliseGroups } from "../../services/search/building-synonyms.ts";
@@ -9,8 +9,8 @@ import {
 } from "../../services/search/thesaurus/meaning.ts";
 import { CONCEPTS } from "../../services/search/thesaurus/thesaurus.ts";
 
-/** Whether every word of the query means some word of the text. */
-function means(query: string, text: string, groups: string[][] = []): boolean {
+/** Checks whether every word of the query has a related word in the text. */
+function matchesByMeaning(query: string, text: string, groups: string[][] = []): boolean {
   const meanings = new Meanings(normaliseGroups(groups));
   const relatedTo = meanings.createMatcher(extractWords(text));
   return meanings
@@ -23,12 +23,11 @@ describe("the thesaurus", () => {
   it("has each concept in all three languages, in words as the index spells them", () => {
     expect(CONCEPTS.length).toBeGreaterThan(250);
     for (const { words, phrases } of CONCEPTS) {
-      const all = [...words, ...phrases.flat()];
-      expect([all[0], new Set(all.map(({ language }) => language)).size]).toEqual([
-        all[0],
-        3,
-      ]);
-      for (const { word, language } of all) {
+      const entries = [...words, ...phrases.flat()];
+      expect([entries[0], new Set(entries.map(({ language }) => language)).size]).toEqual(
+        [entries[0], 3],
+      );
+      for (const { word, language } of entries) {
         expect(extractWords(word)).toEqual([word]);
         expect(word).toMatch(language === "uk" ? /^\p{Script=Cyrillic}+$/u : /^[a-z]+$/);
       }
@@ -46,7 +45,7 @@ describe("the thesaurus", () => {
     ["washing machines", "Waschküche"],
     ["Wi-Fi", "Glasfaser"],
     ["can anyone fix the tap", "Reparatur am Wasserhahn"],
-  ])("%s means %s", (query, text) => expect(means(query, text)).toBe(true));
+  ])("%s means %s", (query, text) => expect(matchesByMeaning(query, text)).toBe(true));
 
   it.each([
     ["Auto", "caring"],
@@ -54,7 +53,9 @@ describe("the thesaurus", () => {
     ["rent", "Mieter"],
     ["Kellerschlüssel", "basement"],
     ["smoke alarm", "cigarette siren"],
-  ])("%s does not mean %s", (query, text) => expect(means(query, text)).toBe(false));
+  ])("%s does not mean %s", (query, text) =>
+    expect(matchesByMeaning(query, text)).toBe(false),
+  );
 
   it("a building's own word brings along the synonyms of its group's built-in words, in both directions", () => {
     const groups = [
@@ -66,17 +67,17 @@ describe("the thesaurus", () => {
       ["підвал", "dungeon"],
       ["пентхаусі", "B12"],
     ] as const)
-      expect([query, means(query, text), means(query, text, groups)]).toEqual([
+      expect([
         query,
-        false,
-        true,
-      ]);
+        matchesByMeaning(query, text),
+        matchesByMeaning(query, text, groups),
+      ]).toEqual([query, false, true]);
   });
 
   it("a synonym in a title counts less than a form of the word itself in a text", () => {
-    const asked = buildCloseTerms({ word: "elevator", also: [] }, ["elevators"], []);
+    const terms = buildCloseTerms({ word: "elevator", also: [] }, ["elevators"], []);
     const query = [
-      addSynonymTerms(asked, {
+      addSynonymTerms(terms, {
         synonyms: ["lift", "elevator"],
         compounds: ["lastenaufzug"],
       }),

@@ -1,3 +1,4 @@
+/** Tests how a start claims a data directory that another process may be using. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -26,8 +27,11 @@ function newDir(): string {
 }
 
 describe("a start on a data directory", () => {
-  /** Starts an idle process with these words on its command line, which /proc shows only once it runs. */
-  const living = async (...words: string[]): Promise<number> => {
+  /**
+   * Starts an idle process with these words on its command line. Waits for its first output, because /proc shows the
+   * words only once the process runs.
+   */
+  const spawnIdleProcess = async (...words: string[]): Promise<number> => {
     const child = spawn(
       process.execPath,
       ["--eval", "console.log(); setInterval(() => {}, 1_000)", ...words],
@@ -40,7 +44,10 @@ describe("a start on a data directory", () => {
 
   it("is refused while another supervisor has not even got its servers", async () => {
     const dir = newDir();
-    writeFileSync(join(dir, "supervisor.pid"), String(await living("scripts/start.ts")));
+    writeFileSync(
+      join(dir, "supervisor.pid"),
+      String(await spawnIdleProcess("scripts/start.ts")),
+    );
     await expect(claimDataDir(dir)).rejects.toThrow(
       /It is already running: pid \d+, still starting; remedy/,
     );
@@ -51,7 +58,7 @@ describe("a start on a data directory", () => {
     async () => {
       const dir = newDir();
       const pids = {
-        supervisor: await living("something else"),
+        supervisor: await spawnIdleProcess("something else"),
         mongod: null,
         rabbitmq: null,
         nodes: [],
@@ -69,7 +76,7 @@ describe("a start on a data directory", () => {
   itOnLinux(
     "goes on where the pid is now a thread's, or that of a start of a later boot",
     async () => {
-      const pid = await living("scripts/start.ts");
+      const pid = await spawnIdleProcess("scripts/start.ts");
       const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
       for (const files of [{ pid: thread }, { pid, id: `${pid}-00000000-1` }]) {
         const dir = newDir();
@@ -89,12 +96,12 @@ describe("a start on a data directory", () => {
 
   itOnLinux("stops a backup that came first, but never a restore", async () => {
     const dir = newDir();
-    const restore = await living("cli/commands/restore.ts");
+    const restore = await spawnIdleProcess("cli/commands/restore.ts");
     writeFileSync(join(dir, "supervisor.pid"), String(restore));
     await expect(claimDataDir(dir, { stopsBackup: true })).rejects.toThrow(
       "The command restore is working on the data",
     );
-    const backup = await living("cli/commands/backup.js");
+    const backup = await spawnIdleProcess("cli/commands/backup.js");
     writeFileSync(join(dir, "supervisor.pid"), String(backup));
     await expect(claimDataDir(dir)).rejects.toThrow("The command backup");
     await claimDataDir(dir, { stopsBackup: true });

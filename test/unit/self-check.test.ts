@@ -1,3 +1,4 @@
+/** Tests which faults the self-check finds, and when it e-mails the administrators. */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import {
@@ -14,23 +15,24 @@ import {
 } from "../../cli/self-check/tracking.ts";
 
 /**
- * @param seen by minute: `x` the check finds the fault, `-` it does not, `?` it can't tell
- * @returns the mails, as `minute begun` or `minute ended`
+ * Simulates one self-check per minute, and returns the e-mails as `{minute} begun` or `{minute} ended`.
+ * @param timeline one character per minute: `x` if the check finds the fault, `-` if it doesn't, and `?` if it can't
+ * tell
  */
-function listMails(seen: string, code = "disk_low"): string[] {
+function listMails(timeline: string, code = "disk_low"): string[] {
   let tracked = [];
-  return [...seen].flatMap((sign, minute) => {
+  return [...timeline].flatMap((sign, minute) => {
     const faults = sign === "x" ? [{ code, subject: "/", amount: minute }] : [];
     tracked = trackFaults(
       tracked,
       sign === "?" ? {} : { disk: faults },
       minute * MINUTE_MS,
     );
-    const news = findUnreportedChanges(tracked, minute * MINUTE_MS);
-    tracked = JSON.parse(JSON.stringify(markReported(tracked, news)));
+    const changes = findUnreportedChanges(tracked, minute * MINUTE_MS);
+    tracked = JSON.parse(JSON.stringify(markReported(tracked, changes)));
     return [
-      ...news.newFaults.map(() => `${minute} begun`),
-      ...news.endedFaults.map(() => `${minute} ended`),
+      ...changes.newFaults.map(() => `${minute} begun`),
+      ...changes.endedFaults.map(() => `${minute} ended`),
     ];
   });
 }
@@ -88,8 +90,8 @@ describe("the administrators", () => {
   it("read it in their language, with the cause as it is", () => {
     const fault = { code: "disk_low", subject: "/srv", amount: 0.8, detail: "{a} <b>" };
     const ended = { code: "dead_letters", subject: "billing", amount: 1 };
-    const news = { newFaults: [{ fault }], endedFaults: [{ fault: ended }] };
-    const { subject, text } = composeMail(news, "de-AT", "https://example.com");
+    const changes = { newFaults: [{ fault }], endedFaults: [{ fault: ended }] };
+    const { subject, text } = composeMail(changes, "de-AT", "https://example.com");
     expect(subject).toBe("example.com: Eine Störung muss behoben werden");
     expect(text).toMatch(
       /\/srv wird knapp: 0,8 GB.+\{a\} <b>.+nicht mehr zu.+billing konnte 1 Ereignis nicht.+https:\/\/example.com\/app\/admin\/server/s,
@@ -99,8 +101,8 @@ describe("the administrators", () => {
 
 describe("a fault", () => {
   it("is a backup that has failed, or is older than 26 hours", () => {
-    const codes = (hours: number, more = {}) =>
-      findBackupFaults({ at: new Date(0), ...more }, hours * HOUR_MS).map(
+    const codes = (hours: number, overrides = {}) =>
+      findBackupFaults({ at: new Date(0), ...overrides }, hours * HOUR_MS).map(
         ({ code }) => code,
       );
     expect(codes(26)).toEqual([]);
@@ -122,7 +124,7 @@ describe("a fault", () => {
       expect.objectContaining({ detail: expect.stringMatching(/It stands.+push/) }),
     ]);
     expect(findServiceFaults(health)).toEqual([]);
-    // An outage gets the grace period of a service that is not ready.
+    // An outage is reported as `not_ready`, so that it gets the same grace period.
     problem.code = "events_refused";
     expect(findProgressFaults(health)).toEqual([]);
     expect(findServiceFaults(health)).toEqual([]);
@@ -133,7 +135,8 @@ describe("a fault", () => {
         detail: "It stands; remedy: push",
       },
     ]);
-    // The outage of a server hides the others, which have not ended by that.
+    // While MongoDB is down, the other outages can't be checked. The result is undefined, so that they don't count as
+    // ended.
     Object.assign(problem, { code: "mongodb_unavailable", subject: "mongodb" });
     expect(findOutageFaults(health)).toBeUndefined();
     expect(findServiceFaults(undefined)).toMatchObject([{ code: "not_ready" }]);

@@ -1,24 +1,25 @@
+/** Tests KeyedQueue, which runs the tasks of one key one after the other. */
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { KeyedQueue } from "#shared/flow/serial";
 
 it("works of one key run in turn, those of others beside them, and a failure stops nobody", async () => {
-  const serial = new KeyedQueue();
-  const said: string[] = [];
+  const queue = new KeyedQueue();
+  const log: string[] = [];
   const work =
     (name: string, fails = false) =>
     async () => {
-      said.push(`${name} begins`);
+      log.push(`${name} begins`);
       await delay(5);
-      said.push(`${name} ends`);
+      log.push(`${name} ends`);
       if (fails) throw new Error(name);
       return name;
     };
   const results = await Promise.allSettled([
-    serial.run("a", work("1")),
-    serial.run("a", work("2", true)),
-    serial.run("b", work("3")),
-    serial.run("a", work("4")),
+    queue.run("a", work("1")),
+    queue.run("a", work("2", true)),
+    queue.run("b", work("3")),
+    queue.run("a", work("4")),
   ]);
   expect(results.map(({ status }) => status)).toEqual([
     "fulfilled",
@@ -26,7 +27,14 @@ it("works of one key run in turn, those of others beside them, and a failure sto
     "fulfilled",
     "fulfilled",
   ]);
-  const ofA = said.filter((line) => !line.startsWith("3"));
-  expect(ofA).toEqual(["1 begins", "1 ends", "2 begins", "2 ends", "4 begins", "4 ends"]);
-  expect(said.indexOf("3 begins")).toBeLessThan(said.indexOf("1 ends"));
+  const logOfKeyA = log.filter((line) => !line.startsWith("3"));
+  expect(logOfKeyA).toEqual([
+    "1 begins",
+    "1 ends",
+    "2 begins",
+    "2 ends",
+    "4 begins",
+    "4 ends",
+  ]);
+  expect(log.indexOf("3 begins")).toBeLessThan(log.indexOf("1 ends"));
 });

@@ -1,4 +1,4 @@
-/** No test passes on a 5xx of the API that it has not allowed. */
+/** Tests the guard that fails a test if the API returned a 5xx status that the test has not allowed. */
 import { once } from "node:events";
 import { createServer, get } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -12,7 +12,7 @@ await once(server, "listening");
 afterAll(() => void server.close());
 const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 
-/** Ends a test as Jest would, so that the real one does not get its errors. */
+/** Simulates Jest's end-of-test event and returns the collected errors, so that they don't fail the real test. */
 function endTest(): string {
   const test = { errors: [] };
   failOnServerErrors({ name: "test_done", test });

@@ -1,4 +1,7 @@
-/** Choosing, trying and updating the servers' programs. Shell scripts tell a version, and the download site is a local one. */
+/**
+ * Tests choosing, checking and updating the MongoDB and RabbitMQ binaries. Shell scripts stand in for the binaries, and
+ * a local server for the download site.
+ */
 import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { once } from "node:events";
@@ -46,7 +49,7 @@ const site = await setUp(async (defer) => {
 
 let home: string;
 let bin: string;
-let said: () => string;
+let getOutput: () => string;
 
 function setEnv(values): void {
   for (const [name, value] of Object.entries(values)) {
@@ -71,10 +74,10 @@ beforeEach(() => {
   });
   const log = jest.spyOn(console, "log").mockImplementation(() => {});
   defer(() => log.mockRestore());
-  said = () => log.mock.calls.join("\n");
+  getOutput = () => log.mock.calls.join("\n");
 });
 
-function script(path: string, text = ""): string {
+function writeScript(path: string, text = ""): string {
   const file = join(home, path);
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `#!/bin/sh\n${text}\n`, { mode: 0o755 });
@@ -82,30 +85,30 @@ function script(path: string, text = ""): string {
 }
 
 const mongod = (path: string, version: string) =>
-  script(path, `echo db version v${version}`);
+  writeScript(path, `echo db version v${version}`);
 
-/** As 1.1.0 leaves it. */
+/** Creates a downloaded mongod in the folder layout of release 1.1.0. */
 function downloadedMongod(version: string): void {
-  script("bin/conda/conda-meta/history");
+  writeScript("bin/conda/conda-meta/history");
   symlinkSync(mongod("bin/conda/bin/mongod", version), join(bin, "mongod"));
 }
 
 function condaRabbit(prefix: string, rabbit: string, erlang: string): void {
   for (const name of [`rabbitmq-server-${rabbit}-h1`, `erlang-${erlang}-h1`])
-    script(`${prefix}/conda-meta/${name}.json`);
-  script(`${prefix}/lib/rabbitmq/sbin/rabbitmq-server`);
-  script(`${prefix}/lib/rabbitmq/sbin/rabbitmqctl`, `echo ${rabbit}`);
+    writeScript(`${prefix}/conda-meta/${name}.json`);
+  writeScript(`${prefix}/lib/rabbitmq/sbin/rabbitmq-server`);
+  writeScript(`${prefix}/lib/rabbitmq/sbin/rabbitmqctl`, `echo ${rabbit}`);
 }
 
-/** Installs the folder `offer`. */
-const micromamba = () =>
-  script(
+/** Creates a fake micromamba that records its arguments and installs the contents of the folder `offer`. */
+const installFakeMicromamba = () =>
+  writeScript(
     "path/micromamba",
     `echo "$@" > ${home}/asked; while [ "$1" != --prefix ]; do shift; done; cp -r ${home}/offer "$2"`,
   );
 
-function dataOf(version?: string): string {
-  const dbPath = dirname(script("mongo/WiredTiger"));
+function createDataFolder(version?: string): string {
+  const dbPath = dirname(writeScript("mongo/WiredTiger"));
   if (version) recordSeries(dbPath, version);
   return dbPath;
 }
@@ -121,21 +124,22 @@ describe("the mongod of a start", () => {
     ["data without a record", undefined, "8.2.1", "8.0.9"],
   ])(
     "for %s (%s), with %s in PATH and 8.0.9 downloaded, is %s",
-    async (_, wrote, inPath, chosen) => {
+    async (_, dataVersion, inPath, chosen) => {
       downloadedMongod("8.0.9");
       mongod("path/mongod", inPath);
-      const dbPath = wrote === null ? join(home, "new") : dataOf(wrote);
+      const dbPath =
+        dataVersion === null ? join(home, "new") : createDataFolder(dataVersion);
       expect(await readMongodVersion(await findMongod(bin, dbPath))).toBe(chosen);
     },
   );
 
   it("is of another series than the data only if MONGODB_VERSION says so", async () => {
     const inPath = mongod("path/mongod", "8.0.9");
-    await expect(findMongod(bin, dataOf("7.0.1"))).rejects.toThrow(
+    await expect(findMongod(bin, createDataFolder("7.0.1"))).rejects.toThrow(
       /MongoDB 7.0, which wrote .+, was not found, .+; remedy/,
     );
     setEnv({ MONGODB_VERSION: "8.0" });
-    expect(await findMongod(bin, dataOf("7.0.1"))).toBe(inPath);
+    expect(await findMongod(bin, createDataFolder("7.0.1"))).toBe(inPath);
   });
 
   it.each([
@@ -149,12 +153,16 @@ describe("the mongod of a start", () => {
 
   it("is looked for through the environment's proxy, except where that is excluded", async () => {
     site.status = 503;
-    const nowhere = "http://127.0.0.1:1";
-    setEnv({ MONGOMS_DOWNLOAD_MIRROR: nowhere, http_proxy: site.url, no_proxy: "" });
+    const closedPortUrl = "http://127.0.0.1:1";
+    setEnv({
+      MONGOMS_DOWNLOAD_MIRROR: closedPortUrl,
+      http_proxy: site.url,
+      no_proxy: "",
+    });
     await expect(findMongod(bin)).rejects.toThrow(/site answers 503/);
     Object.assign(process.env, {
       MONGOMS_DOWNLOAD_MIRROR: site.url,
-      http_proxy: nowhere,
+      http_proxy: closedPortUrl,
       no_proxy: "127.0.0.1",
     });
     await expect(findMongod(bin)).rejects.toThrow(/site answers 503/);
@@ -170,7 +178,7 @@ describe("a download from MongoDB's site", () => {
 
   async function openSite() {
     mongod("archive/bin/mongod", MONGODB);
-    script("archive/bin/mongos", "echo the router");
+    writeScript("archive/bin/mongos", "echo the router");
     execFileSync("tar", ["czf", "site.tgz", "archive"], { cwd: home });
     const archive = readFileSync(join(home, "site.tgz"));
     const certificate = newCertificate();
@@ -183,7 +191,7 @@ describe("a download from MongoDB's site", () => {
     setDefaultCACertificates([certificate.ca]);
     defer(() => setDefaultCACertificates(trusted));
     setEnv({ MONGOMS_DOWNLOAD_MIRROR: `https://127.0.0.1:${server.address().port}` });
-    // The downloader remembers the path of each version for the whole process.
+    // The downloader caches each version's path for the whole process, so the cache is cleared after the test.
     defer(() => DryMongoBinary.binaryCache.clear());
     return server;
   }
@@ -207,70 +215,70 @@ describe("a program that does not run here", () => {
     ["ulimit -c 0; kill -ILL $$", /SIGILL.+processor with (AVX|ARM)/],
     ["echo libcurl.so.4 is missing >&2; exit 127", /does not run here \(libcurl.so.4/],
   ])("is named with its cause: %s", async (text, cause) => {
-    const broken = script("path/mongod", text);
+    const broken = writeScript("path/mongod", text);
     await expect(readMongodVersion(broken)).rejects.toThrow(cause);
-    await expect(findMongod(bin, dataOf("8.0.1"))).rejects.toThrow(cause);
+    await expect(findMongod(bin, createDataFolder("8.0.1"))).rejects.toThrow(cause);
   });
 
   it("may be RabbitMQ's Erlang", async () => {
-    script("sbin/rabbitmqctl", "echo escript: not found; exit 127");
-    const rabbit = describeRabbit(script("sbin/rabbitmq-server"));
+    writeScript("sbin/rabbitmqctl", "echo escript: not found; exit 127");
+    const rabbit = describeRabbit(writeScript("sbin/rabbitmq-server"));
     await expect(readRabbitVersion(rabbit)).rejects.toThrow("(escript: not found)");
   });
 });
 
 itOnLinux("a trial of RabbitMQ leaves no daemon behind", async () => {
-  script(
+  writeScript(
     "sbin/rabbitmqctl",
     `sleep 60 >/dev/null 2>&1 & echo $! > ${home}/pid; echo 4.2.1`,
   );
-  expect(await readRabbitVersion(describeRabbit(script("sbin/rabbitmq-server")))).toBe(
-    "4.2.1",
-  );
+  expect(
+    await readRabbitVersion(describeRabbit(writeScript("sbin/rabbitmq-server"))),
+  ).toBe("4.2.1");
   expect(isAlive(Number(readFileSync(join(home, "pid"), "utf8")))).toBe(false);
 });
 
 describe("an update", () => {
-  const findings = async (urls = {}) =>
+  const listFindings = async (urls = {}) =>
     (await findUpdates(bin, urls)).map(({ finding }) => finding);
 
   it("replaces a downloaded mongod, and deletes the old one", async () => {
     downloadedMongod("8.0.9");
-    micromamba();
+    installFakeMicromamba();
     mongod("offer/bin/mongod", MONGODB);
-    expect(await findings()).toEqual([`MongoDB 8.0.9 is behind ${MONGODB}`]);
-    expect(await findings({ MONGO_URL: "mongodb://other" })).toEqual([]);
+    expect(await listFindings()).toEqual([`MongoDB 8.0.9 is behind ${MONGODB}`]);
+    expect(await listFindings({ MONGO_URL: "mongodb://other" })).toEqual([]);
     await updatePrograms(bin, {});
     expect(await readMongodVersion(join(bin, "mongod"))).toBe(MONGODB);
     expect(readdirSync(bin)).toEqual(["mongod", "mongod.a"]);
-    expect(await findings()).toEqual([]);
+    expect(await listFindings()).toEqual([]);
   });
 
   it("that fails or does not run leaves the present program", async () => {
     downloadedMongod("8.0.9");
     await updatePrograms(bin, {});
-    micromamba();
-    script("offer/bin/mongod", "exit 1");
+    installFakeMicromamba();
+    writeScript("offer/bin/mongod", "exit 1");
     await updatePrograms(bin, {});
-    expect(said().match(/the update has failed/g)).toHaveLength(2);
+    expect(getOutput().match(/the update has failed/g)).toHaveLength(2);
     expect(await readMongodVersion(join(bin, "mongod"))).toBe("8.0.9");
     expect(readdirSync(bin)).toEqual(["conda", "mongod"]);
   });
 
   it("leaves a mongod alone that somebody else has linked", async () => {
     symlinkSync(mongod("opt/mongod", "8.0.9"), join(bin, "mongod"));
-    expect(await findings()).toEqual([]);
+    expect(await listFindings()).toEqual([]);
   });
 
   it("replaces RabbitMQ and Erlang, first in the folder of 1.1.0 and then behind the link", async () => {
     condaRabbit("bin/rabbitmq-4.2", "4.2.0", "26.2");
-    micromamba();
+    installFakeMicromamba();
     condaRabbit("offer", RABBITMQ, "26.2");
     await updatePrograms(bin, {});
     expect(readFileSync(join(home, "asked"), "utf8")).toContain(
       `rabbitmq-server>=${RABBITMQ},4.2.* erlang>=${ERLANG}`,
     );
-    expect(await findings()).toEqual([`Erlang 26.2 is behind ${ERLANG}`]);
+    expect(await listFindings()).toEqual([`Erlang 26.2 is behind ${ERLANG}`]);
     await updatePrograms(bin, {});
     expect(readdirSync(bin)).toEqual(["rabbitmq-4.2", "rabbitmq-4.2.b"]);
     expect(existsSync(join(bin, "rabbitmq-4.2/.complete"))).toBe(true);
@@ -278,21 +286,21 @@ describe("an update", () => {
 
   it("of Debian's packages is due when apt offers others, but never changes the series", async () => {
     const home = "bin/rabbitmq/usr/lib/rabbitmq/lib/rabbitmq_server-3.10.8";
-    script(`${home}/sbin/rabbitmq-server`);
-    script(`${home}/plugins/rabbit_common-3.10.8`);
-    script("bin/rabbitmq/.relocated", "rabbitmq-server_3.10.8-1_all.deb");
-    script("path/apt-cache", "echo rabbitmq-server");
-    const offer = (version: string) =>
-      script(
+    writeScript(`${home}/sbin/rabbitmq-server`);
+    writeScript(`${home}/plugins/rabbit_common-3.10.8`);
+    writeScript("bin/rabbitmq/.relocated", "rabbitmq-server_3.10.8-1_all.deb");
+    writeScript("path/apt-cache", "echo rabbitmq-server");
+    const offerVersion = (version: string) =>
+      writeScript(
         "path/apt-get",
         `echo "'file:x' rabbitmq-server_${version}_all.deb 1 SHA256:0"`,
       );
-    offer("3.10.8-1");
-    expect(await findings()).toEqual([]);
-    offer("3.10.8-1+deb12u1");
-    expect(await findings()).toEqual([expect.stringContaining("RabbitMQ 3.10")]);
-    offer("4.0.5-6");
+    offerVersion("3.10.8-1");
+    expect(await listFindings()).toEqual([]);
+    offerVersion("3.10.8-1+deb12u1");
+    expect(await listFindings()).toEqual([expect.stringContaining("RabbitMQ 3.10")]);
+    offerVersion("4.0.5-6");
     await updatePrograms(bin, {});
-    expect(said()).toContain("no longer offers RabbitMQ 3.10; remedy");
+    expect(getOutput()).toContain("no longer offers RabbitMQ 3.10; remedy");
   });
 });

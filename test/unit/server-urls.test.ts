@@ -1,3 +1,4 @@
+/** Tests the validation of server URLs and keys in the settings, and the explanations of TLS errors. */
 import { generateKeyPairSync, type KeyObject } from "node:crypto";
 import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,8 +19,8 @@ import { toConnectOptions } from "../../mixins/amqp/url.ts";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { readEnv } from "../../services/settings.ts";
 
-/** What the start says of these settings. */
-function faultsOf(settings: Record<string, string>): readonly string[] {
+/** Returns the errors that these settings cause at startup. */
+function findSettingErrors(settings: Record<string, string>): readonly string[] {
   try {
     readEnv(settings);
     return [];
@@ -106,9 +107,14 @@ describe("an address that is none", () => {
     ["CORS_ORIGINS", "https://a,app.example.com", /CORS_ORIGINS must be origins/],
     ["CORS_ORIGINS", "*", /CORS_ORIGINS must be origins/],
     ["PUSH_HOSTS", "https://fcm.googleapis.com", /PUSH_HOSTS must be host names/],
-  ])("in %s (%j) is told by its name, with the reason", (name, value, sentence) => {
-    expect(faultsOf({ [name]: value })).toEqual([expect.stringMatching(sentence)]);
-  });
+  ])(
+    "in %s (%j) is told by its name, with the reason",
+    (name, value, expectedMessage) => {
+      expect(findSettingErrors({ [name]: value })).toEqual([
+        expect.stringMatching(expectedMessage),
+      ]);
+    },
+  );
 
   it("may be written as people copy it", () => {
     const { CORS_ORIGINS, PUSH_HOSTS } = readEnv({
@@ -126,16 +132,18 @@ describe("an address that is none", () => {
   });
 
   it("is not what a left out or empty setting is", () => {
-    expect(faultsOf({ AMQP_URL: "", MONGO_URL: "", METRICS_HOST: "" })).toEqual([]);
+    expect(findSettingErrors({ AMQP_URL: "", MONGO_URL: "", METRICS_HOST: "" })).toEqual(
+      [],
+    );
     expect(
-      faultsOf({
+      findSettingErrors({
         METRICS_HOST: "::",
         HOST: "localhost",
         MONGO_URL: "mongodb://a,b:27018,c/?replicaSet=rs0",
       }),
     ).toEqual([]);
     expect(
-      faultsOf({
+      findSettingErrors({
         NODE_ENV: "production",
         AMQP_URL: " ",
         MONGO_URL: "mongodb://a",
@@ -146,7 +154,7 @@ describe("an address that is none", () => {
 
   it("never shows what may be secret", () => {
     expect(
-      faultsOf({
+      findSettingErrors({
         AMQP_URL: "amqp://u:canary@a:b/v",
         MONGO_URL: "mongodb://u:can@ary@a",
       }).join(),
@@ -157,25 +165,25 @@ describe("an address that is none", () => {
 describe("a key that is none, or another one", () => {
   const pem = (key: KeyObject) =>
     Buffer.from(key.export({ format: "pem", type: "pkcs8" })).toString("base64");
-  const pairOf = (): Record<string, string> => {
+  const createVapidPair = (): Record<string, string> => {
     const { publicKey, privateKey } = webPush.generateVAPIDKeys();
     return { VAPID_PUBLIC_KEY: publicKey, VAPID_PRIVATE_KEY: privateKey };
   };
   it("is told at the start, and not at its first use", () => {
     const { privateKey: rsa } = generateKeyPairSync("rsa", { modulusLength: 2_048 });
     const { privateKey } = generateKeyPairSync("ed25519");
-    const sentence = [expect.stringMatching(/JWT_PRIVATE_KEY must be an Ed25519/)];
-    expect(faultsOf({ JWT_PRIVATE_KEY: pem(privateKey) })).toEqual([]);
-    expect(faultsOf({ JWT_PRIVATE_KEY: pem(rsa) })).toEqual(sentence);
-    expect(faultsOf({ JWT_PRIVATE_KEY: "secret" })).toEqual(sentence);
-    const { VAPID_PUBLIC_KEY = "" } = pairOf();
-    const vapid = pairOf();
-    expect(faultsOf(vapid)).toEqual([]);
-    expect(faultsOf({ ...vapid, VAPID_PUBLIC_KEY })).toEqual([
+    const expectedMessage = [expect.stringMatching(/JWT_PRIVATE_KEY must be an Ed25519/)];
+    expect(findSettingErrors({ JWT_PRIVATE_KEY: pem(privateKey) })).toEqual([]);
+    expect(findSettingErrors({ JWT_PRIVATE_KEY: pem(rsa) })).toEqual(expectedMessage);
+    expect(findSettingErrors({ JWT_PRIVATE_KEY: "secret" })).toEqual(expectedMessage);
+    const { VAPID_PUBLIC_KEY = "" } = createVapidPair();
+    const vapid = createVapidPair();
+    expect(findSettingErrors(vapid)).toEqual([]);
+    expect(findSettingErrors({ ...vapid, VAPID_PUBLIC_KEY })).toEqual([
       "VAPID_PUBLIC_KEY must be the public part of VAPID_PRIVATE_KEY",
     ]);
     const stripe = { STRIPE_SECRET_KEY: "sk_1", STRIPE_WEBHOOK_SECRETS: "we_1" };
-    expect(faultsOf(stripe)).toEqual([expect.stringMatching(/whsec_/)]);
+    expect(findSettingErrors(stripe)).toEqual([expect.stringMatching(/whsec_/)]);
   });
 });
 
@@ -191,7 +199,7 @@ describe("the files of TLS", () => {
 });
 
 describe("a fault of TLS", () => {
-  const coded = (code: string) => Object.assign(new Error("x"), { code });
+  const errorWithCode = (code: string) => Object.assign(new Error("x"), { code });
 
   it.each([
     [
@@ -212,8 +220,8 @@ describe("a fault of TLS", () => {
       /certfile/,
     ],
   ])("%s has its reason and its remedy", (code, reason, remedy) => {
-    const fault = explainTlsError(coded(code), "AMQP_URL", AMQP_TLS);
-    expect(fault).toEqual({
+    const explanation = explainTlsError(errorWithCode(code), "AMQP_URL", AMQP_TLS);
+    expect(explanation).toEqual({
       reason: expect.stringMatching(reason),
       remedy: expect.stringMatching(remedy),
     });
@@ -221,7 +229,10 @@ describe("a fault of TLS", () => {
 
   it("is found behind MongoDB's error of no server", () => {
     const servers = new Map([
-      ["a:27017", { error: new Error("y", { cause: coded("CERT_HAS_EXPIRED") }) }],
+      [
+        "a:27017",
+        { error: new Error("y", { cause: errorWithCode("CERT_HAS_EXPIRED") }) },
+      ],
     ]);
     const error = Object.assign(new Error("no server"), { reason: { servers } });
     expect(explainTlsError(error, "MONGO_URL", MONGO_TLS)?.reason).toContain(
@@ -240,7 +251,9 @@ describe("a fault of TLS", () => {
   });
 
   it("is none where a server is only away", () => {
-    expect(explainTlsError(coded("ECONNREFUSED"), "AMQP_URL", AMQP_TLS)).toBeUndefined();
+    expect(
+      explainTlsError(errorWithCode("ECONNREFUSED"), "AMQP_URL", AMQP_TLS),
+    ).toBeUndefined();
     expect(explainTlsError(undefined, "AMQP_URL", AMQP_TLS)).toBeUndefined();
   });
 });

@@ -1,4 +1,4 @@
-/** Secrets from files, and what production refuses to send without TLS. */
+/** Tests reading settings from files and .env, and the TLS requirement in production. */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -10,14 +10,14 @@ import { readEnv } from "../../services/settings.ts";
 const folder = mkdtempSync(join(tmpdir(), "residents-settings-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function fileOf(name: string, content: string): string {
+function writeSettingFile(name: string, content: string): string {
   const path = join(folder, name);
   writeFileSync(path, content);
   return path;
 }
 
-/** What the start says of these settings. */
-function faultsOf(settings: Record<string, string>): readonly string[] {
+/** Returns the errors that these settings cause at startup. */
+function findSettingErrors(settings: Record<string, string>): readonly string[] {
   try {
     readEnv(settings);
     return [];
@@ -29,8 +29,8 @@ function faultsOf(settings: Record<string, string>): readonly string[] {
 
 describe("a setting that NAME_FILE names", () => {
   it("is read from the file, without the line's end", () => {
-    const password = fileOf("password", "correct horse battery\n");
-    const days = fileOf("days", "3");
+    const password = writeSettingFile("password", "correct horse battery\n");
+    const days = writeSettingFile("days", "3");
     expect(
       readEnv({ ADMIN_PASSWORD_FILE: password, OUTBOX_RETENTION_DAYS_FILE: days }),
     ).toMatchObject({
@@ -42,10 +42,13 @@ describe("a setting that NAME_FILE names", () => {
   it("counts as set: production asks for no other, and the transporter's URL stays its own", () => {
     const env = readEnv({
       NODE_ENV: "production",
-      ADMIN_PASSWORD_FILE: fileOf("admin", "correct horse battery"),
-      MONGO_URL_FILE: fileOf("mongo", "mongodb://127.0.0.1/?replicaSet=rs0"),
-      AMQP_URL_FILE: fileOf("amqp", "amqp://u:p@127.0.0.1/events"),
-      TRANSPORTER_URL_FILE: fileOf("transporter", "amqp://u:p@127.0.0.1/transporter"),
+      ADMIN_PASSWORD_FILE: writeSettingFile("admin", "correct horse battery"),
+      MONGO_URL_FILE: writeSettingFile("mongo", "mongodb://127.0.0.1/?replicaSet=rs0"),
+      AMQP_URL_FILE: writeSettingFile("amqp", "amqp://u:p@127.0.0.1/events"),
+      TRANSPORTER_URL_FILE: writeSettingFile(
+        "transporter",
+        "amqp://u:p@127.0.0.1/transporter",
+      ),
     });
     expect([env.AMQP_URL, env.TRANSPORTER_URL]).toEqual([
       "amqp://u:p@127.0.0.1/events",
@@ -54,13 +57,15 @@ describe("a setting that NAME_FILE names", () => {
   });
 
   it("is left out when the file is empty", () => {
-    expect(readEnv({ SMTP_URL_FILE: fileOf("smtp", "\n") }).SMTP_URL).toBe("");
+    expect(readEnv({ SMTP_URL_FILE: writeSettingFile("smtp", "\n") }).SMTP_URL).toBe("");
   });
 
   it("is checked as any other, and its content is never shown", () => {
-    const [fault, ...others] = faultsOf({ ADMIN_PASSWORD_FILE: fileOf("bad", "canary") });
+    const [fault, ...otherErrors] = findSettingErrors({
+      ADMIN_PASSWORD_FILE: writeSettingFile("bad", "canary"),
+    });
     expect(fault).toBe("ADMIN_PASSWORD must be 12 to 128 characters");
-    expect(others).toEqual([]);
+    expect(otherErrors).toEqual([]);
   });
 
   it.each([
@@ -84,17 +89,20 @@ describe("a setting that NAME_FILE names", () => {
       { ADMIN_PASSWORD_FILE: "canary horse battery" },
       "ADMIN_PASSWORD_FILE must be an absolute path, such as /run/secrets/ADMIN_PASSWORD",
     ],
-  ])("%s stops the start with its name and the reason", (_, settings, sentence) => {
-    expect(faultsOf(settings)).toEqual([sentence]);
-  });
+  ])(
+    "%s stops the start with its name and the reason",
+    (_, settings, expectedMessage) => {
+      expect(findSettingErrors(settings)).toEqual([expectedMessage]);
+    },
+  );
 });
 
 describe("the file .env", () => {
-  const known = ["ADMIN_PASSWORD", "MONGO_URL", "PORT"];
+  const knownSettings = ["ADMIN_PASSWORD", "MONGO_URL", "PORT"];
   const read = (content: string | Buffer) => {
     const path = join(folder, ".env");
     writeFileSync(path, content);
-    return readEnvFile(path, known);
+    return readEnvFile(path, knownSettings);
   };
   it("is read as Windows writes it, with quotes and comments", () => {
     const text = `\ufeffPORT=3001 # not 3000\r\nMONGO_URL=\r\nADMIN_PASSWORD= "correct#horse"\r\nTZ=UTC\r\n`;
@@ -111,13 +119,13 @@ describe("the file .env", () => {
     ["PORT=1\nADMIN_PASSWORD=correct horse#battery", "ADMIN_PASSWORD must be in quotes"],
     ["MONGO_URI=mongodb://a", "MONGO_URI in .env must be spelt MONGO_URL"],
     ["ADMIN_PASWORD_FILE=/run/x", "must be spelt ADMIN_PASSWORD_FILE"],
-  ])("does not ignore in silence what is in it (%j)", (content, sentence) => {
-    expect(() => read(content)).toThrow(sentence);
+  ])("does not ignore in silence what is in it (%j)", (content, expectedMessage) => {
+    expect(() => read(content)).toThrow(expectedMessage);
   });
 });
 
 describe("production without TLS", () => {
-  const here = {
+  const localSettings = {
     NODE_ENV: "production",
     ADMIN_PASSWORD: "correct horse battery",
     MONGO_URL: "mongodb://localhost,127.0.0.2,[::1]:27018/?replicaSet=rs0",
@@ -125,17 +133,20 @@ describe("production without TLS", () => {
   };
 
   it("is taken on this machine, and off it with TLS", () => {
-    expect(faultsOf(here)).toEqual([]);
+    expect(findSettingErrors(localSettings)).toEqual([]);
     expect(
-      faultsOf({
-        ...here,
+      findSettingErrors({
+        ...localSettings,
         MONGO_URL: "mongodb://u:p@mongo/?tls=true",
         AMQP_URL: "amqps://u:p@rabbit/events",
       }),
     ).toEqual([]);
-    expect(faultsOf({ ...here, MONGO_URL: "mongodb+srv://u:p@db.example.com" })).toEqual(
-      [],
-    );
+    expect(
+      findSettingErrors({
+        ...localSettings,
+        MONGO_URL: "mongodb+srv://u:p@db.example.com",
+      }),
+    ).toEqual([]);
   });
 
   it.each([
@@ -144,12 +155,14 @@ describe("production without TLS", () => {
     ["AMQP_URL", "amqp://u:p@localhost,rabbit/events", "amqps://"],
     ["TRANSPORTER_URL", "amqps://u:p@a/t,amqp://u:p@10.0.0.7/t", "amqps://"],
   ])("is refused in %s for %s, with the remedy", (name, url, remedy) => {
-    const given = { ...here, [name]: url };
-    expect(faultsOf(given)).toEqual([
+    const settings = { ...localSettings, [name]: url };
+    expect(findSettingErrors(settings)).toEqual([
       `${name} must use TLS (${remedy}) when NODE_ENV=production and the server is another machine. Set ALLOW_PLAIN_CONNECTIONS=true only in a private network`,
     ]);
-    expect(faultsOf({ ...given, ALLOW_PLAIN_CONNECTIONS: "true" })).toEqual([]);
-    expect(faultsOf({ ...given, NODE_ENV: "development" })).toEqual([]);
+    expect(findSettingErrors({ ...settings, ALLOW_PLAIN_CONNECTIONS: "true" })).toEqual(
+      [],
+    );
+    expect(findSettingErrors({ ...settings, NODE_ENV: "development" })).toEqual([]);
   });
 });
 
@@ -171,7 +184,7 @@ describe("NAME_URL_PASSWORD", () => {
   });
 
   it("can be read from a file", () => {
-    const SMTP_URL_PASSWORD_FILE = fileOf("smtp", "a/b\n");
+    const SMTP_URL_PASSWORD_FILE = writeSettingFile("smtp", "a/b\n");
     const env = readEnv({
       SMTP_URL: "smtp://ann@example.com@host",
       SMTP_URL_PASSWORD_FILE,

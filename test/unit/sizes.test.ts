@@ -1,4 +1,4 @@
-/** What is too large is refused for its size alone, and the answer stays small. */
+/** Tests that oversized input is rejected by its size alone, and that the error response stays small. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
 import {
@@ -15,8 +15,8 @@ import { assembleParams } from "../../services/gateway/requests/input.ts";
 import { assertSafeJson } from "../../services/gateway/requests/json-guard.ts";
 import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 
-/** A list that fails the test if one of its items is read. */
-const unreadable = (length: number): unknown[] =>
+/** Creates an array that throws if its first item is read. */
+const unreadableArray = (length: number): unknown[] =>
   new Proxy(Array<unknown>(length).fill(1), {
     get(list, key) {
       if (key === "0") throw new Error("An item was read.");
@@ -24,26 +24,30 @@ const unreadable = (length: number): unknown[] =>
     },
   });
 
-interface List {
+interface ArrayField {
   path: string;
   maxItems: number | undefined;
   isUnique: boolean;
-  /** Puts a value at the place of the list. */
+  /** Builds a whole input value that has the given array at this field's path. */
   wrap: (list: unknown) => unknown;
 }
 
-function listsOf(schema: unknown, path = "", wrap: List["wrap"] = (one) => one): List[] {
+function findArrayFields(
+  schema: unknown,
+  path = "",
+  wrap: ArrayField["wrap"] = (value) => value,
+): ArrayField[] {
   const items = getField(schema, "items");
   const maxItems = getField(schema, "maxItems") as number | undefined;
   const isUnique = getField(schema, "uniqueItems") === true;
   return [
     ...(items ? [{ path, maxItems, isUnique, wrap }] : []),
-    ...(items ? listsOf(items, `${path}/0`, (one) => wrap([one])) : []),
+    ...(items ? findArrayFields(items, `${path}/0`, (value) => wrap([value])) : []),
     ...Object.entries(getField(schema, "properties") ?? {}).flatMap(([name, field]) =>
-      listsOf(field, `${path}/${name}`, (one) => wrap({ [name]: one })),
+      findArrayFields(field, `${path}/${name}`, (value) => wrap({ [name]: value })),
     ),
-    ...Object.values(getField(schema, "anyOf") ?? []).flatMap((one) =>
-      listsOf(one, path, wrap),
+    ...Object.values(getField(schema, "anyOf") ?? []).flatMap((alternative) =>
+      findArrayFields(alternative, path, wrap),
     ),
   ];
 }
@@ -58,7 +62,7 @@ const schemas = [
     .flatMap(({ def }) => Object.values(def.versions).map(({ schema }) => schema)),
 ];
 const lists = schemas.flatMap((schema) =>
-  listsOf(schema).map((one) => ({ ...one, schema })),
+  findArrayFields(schema).map((field) => ({ ...field, schema })),
 );
 
 describe("a list of a request or an event", () => {
@@ -66,7 +70,7 @@ describe("a list of a request or an event", () => {
     const limited = lists.filter(({ maxItems }) => maxItems !== undefined);
     expect(limited.length).toBeGreaterThan(20);
     for (const { schema, path, maxItems = 0, wrap } of limited) {
-      const value = wrap(unreadable(maxItems + 1));
+      const value = wrap(unreadableArray(maxItems + 1));
       const errors = [{ path, message: `must not have more than ${maxItems} items` }];
       expect(compileValidator(schema)(value).errors).toEqual(errors);
       expect(compileCheck(schema)(value)).toEqual(errors);
@@ -74,10 +78,10 @@ describe("a list of a request or an event", () => {
   });
 
   it("has a small limit if its items must differ, because explaining duplicates takes quadratic time", () => {
-    const open = lists.filter(
+    const unbounded = lists.filter(
       ({ isUnique, maxItems = Infinity }) => isUnique && maxItems > 1_000,
     );
-    expect(open.map(({ path }) => path)).toEqual([]);
+    expect(unbounded.map(({ path }) => path)).toEqual([]);
   });
 
   it("may be as long as any alternative allows", () => {
@@ -90,26 +94,29 @@ describe("a list of a request or an event", () => {
 });
 
 describe("a text", () => {
-  const open = compileValidator(nullable(Type.String({ format: "line", maxLength: 3 })));
+  const validate = compileValidator(
+    nullable(Type.String({ format: "line", maxLength: 3 })),
+  );
 
   it("is measured in its canonical form", () => {
-    expect(open("  a\u0308o\u0308u\u0308  ")).toEqual({ value: "äöü", errors: [] });
+    expect(validate("  a\u0308o\u0308u\u0308  ")).toEqual({ value: "äöü", errors: [] });
   });
 
   it("far past its limit is neither converted nor searched for other errors", () => {
     const value = ` \0${"a\u0308".repeat(1_000)}`;
     const errors = [{ path: "", message: "must not have more than 3 characters" }];
-    expect(open(value)).toEqual({ value, errors });
+    expect(validate(value)).toEqual({ value, errors });
   });
 });
 
 describe("the errors of a value with very many faults", () => {
   const names = Array.from({ length: 5_000 }, (_, n) => `field${n}`);
-  const objectOf = (keys: string[]) => Object.fromEntries(keys.map((key) => [key, 1]));
+  const objectWithKeys = (keys: string[]) =>
+    Object.fromEntries(keys.map((key) => [key, 1]));
   const route = buildRoutes(contracts).find(
     ({ action }) => action === "tickets.create",
   ) as Route;
-  const thrownBy = (work: () => unknown): FieldError[] => {
+  const catchFieldErrors = (work: () => unknown): FieldError[] => {
     try {
       work();
       return [];
@@ -121,15 +128,15 @@ describe("the errors of a value with very many faults", () => {
   it.each<[string, () => unknown]>([
     [
       "body",
-      () => assembleParams(route, { path: {}, search: "", body: objectOf(names) }),
+      () => assembleParams(route, { path: {}, search: "", body: objectWithKeys(names) }),
     ],
     [
       "query",
       () => assembleParams(route, { path: {}, search: names.join("&"), body: [] }),
     ],
-    ["keys", () => assertSafeJson(objectOf(names.map((name) => `$${name}`)))],
+    ["keys", () => assertSafeJson(objectWithKeys(names.map((name) => `$${name}`)))],
   ])("in its %s are few", (_, work) => {
-    expect(thrownBy(work)).toHaveLength(MAX_ERRORS);
+    expect(catchFieldErrors(work)).toHaveLength(MAX_ERRORS);
   });
 
   it("are at most 100 wherever they were collected", () => {
@@ -144,8 +151,12 @@ describe("the errors of a value with very many faults", () => {
       names.slice(0, 50).map((name) => [name, Type.Null()]),
     );
     expect(compileCheck(Type.Object(fields))({})).toHaveLength(MAX_ERRORS);
-    const closed = compileCheck(Type.Object({}, { additionalProperties: false }));
-    const errors = closed(objectOf(names.map((name) => name.repeat(100))));
+    const checkClosedObject = compileCheck(
+      Type.Object({}, { additionalProperties: false }),
+    );
+    const errors = checkClosedObject(
+      objectWithKeys(names.map((name) => name.repeat(100))),
+    );
     expect(errors).not.toEqual([]);
     expect(JSON.stringify(errors).length).toBeLessThan(5_000);
   });

@@ -1,10 +1,10 @@
-/** Whom a mail server's refusal concerns, and when a login needs TLS. */
+/** Tests how a mail server's rejections are classified, and when an SMTP login requires TLS. */
 import { describe, expect, it } from "@jest/globals";
 import { getErrorCode } from "#backbone/support";
 import { withLoginProtected } from "../../services/notifications/channels/smtp.ts";
 import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
 
-const verdict = (command: string, response: string): Error =>
+const classify = (command: string, response: string): Error =>
   verdictOf({ command, response, responseCode: Number(response.slice(0, 3)) });
 
 describe("a mail server's refusal", () => {
@@ -34,7 +34,7 @@ describe("a mail server's refusal", () => {
     ["EHLO", "550 Access denied"],
     ["STARTTLS", "502 5.5.1 Command not implemented"],
   ])("is an outage at %s: %s", (command, response) =>
-    expect(getErrorCode(verdict(command, response))).toBe("CHANNEL_AWAY"),
+    expect(getErrorCode(classify(command, response))).toBe("CHANNEL_AWAY"),
   );
 
   it.each([
@@ -42,23 +42,23 @@ describe("a mail server's refusal", () => {
     "550 <sender@relay.example.com> User unknown",
     "550 Requested action not taken: mailbox unavailable",
   ])("disables the address: %s", (response) =>
-    expect(getErrorCode(verdict("RCPT TO", response))).toBe("ADDRESS_DEAD"),
+    expect(getErrorCode(classify("RCPT TO", response))).toBe("ADDRESS_DEAD"),
   );
 
   it.each(["552 5.2.2 Quota exceeded", "550 Mailbox is full"])(
     "concerns this message only: %s",
-    (response) => expect(getErrorCode(verdict("RCPT TO", response))).toBe("REFUSED"),
+    (response) => expect(getErrorCode(classify("RCPT TO", response))).toBe("REFUSED"),
   );
 
   it("is logged by its codes and cause, without the address", () =>
-    expect(verdict("RCPT TO", "554 5.7.1 <ann@example.com>: Relay denied").message).toBe(
+    expect(classify("RCPT TO", "554 5.7.1 <ann@example.com>: Relay denied").message).toBe(
       "SMTP 554 5.7.1 RCPT TO: relay",
     ));
 
   it("keeps the words of a server that does not know the recipient yet, and of a failed connection", () => {
-    expect(verdict("AUTH PLAIN", "535 5.7.8 we@example.com is locked").message).toContain(
-      "[address] is locked",
-    );
+    expect(
+      classify("AUTH PLAIN", "535 5.7.8 we@example.com is locked").message,
+    ).toContain("[address] is locked");
     expect(
       verdictOf({ code: "ESOCKET", message: "certificate has expired" }).message,
     ).toContain("ESOCKET certificate has expired");

@@ -1,3 +1,4 @@
+/** Tests the locale-specific formatting of CSV exports. */
 import { describe, expect, it } from "@jest/globals";
 import { formatCsvAmounts, formatCsvNumber, sheetOf } from "#shared/text/spreadsheet";
 
@@ -11,12 +12,15 @@ describe("a spreadsheet", () => {
     ["*", ",", "12.50"],
     ["no language", ",", "12.50"],
     [undefined, ",", "12.50"],
-  ])("for %j has its columns parted by %s, and sums as %s", (asked, delimiter, sum) => {
-    const [header, row] = sheetOf(rows, ["name", "sum"], asked).split("\r\n");
-    expect(header).toBe(`\uFEFFname${delimiter}sum`);
-    expect(row).toContain("'=1+1");
-    expect(formatCsvNumber("12.50", asked)).toBe(sum);
-  });
+  ])(
+    "for %j has its columns parted by %s, and sums as %s",
+    (acceptLanguage, delimiter, sum) => {
+      const [header, row] = sheetOf(rows, ["name", "sum"], acceptLanguage).split("\r\n");
+      expect(header).toBe(`\uFEFFname${delimiter}sum`);
+      expect(row).toContain("'=1+1");
+      expect(formatCsvNumber("12.50", acceptLanguage)).toBe(sum);
+    },
+  );
 
   it("has sums in whole units, as people transfer them", () => {
     expect(formatCsvAmounts("EUR", { amount: 9_000 })).toEqual({ amount: "90.00" });

@@ -1,3 +1,4 @@
+/** Tests which RabbitMQ queues and bindings count as left over from a removed service. */
 import { describe, expect, it } from "@jest/globals";
 import {
   buildQueueSpecs,
@@ -6,14 +7,14 @@ import {
 } from "#backbone/operations";
 
 const bindings = [{ queue: "parcels.q", pattern: "#" }];
-const stale = (queues: FoundQueue[]) =>
+const findStale = (queues: FoundQueue[]) =>
   findStaleTopology(
     { queues, bindings },
     { exchange: "app.events", queues: [], bindings: [] },
   );
-const withMain = (change: Partial<FoundQueue>): FoundQueue[] =>
-  buildQueueSpecs("parcels").map((one) =>
-    one.name === "parcels.q" ? { ...one, ...change } : one,
+const withMainQueue = (change: Partial<FoundQueue>): FoundQueue[] =>
+  buildQueueSpecs("parcels").map((spec) =>
+    spec.name === "parcels.q" ? { ...spec, ...change } : spec,
   );
 
 describe("the queue of a service that is in no contract", () => {
@@ -22,20 +23,20 @@ describe("the queue of a service that is in no contract", () => {
     ["as we declare it for an ordered service", buildQueueSpecs("parcels", true)],
     [
       "as an earlier version declared it",
-      buildQueueSpecs("parcels").map((one) => ({
-        ...one,
-        arguments: one.earlier ?? one.arguments,
+      buildQueueSpecs("parcels").map((spec) => ({
+        ...spec,
+        arguments: spec.earlier ?? spec.arguments,
       })),
     ],
   ])("is stale if it is %s", (_, queues) => {
-    expect(stale(queues)).toEqual({ bindings, queues: ["parcels.q"] });
+    expect(findStale(queues)).toEqual({ bindings, queues: ["parcels.q"] });
   });
 
   it.each([
-    ["has a consumer", withMain({ consumers: 1 })],
-    ["has other arguments", withMain({ arguments: { "x-queue-type": "quorum" } })],
+    ["has a consumer", withMainQueue({ consumers: 1 })],
+    ["has other arguments", withMainQueue({ arguments: { "x-queue-type": "quorum" } })],
     ["lacks a retry queue", buildQueueSpecs("parcels").slice(0, -1)],
   ])("is somebody else's if it %s", (_, queues) => {
-    expect(stale(queues)).toEqual({ bindings: [], queues: [] });
+    expect(findStale(queues)).toEqual({ bindings: [], queues: [] });
   });
 });

@@ -1,3 +1,4 @@
+/** Tests the size limits for bank statements. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { unpack } from "#shared/workers/packed";
@@ -9,9 +10,13 @@ import {
 } from "../../services/billing/bank-files/import-file.ts";
 import { camt, IBAN } from "../support/camt.ts";
 
-const about = { _id: newId(), buildingId: newId(), createdAt: new Date("2026-12-31") };
-const read = (file: string) => transfersInFile(Buffer.from(file), IBAN, about);
-const refusal = (limit: number) => ({
+const statement = {
+  _id: newId(),
+  buildingId: newId(),
+  createdAt: new Date("2026-12-31"),
+};
+const read = (file: string) => transfersInFile(Buffer.from(file), IBAN, statement);
+const tooLargeError = (limit: number) => ({
   code: "STATEMENT_TOO_LARGE",
   message: expect.stringContaining(`more than ${limit} `),
 });
@@ -27,7 +32,7 @@ describe("a bank statement", () => {
         camt([{ amount: "1.00", [field]: "a".repeat(length) }]);
       const { transfers } = await read(file(limit));
       expect(await unpack(transfers)).toMatchObject([{ [field]: "a".repeat(limit) }]);
-      await expect(read(file(limit + 1))).rejects.toMatchObject(refusal(limit));
+      await expect(read(file(limit + 1))).rejects.toMatchObject(tooLargeError(limit));
     },
   );
 
@@ -38,11 +43,13 @@ describe("a bank statement", () => {
       read(
         `:20:S\n:25:${IBAN}\n:60F:C261219EUR0,\n${entries}:62F:C261220EUR${count},\n-\n`,
       ),
-    ).rejects.toMatchObject(refusal(MAX_TRANSFERS));
+    ).rejects.toMatchObject(tooLargeError(MAX_TRANSFERS));
   });
 
   it("is quoted only in part in an error", async () => {
-    const error = await read(camt([{ amount: "x".repeat(50_000) }])).catch((one) => one);
+    const error = await read(camt([{ amount: "x".repeat(50_000) }])).catch(
+      (caught) => caught,
+    );
     expect(error.code).toBe("STATEMENT_INVALID");
     expect(JSON.stringify([error.message, error.data]).length).toBeLessThan(2_000);
   });

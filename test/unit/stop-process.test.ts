@@ -1,3 +1,4 @@
+/** Tests stopping a process, and stopping processes left over from an earlier start. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { describe, expect, it } from "@jest/globals";
@@ -8,8 +9,11 @@ import { itOnLinux } from "../support/linux.ts";
 
 const afterTest = deferPerTest();
 
-/** Stops a process that runs `onTerm` on SIGTERM. @returns whether it ended by itself, and how */
-async function stopped(onTerm: string, deadlineMs: number): Promise<unknown[]> {
+/**
+ * Starts a process that runs `onTerm` on SIGTERM, and stops it. Returns whether it exited on its own, its exit code and
+ * its signal.
+ */
+async function runAndStop(onTerm: string, deadlineMs: number): Promise<unknown[]> {
   const program = `process.on("SIGTERM", () => { ${onTerm} }); setInterval(() => {}, 1_000); console.log("ready");`;
   const child = spawn(process.execPath, ["--eval", program], {
     stdio: ["ignore", "pipe", "inherit"],
@@ -17,13 +21,13 @@ async function stopped(onTerm: string, deadlineMs: number): Promise<unknown[]> {
   afterTest(() => child.kill("SIGKILL"));
   const exited = once(child, "exit");
   await once(child.stdout, "data");
-  const byItself = await stopProcess(child.pid as number, deadlineMs);
-  return [byItself, ...(await exited)];
+  const exitedGracefully = await stopProcess(child.pid as number, deadlineMs);
+  return [exitedGracefully, ...(await exited)];
 }
 
 describe("a process that is told to stop", () => {
   it("ends by itself while there is time", async () => {
-    expect(await stopped("setTimeout(() => process.exit(3), 200)", 30_000)).toEqual([
+    expect(await runAndStop("setTimeout(() => process.exit(3), 200)", 30_000)).toEqual([
       true,
       3,
       null,
@@ -31,7 +35,7 @@ describe("a process that is told to stop", () => {
   });
 
   it("is killed when the time has passed", async () => {
-    expect(await stopped("", 300)).toEqual([false, null, "SIGKILL"]);
+    expect(await runAndStop("", 300)).toEqual([false, null, "SIGKILL"]);
   });
 });
 
@@ -51,13 +55,17 @@ describe("what an earlier start has left of a folder", () => {
   itOnLinux(
     "is ended, also when it hangs; the processes of other folders live on",
     async () => {
-      const mine = await start(buildFolderMarker(FOLDER));
-      const hung = await start(buildFolderMarker(FOLDER));
-      const others = await start(buildFolderMarker(`${FOLDER}/deeper`));
-      afterTest(() => process.kill(others, "SIGKILL"));
-      process.kill(hung, "SIGSTOP");
+      const leftoverPid = await start(buildFolderMarker(FOLDER));
+      const hungPid = await start(buildFolderMarker(FOLDER));
+      const otherFolderPid = await start(buildFolderMarker(`${FOLDER}/deeper`));
+      afterTest(() => process.kill(otherFolderPid, "SIGKILL"));
+      process.kill(hungPid, "SIGSTOP");
       await stopLeftovers(FOLDER, 300);
-      expect([mine, hung, others].map(isAlive)).toEqual([false, false, true]);
+      expect([leftoverPid, hungPid, otherFolderPid].map(isAlive)).toEqual([
+        false,
+        false,
+        true,
+      ]);
     },
   );
 });

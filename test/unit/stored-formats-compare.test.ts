@@ -1,11 +1,14 @@
+/** Tests the helper that compares a response recorded from an earlier release with the current one. */
 import { describe, expect, it } from "@jest/globals";
 import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
 
 describe("the comparison of a recorded answer with today's", () => {
-  const was = { items: [{ id: 1, note: null }] };
+  const recorded = { items: [{ id: 1, note: null }] };
 
   it("passes an added field", () => {
-    expect(differences(was, { items: [{ id: 1, note: null, more: 2 }] })).toEqual([]);
+    expect(differences(recorded, { items: [{ id: 1, note: null, more: 2 }] })).toEqual(
+      [],
+    );
   });
 
   it.each([
@@ -13,10 +16,10 @@ describe("the comparison of a recorded answer with today's", () => {
     ["a changed value", [{ id: 2, note: null }], "items[].id"],
     ["a changed type", [{ id: "1", note: null }], "items[].id"],
     ["a lost item", [], "items.length"],
-    ["a second item", [...was.items, ...was.items], "items.length"],
+    ["a second item", [...recorded.items, ...recorded.items], "items.length"],
     ["an object for a list", {}, "items"],
   ])("names %s", (_, items, field) => {
-    expect(differences(was, { items })).toMatchObject([{ field }]);
+    expect(differences(recorded, { items })).toMatchObject([{ field }]);
   });
 
   it("passes an added column and names a lost one", () => {

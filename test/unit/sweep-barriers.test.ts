@@ -1,3 +1,4 @@
+/** Tests the barriers (marker rows) by which the relay's sweep waits for the change stream to catch up. */
 import { describe, expect, it } from "@jest/globals";
 import {
   STREAM_STALL_TIMEOUT_MS,

@@ -1,4 +1,4 @@
-/** The reader of uploaded tables: what it reads, what it leaves out and says so, and what it asks. */
+/** Tests reading uploaded CSV and .xlsx tables: cell values, skipped parts and ambiguous input. */
 import { describe, expect, it } from "@jest/globals";
 import type { CellValues, Columns } from "#shared/tables/columns";
 import { findCountryByTimeZone } from "#shared/tables/conventions";
@@ -22,13 +22,13 @@ const read = (file: string | Buffer, options: TableOptions = {}) =>
     { columns: CHARGES, required: ["unit"], now, currency: "EUR" },
     { country: "DE", ...options },
   );
-const valuesOf = async (file: string | Buffer, options?: TableOptions) =>
+const readValues = async (file: string | Buffer, options?: TableOptions) =>
   (await read(file, options)).rows.map(({ values }) => values);
-const asked = (path: string, message = "") => ({
+const errorAt = (path: string, message = "") => ({
   status: 422,
   data: { errors: [{ path, message: expect.stringContaining(message) }] },
 });
-const fault = (part: string) => ({ fault: expect.stringContaining(part) });
+const cellError = (part: string) => ({ fault: expect.stringContaining(part) });
 
 describe("the cells of a column", () => {
   it.each<[keyof CellValues, string[], TableOptions, unknown[]]>([
@@ -38,31 +38,41 @@ describe("the cells of a column", () => {
       {},
       ["85.32", "1234.5", "1000", "85.32"],
     ],
-    ["decimal", ["85,32/1000", "7", "8,5 %"], {}, ["85.32", "7", fault("another unit")]],
+    [
+      "decimal",
+      ["85,32/1000", "7", "8,5 %"],
+      {},
+      ["85.32", "7", cellError("another unit")],
+    ],
     ["decimal", ["1.234"], { country: "DE" }, ["1234"]],
     ["decimal", ["1.234"], { country: "GB" }, ["1.234"]],
     ["decimal", ["1.234", "2.5"], { country: "DE" }, ["1.234", "2.5"]],
-    ["decimal", ["1.234"], {}, [fault("decimalMark")]],
+    ["decimal", ["1.234"], {}, [cellError("decimalMark")]],
     [
       "decimal",
       ["1.234", "2.5", "2,5"],
       { country: "DE" },
-      [fault("decimalMark"), "2.5", "2.5"],
+      [cellError("decimalMark"), "2.5", "2.5"],
     ],
-    ["decimal", ["1.234", "2.5"], { decimalMark: "comma" }, ["1234", fault("number")]],
+    [
+      "decimal",
+      ["1.234", "2.5"],
+      { decimalMark: "comma" },
+      ["1234", cellError("number")],
+    ],
     [
       "decimal",
       ["1/3", "1E+", "1.2.3", "#NV"],
       {},
-      [fault("number"), fault("number"), fault("number"), fault("#NV")],
+      [cellError("number"), cellError("number"), cellError("number"), cellError("#NV")],
     ],
     [
       "amount",
       ["2,5E+02", "-1.2345e3", "1,234E+01", "5E-2", "1,23E+03", "1E-3"],
       {},
-      [25_000, -123_450, 1_234, 5, fault("rounded"), fault("decimal places")],
+      [25_000, -123_450, 1_234, 5, cellError("rounded"), cellError("decimal places")],
     ],
-    ["integer", ["1'200", "-3", "4,0", "4,5"], {}, [1200, -3, 4, fault("whole")]],
+    ["integer", ["1'200", "-3", "4,0", "4,5"], {}, [1200, -3, 4, cellError("whole")]],
     [
       "amount",
       ["1.234,50 €", "-0,29", "(250,00)", "250,00-", "EUR 250,-", "−7 Euro"],
@@ -73,7 +83,7 @@ describe("the cells of a column", () => {
       "amount",
       ["$5", "5,00 S", "0,125"],
       {},
-      [fault("EUR"), fault("EUR"), fault("2 decimal places")],
+      [cellError("EUR"), cellError("EUR"), cellError("2 decimal places")],
     ],
     [
       "date",
@@ -92,11 +102,11 @@ describe("the cells of a column", () => {
       "date",
       ["1.4.75", "31.6.2026", "44287", "-"],
       {},
-      ["1975-04-01", fault("a date"), fault("a date"), undefined],
+      ["1975-04-01", cellError("a date"), cellError("a date"), undefined],
     ],
     ["date", ["04/05/2026"], { country: "GB" }, ["2026-05-04"]],
     ["date", ["04/05/2026"], { country: "US" }, ["2026-04-05"]],
-    ["date", ["04/05/2026"], { country: "DE" }, [fault("dateOrder")]],
+    ["date", ["04/05/2026"], { country: "DE" }, [cellError("dateOrder")]],
     ["date", ["04/05/2026"], { country: "DE", dateOrder: "mdy" }, ["2026-04-05"]],
     [
       "date",
@@ -108,7 +118,7 @@ describe("the cells of a column", () => {
       "phone",
       ["030 / 90 18 20", "'+44 20 7946 0958", "30901820", "4,93E+11"],
       { country: "DE" },
-      ["+4930901820", "+442079460958", fault("area code"), fault("area code")],
+      ["+4930901820", "+442079460958", cellError("area code"), cellError("area code")],
     ],
     [
       "phone",
@@ -116,7 +126,7 @@ describe("the cells of a column", () => {
       { country: "UA" },
       ["+380501234567", "+380501234567"],
     ],
-    ["phone", ["030 901820"], {}, [fault("country code")]],
+    ["phone", ["030 901820"], {}, [cellError("country code")]],
     [
       "floor",
       [
@@ -138,7 +148,7 @@ describe("the cells of a column", () => {
       "floor",
       ["1,5", "EG/1. OG", "301", "(1)"],
       {},
-      Array(4).fill(fault("whole number")),
+      Array(4).fill(cellError("whole number")),
     ],
     ["text", ['="007"', 'Ann "Anni" Lee'], {}, ["007", 'Ann "Anni" Lee']],
   ])("%s %j with %j", async (type, cells, options, expected) => {
@@ -193,8 +203,8 @@ describe("a CSV file", () => {
 
   it("is asked for an encoding that would come out garbled", async () => {
     const mac = Buffer.from("unit;payer\r1;M\x9fller", "latin1");
-    await expect(read(mac)).rejects.toMatchObject(asked("/encoding"));
-    expect(await valuesOf(mac, { encoding: "macintosh" })).toEqual([
+    await expect(read(mac)).rejects.toMatchObject(errorAt("/encoding"));
+    expect(await readValues(mac, { encoding: "macintosh" })).toEqual([
       { unit: "1", payer: "Müller" },
     ]);
   });
@@ -244,7 +254,7 @@ describe("a CSV file", () => {
     [";;11", 3],
     ["3;Total;10", 3],
   ])("with the last line %s has %i rows", async (last, count) => {
-    expect(await valuesOf(`unit;payer;amount\n1;A;4\n2;B;6\n${last}`)).toHaveLength(
+    expect(await readValues(`unit;payer;amount\n1;A;4\n2;B;6\n${last}`)).toHaveLength(
       count,
     );
   });
@@ -252,31 +262,31 @@ describe("a CSV file", () => {
   it("asks which of two columns is meant, and takes the answer", async () => {
     const file = "WE;Whg;Kunde;Betrag\n1;a;Ann;5";
     await expect(read(file)).rejects.toMatchObject(
-      asked("line 1, column unit", "A (WE) or B (Whg)"),
+      errorAt("line 1, column unit", "A (WE) or B (Whg)"),
     );
-    expect(await valuesOf(file, { columns: "unit:B,payer:kunde,ignore:Betrag" })).toEqual(
-      [{ unit: "a", payer: "Ann" }],
-    );
+    expect(
+      await readValues(file, { columns: "unit:B,payer:kunde,ignore:Betrag" }),
+    ).toEqual([{ unit: "a", payer: "Ann" }]);
     for (const columns of [
       "unit:A,payer:Käufer",
       "unit:A,payer:Z",
       "unit:A,payer:A",
       "flat:A",
     ])
-      await expect(read(file, { columns })).rejects.toMatchObject(asked("/columns"));
+      await expect(read(file, { columns })).rejects.toMatchObject(errorAt("/columns"));
   });
 
   it("is mapped below a title, and without a header", async () => {
     const expected = [{ unit: "1", payer: "Ann" }];
-    expect(await valuesOf("List\nObjekt;Zahler\n1;Ann", { columns: "unit:A" })).toEqual(
+    expect(await readValues("List\nObjekt;Zahler\n1;Ann", { columns: "unit:A" })).toEqual(
       expected,
     );
     expect(
-      await valuesOf("List\nObjekt;Kunde\n1;Ann", { columns: "unit:Objekt,payer:B" }),
+      await readValues("List\nObjekt;Kunde\n1;Ann", { columns: "unit:Objekt,payer:B" }),
     ).toEqual(expected);
-    expect(await valuesOf("1;Ann", { columns: "unit:A,payer:B", headerLine: 0 })).toEqual(
-      expected,
-    );
+    expect(
+      await readValues("1;Ann", { columns: "unit:A,payer:B", headerLine: 0 }),
+    ).toEqual(expected);
   });
 
   it("keeps its header if a mapping leaves a question open", async () => {
@@ -284,7 +294,7 @@ describe("a CSV file", () => {
       read("Objekt;WE;Betrag (alt);Betrag (neu)\n1;a;1;2\n2;b;3;4", {
         columns: "unit:A",
       }),
-    ).rejects.toMatchObject(asked("line 1, column amount"));
+    ).rejects.toMatchObject(errorAt("line 1, column amount"));
   });
 
   it("without a required column is told the headings that it has", async () => {
@@ -296,7 +306,7 @@ describe("a CSV file", () => {
 
 describe("the limit on lines", () => {
   const table = { columns: CHARGES, required: ["unit"], now, maxLines: 3 };
-  const refusal = (limit) => ({
+  const tooManyLinesError = (limit) => ({
     code: "TOO_MUCH_WORK",
     message: expect.stringContaining(`more than ${limit} lines`),
   });
@@ -306,7 +316,9 @@ describe("the limit on lines", () => {
     async (end) => {
       const file = ["unit;payer", "1;Ann", "", " ; ", "2;Bob", ";", ""].join(end);
       expect((await readTable(file, table)).rows).toHaveLength(2);
-      await expect(readTable(`${file}3`, table)).rejects.toMatchObject(refusal(3));
+      await expect(readTable(`${file}3`, table)).rejects.toMatchObject(
+        tooManyLinesError(3),
+      );
     },
   );
 
@@ -315,12 +327,12 @@ describe("the limit on lines", () => {
     expect((await readTable(workbook({ rows }), table)).rows).toHaveLength(2);
     await expect(
       readTable(workbook({ rows: [...rows, [3]] }), table),
-    ).rejects.toMatchObject(refusal(3));
+    ).rejects.toMatchObject(tooManyLinesError(3));
   });
 
   it("refuses a file before it is split", async () => {
     const notCsv = `unit,payer\n${"a\n".repeat(1_000_000)}"`;
-    await expect(read(notCsv)).rejects.toMatchObject(refusal("100,000"));
+    await expect(read(notCsv)).rejects.toMatchObject(tooManyLinesError("100,000"));
   });
 });
 
@@ -343,7 +355,7 @@ describe("a workbook", () => {
         [3, { xml: "><f>0.1+0.2</f><v>0.30000000000000004</v>" }],
       ],
     });
-    expect(await valuesOf(file)).toEqual([
+    expect(await readValues(file)).toEqual([
       { unit: "007", amount: 123450, due: "2021-04-01", part: "1.234" },
       { unit: "A 2", amount: 3333, due: "2021-04-01", part: "8.53" },
       { unit: "3", amount: 30 },
@@ -354,7 +366,7 @@ describe("a workbook", () => {
     const file = zip(
       workbookParts([{ rows: [header, [1, null, [42825, "d/m/yy"]]] }], true),
     );
-    expect(await valuesOf(file)).toEqual([{ unit: "1", due: "2021-04-01" }]);
+    expect(await readValues(file)).toEqual([{ unit: "1", due: "2021-04-01" }]);
   });
 
   it("repeats a merged name but no merged amount, and takes no failed cell for a blank one", async () => {
@@ -382,17 +394,19 @@ describe("a workbook", () => {
 
   it("is read from the one sheet that fits, or the one that is named", async () => {
     const sheet = (name: string) => ({ name, rows: [header, [name]] });
-    const others = [
+    const otherSheets = [
       { name: "Info", rows: [["Read me"]] },
       { ...sheet("Old"), hidden: true as const },
     ];
-    expect(await read(workbook(...others, sheet("North")))).toMatchObject({
+    expect(await read(workbook(...otherSheets, sheet("North")))).toMatchObject({
       report: { format: "xlsx", sheet: "North" },
       leftOut: [{ path: "sheet Info" }, { path: "sheet Old", reason: "is hidden" }],
     });
-    const both = workbook(sheet("North"), sheet("South"));
-    await expect(read(both)).rejects.toMatchObject(asked("/sheet", "North, South"));
-    expect(await valuesOf(both, { sheet: "South" })).toEqual([{ unit: "South" }]);
+    const twoSheets = workbook(sheet("North"), sheet("South"));
+    await expect(read(twoSheets)).rejects.toMatchObject(
+      errorAt("/sheet", "North, South"),
+    );
+    expect(await readValues(twoSheets, { sheet: "South" })).toEqual([{ unit: "South" }]);
   });
 
   it("is refused if it is, or may be, too large when unpacked", async () => {

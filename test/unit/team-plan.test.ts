@@ -1,4 +1,4 @@
-/** What `npm run team` refuses before it changes anything. */
+/** Tests which requests `npm run team` rejects before it changes anything. */
 import { expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
 import { planOf, type Team } from "../../cli/teams/plan.ts";

@@ -1,4 +1,4 @@
-/** What PDFs say, also where they are made to take all time and memory that there is. */
+/** Tests extracting the text of PDFs, with limits on length, time and memory. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { joinParagraphs } from "#shared/documents/paragraphs";
@@ -49,25 +49,29 @@ describe("the text of a PDF", () => {
         sheet.addPage({ size: "A4", margin: 72 }).font("regular").fontSize(size);
         sheet.text(paragraphs.join("\n"), options);
       });
-      const read = (await extractPdfText(pdf, { maxLength: 10_000 })).split("\n");
-      // Two paragraphs may be joined, but none is divided.
+      const extractedLines = (await extractPdfText(pdf, { maxLength: 10_000 })).split(
+        "\n",
+      );
+      // Two paragraphs may be joined, but no paragraph may be split.
       expect(
-        paragraphs.filter((one) => !read.some((line) => line.includes(one))),
+        paragraphs.filter(
+          (paragraph) => !extractedLines.some((line) => line.includes(paragraph)),
+        ),
       ).toEqual([]);
-      expect(read.length).toBeGreaterThan(0.9 * paragraphs.length);
+      expect(extractedLines.length).toBeGreaterThan(0.9 * paragraphs.length);
     }
   });
 
-  const line = (text, y, more = {}) => ({
+  const line = (text, y, overrides = {}) => ({
     text,
     y,
     left: 0,
     right: text.length * 5,
     size: 10,
     hasCells: false,
-    ...more,
+    ...overrides,
   });
-  const lines = (...texts) => texts.map((text, at) => line(text, at * 12));
+  const lines = (...texts) => texts.map((text, index) => line(text, index * 12));
 
   it.each([
     [
@@ -98,7 +102,7 @@ describe("the text of a PDF", () => {
     ],
     [
       ["Flat 1 Oak 300.00 EUR each month", "Flat 2 Elm 250.00 EUR each month"].map(
-        (text, at) => line(text, at * 12, { hasCells: true }),
+        (text, index) => line(text, index * 12, { hasCells: true }),
       ),
       "Flat 1 Oak 300.00 EUR each month\nFlat 2 Elm 250.00 EUR each month",
     ],
@@ -142,8 +146,8 @@ describe("the text of a PDF", () => {
       fc.property(fc.array(line, { maxLength: 200 }), (lines) => {
         const text = lines.join("\n").trim();
         const pieces = splitIntoChunks(text);
-        const bare = (all: string) => all.replace(/\s/g, "");
-        expect(bare(pieces.join(""))).toBe(bare(text));
+        const stripWhitespace = (input: string) => input.replace(/\s/g, "");
+        expect(stripWhitespace(pieces.join(""))).toBe(stripWhitespace(text));
         expect(pieces.every(({ length }) => length > 0 && length <= 9_000)).toBe(true);
       }),
       { numRuns: 50 },

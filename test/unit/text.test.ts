@@ -1,3 +1,4 @@
+/** Tests the validation of invisible, control and directional characters in user input. */
 import { describe, expect, it } from "@jest/globals";
 import { checkSingleLine, checkSurrogates, normalizeLine } from "#backbone/basics";
 import { checkMultiline, isBlank } from "../../mixins/util/values/text.ts";
@@ -109,7 +110,9 @@ describe("a text of several lines", () => {
       "\u2067a\u202c",
       "contains U+202C POP DIRECTIONAL FORMATTING without an opening character; remove it",
     ],
-  ])("%j is refused", (text, fault) => expect(checkMultiline(text)).toBe(fault));
+  ])("%j is refused", (text, expectedMessage) =>
+    expect(checkMultiline(text)).toBe(expectedMessage),
+  );
 
   it("mixes directions by marks, and by what is closed on its line", () =>
     expect(

@@ -1,4 +1,4 @@
-/** Decisions of the ticket desk: whose turn it is, who follows whom, and what is left of a clock in other hours. */
+/** Tests the ticket desk: round-robin assignment, stand-ins, SLA clocks, duplicates and totals. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { type Calendar, DEFAULT_HOURS, openTimeBetween } from "#shared/business-time";
@@ -21,7 +21,7 @@ import {
 const NOW = new Date("2026-03-02T10:00:00Z");
 const calendar: Calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };
 const ticket = (changes: Partial<TicketDoc> = {}, now = NOW): TicketDoc => {
-  const asked = {
+  const params = {
     unitId: "unit",
     category: "noise",
     title: "Tap",
@@ -31,7 +31,7 @@ const ticket = (changes: Partial<TicketDoc> = {}, now = NOW): TicketDoc => {
     ...newTicket(
       "id",
       1,
-      asked,
+      params,
       { buildingId: "house", reporterId: "ann", calendar },
       now,
     ),
@@ -41,31 +41,41 @@ const ticket = (changes: Partial<TicketDoc> = {}, now = NOW): TicketDoc => {
 
 describe("a team", () => {
   const stamp = { version: 1, createdAt: NOW, updatedAt: NOW };
-  const team = (given: number, away: readonly string[], assigns = true): TeamDoc => ({
+  const team = (
+    assignedCount: number,
+    absentIds: readonly string[],
+    assigns = true,
+  ): TeamDoc => ({
     _id: "team",
     buildingId: "house",
     name: "House",
     categories: ["noise"],
     assigns,
-    given,
+    given: assignedCount,
     ...stamp,
     members: ["a", "b", "c"].map((userId) => ({
       userId,
-      awayUntil: away.includes(userId) ? new Date(NOW.getTime() + 1) : null,
+      awayUntil: absentIds.includes(userId) ? new Date(NOW.getTime() + 1) : null,
     })),
   });
 
   it("gives as many tickets to each who is there, whoever is away", () => {
     fc.assert(
-      fc.property(fc.subarray(["a", "b", "c"]), (away) => {
-        const there = ["a", "b", "c"].filter((one) => !away.includes(one));
-        const got = Array.from(
-          { length: 6 * 3 },
-          (_, given) => chooseAssignment(team(given, away), NOW).assigneeId,
+      fc.property(fc.subarray(["a", "b", "c"]), (absentIds) => {
+        const availableIds = ["a", "b", "c"].filter(
+          (userId) => !absentIds.includes(userId),
         );
-        for (const one of there)
-          expect(got.filter((id) => id === one)).toHaveLength(got.length / there.length);
-        if (there.length === 0) expect(new Set(got)).toEqual(new Set([null]));
+        const assignees = Array.from(
+          { length: 6 * 3 },
+          (_, assignedCount) =>
+            chooseAssignment(team(assignedCount, absentIds), NOW).assigneeId,
+        );
+        for (const userId of availableIds)
+          expect(assignees.filter((id) => id === userId)).toHaveLength(
+            assignees.length / availableIds.length,
+          );
+        if (availableIds.length === 0)
+          expect(new Set(assignees)).toEqual(new Set([null]));
       }),
     );
   });
@@ -83,51 +93,60 @@ describe("a team", () => {
     ["who is away", "b", ["a", "c"]],
     ["who is there", "a", undefined],
     ["somebody else", "d", undefined],
-  ])("hears what is new about a ticket of %s: %j -> %j", (_, assigneeId, told) =>
-    expect(listStandIns(team(0, ["b"]).members, assigneeId, NOW)).toEqual(told),
+  ])("hears what is new about a ticket of %s: %j -> %j", (_, assigneeId, expectedIds) =>
+    expect(listStandIns(team(0, ["b"]).members, assigneeId, NOW)).toEqual(expectedIds),
   );
 });
 
 describe("clocks under another service", () => {
-  const longer = { ...calendar, special: { "2026-03-03": [] } };
+  const withHoliday = { ...calendar, special: { "2026-03-03": [] } };
 
   it("keep the open time that is left", () => {
     fc.assert(
-      fc.property(fc.integer({ min: 0, max: 4 * 3_600_000 }), (passed) => {
-        const now = new Date(NOW.getTime() + passed);
+      fc.property(fc.integer({ min: 0, max: 4 * 3_600_000 }), (elapsedMs) => {
+        const now = new Date(NOW.getTime() + elapsedMs);
         const before = ticket();
         const after = applyServiceLevel(
           before,
-          { calendar: longer, targets: DEFAULT_TARGET_HOURS },
+          { calendar: withHoliday, targets: DEFAULT_TARGET_HOURS },
           now,
         ) as TicketDoc;
-        const left = openTimeBetween(now, before.sla.solution.dueAt, calendar);
-        expect(openTimeBetween(now, after.sla.solution.dueAt, longer)).toBe(left);
+        const remainingMs = openTimeBetween(now, before.sla.solution.dueAt, calendar);
+        expect(openTimeBetween(now, after.sla.solution.dueAt, withHoliday)).toBe(
+          remainingMs,
+        );
         expect(after.version).toBe(before.version + 1);
       }),
     );
   });
 
   it("that is the same changes nothing, and what has run out stays as it was", () => {
-    const same = ticket({ targets: DEFAULT_TARGET_HOURS });
+    const unchangedTicket = ticket({ targets: DEFAULT_TARGET_HOURS });
     expect(
-      applyServiceLevel(same, { calendar, targets: DEFAULT_TARGET_HOURS }, NOW),
+      applyServiceLevel(
+        unchangedTicket,
+        { calendar, targets: DEFAULT_TARGET_HOURS },
+        NOW,
+      ),
     ).toBeUndefined();
     const later = new Date("2026-05-02T10:00:00Z");
-    const late = applyServiceLevel(
+    const overdueTicket = applyServiceLevel(
       ticket(),
-      { calendar: longer, targets: DEFAULT_TARGET_HOURS },
+      { calendar: withHoliday, targets: DEFAULT_TARGET_HOURS },
       later,
     ) as TicketDoc;
-    expect(late).toMatchObject({ sla: ticket().sla, version: 1 });
+    expect(overdueTicket).toMatchObject({ sla: ticket().sla, version: 1 });
   });
 });
 
 it("an escalation that falls on the end of a day is told the next morning", () => {
-  const one = ticket();
+  const openTicket = ticket();
   const dueAt = new Date("2026-03-06T17:00:00Z");
-  const due = { ...one, sla: { ...one.sla, solution: { ...one.sla.solution, dueAt } } };
-  const [first] = buildEscalationJobs(due, "solution", [
+  const dueAtClosing = {
+    ...openTicket,
+    sla: { ...openTicket.sla, solution: { ...openTicket.sla.solution, dueAt } },
+  };
+  const [first] = buildEscalationJobs(dueAtClosing, "solution", [
     { afterHours: 0, to: "manager" },
   ]);
   expect(first?.dueAt?.toISOString()).toBe("2026-03-09T07:00:00.001Z");

@@ -1,4 +1,4 @@
-/** The state machine of tickets. */
+/** Tests the state machine of tickets, and who may change them. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -39,13 +39,13 @@ describe("a ticket", () => {
       version: 1,
       priority: "normal",
     });
-    const due = (["urgent", "high", "normal", "low"] as const).map((priority) =>
+    const dueTimes = (["urgent", "high", "normal", "low"] as const).map((priority) =>
       newTicket("id", 1, { ...asked, priority }, place, now)
         .sla.solution.dueAt.toISOString()
         .slice(0, 16),
     );
-    // From Monday 11:00 in Berlin, ten hours a day.
-    expect(due).toEqual([
+    // Counted from Monday 11:00 in Berlin, with ten business hours a day.
+    expect(dueTimes).toEqual([
       "2026-03-02T14:00",
       "2026-03-03T10:00",
       "2026-03-05T10:00",
@@ -73,13 +73,13 @@ describe("a ticket", () => {
   );
 
   it("its reporter may cancel it while it is open, and accept or return what was resolved; others nothing", () => {
-    const legal = (actor: Actor) =>
+    const listLegalSteps = (actor: Actor) =>
       Object.fromEntries(
         all.map((status) => [status, listAllowedStatuses(ticket({ status }), actor)]),
       );
-    const nothing = Object.fromEntries(all.map((status) => [status, []]));
-    expect(legal(reporter)).toEqual({
-      ...nothing,
+    const noSteps = Object.fromEntries(all.map((status) => [status, []]));
+    expect(listLegalSteps(reporter)).toEqual({
+      ...noSteps,
       open: ["cancelled"],
       resolved: ["closed", "open"],
     });
@@ -133,19 +133,20 @@ describe("a ticket", () => {
           maxLength: 30,
         }),
         (steps) => {
-          let one = ticket();
-          let done = 1;
+          let current = ticket();
+          let expectedVersion = 1;
           for (const [to, actor] of steps) {
-            const legal = listAllowedStatuses(one, actor).includes(to);
-            if (!legal) expect(() => transition(one, full(to), actor, now)).toThrow();
+            const isLegal = listAllowedStatuses(current, actor).includes(to);
+            if (!isLegal)
+              expect(() => transition(current, full(to), actor, now)).toThrow();
             else {
-              one = transition(one, full(to), actor, now);
-              done++;
+              current = transition(current, full(to), actor, now);
+              expectedVersion++;
             }
           }
-          expect(one.version).toBe(done);
-          if (one.status === "closed" || one.status === "cancelled")
-            expect(listAllowedStatuses(one, staff)).toEqual([]);
+          expect(current.version).toBe(expectedVersion);
+          if (current.status === "closed" || current.status === "cancelled")
+            expect(listAllowedStatuses(current, staff)).toEqual([]);
         },
       ),
     );

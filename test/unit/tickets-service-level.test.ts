@@ -1,4 +1,4 @@
-/** The clocks of a ticket's service level. */
+/** Tests the SLA clocks of a ticket: first response and solution. */
 
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -21,7 +21,8 @@ import {
 
 describe("the clocks of the service level", () => {
   const at = (text: string) => new Date(`2026-03-${text}:00Z`);
-  const due = (one: TicketDoc) => one.sla.solution.dueAt.toISOString().slice(8, 16);
+  const getDueTime = (current: TicketDoc) =>
+    current.sla.solution.dueAt.toISOString().slice(8, 16);
 
   it("the first response is staff's first step, assignment or public comment; the reporter's own steps are none", () => {
     expect(
@@ -31,16 +32,17 @@ describe("the clocks of the service level", () => {
       transition(ticket(), full("in_progress"), staff, later).sla.first_response.metAt,
     ).toEqual(later);
     expect(assign(ticket(), "staff", later).sla.first_response.metAt).toEqual(later);
-    const first = assign(ticket(), "staff", later);
+    const assigned = assign(ticket(), "staff", later);
     expect(
-      transition(first, full("in_progress"), staff, at("02T12:00")).sla.first_response
+      transition(assigned, full("in_progress"), staff, at("02T12:00")).sla.first_response
         .metAt,
     ).toEqual(later);
   });
 
   it("the solution's stands still while the ticket is deferred, and goes on with what was left", () => {
-    // Due on Thursday 11:00 in Berlin; two of thirty hours are gone when it is deferred.
-    expect(due(ticket())).toBe("05T10:00");
+    // The ticket is due on Thursday at 11:00 in Berlin. Two of its thirty business hours have passed when it is
+    // deferred.
+    expect(getDueTime(ticket())).toBe("05T10:00");
     const deferred = transition(
       ticket(),
       { to: "deferred", deferUntil: at("10T07:00") },
@@ -48,9 +50,9 @@ describe("the clocks of the service level", () => {
       at("02T12:00"),
     );
     expect(deferred.sla.solution.leftMs).toBe(28 * 3_600_000);
-    const open = applyAutomaticChange(deferred, { to: "open" }, at("10T07:00"));
-    // From Tuesday 08:00: ten, ten, eight hours.
-    expect(due(open)).toBe("12T15:00");
+    const reopened = applyAutomaticChange(deferred, { to: "open" }, at("10T07:00"));
+    // The remaining 28 hours count from Tuesday 08:00: ten on Tuesday, ten on Wednesday and eight on Thursday.
+    expect(getDueTime(reopened)).toBe("12T15:00");
   });
 
   it("is met when it is resolved, and runs again with what was left when it is returned", () => {
@@ -63,7 +65,7 @@ describe("the clocks of the service level", () => {
     expect(resolved.sla.solution.metAt).toEqual(at("02T12:00"));
     const returned = transition(resolved, full("open"), reporter, at("04T12:00"));
     expect(returned.sla.solution).toMatchObject({ metAt: null, leftMs: null });
-    expect(due(returned)).toBe("09T10:00");
+    expect(getDueTime(returned)).toBe("09T10:00");
   });
 
   it("whatever happens, they stand still exactly while the ticket is deferred, resolved or over", () => {
@@ -73,18 +75,19 @@ describe("the clocks of the service level", () => {
           maxLength: 20,
         }),
         (steps) => {
-          let one = ticket();
+          let current = ticket();
           let time = now.getTime();
           for (const [to, hours] of steps) {
             time += hours * 3_600_000;
             const moment = new Date(time);
             const step = { ...full(to), deferUntil: new Date(time + 1) };
-            if (listAllowedStatuses(one, staff).includes(to))
-              one = transition(one, step, staff, moment);
-            const runs = one.status === "open" || one.status === "in_progress";
-            expect([one.status, one.sla.solution.leftMs === null]).toEqual([
-              one.status,
-              runs,
+            if (listAllowedStatuses(current, staff).includes(to))
+              current = transition(current, step, staff, moment);
+            const isRunning =
+              current.status === "open" || current.status === "in_progress";
+            expect([current.status, current.sla.solution.leftMs === null]).toEqual([
+              current.status,
+              isRunning,
             ]);
           }
         },

@@ -1,8 +1,9 @@
+/** Tests the per-minute event rates that each node reports. */
 import { expect, it } from "@jest/globals";
 import { Traffic } from "../../mixins/util/process/traffic.ts";
 
 it("a rate counts the last minute, and is not made larger by a young node", () => {
-  // With a fraction, two times that are a minute apart may differ by a little less.
+  // The start is rounded, because with fractions two times a minute apart may differ by slightly less than 60,000 ms.
   const [traffic, start] = [new Traffic(), Math.ceil(performance.now())];
   const rateAt = (seconds) => traffic.measure(start + seconds * 1000)[0].perMinute;
   traffic.add("mail", "handled", 6);

@@ -1,4 +1,4 @@
-/** Which signs of a credit name its payer, and when they leave it to a person. */
+/** Tests how the evidence in a bank transfer identifies its payer, and when a person has to decide. */
 import { expect, it } from "@jest/globals";
 import {
   type Evidence,
@@ -11,7 +11,7 @@ import { PayerNames } from "../../services/billing/bank-matching/payer-names.ts"
 const [ann, bob, both] = [["ann"], ["bob"], ["ann", "bob"]];
 const sure = { accountIds: ann, isSure: true };
 const likely = { accountIds: ann, isSure: false };
-const NONE: Evidence = {
+const NO_EVIDENCE: Evidence = {
   reference: [],
   number: [],
   joinedNumber: [],
@@ -43,8 +43,8 @@ it.each<[Partial<Evidence>, Verdict]>([
   [{ iban: both, amount: ann }, likely],
   [{ iban: both, sender: ann, amount: both }, "unknown"],
   [{ sender: ann, amount: ann }, "unknown"],
-])("the signs %j give %j", (signs, verdict) => {
-  expect(weighEvidence({ ...NONE, ...signs })).toEqual(verdict);
+])("the signs %j give %j", (evidence, verdict) => {
+  expect(weighEvidence({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
 });
 
 it("finds names as banks write them, and none in months, streets and legal forms", () => {

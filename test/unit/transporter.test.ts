@@ -1,4 +1,4 @@
-/** What Moleculer's transporter does not do by itself. */
+/** Tests the error handling that is added to Moleculer's AMQP transporter. */
 import { expect, it } from "@jest/globals";
 import { AtMostOnceTransporter } from "#shared/node/transporter";
 

@@ -1,4 +1,4 @@
-/** Views by their result schema: what is stored is shown by name, the rest is worked out, nothing else gets out. */
+/** Tests views that map a stored document to its response schema, exposing only the declared fields. */
 import { describe, expect, it } from "@jest/globals";
 import Type from "typebox";
 import { Id, nullable, resource, Time } from "#shared/fields";
@@ -21,7 +21,7 @@ const thing = {
   endedAt: null,
   secret: "hidden",
 };
-const shown = {
+const expectedView = {
   id: "t-1",
   version: 3,
   createdAt: time,
@@ -34,7 +34,7 @@ describe("a view", () => {
   it("has the id and each stored field that its schema names, with times as texts, and no other field", () => {
     const view = viewOf(ThingSchema);
     expect(view({ ...thing, steps: [{ at, by: null }] })).toEqual({
-      ...shown,
+      ...expectedView,
       steps: [{ at: time, by: null }],
     });
   });
@@ -48,7 +48,7 @@ describe("a view", () => {
       }),
     );
     expect(view({ ...thing, step: at }, "Zoe")).toEqual({
-      ...shown,
+      ...expectedView,
       name: "Lift by Zoe",
       steps: [{ at: time, by: null }],
     });

@@ -1,10 +1,16 @@
-/** When the watchdog gives up, on a clock that the test moves. test/system/processes/watchdog.test.ts has it on RabbitMQ. */
+/**
+ * Tests when the transporter's watchdog exits the process, with a fake clock. test/system/processes/watchdog.test.ts
+ * tests it with RabbitMQ.
+ */
 import { mock } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { watchdogMiddleware } from "#shared/node/watchdog";
 
-/** Returns the second of the exit, given the seconds in which a connection is made or a packet arrives, and when it has its queues. */
+/**
+ * Returns the second in which the watchdog exits. `connections` and `packets` list the seconds in which the node
+ * connects or receives a packet. `readyAt` is the second from which its queues exist.
+ */
 async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   const tx = { connected: true, connectionCount: 1 };
   const exit = mock.fn();

@@ -1,4 +1,4 @@
-/** What goes out to others' servers: signed as the standard says, and to no address of the own network. */
+/** Tests that outgoing webhooks are signed according to Standard Webhooks, and never go to a private address. */
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import {
@@ -42,8 +42,8 @@ describe("a signed message", () => {
     expect(() => webhook.verify(body, { ...headers, "webhook-id": "another" })).toThrow(
       "signature",
     );
-    const other = new Webhook(`whsec_${Buffer.alloc(32, 8).toString("base64")}`);
-    expect(() => other.verify(body, headers)).toThrow("signature");
+    const otherWebhook = new Webhook(`whsec_${Buffer.alloc(32, 8).toString("base64")}`);
+    expect(() => otherWebhook.verify(body, headers)).toThrow("signature");
   });
 
   it("is taken with the old secret too for a day after a new one was made", () => {
@@ -51,8 +51,10 @@ describe("a signed message", () => {
     const next = `whsec_${Buffer.alloc(32, 9).toString("base64")}`;
     const secrets = buildSecretRotation({ secret } as EndpointDoc, next, now);
     const early = buildSignedMessage(delivery, secrets, now);
-    for (const one of [secret, next])
-      expect(() => new Webhook(one).verify(early.body, early.headers)).not.toThrow();
+    for (const signingSecret of [secret, next])
+      expect(() =>
+        new Webhook(signingSecret).verify(early.body, early.headers),
+      ).not.toThrow();
     const late = buildSignedMessage(
       delivery,
       secrets,
@@ -112,12 +114,15 @@ describe.each(["http", "https"])("a call by %s, with stubbed sockets,", (scheme)
     "inside.test": "10.0.0.1",
     "outside.test": PUBLIC,
   };
-  const stubbed = (work: (dialled: string[]) => Promise<void>): Promise<void> =>
-    withoutNetwork(names, async (dialled) => {
-      // No other address is tried unless the stub has caught a call to the test's own server.
+  const withStubbedNetwork = (
+    work: (dialledAddresses: string[]) => Promise<void>,
+  ): Promise<void> =>
+    withoutNetwork(names, async (dialledAddresses) => {
+      // A safety check: first prove with the test's own server that the stub intercepts calls, and only then try other
+      // addresses.
       await post(`${scheme}://127.0.0.1:${receiver.port}/`, message, true);
-      expect(dialled.splice(0)).toEqual(["127.0.0.1"]);
-      await work(dialled);
+      expect(dialledAddresses.splice(0)).toEqual(["127.0.0.1"]);
+      await work(dialledAddresses);
     });
 
   it.each([
@@ -137,14 +142,14 @@ describe.each(["http", "https"])("a call by %s, with stubbed sockets,", (scheme)
     "[fe80::1]",
     "inside.test",
   ])("does not go to %s, which is this machine or a private network", (host) =>
-    stubbed(async (dialled) => {
+    withStubbedNetwork(async (dialledAddresses) => {
       expect(await callTo(host)).toEqual({ answer: null, fault: "ADDRESS_NOT_PUBLIC" });
-      expect(dialled).toEqual([]);
+      expect(dialledAddresses).toEqual([]);
     }),
   );
 
   it("goes to a public address, and tells in a fixed word why there was no answer", () =>
-    stubbed(async (dialled) => {
+    withStubbedNetwork(async (dialledAddresses) => {
       expect(await callTo("outside.test")).toEqual({
         answer: null,
         fault: "NOT_REACHED",
@@ -153,7 +158,7 @@ describe.each(["http", "https"])("a call by %s, with stubbed sockets,", (scheme)
         answer: null,
         fault: "NAME_NOT_FOUND",
       });
-      expect(dialled).toEqual([PUBLIC]);
+      expect(dialledAddresses).toEqual([PUBLIC]);
     }));
 });
 

@@ -1,4 +1,4 @@
-/** How text becomes words, in every script, and which words may have been meant. */
+/** Tests how search splits text into words in many scripts, and how it matches typos and compounds. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { fold } from "#shared/text/fold";
@@ -33,7 +33,7 @@ describe("folding", () => {
     ["ｶﾞｽ ガス か\u3099", "ガス ガス が"],
     ["१२ ٣٤ ۵۶ ๗", "12 34 56 7"],
     ["고장 고장", "고장 고장"],
-  ])("of %s is %s", (text, wanted) => expect(fold(text)).toBe(wanted));
+  ])("of %s is %s", (text, expected) => expect(fold(text)).toBe(expected));
 
   it("no folded character changes when it is folded again", () => {
     const folded = Array.from({ length: 0x20000 }, (_, code) =>
@@ -69,19 +69,22 @@ describe("words", () => {
     ["엘리베이터가 고장났어요", "엘리베이터가 고장났어요"],
     ["🔥🔥 grill 🇩🇪 ❤️ 👍🏽 ©", "🔥 grill 🇩🇪 ❤ 👍"],
     [`x${"y".repeat(200)}`, `x${"y".repeat(63)}`],
-  ])("of %s are %s", (text, wanted) => expect(extractWords(text).join(" ")).toBe(wanted));
+  ])("of %s are %s", (text, expected) =>
+    expect(extractWords(text).join(" ")).toBe(expected),
+  );
 
   it("of a query are the telling ones, where there are some", () => {
-    const telling = (query: string) => parseQueryWords(query).map(({ word }) => word);
-    expect(telling("When is the heating being repaired?")).toEqual([
+    const significantWords = (query: string) =>
+      parseQueryWords(query).map(({ word }) => word);
+    expect(significantWords("When is the heating being repaired?")).toEqual([
       "heating",
       "being",
       "repaired",
     ]);
-    expect(telling("the who")).toEqual(["the", "who"]);
-    expect(telling("水")).toEqual(["水"]);
-    expect(telling("故障")).toEqual(["故障"]);
-    expect(telling("...")).toEqual([]);
+    expect(significantWords("the who")).toEqual(["the", "who"]);
+    expect(significantWords("水")).toEqual(["水"]);
+    expect(significantWords("故障")).toEqual(["故障"]);
+    expect(significantWords("...")).toEqual([]);
   });
 
   it.each([
@@ -91,8 +94,8 @@ describe("words", () => {
     ["O'Brien", "obrien", "brien"],
     ["61", "61", "#61"],
     ["#61", "#61", "61"],
-  ])("%s asks for %s, and for %s", (query, word, also) => {
-    expect(parseQueryWords(query)).toEqual([{ word, also: [also] }]);
+  ])("%s asks for %s, and for %s", (query, word, alternative) => {
+    expect(parseQueryWords(query)).toEqual([{ word, also: [alternative] }]);
   });
 
   it.each(["neue", "blue", "Feuer", "value", "quer"])(
@@ -116,11 +119,11 @@ describe("words", () => {
   it("stand where the text has them", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
-        const found = tokenize(text);
-        expect([...new Set(found.flatMap(({ words }) => words))]).toEqual(
+        const tokens = tokenize(text);
+        expect([...new Set(tokens.flatMap(({ words }) => words))]).toEqual(
           extractWords(text),
         );
-        for (const { start, end, words } of found)
+        for (const { start, end, words } of tokens)
           expect(extractWords(text.slice(start, end))).toEqual(
             expect.arrayContaining(words),
           );
@@ -152,12 +155,12 @@ describe("misspelt words", () => {
         fc.stringMatching(/^[a-z]{5,14}$/),
         fc.nat(),
         fc.nat(25),
-        (word, at, letter) => {
-          const index = at % word.length;
-          const wrong = word.slice(0, index) + letters[letter] + word.slice(index + 1);
-          const there = new Set(toTrigrams(word));
-          const shared = toTrigrams(wrong).filter((gram) => there.has(gram)).length;
-          expect(shared).toBeGreaterThanOrEqual(getMinSharedTrigrams(wrong));
+        (word, offset, letter) => {
+          const index = offset % word.length;
+          const misspelt = word.slice(0, index) + letters[letter] + word.slice(index + 1);
+          const trigrams = new Set(toTrigrams(word));
+          const shared = toTrigrams(misspelt).filter((gram) => trigrams.has(gram)).length;
+          expect(shared).toBeGreaterThanOrEqual(getMinSharedTrigrams(misspelt));
         },
       ),
       { numRuns: 500 },
@@ -190,16 +193,16 @@ describe("misspelt words", () => {
     ["tor", "garagentor", false],
     ["heizung", "heizungsausfall", false],
     ["rohr", "rohr", false],
-  ])("%s is a part of %s: %s", (word, whole, wanted) =>
-    expect(isCompoundPart(word, whole)).toBe(wanted),
+  ])("%s is a part of %s: %s", (word, compound, expected) =>
+    expect(isCompoundPart(word, compound)).toBe(expected),
   );
 
   it("a part has its trigrams in common with the whole, which is found by them", () => {
     const word = fc.stringMatching(/^[a-z]{4,10}$/);
     fc.assert(
-      fc.property(fc.stringMatching(/^[a-z]{3,10}$/), word, (before, part) => {
-        const there = new Set(toTrigrams(before + part));
-        const shared = toTrigrams(part).filter((gram) => there.has(gram)).length;
+      fc.property(fc.stringMatching(/^[a-z]{3,10}$/), word, (prefix, part) => {
+        const trigrams = new Set(toTrigrams(prefix + part));
+        const shared = toTrigrams(part).filter((gram) => trigrams.has(gram)).length;
         expect(shared).toBeGreaterThanOrEqual(getMinSharedTrigrams(part));
       }),
     );

@@ -1,3 +1,4 @@
+/** Tests the worker thread pool for heavy tasks, and the chunked transfer of long lists. */
 import { threadId } from "node:worker_threads";
 import { describe, expect, it } from "@jest/globals";
 import { CHUNK_SIZE, inChunks } from "#backbone/basics";
@@ -5,7 +6,7 @@ import { pack, unpack } from "#shared/workers/packed";
 import { createWorkerPool, POOL_LIMITS } from "#shared/workers/pool";
 import type * as tasks from "../support/heavy-tasks.ts";
 
-function poolWith(limits: Partial<typeof POOL_LIMITS>) {
+function createPool(limits: Partial<typeof POOL_LIMITS>) {
   const inWorker = createWorkerPool({ ...POOL_LIMITS, threads: 1, ...limits });
   return <K extends keyof typeof tasks>(name: K) =>
     inWorker<(typeof tasks)[K]>(
@@ -15,7 +16,7 @@ function poolWith(limits: Partial<typeof POOL_LIMITS>) {
 }
 
 describe("the worker pool", () => {
-  const task = poolWith({ maxWaiting: 2, maxMb: 96 });
+  const task = createPool({ maxWaiting: 2, maxMb: 96 });
 
   it("runs a function in another thread, with Buffers in both directions", async () => {
     expect(await task("ownThread")()).not.toBe(threadId);
@@ -33,13 +34,13 @@ describe("the worker pool", () => {
   });
 
   it("refuses a task at once when too many wait, and does the others", async () => {
-    const taken = [1, 2, 3].map(() => task("ownThread")());
-    const first = Promise.race([task("ownThread")(), ...taken]);
+    const acceptedTasks = [1, 2, 3].map(() => task("ownThread")());
+    const first = Promise.race([task("ownThread")(), ...acceptedTasks]);
     await expect(first).rejects.toMatchObject({
       status: 503,
       message: expect.stringContaining("2 heavy tasks"),
     });
-    expect(new Set(await Promise.all(taken)).size).toBe(1);
+    expect(new Set(await Promise.all(acceptedTasks)).size).toBe(1);
   });
 
   it("ends a task at the memory limit, and does the one that waits behind it", async () => {
@@ -52,7 +53,7 @@ describe("the worker pool", () => {
   });
 
   it("ends each endless task at the time limit", async () => {
-    const spin = poolWith({ maxMs: 200 })("spin");
+    const spin = createPool({ maxMs: 200 })("spin");
     const reason = { code: "TOO_MUCH_WORK", message: expect.stringContaining("0.2 s") };
     expect(await Promise.allSettled([spin(), spin()])).toMatchObject([
       { reason },
