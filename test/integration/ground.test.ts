@@ -1,4 +1,4 @@
-/** The tests' own ground: what an earlier file has left must not reach the next one. */
+/** Tests that the databases and the vhost that test files reuse (a "ground") are cleaned between two uses. */
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";

@@ -1,4 +1,4 @@
-/** A node is ready when the others can call it, and serves until they have stopped calling. */
+/** Tests that a node becomes ready only when other nodes can call it, and keeps serving until they know of its stop. */
 import { describe, expect, it } from "@jest/globals";
 import { Errors, ServiceBroker } from "moleculer";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
@@ -15,7 +15,10 @@ const vhost = await setUp(async (defer) => {
 });
 const afterTest = deferPerTest();
 
-/** It offers `{nodeID}.name`. While `held` is a list, the announcements of others wait there, as on a busy node. */
+/**
+ * Creates a node with the action `{nodeID}.name`. While `held` is an array, the node queues the INFO packets of other
+ * nodes there instead of handling them, as a busy node would.
+ */
 function createNode(namespace, nodeID, options) {
   const node = { held: undefined, holds: () => true, answered: 0 };
   const busy = {
@@ -37,7 +40,7 @@ function createNode(namespace, nodeID, options) {
     errorRegenerator: new AppErrorRegenerator(),
     logger: false,
     skipProcessEventRegistration: true,
-    // Nothing here may depend on Moleculer's own announcements.
+    // Moleculer's own periodic announcements are effectively turned off, so that no test can depend on them.
     transit: { serviceChangedDebounceTime: 3_600_000 },
     heartbeatInterval: 3_600,
     heartbeatTimeout: 3_600,
@@ -65,12 +68,12 @@ it("is ready when a busy node has heard of its services, and not before", async 
   const namespace = uniquePrefix();
   const gateway = await createNode(namespace, "gateway").start();
   gateway.held = [];
-  const fresh = createNode(namespace, "fresh");
-  await fresh.broker.start();
-  await fresh.hasAsked();
-  expect(isReady(fresh.broker)).toBe(false);
+  const newNode = createNode(namespace, "fresh");
+  await newNode.broker.start();
+  await newNode.hasAsked();
+  expect(isReady(newNode.broker)).toBe(false);
   gateway.catchUp();
-  await fresh.ready();
+  await newNode.ready();
   expect(await gateway.broker.call("fresh.name")).toBe("fresh");
 });
 
@@ -90,12 +93,12 @@ it("is ready when it knows the services that the others know", async () => {
 
 it("gets ready in the end beside a node that never hears of it, and stays so when another leaves", async () => {
   const namespace = uniquePrefix();
-  const deaf = await createNode(namespace, "deaf").start();
-  deaf.held = [];
-  const fresh = await createNode(namespace, "fresh", { joinMs: 200 }).start();
-  deaf.catchUp();
-  await deaf.broker.stop();
-  expect(isReady(fresh.broker)).toBe(true);
+  const unresponsive = await createNode(namespace, "deaf").start();
+  unresponsive.held = [];
+  const newNode = await createNode(namespace, "fresh", { joinMs: 200 }).start();
+  unresponsive.catchUp();
+  await unresponsive.broker.stop();
+  expect(isReady(newNode.broker)).toBe(true);
 });
 
 it("serves a busy node until that has heard of its stop", async () => {
@@ -114,23 +117,26 @@ it("serves a busy node until that has heard of its stop", async () => {
 it("stops beside a node that never hears of it", async () => {
   const namespace = uniquePrefix();
   const old = await createNode(namespace, "old").start();
-  const deaf = await createNode(namespace, "deaf").start();
-  deaf.held = [];
+  const unresponsive = await createNode(namespace, "deaf").start();
+  unresponsive.held = [];
   await old.broker.stop();
   expect(old.broker.transit.connected).toBe(false);
 });
 
 describe("a call that a stopping node refuses", () => {
-  /** `old` has withdrawn its services and refuses calls, but the gateway has not heard of it. */
-  async function stopUnheard() {
+  /**
+   * Sets up a cluster in which `old` has withdrawn its services and rejects calls, but the gateway does not know that
+   * yet.
+   */
+  async function stopWithoutGatewayNoticing() {
     const namespace = uniquePrefix();
     const gateway = await createNode(namespace, "gateway").start();
-    const [old, fresh] = ["old", "fresh"].map((id) => createNode(namespace, id));
+    const [old, newNode] = ["old", "fresh"].map((id) => createNode(namespace, id));
     const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];
-    const ran = [];
-    for (const { broker } of [old, fresh]) {
+    const executedOn = [];
+    for (const { broker } of [old, newNode]) {
       const work = (ctx) => {
-        ran.push(broker.nodeID);
+        executedOn.push(broker.nodeID);
         ctx.meta.by = broker.nodeID;
         if (ctx.params.fails)
           throw new Errors.ServiceNotAvailableError({
@@ -146,28 +152,28 @@ describe("a call that a stopping node refuses", () => {
         return released.promise;
       },
     });
-    await Promise.all([old.start(), fresh.start()]);
+    await Promise.all([old.start(), newNode.start()]);
     gateway.held = [];
-    // As a node of 1.3.0, which does not wait.
+    // Calls Moleculer's own `stop`, which doesn't wait for the other nodes, as a node of release 1.3.0 did.
     const stopped = ServiceBroker.prototype.stop.call(old.broker);
     afterTest(() => {
       released.resolve();
       return stopped;
     });
     await entered.promise;
-    return { caller: gateway.broker, ran };
+    return { caller: gateway.broker, ran: executedOn };
   }
 
   it("runs once, on another node", async () => {
-    const { caller, ran } = await stopUnheard();
+    const { caller, ran: executedOn } = await stopWithoutGatewayNoticing();
     const calls = [1, 2].map(() => caller.call("things.work"));
     await Promise.all(calls);
-    expect(ran).toEqual(["fresh", "fresh"]);
+    expect(executedOn).toEqual(["fresh", "fresh"]);
     expect(calls.map(({ ctx }) => ctx.meta.by)).toEqual(["fresh", "fresh"]);
   });
 
   it("is not repeated if it names its node, nor is one that has run and failed", async () => {
-    const { caller, ran } = await stopUnheard();
+    const { caller, ran: executedOn } = await stopWithoutGatewayNoticing();
     await expect(caller.call("things.work", {}, { nodeID: "old" })).rejects.toThrow(
       "not available",
     );
@@ -176,6 +182,6 @@ describe("a call that a stopping node refuses", () => {
         expect(caller.call("things.work", { fails: true })).rejects.toThrow("other.work"),
       ),
     );
-    expect(ran).toEqual(["fresh", "fresh"]);
+    expect(executedOn).toEqual(["fresh", "fresh"]);
   });
 });

@@ -1,3 +1,4 @@
+/** Tests which documents the retention settings delete, and the preview of those deletions. */
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { DEAD_LETTERS } from "#backbone/operations";
@@ -15,7 +16,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const DAY_MS = 24 * 3_600_000;
 const now = new Date();
-const ago = (days: number): Date => new Date(now.getTime() - days * DAY_MS);
+const daysAgo = (days: number): Date => new Date(now.getTime() - days * DAY_MS);
 
 interface Doc {
   _id: string;
@@ -29,40 +30,44 @@ const { db, of } = await setUp(async (defer) => {
   defer(() => db.dropDatabase());
   const of = (name: string) => db.collection<Doc>(name);
   await ensureBackboneIndexes(db, getRetentionSettings(readEnv({})));
-  const published = [ago(0), ago(2), ago(4), ago(6.5)];
+  const published = [daysAgo(0), daysAgo(2), daysAgo(4), daysAgo(6.5)];
   const receipts = published.map((at, n) => ({ _id: `r${n}`, at, rows: [`${n}`] }));
   await of(RECEIPTS).insertMany(receipts);
   await of("outbox").insertMany(["0", "1", "2", "3", "new"].map((_id) => ({ _id })));
   const letters = ["open", "replaying", "resolved", "discarded"];
   await of(DEAD_LETTERS).insertMany(
-    letters.map((status) => ({ _id: status, status, updatedAt: ago(20) })),
+    letters.map((status) => ({ _id: status, status, updatedAt: daysAgo(20) })),
   );
   return { db, of };
 });
 
 describe("what goes by itself", () => {
-  const ask = async (question: RetentionQuery) =>
-    (await readRetention(owner(), question, now)).map(
-      ({ collection, keptDays, goes }) => [collection, keptDays, goes],
-    );
+  const previewRetention = async (query: RetentionQuery) =>
+    (await readRetention(owner(), query, now)).map(({ collection, keptDays, goes }) => [
+      collection,
+      keptDays,
+      goes,
+    ]);
   const owner = () => ({ db, service: "things", expires: {}, outboxDays: 7 });
 
   it("is counted for the next day, by the setting that is in force", async () => {
-    expect(await ask({ setting: "OUTBOX_RETENTION_DAYS" })).toEqual([["outbox", 7, 1]]);
-    expect(await ask({})).toContainEqual(["idempotency", 1, 0]);
+    expect(await previewRetention({ setting: "OUTBOX_RETENTION_DAYS" })).toEqual([
+      ["outbox", 7, 1],
+    ]);
+    expect(await previewRetention({})).toContainEqual(["idempotency", 1, 0]);
   });
 
   it("a dry run says what another setting would delete: never what waits or is open", async () => {
-    expect(await ask({ setting: "OUTBOX_RETENTION_DAYS", days: 3 })).toEqual([
-      ["outbox", 7, 2],
-    ]);
-    expect(await ask({ days: 10 })).toContainEqual([DEAD_LETTERS, 0, 2]);
+    expect(await previewRetention({ setting: "OUTBOX_RETENTION_DAYS", days: 3 })).toEqual(
+      [["outbox", 7, 2]],
+    );
+    expect(await previewRetention({ days: 10 })).toContainEqual([DEAD_LETTERS, 0, 2]);
     expect(await of("outbox").countDocuments()).toBe(5);
   });
 
   it("takes published events and their receipts, and nothing that still waits", async () => {
     await of("outbox").updateOne({ _id: "2" }, { $set: { waits: now } });
-    await deleteExpiredRows(db, ago(3), () => true);
+    await deleteExpiredRows(db, daysAgo(3), () => true);
     expect((await of("outbox").distinct("_id")).sort()).toEqual(["0", "1", "2", "new"]);
     expect((await of(RECEIPTS).distinct("_id")).sort()).toEqual(["r0", "r1"]);
   });

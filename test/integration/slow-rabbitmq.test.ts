@@ -1,3 +1,4 @@
+/** Tests that the wait for a starting RabbitMQ tolerates slow responses. */
 import { expect, it } from "@jest/globals";
 import { waitForRabbit } from "../../cli/servers/rabbitmq-node.ts";
 import { TcpProxy } from "../../proof/world/proxy.ts";

@@ -1,4 +1,7 @@
-/** Nodes that start together get in each other's way, and MongoDB may be electing a primary. */
+/**
+ * Tests that a node's start survives transient MongoDB errors, which occur when nodes start together or during an
+ * election.
+ */
 import { expect, it } from "@jest/globals";
 import { withFailCommand } from "../../proof/world/fail-point.ts";
 import { createProductWorld, startProduct } from "../../proof/world/product.ts";

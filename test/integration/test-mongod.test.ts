@@ -1,4 +1,4 @@
-/** Test files share one mongod, so none of them may hold up the transactions of another. */
+/** Tests the settings of the mongod that all test files share, so that no file can block the transactions of another. */
 import { afterAll, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { testServers, uniquePrefix } from "../../proof/world/servers.ts";

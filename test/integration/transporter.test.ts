@@ -1,4 +1,4 @@
-/** Nodes that come and go on the transporter, beside each other and beside nodes of earlier releases. */
+/** Tests the AMQP transporter when nodes join, leave and reconnect, also next to nodes of earlier releases. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
@@ -17,9 +17,9 @@ const vhost = await setUp(async (defer) => {
 const afterTest = deferPerTest();
 const { rabbitmq_version } = await management("GET", "/api/overview");
 
-const ours = (url = vhost.amqpUrl): AtMostOnceTransporter =>
+const createTransporter = (url = vhost.amqpUrl): AtMostOnceTransporter =>
   new AtMostOnceTransporter({ url: [url], socketOptions: {} });
-/** As earlier releases declared them. The test server of version 4 refuses them unless they are durable. */
+/** The transporter settings of earlier releases. RabbitMQ 4 rejects their queues unless they are durable. */
 const earlierTransporter = () => ({
   type: "AMQP",
   options: {
@@ -28,8 +28,8 @@ const earlierTransporter = () => ({
   },
 });
 
-/** A node whose action `{nodeID}.name` returns `name`. */
-function nodeOf(
+/** Creates a node whose action `{nodeID}.name` returns `name`. */
+function createNode(
   namespace: string,
   nodeID: string,
   transporter: object,
@@ -42,7 +42,7 @@ function nodeOf(
     logger: false,
     skipProcessEventRegistration: true,
     transit: { disableReconnect: true },
-    // Nothing here may depend on a heartbeat.
+    // Heartbeats are effectively turned off, so that no test can depend on them.
     heartbeatInterval: 3_600,
     heartbeatTimeout: 3_600,
     registry: { stopDelay: 0 },
@@ -52,32 +52,30 @@ function nodeOf(
   return broker;
 }
 
-async function start(...args: Parameters<typeof nodeOf>): Promise<ServiceBroker> {
-  const broker = nodeOf(...args);
+async function start(...args: Parameters<typeof createNode>): Promise<ServiceBroker> {
+  const broker = createNode(...args);
   await broker.start();
   return broker;
 }
 
-async function nameOf(caller: ServiceBroker, nodeID: string): Promise<unknown> {
+async function callName(caller: ServiceBroker, nodeID: string): Promise<unknown> {
   await caller.waitForServices(nodeID, 30_000, 20);
   return caller.call(`${nodeID}.name`);
 }
 
-async function proxied(): Promise<{
+async function createProxiedTransporter(): Promise<{
   proxy: TcpProxy;
   transporter: AtMostOnceTransporter;
 }> {
   const proxy = await TcpProxy.to(vhost.amqpUrl);
   afterTest(() => proxy.close());
-  return { proxy, transporter: ours(proxy.through(vhost.amqpUrl)) };
+  return { proxy, transporter: createTransporter(proxy.through(vhost.amqpUrl)) };
 }
 
-async function queuesOf(namespace: string, nodeID: string) {
-  const all: { name: string; durable: boolean; exclusive: boolean }[] = await management(
-    "GET",
-    `/api/queues/${vhost.name}?columns=name,durable,exclusive`,
-  );
-  return all.filter(
+async function listQueues(namespace: string, nodeID: string) {
+  const queues: { name: string; durable: boolean; exclusive: boolean }[] =
+    await management("GET", `/api/queues/${vhost.name}?columns=name,durable,exclusive`);
+  return queues.filter(
     ({ name }) => name.includes(namespace) && name.endsWith(`.${nodeID}`),
   );
 }
@@ -86,10 +84,12 @@ describe("the transporter", () => {
   it("connects three nodes by queues that RabbitMQ 4.3 permits", async () => {
     const namespace = uniquePrefix();
     const ids = ["a", "b", "c"];
-    const nodes = await Promise.all(ids.map((id) => start(namespace, id, ours())));
+    const nodes = await Promise.all(
+      ids.map((id) => start(namespace, id, createTransporter())),
+    );
     for (const node of nodes)
-      expect(await Promise.all(ids.map((id) => nameOf(node, id)))).toEqual(ids);
-    const queues = await queuesOf(namespace, "a");
+      expect(await Promise.all(ids.map((id) => callName(node, id)))).toEqual(ids);
+    const queues = await listQueues(namespace, "a");
     expect(new Set(queues.map(({ durable, exclusive }) => durable || exclusive))).toEqual(
       new Set([true]),
     );
@@ -106,7 +106,7 @@ describe("the transporter", () => {
   });
 
   it("lets a node stop whose connection is lost while it closes", async () => {
-    const transporter = ours();
+    const transporter = createTransporter();
     const node = await start(uniquePrefix(), "a", transporter);
     const { connection } = transporter;
     const close = connection.close.bind(connection);
@@ -121,48 +121,52 @@ describe("the transporter", () => {
 
   it("fails a call to a dead node without a timeout, and finds the node when it is back", async () => {
     const namespace = uniquePrefix();
-    const { proxy, transporter } = await proxied();
+    const { proxy, transporter } = await createProxiedTransporter();
     const [caller] = await Promise.all([
-      start(namespace, "a", ours()),
+      start(namespace, "a", createTransporter()),
       start(namespace, "b", transporter),
     ]);
-    expect(await nameOf(caller, "b")).toBe("b");
+    expect(await callName(caller, "b")).toBe("b");
     proxy.cut();
-    await waitFor(async () => (await queuesOf(namespace, "b")).length === 0, {
+    await waitFor(async () => (await listQueues(namespace, "b")).length === 0, {
       message: "the end of its queues",
     });
     await expect(caller.call("b.name")).rejects.toMatchObject({
       type: "REQUEST_REJECTED",
       code: 503,
     });
-    await start(namespace, "b", ours(), "again");
-    expect(await nameOf(caller, "b")).toBe("again");
+    await start(namespace, "b", createTransporter(), "again");
+    expect(await callName(caller, "b")).toBe("again");
   });
 
   it("moves a steady connection to the next host by itself, without Moleculer's reconnect", async () => {
     const namespace = uniquePrefix();
-    const { proxy } = await proxied();
+    const { proxy } = await createProxiedTransporter();
     const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];
     const transporter = new AtMostOnceTransporter({ url, socketOptions: {} });
     await start(namespace, "b", transporter);
     await delay(5_100);
     proxy.cut();
     await waitFor(() => transporter.connectionCount === 2, { message: "the next host" });
-    expect(await nameOf(await start(namespace, "a", ours()), "b")).toBe("b");
+    expect(await callName(await start(namespace, "a", createTransporter()), "b")).toBe(
+      "b",
+    );
   });
 
   it("lets a node return while RabbitMQ still holds its previous connection", async () => {
     const namespace = uniquePrefix();
-    const { proxy, transporter } = await proxied();
+    const { proxy, transporter } = await createProxiedTransporter();
     await start(namespace, "b", transporter);
     proxy.swallow();
-    const returning = ours();
+    const returning = createTransporter();
     const starting = start(namespace, "b", returning, "again");
     await waitFor(() => returning.waitsForQueues, { message: "the wait" });
     proxy.cut();
     await starting;
     expect(returning.waitsForQueues).toBe(false);
-    expect(await nameOf(await start(namespace, "a", ours()), "b")).toBe("again");
+    expect(await callName(await start(namespace, "a", createTransporter()), "b")).toBe(
+      "again",
+    );
   });
 
   it("works beside nodes of earlier releases, and takes over their names in a rolling update", async () => {
@@ -171,12 +175,12 @@ describe("the transporter", () => {
       start(namespace, "a", earlierTransporter()),
       start(namespace, "b", earlierTransporter()),
     ]);
-    const transporter = ours();
+    const transporter = createTransporter();
     const starting = start(namespace, "b", transporter, "updated");
     await waitFor(() => transporter.waitsForQueues, { message: "the wait" });
-    expect(await nameOf(earlier, "b")).toBe("b");
+    expect(await callName(earlier, "b")).toBe("b");
     await replaced.stop();
-    expect(await nameOf(await starting, "a")).toBe("a");
-    expect(await nameOf(earlier, "b")).toBe("updated");
+    expect(await callName(await starting, "a")).toBe("a");
+    expect(await callName(earlier, "b")).toBe("updated");
   });
 });

@@ -1,4 +1,6 @@
-/** Both adapters against real HTTP: Stripe's protocol with state, and the sandbox provider. */
+/**
+ * Tests the Stripe adapter against a stateful mock of Stripe's API, and the sandbox adapter against the sandbox server.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -17,14 +19,14 @@ import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
 
 const PAYMENT = "019b0000-0000-7000-8000-000000000001";
 const SECRETS = ["whsec_old", "whsec_new"] as const;
-const asked = (key = "payment/1", amount = 1_250, currency = "EUR") => ({
+const buildPaymentRequest = (key = "payment/1", amount = 1_250, currency = "EUR") => ({
   key,
   paymentId: PAYMENT,
   amount,
   currency,
   subject: { type: "booking", id: "019b0000-0000-7000-8000-000000000002" },
 });
-const back = (ref: string, key: string, amount: number) => ({
+const buildRefundRequest = (ref: string, key: string, amount: number) => ({
   ref,
   key,
   amount,
@@ -32,7 +34,7 @@ const back = (ref: string, key: string, amount: number) => ({
   refundId: key,
   attempt: 1,
 });
-const whyOf = (work: () => unknown): unknown => {
+const getRejectionReason = (work: () => unknown): unknown => {
   try {
     work();
   } catch (error) {
@@ -52,7 +54,10 @@ const { peer, stripe } = await setUp(async (defer) => {
 describe("the Stripe adapter", () => {
   it("begins one payment for one key, also when the first answer was lost, and names its subject", async () => {
     peer.fates.push("cut");
-    const [first, second] = [await stripe.start(asked()), await stripe.start(asked())];
+    const [first, second] = [
+      await stripe.start(buildPaymentRequest()),
+      await stripe.start(buildPaymentRequest()),
+    ];
     expect([...peer.intents.keys()]).toEqual([first.ref]);
     expect(second.ref).toBe(first.ref);
     expect(first).toMatchObject({
@@ -69,7 +74,7 @@ describe("the Stripe adapter", () => {
   });
 
   it("shows a declined card, then what was paid, with the fee, the refunds and a dispute", async () => {
-    const { ref } = await stripe.start(asked("payment/2"));
+    const { ref } = await stripe.start(buildPaymentRequest("payment/2"));
     peer.decline(ref, "Your card was declined.");
     expect(await stripe.read(ref)).toMatchObject({
       status: "requires_action",
@@ -87,32 +92,36 @@ describe("the Stripe adapter", () => {
       declined: null,
       dispute: null,
     });
-    const refund = await stripe.refund(back(ref, "refund/1/1", 250));
-    expect(await stripe.refund(back(ref, "refund/1/1", 250))).toEqual(refund);
-    await expect(stripe.refund(back(ref, "refund/2/1", 1_001))).rejects.toMatchObject({
+    const refund = await stripe.refund(buildRefundRequest(ref, "refund/1/1", 250));
+    expect(await stripe.refund(buildRefundRequest(ref, "refund/1/1", 250))).toEqual(
+      refund,
+    );
+    await expect(
+      stripe.refund(buildRefundRequest(ref, "refund/2/1", 1_001)),
+    ).rejects.toMatchObject({
       code: "PROVIDER_REFUSED",
     });
     expect(await stripe.read(ref)).toMatchObject({
       refundedAmount: 250,
       refunds: [refund],
     });
-    for (const [theirs, ours] of [
+    for (const [stripeValue, ownValue] of [
       ["needs_response", "opened"],
       ["under_review", "opened"],
       ["lost", "lost"],
     ] as const) {
-      peer.dispute(ref, theirs);
+      peer.dispute(ref, stripeValue);
       expect((await stripe.read(ref)).dispute).toMatchObject({
         amount: 1_250,
-        status: ours,
+        status: ownValue,
       });
     }
   });
 
   it("cancels what nobody has paid, and leaves what somebody has", async () => {
-    const { ref } = await stripe.start(asked("payment/3"));
+    const { ref } = await stripe.start(buildPaymentRequest("payment/3"));
     expect(await stripe.cancel(ref)).toMatchObject({ status: "cancelled" });
-    const paid = await stripe.start(asked("payment/4"));
+    const paid = await stripe.start(buildPaymentRequest("payment/4"));
     peer.pay(paid.ref);
     expect(await stripe.cancel(paid.ref)).toMatchObject({ status: "succeeded" });
   });
@@ -150,21 +159,27 @@ describe("the Stripe adapter", () => {
         createdAt: now,
       };
       expect(stripe.parseWebhook(body, signature, now)).toMatchObject(notice);
-      expect(whyOf(() => stripe.parseWebhook(`${body} `, signature, now))).toBe("forged");
       expect(
-        whyOf(() =>
+        getRejectionReason(() => stripe.parseWebhook(`${body} `, signature, now)),
+      ).toBe("forged");
+      expect(
+        getRejectionReason(() =>
           stripe.parseWebhook(body, signature, new Date(now.getTime() + 301_000)),
         ),
       ).toBe("old");
-      expect(whyOf(() => stripe.parseWebhook(body, "", now))).toBe("unsigned");
+      expect(getRejectionReason(() => stripe.parseWebhook(body, "", now))).toBe(
+        "unsigned",
+      );
     }
     const foreign = signed("payment_intent.succeeded", intent, "whsec_other", now);
-    expect(whyOf(() => stripe.parseWebhook(foreign.body, foreign.signature, now))).toBe(
-      "forged",
-    );
+    expect(
+      getRejectionReason(() => stripe.parseWebhook(foreign.body, foreign.signature, now)),
+    ).toBe("forged");
     const refund = { object: "refund", id: "re_1", payment_intent: "pi_9", metadata: {} };
-    const about = signed("refund.updated", refund, SECRETS[1], now);
-    expect(stripe.parseWebhook(about.body, about.signature, now)).toMatchObject({
+    const refundWebhook = signed("refund.updated", refund, SECRETS[1], now);
+    expect(
+      stripe.parseWebhook(refundWebhook.body, refundWebhook.signature, now),
+    ).toMatchObject({
       ref: "pi_9",
       paymentId: null,
     });
@@ -178,11 +193,11 @@ describe("the Stripe adapter", () => {
       ["ISK", 1_250, 125_000],
       ["MGA", 1_200, 12],
     ] as const;
-    for (const [currency, ours, theirs] of cases)
+    for (const [currency, ownValue, stripeValue] of cases)
       expect([
-        toStripeAmount(ours, currency),
-        fromStripeAmount(theirs, currency),
-      ]).toEqual([theirs, ours]);
+        toStripeAmount(ownValue, currency),
+        fromStripeAmount(stripeValue, currency),
+      ]).toEqual([stripeValue, ownValue]);
     expect(() => toStripeAmount(1_250, "MGA")).toThrow(/steps of 100/);
   });
 });
@@ -205,39 +220,48 @@ describe("the sandbox adapter", () => {
     fetch(url ?? "", { method: "POST", body: new URLSearchParams({ number }) });
 
   it("begins once a key, and refuses who does not know the secret", async () => {
-    const [first, second] = [await sandbox.start(asked()), await sandbox.start(asked())];
+    const [first, second] = [
+      await sandbox.start(buildPaymentRequest()),
+      await sandbox.start(buildPaymentRequest()),
+    ];
     expect(second.ref).toBe(first.ref);
-    const stranger = sandboxProvider({
+    const wrongSecretProvider = sandboxProvider({
       url: server.url,
       secret: "another",
       buildReturnUrl: () => null,
     });
-    await expect(stranger.read(first.ref)).rejects.toMatchObject({
+    await expect(wrongSecretProvider.read(first.ref)).rejects.toMatchObject({
       code: "PROVIDER_REFUSED",
     });
   });
 
   it("an error of theirs after the work is done is asked again, and done once", async () => {
-    const { ref, payUrl } = await sandbox.start(asked("payment/2"));
+    const { ref, payUrl } = await sandbox.start(buildPaymentRequest("payment/2"));
     expect((await pay(payUrl, "4000000000000119")).status).toBe(500);
     expect(await sandbox.read(ref)).toMatchObject({ status: "succeeded", fee: 13 });
     server.trouble = { status: 500, afterwards: true, isKept: true };
-    await expect(sandbox.refund(back(ref, "refund/1/1", 1_000))).rejects.toMatchObject({
+    await expect(
+      sandbox.refund(buildRefundRequest(ref, "refund/1/1", 1_000)),
+    ).rejects.toMatchObject({
       code: "UNAVAILABLE",
     });
     server.trouble = {};
-    expect(await sandbox.refund(back(ref, "refund/1/1", 1_000))).toMatchObject({
+    expect(
+      await sandbox.refund(buildRefundRequest(ref, "refund/1/1", 1_000)),
+    ).toMatchObject({
       status: "succeeded",
     });
     expect(await sandbox.read(ref)).toMatchObject({ refundedAmount: 1_000 });
-    await expect(sandbox.refund(back(ref, "refund/2/1", 251))).rejects.toMatchObject({
+    await expect(
+      sandbox.refund(buildRefundRequest(ref, "refund/2/1", 251)),
+    ).rejects.toMatchObject({
       code: "PROVIDER_REFUSED",
     });
   });
 
   it("takes no card that is none of the list, which whoever opens it sees", async () => {
     expect(await (await fetch(server.url)).text()).toContain("4242424242424242");
-    const { payUrl } = await sandbox.start(asked("payment/3"));
+    const { payUrl } = await sandbox.start(buildPaymentRequest("payment/3"));
     const answer = await pay(payUrl, "4111111111111111");
     expect([answer.status, (await answer.text()).includes("not a test card")]).toEqual([
       422,
@@ -254,7 +278,7 @@ describe("the sandbox adapter", () => {
       secret: SECRET,
       buildReturnUrl: () => null,
     });
-    const { ref, payUrl } = await before.start(asked());
+    const { ref, payUrl } = await before.start(buildPaymentRequest());
     await pay(payUrl, "4242424242424242");
     await first.close();
     const second = await startSandbox({ secret: SECRET, file });
@@ -291,20 +315,26 @@ describe("the sandbox adapter", () => {
       ref: "pay_1",
       paymentId: PAYMENT,
     });
-    expect(whyOf(() => sandbox.parseWebhook(`${body} `, signature, now))).toBe("forged");
     expect(
-      whyOf(() =>
+      getRejectionReason(() => sandbox.parseWebhook(`${body} `, signature, now)),
+    ).toBe("forged");
+    expect(
+      getRejectionReason(() =>
         sandbox.parseWebhook(body, signature, new Date(now.getTime() + 301_000)),
       ),
     ).toBe("old");
     expect(
-      whyOf(() =>
+      getRejectionReason(() =>
         sandbox.parseWebhook(body, signature, new Date(now.getTime() - 301_000)),
       ),
     ).toBe("old");
-    expect(whyOf(() => sandbox.parseWebhook(body, "v1=1", now))).toBe("unsigned");
+    expect(getRejectionReason(() => sandbox.parseWebhook(body, "v1=1", now))).toBe(
+      "unsigned",
+    );
     expect(
-      whyOf(() => sandbox.parseWebhook("{}", signWebhook("{}", SECRET, now), now)),
+      getRejectionReason(() =>
+        sandbox.parseWebhook("{}", signWebhook("{}", SECRET, now), now),
+      ),
     ).toBe("malformed");
   });
 });

@@ -1,3 +1,4 @@
+/** Tests rebuilding the ledger's balances from its postings while other transactions run. */
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
@@ -42,7 +43,7 @@ function receive(buildingId: string, amount: number) {
     postEntries(tx, [{ cause: subject.id, lines, subject, buildingId, currency: "EUR" }]),
   );
 }
-const amountsOf = async (buildingId: string) =>
+const loadBalances = async (buildingId: string) =>
   (await loadTrialBalance(db, buildingId)).map(({ balance }) => balance);
 
 describe("rebuilding the balances", () => {
@@ -56,7 +57,7 @@ describe("rebuilding the balances", () => {
       return correctBalances(tx, buildingId);
     });
     expect(result).toEqual({ postings: 2, corrected: [] });
-    expect(await amountsOf(buildingId)).toEqual([120, -120]);
+    expect(await loadBalances(buildingId)).toEqual([120, -120]);
   });
 
   it("restores lost balances once when several operators ask at the same time", async () => {
@@ -67,6 +68,6 @@ describe("rebuilding the balances", () => {
       Array.from({ length: 3 }, () => transact((tx) => correctBalances(tx, buildingId))),
     );
     expect(results.filter(({ corrected }) => corrected.length > 0)).toHaveLength(1);
-    expect(await amountsOf(buildingId)).toEqual([100, -100]);
+    expect(await loadBalances(buildingId)).toEqual([100, -100]);
   });
 });

@@ -1,4 +1,4 @@
-/** Refunds that race for one payment, in billing alone: from two processes' worth of brokers, on real servers. */
+/** Tests concurrent refunds of one payment, on two billing nodes with real servers. */
 import { describe, expect, it, jest } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
@@ -26,11 +26,11 @@ const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
   const env = { ...paidAt(sandbox), REQUEST_TIMEOUT_MS: 120_000 };
   const start = () => world.startBroker({ contracts, services: [billing], env });
   const brokers: readonly [ServiceBroker, ServiceBroker] = [await start(), await start()];
-  const there = sandbox.book.create(
+  const providerPayment = sandbox.book.create(
     { amount: 1_200, currency: "EUR", reference: newId() },
     "payment",
   );
-  sandbox.book.succeed(there);
+  sandbox.book.succeed(providerPayment);
   const subject = { type: "booking" as const, id: newId() };
   const charge = {
     subject,
@@ -40,11 +40,11 @@ const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
     currency: "EUR",
     expiresAt: null,
   };
-  const begun = newPayment(newId(), charge, null, new Date());
+  const pendingPayment = newPayment(newId(), charge, null, new Date());
   const payment: PaymentDoc = {
-    ...begun,
+    ...pendingPayment,
     status: "succeeded",
-    provider: { name: "sandbox", ref: there.id },
+    provider: { name: "sandbox", ref: providerPayment.id },
     paidAt: new Date(),
   };
   await payments(world.client.db(`${world.env.DB_PREFIX}_billing`)).insertOne(payment);
@@ -54,7 +54,7 @@ const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
 describe("refunds of one payment", () => {
   it("twenty at once, on two nodes, never pay back more than was paid", async () => {
     const warn = jest.spyOn(process, "emitWarning");
-    const ask = (index: number): Promise<string> =>
+    const requestRefund = (index: number): Promise<string> =>
       (brokers[index % 2] as ServiceBroker)
         .call(
           "billing.createRefund",
@@ -66,23 +66,23 @@ describe("refunds of one payment", () => {
           (error: { code: string }) => error.code,
         );
     const answers = await Promise.all(
-      Array.from({ length: 20 }, (_, index) => ask(index)),
+      Array.from({ length: 20 }, (_, index) => requestRefund(index)),
     );
     expect(answers.sort()).toEqual([
       ...Array(8).fill("REFUND_TOO_HIGH"),
       ...Array(12).fill("taken"),
     ]);
     const db = world.client.db(`${world.env.DB_PREFIX}_billing`);
-    const sent = () =>
+    const countSentRefunds = () =>
       refunds(db).countDocuments({ paymentId: payment._id, status: "succeeded" });
-    await waitFor(async () => (await sent()) === 12, {
+    await waitFor(async () => (await countSentRefunds()) === 12, {
       message: "all twelve to be sent",
     });
     expect(sandbox.book.all[0]?.refunds).toHaveLength(12);
     expect(await payments(db).findOne({ _id: payment._id })).toMatchObject({
       refundedAmount: 1_200,
     });
-    // An operator could do nothing about a warning that billing's own code causes.
+    // Billing's own code must not cause this warning, because an operator could do nothing about it.
     expect(warn).not.toHaveBeenCalledWith(expect.anything(), {
       code: "BACKBONE_FUNCTION_REPEATED",
     });

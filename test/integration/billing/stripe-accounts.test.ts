@@ -1,4 +1,4 @@
-/** Connected accounts on platforms that may use only one of Stripe's two APIs for them. */
+/** Tests opening Stripe connected accounts when the platform may use only one of Stripe's two account APIs, v1 or v2. */
 import { beforeEach, expect, it } from "@jest/globals";
 import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
@@ -11,7 +11,7 @@ const ANSWERS = { "/v1/account": { country: "AT" }, "/v2/core/account_links": LI
 const ACCOUNT = { id: "acct_1", details_submitted: false };
 const V2 = "/v2/core/accounts";
 
-/** The status and the error with which a path fails. */
+/** The HTTP status and the error that the mock returns, by request path. */
 const failures = new Map();
 const posted = [];
 beforeEach(() => {
@@ -32,15 +32,15 @@ const stripe = await setUp(async (defer) => {
   defer(() => peer.close());
   return stripeProvider({ secretKey: KEY, webhookSecrets: [], url: peer.url });
 });
-const open = (more = {}) =>
+const open = (overrides = {}) =>
   stripe.openAccount({
     key: "k",
     kind: "building",
     ownerId: "o",
     email: "ann@example.com",
-    ...more,
+    ...overrides,
   });
-const refuse = (path, message = "Use v2.") =>
+const rejectPath = (path, message = "Use v2.") =>
   failures.set(path, [400, { type: "invalid_request_error", message }]);
 
 it("stays with v1 while that works, and through its outage", async () => {
@@ -55,8 +55,8 @@ it.each([
   ["provider", undefined, "at", "recipient", "application"],
 ])(
   "opens the account of a %s with v2 if v1 refuses",
-  async (kind, country, sent, role, collector) => {
-    refuse("/v1/accounts");
+  async (kind, country, sentCountry, role, collector) => {
+    rejectPath("/v1/accounts");
     expect(await open({ kind, country })).toMatchObject({
       ref: "acct_1",
       isSubmitted: false,
@@ -64,7 +64,7 @@ it.each([
     expect(posted[1]).toMatchObject({ path: V2, key: "k/v2" });
     expect(JSON.parse(posted[1].body)).toMatchObject({
       contact_email: "ann@example.com",
-      identity: { country: sent },
+      identity: { country: sentCountry },
       configuration: { [role]: { capabilities: {} } },
       defaults: { responsibilities: { losses_collector: collector } },
     });
@@ -72,13 +72,13 @@ it.each([
 );
 
 it("gives both reasons if both refuse", async () => {
-  refuse("/v1/accounts");
-  refuse(V2, "Not in this country.");
+  rejectPath("/v1/accounts");
+  rejectPath(V2, "Not in this country.");
   await expect(open()).rejects.toThrow("Use v2. With Accounts v2: Not in this country.");
 });
 
 it("takes another key if v2 knows this one with other values", async () => {
-  refuse("/v1/accounts");
+  rejectPath("/v1/accounts");
   failures.set(V2, [409, { code: "idempotency_error", message: "Used." }]);
   const opening = withFreshKey("k", (key) =>
     open({ key }).finally(() => failures.delete(V2)),
@@ -87,7 +87,7 @@ it("takes another key if v2 knows this one with other values", async () => {
 });
 
 it("gets the link to the form from v2 if v1 refuses", async () => {
-  refuse("/v1/account_links");
+  rejectPath("/v1/account_links");
   expect(
     await stripe.onboardingLink({
       ref: "acct_1",

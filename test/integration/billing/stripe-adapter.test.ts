@@ -1,4 +1,4 @@
-/** The Stripe adapter in the cases that Stripe's documentation warns of, against a peer that keeps state. */
+/** Tests the Stripe adapter in the edge cases that Stripe's documentation warns of, against a stateful mock. */
 import { describe, expect, it } from "@jest/globals";
 import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
@@ -18,17 +18,17 @@ const { peer, stripe } = await setUp(async (defer) => {
   };
 });
 
-let made = 0;
+let paymentCount = 0;
 const money = { amount: 35_000, currency: "EUR" };
-const start = (more = {}, key = `payment/${made++}`) =>
+const start = (overrides = {}, key = `payment/${paymentCount++}`) =>
   stripe.start({
     key,
     paymentId: "p",
     subject: { type: "invoice", id: "i" },
     ...money,
-    ...more,
+    ...overrides,
   });
-async function paid(): Promise<string> {
+async function createPaidPayment(): Promise<string> {
   const { ref } = await start();
   peer.pay(ref);
   return ref;
@@ -45,7 +45,7 @@ describe("a 500, which Stripe repeats for its key,", () => {
   });
 
   it("does not double a refund once the key has expired, and a new attempt follows a failed one", async () => {
-    const ref = await paid();
+    const ref = await createPaidPayment();
     const refund = (attempt: number) =>
       stripe.refund({
         ref,
@@ -67,16 +67,18 @@ describe("a 500, which Stripe repeats for its key,", () => {
   });
 
   it("does not double a transfer once the key has expired", async () => {
-    const asked = {
+    const transferRequest = {
       transferId: "t",
-      paymentRef: await paid(),
+      paymentRef: await createPaidPayment(),
       destination: "acct_1",
       ...money,
     };
     peer.breaks = "after";
-    await expect(stripe.transfer(asked)).rejects.toMatchObject({ code: "UNAVAILABLE" });
+    await expect(stripe.transfer(transferRequest)).rejects.toMatchObject({
+      code: "UNAVAILABLE",
+    });
     peer.forgetKeys();
-    await stripe.transfer(asked);
+    await stripe.transfer(transferRequest);
     expect(peer.transfers).toEqual([
       expect.objectContaining({ destination: "acct_1", source_transaction: "ch_1" }),
     ]);
@@ -106,27 +108,27 @@ it("a direct charge lives on its connected account, and its webhook names that",
   });
 });
 
-const TAKEN: [number, number] = [-35_000, 2_000];
+const WITHDRAWAL: [number, number] = [-35_000, 2_000];
 it.each<[string, [number, number][], string, string, string]>([
   ["warning_needs_response", [], "general", "opened", "inquiry"],
   ["warning_closed", [], "general", "won", "inquiry"],
   ["prevented", [], "fraudulent", "won", "inquiry"],
-  ["prevented", [TAKEN], "fraudulent", "lost", "chargeback"],
-  ["needs_response", [TAKEN], "fraudulent", "opened", "chargeback"],
-  ["won", [TAKEN, [35_000, 0]], "fraudulent", "won", "chargeback"],
-  ["lost", [TAKEN], "insufficient_funds", "lost", "bounce"],
+  ["prevented", [WITHDRAWAL], "fraudulent", "lost", "chargeback"],
+  ["needs_response", [WITHDRAWAL], "fraudulent", "opened", "chargeback"],
+  ["won", [WITHDRAWAL, [35_000, 0]], "fraudulent", "won", "chargeback"],
+  ["lost", [WITHDRAWAL], "insufficient_funds", "lost", "bounce"],
 ])(
   "a dispute that is %s with %j, for the reason %s, is %s as %s",
-  async (theirs, moved, reason, status, kind) => {
-    const ref = await paid();
-    peer.dispute(ref, theirs, moved, reason);
-    const changes = moved.map(([amount, fee]) => ({ amount, fee }));
+  async (stripeStatus, balanceChanges, reason, status, kind) => {
+    const ref = await createPaidPayment();
+    peer.dispute(ref, stripeStatus, balanceChanges, reason);
+    const changes = balanceChanges.map(([amount, fee]) => ({ amount, fee }));
     expect((await stripe.read(ref)).dispute).toMatchObject({ status, kind, changes });
   },
 );
 
 it("balance transactions are read in pages, each with what it belongs to", async () => {
-  const booked = (
+  const buildTransaction = (
     id: string,
     reporting_category: string,
     amount: number,
@@ -149,15 +151,18 @@ it("balance transactions are read in pages, each with what it belongs to", async
     trace_id: { value: null },
   };
   peer.balanceTransactions.push(
-    booked("txn_1", "payout", -900, payout),
-    booked("txn_2", "transfer", -90, {
+    buildTransaction("txn_1", "payout", -900, payout),
+    buildTransaction("txn_2", "transfer", -90, {
       object: "transfer",
       metadata: { transferId: "t" },
     }),
-    booked("txn_3", "fee", -10, null),
-    booked("txn_4", "topup", 5, { object: "topup" }),
-    ...Array.from({ length: 97 }, (_, at) =>
-      booked(`txn_c${at}`, "charge", 10, { object: "charge", payment_intent: "pi_1" }),
+    buildTransaction("txn_3", "fee", -10, null),
+    buildTransaction("txn_4", "topup", 5, { object: "topup" }),
+    ...Array.from({ length: 97 }, (_, index) =>
+      buildTransaction(`txn_c${index}`, "charge", 10, {
+        object: "charge",
+        payment_intent: "pi_1",
+      }),
     ),
   );
   const filter = { since: new Date(0) };

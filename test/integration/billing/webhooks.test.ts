@@ -1,4 +1,4 @@
-/** The same webhook, however often and at how many nodes at once: it is taken in once, and told once. */
+/** Tests that a webhook that arrives many times concurrently is stored once and publishes one event. */
 import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
@@ -43,12 +43,12 @@ it("a webhook that comes twenty times at once is kept and told once", async () =
     paymentId: newId(),
     ref: "pay_1",
   };
-  const take = () =>
+  const receiveWebhook = () =>
     inTransaction<"billing", boolean>(options, (tx) =>
       storeWebhook(tx, "sandbox", notice),
     );
-  const taken = await Promise.all(Array.from({ length: 20 }, take));
-  expect(taken.filter((isNew) => isNew)).toHaveLength(1);
+  const results = await Promise.all(Array.from({ length: 20 }, receiveWebhook));
+  expect(results.filter((isNew) => isNew)).toHaveLength(1);
   expect(await db.collection(WEBHOOKS).countDocuments()).toBe(1);
   expect(
     await db.collection(OUTBOX).countDocuments({ eventType: "webhook.received" }),

@@ -1,9 +1,9 @@
-/** Which messages become dead letters, with which cause, and only once. */
+/** Tests which messages are archived as dead letters, with which error code, and that each is archived only once. */
 
 import { describe, expect, it } from "@jest/globals";
 import { DELIVERY_LIMIT } from "../../../mixins/amqp/names.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
-import { envelope, type Shown } from "./lab.ts";
+import { type DeadLetterDetails, envelope } from "./lab.ts";
 
 const { lab, refused } = await setUpArchive();
 
@@ -19,9 +19,9 @@ describe("what the consumer refuses", () => {
     ["NOT_JSON", Buffer.alloc(0), null],
     ["NOT_JSON", Buffer.from([0xc3, 0x28, 0x00, 0xff]), null],
   ])("is archived at once as %s", async (code, body, eventType) => {
-    const letter = await refused("lab.q", body)();
+    const deadLetter = await refused("lab.q", body)();
     const bytes = Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body));
-    expect(letter).toMatchObject({
+    expect(deadLetter).toMatchObject({
       code,
       status: "open",
       consumer: "lab",
@@ -29,16 +29,16 @@ describe("what the consumer refuses", () => {
       version: 1,
       bytes: bytes.length,
     });
-    if (eventType) expect(letter.eventType).toBe(eventType);
-    expect(Buffer.from(letter.body, letter.bodyEncoding as "utf8").equals(bytes)).toBe(
-      true,
-    );
-    const shown = await lab.ask<Shown>("ops.showDeadLetter", {
-      id: letter._id,
-    });
-    expect(shown.contract).toMatchObject({ ok: false, code });
+    if (eventType) expect(deadLetter.eventType).toBe(eventType);
     expect(
-      (await lab.audit(letter._id)).map(({ step, actorId }) => [step, actorId]),
+      Buffer.from(deadLetter.body, deadLetter.bodyEncoding as "utf8").equals(bytes),
+    ).toBe(true);
+    const details = await lab.ask<DeadLetterDetails>("ops.showDeadLetter", {
+      id: deadLetter._id,
+    });
+    expect(details.contract).toMatchObject({ ok: false, code });
+    expect(
+      (await lab.audit(deadLetter._id)).map(({ step, actorId }) => [step, actorId]),
     ).toEqual([["archived", "system:lab"]]);
   });
 
@@ -57,20 +57,20 @@ describe("what the consumer gave up on", () => {
   it("is archived with its code, its attempts and its error chain", async () => {
     lab.fail.code = "LAB_ON_FIRE";
     const body = envelope({ size: 3, buildingId: "b7" });
-    // The sixth attempt, so that the test need not wait for the retries before it.
+    // The header makes this the sixth and last attempt, so that the test need not wait for the retries.
     await lab.put("lab.q", body, { headers: { "x-attempt": 5 } });
-    const letter = await lab.letter(`lab:${body.eventId}`);
+    const deadLetter = await lab.letter(`lab:${body.eventId}`);
     lab.fail.code = null;
-    expect(letter).toMatchObject({
+    expect(deadLetter).toMatchObject({
       code: "LAB_ON_FIRE",
       attempts: 6,
       buildingId: "b7",
       fingerprint: "lab|LAB_ON_FIRE|thing.made",
     });
-    const shown = await lab.ask<Shown>("ops.showDeadLetter", {
-      id: letter._id,
+    const details = await lab.ask<DeadLetterDetails>("ops.showDeadLetter", {
+      id: deadLetter._id,
     });
-    expect(shown.errors).toMatchObject([
+    expect(details.errors).toMatchObject([
       {
         attempt: 6,
         episode: 1,
@@ -78,13 +78,14 @@ describe("what the consumer gave up on", () => {
         message: "told to fail with LAB_ON_FIRE",
       },
     ]);
-    expect(shown.payload).toEqual({ size: 3, buildingId: "b7" });
-    expect(shown.legal).toEqual(["edit", "replay", "discard"]);
+    expect(details.payload).toEqual({ size: 3, buildingId: "b7" });
+    expect(details.legal).toEqual(["edit", "replay", "discard"]);
   });
 
   it("by the broker's own limit is archived as delivery_limit", async () => {
     const body = envelope({ size: 4 });
-    // A queue like ours, but with a limit of 1: the broker writes the very header that ours would get after 20.
+    // This queue has a delivery limit of 1, so RabbitMQ quickly writes the same `x-death` header that `lab.q` would
+    // produce after 20 deliveries.
     const queue = "impatient.q";
     const channel = await lab.broker.backbone.connection.createChannel();
     const limits = {
@@ -100,7 +101,7 @@ describe("what the consumer gave up on", () => {
       (message) => message && channel.nack(message, false, true),
     );
     const foreign = await lab.letter(`lab:${body.eventId}`);
-    // Another queue's limit is not ours: no cause is known.
+    // The header names a queue other than the consumer's, so the archiver records no cause.
     expect(foreign.code).toBe("unknown");
     const [death] = (
       foreign.properties.headers as {
@@ -109,11 +110,11 @@ describe("what the consumer gave up on", () => {
     )["x-death"];
     expect(death).toMatchObject({ reason: "delivery_limit", queue });
 
-    const own = envelope({ size: 5 });
-    await lab.put("lab.dlq", own, {
+    const ownEvent = envelope({ size: 5 });
+    await lab.put("lab.dlq", ownEvent, {
       headers: { "x-death": [{ ...death, queue: "lab.q" }] },
     });
-    expect(await lab.letter(`lab:${own.eventId}`)).toMatchObject({
+    expect(await lab.letter(`lab:${ownEvent.eventId}`)).toMatchObject({
       code: "delivery_limit",
       attempts: 20,
     });
@@ -124,7 +125,8 @@ describe("what the consumer gave up on", () => {
     const body = envelope({ size: 6 });
     const { connection } = lab.broker.backbone;
     let losses = 0;
-    // Consumers of a higher priority get the message first. The next one waits before this one loses its channel.
+    // Simulates a crashing consumer. Its high priority makes it get the message first. It subscribes its successor
+    // before it closes its own channel.
     const takeAndDie = async (): Promise<void> => {
       const channel = await connection.createChannel();
       const die = async (): Promise<void> => {
@@ -146,22 +148,22 @@ describe("a copy that comes twice", () => {
   it("changes nothing, as after a crash between write and ack", async () => {
     const { id } = await lab.dead();
     const before = await lab.letter(id);
-    const known = lab.archiver.counts.known as number;
+    const duplicateCount = lab.archiver.counts.known as number;
     await lab.put("lab.dlq", Buffer.from(before.body), {
       headers: before.properties.headers,
     });
     await lab.world.settled();
-    expect(lab.archiver.counts.known).toBe(known + 1);
+    expect(lab.archiver.counts.known).toBe(duplicateCount + 1);
     expect(await lab.letter(id)).toEqual(before);
     expect(await lab.audit(id)).toHaveLength(1);
   });
 
   it("is one letter even when 60 copies arrive at once", async () => {
     const body = envelope({ size: 6 });
-    const known = lab.archiver.counts.known as number;
+    const duplicateCount = lab.archiver.counts.known as number;
     await Promise.all(Array.from({ length: 60 }, () => lab.put("lab.dlq", body)));
     await lab.world.settled();
-    expect(lab.archiver.counts.known).toBe(known + 59);
+    expect(lab.archiver.counts.known).toBe(duplicateCount + 59);
     expect(await lab.audit(`lab:${body.eventId}`)).toHaveLength(1);
   });
 

@@ -1,4 +1,4 @@
-/** The archiver loses no letter through restarts, outages, delivery limits and erasures. */
+/** Tests that the archiver loses no dead letter during restarts, outages, delivery limits and erasures. */
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
@@ -10,25 +10,25 @@ import { withFailCommand } from "../../../proof/world/fail-point.ts";
 import { management } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
-import { envelope, type Shown } from "./lab.ts";
+import { type DeadLetterDetails, envelope } from "./lab.ts";
 
 const { lab, refused } = await setUpArchive();
 
 describe("the archiver", () => {
   it("keeps a body of 20 MB, which no document could hold", async () => {
     const huge = Buffer.alloc(20 * 1024 * 1024, 0xfe);
-    const letter = await refused("lab.dlq", huge)();
-    expect(letter).toMatchObject({
+    const deadLetter = await refused("lab.dlq", huge)();
+    expect(deadLetter).toMatchObject({
       code: "TOO_LARGE",
       bodyEncoding: "chunks",
       bytes: huge.length,
     });
-    const shown = await lab.ask<Shown>("ops.showDeadLetter", {
-      id: letter._id,
+    const details = await lab.ask<DeadLetterDetails>("ops.showDeadLetter", {
+      id: deadLetter._id,
     });
-    expect(shown).toMatchObject({ bodyTruncated: true, bytes: huge.length });
+    expect(details).toMatchObject({ bodyTruncated: true, bytes: huge.length });
     const run = await lab.ask<{ allowed: boolean }>("ops.replayDeadLetter", {
-      id: letter._id,
+      id: deadLetter._id,
       dryRun: true,
     });
     expect(run.allowed).toBe(false);
@@ -54,11 +54,11 @@ describe("the archiver", () => {
       await waitFor(() => ((lab.archiver.counts.outages ?? 0) as number) > outages, {
         message: "the outage to be noticed",
       });
-      // Let it last for some probes.
+      // Lets the outage last for several of the archiver's checks of MongoDB.
       await delay(1_500);
     });
     const { properties } = await lab.letter(`lab:${body.eventId}`);
-    // Each give-back counts as a delivery: an outage costs one.
+    // RabbitMQ counts each requeue as a delivery. An outage may cause at most one.
     expect(
       (properties.headers as Record<string, number>)["x-delivery-count"] ?? 0,
     ).toBeLessThanOrEqual(1);
@@ -68,7 +68,7 @@ describe("the archiver", () => {
   it("subscribes again when its queue was deleted or its channel closed", async () => {
     const channel = await lab.broker.backbone.connection.createChannel();
     await channel.deleteQueue("lab.dlq");
-    await waitFor(async () => (await consumers("lab.dlq")) === 1, {
+    await waitFor(async () => (await countConsumers("lab.dlq")) === 1, {
       message: "the queue and its consumer to be back",
     });
     const body = envelope({ size: 10 });
@@ -78,7 +78,7 @@ describe("the archiver", () => {
   });
 });
 
-async function consumers(name: string): Promise<number | null | undefined> {
+async function countConsumers(name: string): Promise<number | null | undefined> {
   const { items } = await lab.ask<{
     items: { name: string; consumers: number | null }[];
   }>("ops.queues");
@@ -147,7 +147,7 @@ describe("a letter that is archived while its person is erased", () => {
   it("makes the erasure start again, so that it sees the letter", async () => {
     const { backbone } = lab.broker;
     const personId = newId();
-    const meeting = () =>
+    const loadConflictMarker = () =>
       lab.db.collection<ErasedDoc>(ERASED).findOne({ _id: `meeting:${personId}` });
     const archive = lab.world.client.startSession();
     archive.startTransaction({ readConcern: { level: "snapshot" } });
@@ -163,7 +163,7 @@ describe("a letter that is archived while its person is erased", () => {
     await archive.commitTransaction();
     await archive.endSession();
     await erased;
-    expect((await meeting())?.met).toBe(2);
+    expect((await loadConflictMarker())?.met).toBe(2);
     expect(await isErased(lab.db, personId)).toBe(true);
   });
 });

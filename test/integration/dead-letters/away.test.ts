@@ -1,10 +1,11 @@
+/** Tests the operators' dead-letter actions while one of the consuming services is down. */
 import { describe, expect, it } from "@jest/globals";
 import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
 
 const lab = await setUp(async (defer) => {
-  // The annex consumes, but does not run.
+  // The service `annex` is declared as a consumer, but is not started.
   const lab = await startLab({}, { without: ["annex"] });
   defer(() => lab.dispose());
   return lab;

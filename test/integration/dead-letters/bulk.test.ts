@@ -1,4 +1,7 @@
-/** Bulk operations: one verb over all that a filter matches, frozen at the start, carried on by jobs. */
+/**
+ * Tests bulk replay, discard and restore of dead letters. An operation fixes its selection at the start, and background
+ * jobs then process it in steps.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
@@ -10,14 +13,14 @@ import {
 } from "../../../mixins/operations/bulk/repository.ts";
 import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { filterOf, setUpBulk } from "../../support/fixtures/bulk.ts";
-import { crowd, resolved } from "./steps.ts";
+import { insertDeadLetters, waitUntilResolved } from "./steps.ts";
 
 const { lab, start, shown, ended, stepsOf, ops, lettersOf, runStep } = await setUpBulk();
 
 describe("a bulk replay", () => {
   it("reaches the one that was mended among 1,500 that can't be replayed, and tells the refusals by reason", async () => {
-    const broken = await crowd(lab, 1_500, "HOPELESS", { size: "x" });
-    const mended = await lab.dead({ size: 1 }, "HOPELESS");
+    const broken = await insertDeadLetters(lab, 1_500, "HOPELESS", { size: "x" });
+    const replayable = await lab.dead({ size: 1 }, "HOPELESS");
     const filter = filterOf("HOPELESS");
     const counted = await lab.ask("ops.countDeadLetters", filter);
     expect(counted).toMatchObject({
@@ -26,8 +29,8 @@ describe("a bulk replay", () => {
       unavailable: [],
     });
 
-    const { id, ...begun } = await start("Replay", { filter });
-    expect(begun).toMatchObject({
+    const { id, ...startedOperation } = await start("Replay", { filter });
+    expect(startedOperation).toMatchObject({
       status: "selecting",
       expected: 1_501,
       startedBy: "ann",
@@ -47,8 +50,8 @@ describe("a bulk replay", () => {
       ],
       services: [{ service: "lab", selected: 1_501, away: null }],
     });
-    await resolved(lab, mended.id);
-    expect(await lab.effects(mended.eventId)).toBe(1);
+    await waitUntilResolved(lab, replayable.id);
+    expect(await lab.effects(replayable.eventId)).toBe(1);
     expect((await shown(id)).became).toEqual({
       open: 0,
       replaying: 0,
@@ -56,11 +59,13 @@ describe("a bulk replay", () => {
       discarded: 0,
     });
 
-    const all = await lettersOf(id);
-    expect(all.map((letter) => letter.id).sort()).toEqual([...broken, mended.id].sort());
+    const entries = await lettersOf(id);
+    expect(entries.map((letter) => letter.id).sort()).toEqual(
+      [...broken, replayable.id].sort(),
+    );
     expect(await lettersOf(id, { outcome: "done" })).toEqual([
       {
-        id: mended.id,
+        id: replayable.id,
         consumer: "lab",
         outcome: "done",
         code: null,
@@ -90,7 +95,7 @@ describe("a bulk replay", () => {
       refused: 1,
       refusals: [{ code: "DEAD_LETTER_NOT_FOUND", count: 1 }],
     });
-    await resolved(lab, second.id);
+    await waitUntilResolved(lab, second.id);
   });
 
   it("leaves alone what died after the moment that it was asked for", async () => {
@@ -100,7 +105,7 @@ describe("a bulk replay", () => {
     const late = await lab.dead({ size: 1 }, "TIMELY");
     const { id } = await start("Replay", { filter, until });
     expect(await ended(id)).toMatchObject({ selected: 1, done: 1 });
-    await resolved(lab, early.id);
+    await waitUntilResolved(lab, early.id);
     expect(await lab.letter(late.id)).toMatchObject({ status: "open" });
   });
 
@@ -108,15 +113,16 @@ describe("a bulk replay", () => {
     const { id: letter, eventId } = await lab.dead({ size: 1 }, "CRASHED");
     const { id } = await start("Replay", { ids: [letter] });
     await ended(id);
-    await resolved(lab, letter);
-    // It fails again, so that nothing but the operation's own record stands against a second copy.
+    await waitUntilResolved(lab, letter);
+    // Reopens the dead letter as if the replay had failed, so that only the record of the operation prevents a second
+    // replay.
     await lab.db
       .collection("dead_letters")
       .updateOne({ _id: letter as never }, { $set: { status: "open" } });
     await lab.db.collection("inbox").deleteMany({ eventId });
     const chunk = await ops().collection<ChunkDoc>(CHUNKS).findOne({ operationId: id });
-    const waiting = chunk?.letters.map((one) => ({
-      ...one,
+    const waiting = chunk?.letters.map((entry) => ({
+      ...entry,
       outcome: "waiting" as const,
     }));
     await ops()
@@ -138,14 +144,17 @@ describe("a bulk replay", () => {
       Array.from({ length: 20 }, () => lab.dead({ size: 1 }, "TWICE")),
     );
     const filter = filterOf("TWICE");
-    const [one, two] = await Promise.all([
+    const [firstOperation, secondOperation] = await Promise.all([
       start("Replay", { filter }),
       start("Replay", { filter }),
     ]);
-    const [first, second] = [await ended(one.id), await ended(two.id)];
+    const [first, second] = [
+      await ended(firstOperation.id),
+      await ended(secondOperation.id),
+    ];
     expect(first.done + second.done).toBe(20);
     for (const { id, eventId } of letters) {
-      await resolved(lab, id);
+      await waitUntilResolved(lab, id);
       expect(await lab.effects(eventId)).toBe(1);
       expect((await stepsOf(id)).filter((step) => step === "replayed")).toHaveLength(1);
     }
@@ -188,13 +197,15 @@ describe("a bulk replay", () => {
     for (const { outcomes } of runs)
       expect(outcomes.every(({ outcome }) => outcome === "done")).toBe(true);
     for (const { id, eventId } of letters) {
-      expect((await stepsOf(id)).filter((one) => one === "replayed")).toHaveLength(1);
+      expect(
+        (await stepsOf(id)).filter((stepName) => stepName === "replayed"),
+      ).toHaveLength(1);
       expect(await lab.db.collection("outbox").countDocuments({ eventId })).toBe(1);
     }
   });
 
   it("as a dry run tells what would happen, and changes nothing", async () => {
-    const fine = await lab.dead({ size: 1 }, "TRIED");
+    const replayable = await lab.dead({ size: 1 }, "TRIED");
     await lab.dead({ size: "x" }, "TRIED");
     const { id } = await start("Replay", { filter: filterOf("TRIED"), dryRun: true });
     expect(await ended(id)).toMatchObject({
@@ -203,12 +214,12 @@ describe("a bulk replay", () => {
       became: null,
       refusals: [{ code: "DEAD_LETTER_NOT_REPLAYABLE" }],
     });
-    expect(await stepsOf(fine.id)).toEqual(["archived"]);
-    expect(await lab.letter(fine.id)).toMatchObject({ status: "open", version: 1 });
+    expect(await stepsOf(replayable.id)).toEqual(["archived"]);
+    expect(await lab.letter(replayable.id)).toMatchObject({ status: "open", version: 1 });
   });
 
   it("is stopped between two steps; what has not been reached stays as it is, and a second stop says so", async () => {
-    await crowd(lab, 2_000, "ENDLESS", { size: "x" });
+    await insertDeadLetters(lab, 2_000, "ENDLESS", { size: "x" });
     const { id } = await start("Replay", { filter: filterOf("ENDLESS") });
     expect(await lab.ask("ops.stopBulk", { id }, "zoe")).toMatchObject({
       status: "stopping",

@@ -1,7 +1,8 @@
+/** Tests how operators edit, discard and restore a single dead letter, and who may do so. */
 import { describe, expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { envelope, type Shown, startLab } from "./lab.ts";
-import { replay, resolved, steps } from "./steps.ts";
+import { type DeadLetterDetails, envelope, startLab } from "./lab.ts";
+import { listAuditSteps, replay, waitUntilResolved } from "./steps.ts";
 
 const lab = await setUp(async (defer) => {
   const lab = await startLab();
@@ -14,7 +15,7 @@ describe("edit", () => {
     const body = envelope({ size: "huge", buildingId: "b1" });
     await lab.put("lab.q", body);
     const { _id: id } = await lab.letter(`lab:${body.eventId}`);
-    const edited = await lab.ask<Shown>(
+    const edited = await lab.ask<DeadLetterDetails>(
       "ops.editDeadLetter",
       { id, payload: { size: 9, buildingId: "b1" } },
       "eve",
@@ -27,7 +28,7 @@ describe("edit", () => {
       payload: { size: 9, buildingId: "b1" },
     });
     await replay(lab, id);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     const effect = await lab.db.collection("effects").findOne({ eventId: body.eventId });
     expect(effect?.payload).toEqual({ size: 9, buildingId: "b1" });
     expect(await lab.effects(body.eventId)).toBe(1);
@@ -48,7 +49,7 @@ describe("edit", () => {
     const body = envelope({ size: 11 });
     await lab.ask("ops.editDeadLetter", { id: letter._id, body });
     await replay(lab, letter._id);
-    await resolved(lab, letter._id);
+    await waitUntilResolved(lab, letter._id);
     expect(await lab.effects(body.eventId)).toBe(1);
   });
 
@@ -93,8 +94,8 @@ describe("discard and restore", () => {
       reason: null,
     });
     await replay(lab, id);
-    await resolved(lab, id);
-    expect(await steps(lab, id)).toEqual([
+    await waitUntilResolved(lab, id);
+    expect(await listAuditSteps(lab, id)).toEqual([
       "archived by system:lab",
       "discarded by dan",
       "restored by rob",

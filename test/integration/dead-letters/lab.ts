@@ -1,4 +1,7 @@
-/** A small world for dead letters: `things` owns an event, `lab` consumes it and can be told to fail, `ops` operates. */
+/**
+ * Sets up a small installation for the dead-letter tests. The service `things` declares an event, `lab` consumes it and
+ * can be made to fail, and `ops` has the operators' actions.
+ */
 import { type ConfirmChannel, connect } from "amqplib";
 import type { ServiceBroker, ServiceSchema } from "moleculer";
 import type { Db } from "mongodb";
@@ -72,18 +75,28 @@ export const admin = (name: string): Actor => ({
 export interface Lab {
   world: World;
   broker: ServiceBroker;
-  /** The lab's own database. */
+  /** The database of the `lab` service. */
   db: Db;
-  /** The lab's handler fails with this code while set. */
+  /** While `code` is set, the handler of the `lab` service throws an error with that code. */
   fail: { code: string | null };
-  ask: <T>(action: string, params?: object, by?: string, meta?: object) => Promise<T>;
+  /** Calls an action as the administrator with the given name ("ann" by default). */
+  ask: <T>(
+    action: string,
+    params?: object,
+    actorName?: string,
+    meta?: object,
+  ) => Promise<T>;
   letters: () => Promise<DeadLetter[]>;
+  /** Waits until the dead letter with this id is archived, and returns it. */
   letter: (id: string) => Promise<DeadLetter>;
   audit: (id: string) => Promise<AuditEntry[]>;
   effects: (eventId: string) => Promise<number>;
-  /** Straight into a queue, confirmed. */
+  /** Sends a message directly to a queue, and waits for RabbitMQ's confirm. */
   put: (queue: string, body: Buffer | object, properties?: object) => Promise<void>;
-  /** A dead letter whose consumer failed; @returns its id and its event's. */
+  /**
+   * Creates a dead letter as if the consumer had used up its attempts, and waits until it is archived.
+   * @returns the ids of the dead letter and of its event
+   */
   dead: (payload?: object, code?: string) => Promise<{ id: string; eventId: string }>;
   archiver: {
     counts: Record<string, number>;
@@ -111,9 +124,9 @@ class LabError extends Error {
 }
 
 export interface LabOptions {
-  /** Names of services that do not run. */
+  /** The names of services that are declared but not started. */
   without?: readonly string[];
-  /** More domains beside the lab's. */
+  /** Further contracts and services to run on the same broker. */
   and?: { contracts: readonly Contract[]; services: NodeOptions["services"] };
 }
 
@@ -166,8 +179,8 @@ export async function startLab(
     fail,
     put,
     letter,
-    ask: (action, params = {}, by = "ann", meta = {}) =>
-      broker.call(action, params, { meta: { actor: admin(by), ...meta } }),
+    ask: (action, params = {}, actorName = "ann", meta = {}) =>
+      broker.call(action, params, { meta: { actor: admin(actorName), ...meta } }),
     letters: () => deadLetters.find().toArray(),
     audit: (id) =>
       db
@@ -206,4 +219,4 @@ export async function startLab(
   };
 }
 
-export type Shown = DeadLetterResult<"show">;
+export type DeadLetterDetails = DeadLetterResult<"show">;

@@ -1,3 +1,4 @@
+/** Tests paging and filtering in the lists of dead letters and of their audit entries. */
 import { describe, expect, it } from "@jest/globals";
 import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -1,4 +1,4 @@
-/** Replays of several letters that tell their numbers in the answer. */
+/** Tests the replays of several dead letters that report their counts directly in the response. */
 import { describe, expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { admin, startLab } from "./lab.ts";
@@ -11,7 +11,7 @@ const { lab } = await setUp(async (defer) => {
 
 const call = (action: string, params: object, actor = admin("ann")) =>
   lab.broker.call(action, params, { meta: { actor } });
-const threeDead = async (code: string) => ({
+const createThreeDeadLetters = async (code: string) => ({
   letters: [
     await lab.dead({ size: 1 }, code),
     await lab.dead({ size: 2 }, code),
@@ -24,7 +24,7 @@ describe("ops.replaySelection", () => {
   const replay = (params: object) => call("ops.replaySelection", params);
 
   it("sends the oldest letters of a filter before it answers, and counts the rest", async () => {
-    const { letters, filter } = await threeDead("OLDEST");
+    const { letters, filter } = await createThreeDeadLetters("OLDEST");
     expect(await replay({ filter, limit: 2 })).toEqual({
       selected: 2,
       replayed: 2,
@@ -67,7 +67,7 @@ describe("ops.replaySelection", () => {
 
 describe("the start of a bulk replay", () => {
   it("tells how many letters it takes on, and how many the limit leaves", async () => {
-    const { filter } = await threeDead("STARTED");
+    const { filter } = await createThreeDeadLetters("STARTED");
     expect(await call("ops.startReplay", { filter, dryRun: true })).toMatchObject({
       replayed: 0,
       remaining: 0,

@@ -1,9 +1,10 @@
+/** Tests the replay of a single dead letter to its consumer. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { envelope, startLab } from "./lab.ts";
-import { replay, resolved, show, steps } from "./steps.ts";
+import { listAuditSteps, replay, show, waitUntilResolved } from "./steps.ts";
 
 const lab = await setUp(async (defer) => {
   const lab = await startLab();
@@ -15,7 +16,7 @@ beforeEach(() => {
   lab.fail.code = null;
 });
 
-const outcome = (promise: Promise<unknown>) =>
+const toOutcome = (promise: Promise<unknown>) =>
   promise.then(
     () => ({ status: 200 as unknown, code: "OK" as unknown }),
     ({ status, code }: { status: unknown; code: unknown }) => ({
@@ -32,9 +33,9 @@ describe("replay", () => {
       episode: 2,
       legal: [],
     });
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     expect(await lab.effects(eventId)).toBe(1);
-    expect(await steps(lab, id)).toEqual([
+    expect(await listAuditSteps(lab, id)).toEqual([
       "archived by system:lab",
       "replayed by ann",
       "resolved by system:lab",
@@ -50,7 +51,7 @@ describe("replay", () => {
   it("reaches its own consumer and nobody else", async () => {
     const { id, eventId } = await lab.dead();
     await replay(lab, id);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     const annex = lab.world.client.db(`${lab.world.env.DB_PREFIX}_annex`);
     expect(await annex.collection("inbox").countDocuments({ eventId })).toBe(0);
   });
@@ -60,16 +61,16 @@ describe("replay", () => {
     const body = envelope({ size: 1 });
     await lab.put("lab.q", body, { headers: { "x-attempt": 5 } });
     const { _id: id } = await lab.letter(`lab:${body.eventId}`);
-    // A broken payload comes straight back, without the 15 s of retries.
+    // Stores the original, valid body, so the replay reaches the failing handler and goes through all its retries.
     await lab.db
       .collection("dead_letters")
       .updateOne({ _id: id as never }, { $set: { body: JSON.stringify(body) } });
     await replay(lab, id);
-    const again = await lab.world.whenSettled(
+    const reopened = await lab.world.whenSettled(
       async () => ((await lab.letter(id)).status === "open" ? lab.letter(id) : undefined),
       "the letter to be open again",
     );
-    expect(again).toMatchObject({
+    expect(reopened).toMatchObject({
       episode: 2,
       attempts: 6,
       code: "STILL_BROKEN",
@@ -78,16 +79,18 @@ describe("replay", () => {
     expect(
       await lab
         .letters()
-        .then((all) => all.filter(({ eventId }) => eventId === body.eventId)),
+        .then((deadLetters) =>
+          deadLetters.filter(({ eventId }) => eventId === body.eventId),
+        ),
     ).toHaveLength(1);
     expect(
       (await show(lab, id)).errors.map(({ episode, attempt }) => `${episode}.${attempt}`),
     ).toEqual(["1.6", "2.1", "2.2", "2.3", "2.4", "2.5", "2.6"]);
     lab.fail.code = null;
     await replay(lab, id);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     expect(await lab.effects(body.eventId)).toBe(1);
-    expect(await steps(lab, id)).toEqual([
+    expect(await listAuditSteps(lab, id)).toEqual([
       "archived by system:lab",
       "replayed by ann",
       "archived by system:lab",
@@ -99,7 +102,9 @@ describe("replay", () => {
   it("by ten operators at once is done by one; the others get 409", async () => {
     const { id, eventId } = await lab.dead();
     const outcomes = await Promise.all(
-      Array.from({ length: 10 }, (_, i) => outcome(replay(lab, id, {}, `operator-${i}`))),
+      Array.from({ length: 10 }, (_, i) =>
+        toOutcome(replay(lab, id, {}, `operator-${i}`)),
+      ),
     );
     expect(outcomes.filter(({ status }) => status === 200)).toHaveLength(1);
     expect(
@@ -107,7 +112,7 @@ describe("replay", () => {
         ({ status, code }) => status === 409 && code === "DEAD_LETTER_STATE",
       ),
     ).toHaveLength(9);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     expect(await lab.effects(eventId)).toBe(1);
     expect((await lab.audit(id)).filter(({ step }) => step === "replayed")).toHaveLength(
       1,
@@ -144,7 +149,7 @@ describe("replay", () => {
     const { id, eventId } = await lab.dead();
     const { replayedAs } = await replay(lab, id, { newEventId: true });
     expect(replayedAs).toHaveLength(1);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     expect(await lab.effects(eventId)).toBe(0);
     expect(await lab.effects(replayedAs[0] as string)).toBe(1);
   });
@@ -154,12 +159,12 @@ describe("replay", () => {
     lab.fail.code = "BROKEN_FOR_NOW";
     const { replayedAs } = await replay(lab, id, { newEventId: true });
     const [newId] = replayedAs as [string];
-    // The dead letter of the new id is made directly, to save the 15 s of retries.
+    // Sends the failed replay straight to the dead-letter queue, to avoid waiting 15 s for its retries.
     const sent = await lab.letter(id);
     const row = await lab.db.collection("outbox").findOne({ eventId: newId });
     const headers = { ...row?.target.headers, "x-error-code": "AGAIN", "x-attempt": 6 };
     await lab.put("lab.dlq", Buffer.from(sent.body), { headers });
-    // Not `settled()`: one of the real retries must be left for the end.
+    // `settled()` would wait for all real retries of the replay, but one must remain to succeed at the end of the test.
     await waitFor(async () => (await lab.letter(id)).status === "open", {
       message: "the same letter to be open again",
     });
@@ -173,7 +178,7 @@ describe("replay", () => {
       [],
     );
     lab.fail.code = null;
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     expect([await lab.effects(eventId), await lab.effects(newId)]).toEqual([0, 1]);
   });
 
@@ -204,7 +209,7 @@ describe("replay", () => {
       code: "DEAD_LETTER_TOO_OLD",
     });
     await replay(lab, id, { force: true });
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
   });
 
   it("is refused to who has seen another version", async () => {
@@ -234,7 +239,7 @@ describe("replay", () => {
     });
     expect(await lab.letter(id)).toEqual(before);
     await replay(lab, id);
-    await resolved(lab, id);
+    await waitUntilResolved(lab, id);
     const after = await lab.ask<DeadLetterResult<"dryRun">>("ops.replayDeadLetter", {
       id,
       dryRun: true,

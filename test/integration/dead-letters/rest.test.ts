@@ -1,3 +1,4 @@
+/** Tests the REST routes for dead letters and bulk replays. */
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
@@ -8,7 +9,7 @@ import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { admin, envelope, startLab } from "./lab.ts";
 
-/** Every token except `manager` signs in an administrator of that name. */
+/** A stub of `iam`. The token `manager` signs in a manager, and any other token an administrator of that name. */
 const iam = defineContract({
   service: "iam",
   summary: "Knows everybody",
@@ -43,7 +44,7 @@ const { lab, base } = await setUp(async (defer) => {
   return { lab, base };
 });
 
-interface Answer {
+interface ApiResponse {
   status: number;
   // biome-ignore lint/suspicious/noExplicitAny: whatever the server said
   body: any;
@@ -56,26 +57,26 @@ async function send(
   path: string,
   body?: object,
   headers: Record<string, string> = {},
-): Promise<Answer> {
-  const all = {
+): Promise<ApiResponse> {
+  const requestHeaders = {
     authorization: "Bearer ann",
     ...(body && { "content-type": "application/json" }),
     ...headers,
   };
   const response = await fetch(base + path, {
     method,
-    headers: all,
+    headers: requestHeaders,
     ...(body && { body: JSON.stringify(body) }),
   });
-  const { status, headers: told } = response;
+  const { status, headers: responseHeaders } = response;
   return {
     status,
     body: await response.json(),
-    etag: told.get("etag"),
-    location: told.get("location"),
+    etag: responseHeaders.get("etag"),
+    location: responseHeaders.get("location"),
   };
 }
-const resolved = (id: string) =>
+const waitUntilResolved = (id: string) =>
   waitFor(
     async () => (await send("GET", `/ops/dead-letters/${id}`)).body.status === "resolved",
     {
@@ -104,8 +105,8 @@ describe("dead letters over REST", () => {
     expect((await send("GET", "/ops/dead-letters/groups")).body.items).toMatchObject([
       { count: 1, fingerprint: "lab|CONTRACT_VIOLATED|thing.made", sample: { id } },
     ]);
-    const shown = await send("GET", `/ops/dead-letters/${id}`);
-    expect(shown).toMatchObject({
+    const details = await send("GET", `/ops/dead-letters/${id}`);
+    expect(details).toMatchObject({
       status: 200,
       etag: '"1"',
       body: { id, contract: { ok: false }, payload: { size: "much" } },
@@ -145,7 +146,7 @@ describe("dead letters over REST", () => {
       status: 200,
       body: { id, episode: 2 },
     });
-    await resolved(id);
+    await waitUntilResolved(id);
     expect(await lab.effects(body.eventId)).toBe(1);
     const audit = await send("GET", `/ops/audit?deadLetterId=${id}`);
     expect(
@@ -196,14 +197,14 @@ describe("dead letters over REST", () => {
       { filter, until: counted.body.until },
       { "idempotency-key": "replay-by-filter" },
     ] as const;
-    const made = await send("POST", "/ops/replays", ...command);
-    expect(made).toMatchObject({
+    const created = await send("POST", "/ops/replays", ...command);
+    expect(created).toMatchObject({
       status: 201,
       body: { expected: 1, startedBy: "ann", unavailable: [] },
     });
-    expect((await send("POST", "/ops/replays", ...command)).body).toEqual(made.body);
-    const path = `/ops/replays/${made.body.id}`;
-    expect(made.location).toBe(`/api/v1${path}`);
+    expect((await send("POST", "/ops/replays", ...command)).body).toEqual(created.body);
+    const path = `/ops/replays/${created.body.id}`;
+    expect(created.location).toBe(`/api/v1${path}`);
     const ended = async () => {
       const { body } = await send("GET", path);
       return body.status === "done" ? body : undefined;
@@ -213,7 +214,7 @@ describe("dead letters over REST", () => {
       refused: 0,
       left: 0,
     });
-    await resolved(id);
+    await waitUntilResolved(id);
     expect((await send("GET", `${path}/letters`)).body).toEqual({
       items: [
         {
@@ -253,9 +254,9 @@ describe("dead letters over REST", () => {
     ["GET", "/ops/replays?cursor=rubbish", undefined, 422],
     ["GET", "/ops/replays/0198c0de-0000-7000-8000-00000000dead/letters", undefined, 404],
   ])("answer %s %s with a problem", async (method, path, body, status) => {
-    const answer = await send(method, path, body);
-    expect(answer.status).toBe(status);
-    expect(answer.body).toMatchObject({
+    const response = await send(method, path, body);
+    expect(response.status).toBe(status);
+    expect(response.body).toMatchObject({
       status,
       code: expect.any(String),
       requestId: expect.any(String),

@@ -1,4 +1,7 @@
-/** Replays of many that go carefully: a canary first, a rate, a pause when failures return. */
+/**
+ * Tests the safeguards of a bulk replay: a few trial messages first (the canary), a rate limit, and a pause after
+ * failures.
+ */
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { Static } from "typebox";
 import { DEAD_LETTER_AUDIT } from "../../../mixins/dead-letters/dead-letter.ts";
@@ -6,7 +9,7 @@ import type { BulkDetail, BulkView } from "../../../mixins/operations/bulk/schem
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { startLab } from "./lab.ts";
-import { crowd } from "./steps.ts";
+import { insertDeadLetters } from "./steps.ts";
 
 type Detail = Static<typeof BulkDetail>;
 
@@ -25,34 +28,38 @@ const start = (code: string, params: object) =>
     filter: { fingerprint: `lab|${code}|thing.made` },
     ...params,
   });
-const shown = (id: string) => lab.ask<Detail>("ops.showBulk", { id });
-function until(id: string, what: string, holds: (operation: Detail) => boolean) {
+const showOperation = (id: string) => lab.ask<Detail>("ops.showBulk", { id });
+function waitForOperation(
+  id: string,
+  description: string,
+  condition: (operation: Detail) => boolean,
+) {
   let last: Detail | undefined;
   return waitFor(
     async () => {
-      // A 503 asks the client to try again, and a starved machine gives one.
-      last = await shown(id).catch((error) =>
+      // A 503 is ignored, because it only asks the client to retry, and an overloaded machine can cause one.
+      last = await showOperation(id).catch((error) =>
         error.status === 503 ? last : Promise.reject(error),
       );
-      return last && holds(last) ? last : undefined;
+      return last && condition(last) ? last : undefined;
     },
-    // Hundreds of letters take a busy machine longer than the default allows.
+    // On a busy machine, hundreds of dead letters take longer than the default deadline.
     {
       deadlineMs: 120_000,
-      message: () => `${what}, but the operation is ${JSON.stringify(last)}`,
+      message: () => `${description}, but the operation is ${JSON.stringify(last)}`,
     },
   );
 }
-const is = (id: string, status: string) =>
-  until(id, status, (operation) => operation.status === status);
+const waitForStatus = (id: string, status: string) =>
+  waitForOperation(id, status, (operation) => operation.status === status);
 
 describe("a careful replay", () => {
   it("sends its canary alone, whatever is refused before it, pauses when that fails again, and goes on when it is resumed", async () => {
-    await crowd(lab, 250, "CANARY", { size: "x" });
-    await crowd(lab, 30, "CANARY", { size: 1 });
+    await insertDeadLetters(lab, 250, "CANARY", { size: "x" });
+    await insertDeadLetters(lab, 30, "CANARY", { size: 1 });
     lab.fail.code = "STILL_BROKEN";
     const { id } = await start("CANARY", { canary: 2, stopAfterFailures: 5 });
-    const paused = await is(id, "paused");
+    const paused = await waitForStatus(id, "paused");
     expect(paused).toMatchObject({
       done: 2,
       refused: 250,
@@ -68,7 +75,7 @@ describe("a careful replay", () => {
     });
 
     // The first failure pauses the replay, while the other canary may still have an attempt left.
-    await until(id, "both canaries back", ({ became }) => became?.open === 2);
+    await waitForOperation(id, "both canaries back", ({ became }) => became?.open === 2);
     lab.fail.code = null;
     expect(await lab.ask("ops.resumeBulk", { id })).toMatchObject({
       pausedBy: null,
@@ -78,16 +85,24 @@ describe("a careful replay", () => {
       status: 409,
       message: expect.stringContaining("already running"),
     });
-    expect(await is(id, "done")).toMatchObject({ selected: 280, done: 30, refused: 250 });
-    const ended = await until(id, "28 handled", ({ became }) => became?.resolved === 28);
+    expect(await waitForStatus(id, "done")).toMatchObject({
+      selected: 280,
+      done: 30,
+      refused: 250,
+    });
+    const ended = await waitForOperation(
+      id,
+      "28 handled",
+      ({ became }) => became?.resolved === 28,
+    );
     expect(ended.became).toMatchObject({ replaying: 0, resolved: 28 });
   });
 
   it("sends the small letters of a step in one transaction, and a large one alone", async () => {
-    await crowd(lab, 500, "MANY", { size: 1 });
-    await crowd(lab, 1, "MANY", { size: 1, note: "x".repeat(20_000) });
+    await insertDeadLetters(lab, 500, "MANY", { size: 1 });
+    await insertDeadLetters(lab, 1, "MANY", { size: 1, note: "x".repeat(20_000) });
     const { id } = await start("MANY", { stopAfterFailures: 1 });
-    await until(id, "all handled", ({ became }) => became?.resolved === 501);
+    await waitForOperation(id, "all handled", ({ became }) => became?.resolved === 501);
     const audit = lab.db.collection(DEAD_LETTER_AUDIT);
     const sent = { "detail.operationId": id };
     expect(await audit.countDocuments(sent)).toBe(501);
@@ -95,24 +110,28 @@ describe("a careful replay", () => {
   });
 
   it("keeps to its rate", async () => {
-    await crowd(lab, 12, "SLOWLY", { size: 1 });
-    const since = performance.now();
+    await insertDeadLetters(lab, 12, "SLOWLY", { size: 1 });
+    const startedAt = performance.now();
     const { id } = await start("SLOWLY", { rate: 4 });
-    expect(await is(id, "done")).toMatchObject({ done: 12, rate: 4 });
+    expect(await waitForStatus(id, "done")).toMatchObject({ done: 12, rate: 4 });
     // The rate lets four through at once, and the last four two seconds later.
-    expect(performance.now() - since).toBeGreaterThan(2_000);
+    expect(performance.now() - startedAt).toBeGreaterThan(2_000);
   });
 
   it("is stopped while it is paused, and does not go on after that", async () => {
-    await crowd(lab, 5, "HELD", { size: 1 });
+    await insertDeadLetters(lab, 5, "HELD", { size: 1 });
     const { id } = await start("HELD", { rate: 0.1 });
-    await until(id, "one sent", ({ done }) => done === 1);
+    await waitForOperation(id, "one sent", ({ done }) => done === 1);
     expect(await lab.ask("ops.pauseBulk", { id }, "zoe")).toMatchObject({
       status: "paused",
       pausedBy: "zoe",
     });
     await lab.ask("ops.stopBulk", { id });
-    expect(await is(id, "stopped")).toMatchObject({ done: 1, left: 4, pausedBy: null });
+    expect(await waitForStatus(id, "stopped")).toMatchObject({
+      done: 1,
+      left: 4,
+      pausedBy: null,
+    });
     await expect(lab.ask("ops.resumeBulk", { id })).rejects.toMatchObject({
       status: 409,
       message: expect.stringContaining("Start another operation"),
@@ -125,7 +144,7 @@ describe("a careful replay", () => {
     [{ stopAfterFailures: 0 }],
     [{ canary: 1, dryRun: true }],
   ])("%j is refused", async (params) => {
-    await crowd(lab, 1, "REFUSED", { size: 1 });
+    await insertDeadLetters(lab, 1, "REFUSED", { size: 1 });
     await expect(start("REFUSED", params)).rejects.toMatchObject({ status: 422 });
   });
 });

@@ -1,27 +1,30 @@
-/** What an operator does in these tests, over the `ops` service. */
+/** Helpers for the operator's steps in the dead-letter tests, most of which call the `ops` service. */
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
 import { openLetter } from "../../../proof/world/dead-letters.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
-import { envelope, type Lab, type Shown } from "./lab.ts";
+import { type DeadLetterDetails, envelope, type Lab } from "./lab.ts";
 
-export const steps = async (lab: Lab, id: string) =>
+export const listAuditSteps = async (lab: Lab, id: string) =>
   (await lab.audit(id)).map(({ step, actorId }) => `${step} by ${actorId}`);
 export const show = (lab: Lab, id: string) =>
-  lab.ask<Shown>("ops.showDeadLetter", { id });
+  lab.ask<DeadLetterDetails>("ops.showDeadLetter", { id });
 export const replay = (
   lab: Lab,
   id: string,
   params: object = {},
   by?: string,
   meta?: object,
-) => lab.ask<Shown>("ops.replayDeadLetter", { id, ...params }, by, meta);
-export const resolved = (lab: Lab, id: string) =>
+) => lab.ask<DeadLetterDetails>("ops.replayDeadLetter", { id, ...params }, by, meta);
+export const waitUntilResolved = (lab: Lab, id: string) =>
   waitFor(async () => (await show(lab, id)).status === "resolved", {
     message: `${id} to be resolved`,
   });
 
-/** Many dead letters at once, as the archiver would have written them. @returns their ids */
-export async function crowd(
+/**
+ * Inserts many open dead letters directly, as the archiver would have stored them.
+ * @returns their ids
+ */
+export async function insertDeadLetters(
   lab: Lab,
   count: number,
   code: string,

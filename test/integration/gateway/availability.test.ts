@@ -1,4 +1,4 @@
-/** How the gateway stays available: limits, health checks and orderly stops. */
+/** Tests how the gateway stays available: rate limits, health checks and graceful shutdown. */
 
 import { once } from "node:events";
 import { request } from "node:http";
@@ -27,9 +27,9 @@ describe("limits", () => {
         headers: { "x-forwarded-for": `10.0.0.${index}` },
       }));
       expect(found).toEqual([200, 200, 200, 429, 429]);
-      const answer = await api("/things", {}, base);
-      expect(Number(answer.headers.get("retry-after"))).toBeGreaterThan(0);
-      expect(((await answer.json()) as { code: string }).code).toBe("RATE_LIMITED");
+      const response = await api("/things", {}, base);
+      expect(Number(response.headers.get("retry-after"))).toBeGreaterThan(0);
+      expect(((await response.json()) as { code: string }).code).toBe("RATE_LIMITED");
     });
   });
 
@@ -66,7 +66,7 @@ describe("limits", () => {
     const collection = world.client
       .db(`${world.env.DB_PREFIX}_gateway`)
       .collection<CounterDoc>("shared_limits");
-    // The minute lies far ahead, because MongoDB deletes the counts of past minutes.
+    // The test uses a minute in the far future, because MongoDB deletes the counts of past minutes.
     const options = {
       collection,
       logger: near.logger,
@@ -79,7 +79,7 @@ describe("limits", () => {
     await second.flush();
     expect(() => second.take("ip:a", 4)).toThrow(RateLimitedError);
     expect(() => second.take("ip:b", 4)).not.toThrow();
-    // The read is local like the limiter's, because a majority read may lag.
+    // Uses read concern "local" as the limiter does, because a majority read may lag.
     const local = { readConcern: { level: "local" as const } };
     expect((await collection.findOne({ _id: `ip:a@${MINUTE}` }, local))?.count).toBe(4);
   });
@@ -158,8 +158,8 @@ describe("health", () => {
       ]),
       dependencies: { services: { things: { state: "down" }, iam: { state: "up" } } },
     });
-    const answer = await api("/things", {}, urlOf(broker));
-    expect([answer.status, answer.headers.get("retry-after") !== null]).toEqual([
+    const response = await api("/things", {}, urlOf(broker));
+    expect([response.status, response.headers.get("retry-after") !== null]).toEqual([
       503,
       true,
     ]);
@@ -197,10 +197,12 @@ describe("an orderly stop", () => {
     const pending = api("/things", {}, base);
     await inside;
     const stopped = broker.stop();
-    await waitFor(async () => refused(base), { message: "new connections are refused" });
+    await waitFor(async () => isConnectionRefused(base), {
+      message: "new connections are refused",
+    });
     release();
-    const answer = await pending;
-    expect([answer.status, answer.headers.get("connection")]).toEqual([200, "close"]);
+    const response = await pending;
+    expect([response.status, response.headers.get("connection")]).toEqual([200, "close"]);
     await stopped;
   });
 });
@@ -246,21 +248,21 @@ describe("a stop with notice", () => {
       env: { DRAIN_NOTICE_MS: noticeMs },
     });
     const base = urlOf(broker);
-    const becomes = (status: number) =>
+    const waitForReadyStatus = (status: number) =>
       waitFor(async () => (await fetch(`${base}/health/ready`)).status === status, {
         message: `ready: ${status}`,
       });
-    await becomes(200);
+    await waitForReadyStatus(200);
     const stopped = broker.stop();
-    await becomes(503);
-    const answer = await api("/things", {}, base);
-    expect([answer.status, answer.headers.get("connection")]).toEqual([200, "close"]);
+    await waitForReadyStatus(503);
+    const response = await api("/things", {}, base);
+    expect([response.status, response.headers.get("connection")]).toEqual([200, "close"]);
     await stopped;
-    expect(await refused(base)).toBe(true);
+    expect(await isConnectionRefused(base)).toBe(true);
   });
 });
 
-const refused = (base: string): Promise<boolean> =>
+const isConnectionRefused = (base: string): Promise<boolean> =>
   new Promise((resolve) => {
     const req = request(`${base}/health/live`, { agent: false }, (res) => {
       res.resume();

@@ -1,4 +1,4 @@
-/** How long a request may take. */
+/** Tests the gateway's request timeout, and the uploads that are exempt from it. */
 
 import { createHash, randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
@@ -14,7 +14,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 
 const REQUEST_TIMEOUT_MS = 200;
-const digestOf = (bytes) => createHash("sha256").update(bytes).digest("hex");
+const computeSha256 = (bytes) => createHash("sha256").update(bytes).digest("hex");
 
 const slow = defineContract({
   service: "slow",
@@ -44,7 +44,7 @@ const slow = defineContract({
     }),
   },
 });
-const late = (name, work) => ({
+const slowAction = (name, work) => ({
   name,
   run: async (context) => {
     await delay(5 * REQUEST_TIMEOUT_MS);
@@ -52,11 +52,11 @@ const late = (name, work) => ({
   },
 });
 const actions = {
-  ask: late("ask", () => ({})),
-  list: late("list", ({ params }) => params),
-  take: late("take", async ({ params, upload }) => ({
+  ask: slowAction("ask", () => ({})),
+  list: slowAction("list", ({ params }) => params),
+  take: slowAction("take", async ({ params, upload }) => ({
     told: params.sha256,
-    found: digestOf(await readAll(upload)),
+    found: computeSha256(await readAll(upload)),
   })),
 };
 
@@ -79,25 +79,25 @@ const post = await setUp(async (defer) => {
 describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
   it("is given up, without the advice to repeat what may have been saved", async () => {
     allowServerErrors(503);
-    const answer = await post("/questions", "application/json", "{}");
-    expect(answer.status).toBe(503);
-    expect(await answer.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });
+    const response = await post("/questions", "application/json", "{}");
+    expect(response.status).toBe(503);
+    expect(await response.json()).toMatchObject({ code: "COMMIT_UNKNOWN" });
   });
 
   it.each(["application/octet-stream", "application/json"])(
     "is answered if it sends a file as %s, which arrives whole and with its digest",
     async (type) => {
       const file = randomBytes(2_500_000);
-      const answer = await post("/files", type, file);
-      expect(await answer.json()).toEqual({
-        told: digestOf(file),
-        found: digestOf(file),
+      const response = await post("/files", type, file);
+      expect(await response.json()).toEqual({
+        told: computeSha256(file),
+        found: computeSha256(file),
       });
     },
   );
 
   it("is answered if it sends a spreadsheet", async () => {
-    const answer = await post("/lists", "text/csv", "unit\n1a");
-    expect(await answer.json()).toEqual({ csv: "unit\n1a" });
+    const response = await post("/lists", "text/csv", "unit\n1a");
+    expect(await response.json()).toEqual({ csv: "unit\n1a" });
   });
 });

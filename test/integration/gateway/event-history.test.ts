@@ -1,4 +1,4 @@
-/** The event log and the way of an event, over REST, through the real relay, broker and consumers. */
+/** Tests the REST routes for the event log and an event's history, with the real relay, RabbitMQ and consumers. */
 import { describe, expect, it } from "@jest/globals";
 import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
 import {
@@ -18,10 +18,10 @@ import { gatewayContracts, gatewayServices } from "../../support/gateway-domain.
 import { allowServerErrors } from "../../support/server-errors.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: answers of the API, checked by the assertions
-type Answer = any;
+type ResponseBody = any;
 const flakyHandler = { fails: true };
 
-// `ai` is bound to the event, but nowhere running.
+// `ai` has a queue for the event, but no node runs that service.
 const contracts = [
   ...gatewayContracts,
   relayContract,
@@ -54,10 +54,10 @@ const broker = await setUp(async (defer) => {
   return broker;
 });
 
-const ops = async (
+const getOps = async (
   path: string,
   token = "admin",
-): Promise<{ status: number; body: Answer }> => {
+): Promise<{ status: number; body: ResponseBody }> => {
   const response = await fetch(`${urlOf(broker)}/api/v1/ops${path}`, {
     headers: { authorization: `Bearer ${token}` },
   });
@@ -69,18 +69,21 @@ const create = async (params: object, correlationId: string): Promise<string> =>
       id: string;
     }
   ).id;
-const showHistory = async (id: string): Promise<Answer> =>
-  (await ops(`/events/${id}`)).body;
+const showHistory = async (id: string): Promise<ResponseBody> =>
+  (await getOps(`/events/${id}`)).body;
 
 describe("the event log", () => {
   it("tells the whole way of an event: committed, published, done, retrying, and who does not answer", async () => {
     const id = await create({ n: 1, mode: "fail" }, "flow-1");
-    let found: Answer;
-    const way = await waitFor(
+    let found: ResponseBody;
+    const eventHistory = await waitFor(
       async () => {
         found = await showHistory(id);
         const states = Object.fromEntries(
-          (found.consumers ?? []).map((one: Answer) => [one.service, one.state]),
+          (found.consumers ?? []).map((consumer: ResponseBody) => [
+            consumer.service,
+            consumer.state,
+          ]),
         );
         return (
           states.search === "done" &&
@@ -95,7 +98,7 @@ describe("the event log", () => {
           `search and analytics are done, billing retries: ${JSON.stringify(found)}`,
       },
     );
-    expect(way).toMatchObject({
+    expect(eventHistory).toMatchObject({
       eventId: id,
       eventType: "ticket.created",
       version: "v1",
@@ -107,63 +110,67 @@ describe("the event log", () => {
       published: { state: "published", at: expect.any(String), reason: null },
       unavailable: ["ai"],
     });
-    const billing = way.consumers.find((one: Answer) => one.service === "billing");
+    const billing = eventHistory.consumers.find(
+      (consumer: ResponseBody) => consumer.service === "billing",
+    );
     expect(billing.failures[0]).toMatchObject({
       attempt: 1,
       code: "BOOM",
       message: "boom",
     });
-    expect(way.consumers.map((one: Answer) => one.service)).toEqual([
-      "ai",
-      "analytics",
-      "billing",
-      "search",
-    ]);
-    expect(way.consumers[0].state).toBe("unknown");
+    expect(
+      eventHistory.consumers.map((consumer: ResponseBody) => consumer.service),
+    ).toEqual(["ai", "analytics", "billing", "search"]);
+    expect(eventHistory.consumers[0].state).toBe("unknown");
     flakyHandler.fails = false;
-    const healed = await waitFor(
+    const recovered = await waitFor(
       async () =>
         (await showHistory(id)).consumers.find(
-          (one: Answer) => one.service === "billing" && one.state === "done",
+          (consumer: ResponseBody) =>
+            consumer.service === "billing" && consumer.state === "done",
         ),
       { message: "billing is done after a retry" },
     );
-    expect(healed.attempt).toBe(healed.failures.length + 1);
+    expect(recovered.attempt).toBe(recovered.failures.length + 1);
   });
 
   it("lists events by type and correlation, newest first, by cursor, without payloads", async () => {
     const ids = [];
     for (let n = 0; n < 3; n++) ids.push(await create({ n }, "flow-2"));
     await waitFor(
-      async () => (await ops("/events?correlationId=flow-2")).body.items?.length === 3,
+      async () => (await getOps("/events?correlationId=flow-2")).body.items?.length === 3,
       {
         message: "three events are logged",
       },
     );
     const first = (
-      await ops("/events?correlationId=flow-2&eventType=ticket.created&limit=2")
+      await getOps("/events?correlationId=flow-2&eventType=ticket.created&limit=2")
     ).body;
-    expect(first.items.map((item: Answer) => item.eventId)).toEqual([ids[2], ids[1]]);
+    expect(first.items.map((item: ResponseBody) => item.eventId)).toEqual([
+      ids[2],
+      ids[1],
+    ]);
     expect(first.items[0].payload).toBeUndefined();
     const second = (
-      await ops(`/events?correlationId=flow-2&limit=2&cursor=${first.nextCursor}`)
+      await getOps(`/events?correlationId=flow-2&limit=2&cursor=${first.nextCursor}`)
     ).body;
-    expect([second.items.map((item: Answer) => item.eventId), second.nextCursor]).toEqual(
-      [[ids[0]], null],
-    );
-    expect((await ops("/events?eventType=nothing.here")).body.items).toEqual([]);
+    expect([
+      second.items.map((item: ResponseBody) => item.eventId),
+      second.nextCursor,
+    ]).toEqual([[ids[0]], null]);
+    expect((await getOps("/events?eventType=nothing.here")).body.items).toEqual([]);
     const future = encodeURIComponent(new Date(Date.now() + 60_000).toISOString());
-    expect((await ops(`/events?from=${future}`)).body.items).toEqual([]);
-    expect((await ops("/events?cursor=%21")).status).toBe(422);
-    const saga = (await ops("/sagas/flow-2")).body;
-    expect([saga.items.map((item: Answer) => item.eventId), saga.truncated]).toEqual([
-      ids,
-      false,
-    ]);
+    expect((await getOps(`/events?from=${future}`)).body.items).toEqual([]);
+    expect((await getOps("/events?cursor=%21")).status).toBe(422);
+    const saga = (await getOps("/sagas/flow-2")).body;
+    expect([
+      saga.items.map((item: ResponseBody) => item.eventId),
+      saga.truncated,
+    ]).toEqual([ids, false]);
   });
 
   it("counts by day and type", async () => {
-    const { items } = (await ops("/counts?eventType=ticket.created")).body;
+    const { items } = (await getOps("/counts?eventType=ticket.created")).body;
     expect(items).toEqual([
       {
         day: new Date().toISOString().slice(0, 10),
@@ -177,16 +184,20 @@ describe("the event log", () => {
 
   it("is for administrators", async () => {
     for (const path of ["/events", "/sagas/x", "/counts"])
-      expect((await ops(path, "user")).status).toBe(403);
+      expect((await getOps(path, "user")).status).toBe(403);
   });
 
   it("an id that is none is 422; one that nobody knows is 503 as long as someone does not answer", async () => {
     allowServerErrors(503);
-    expect((await ops("/events/nonsense")).status).toBe(422);
-    expect((await ops("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(503);
+    expect((await getOps("/events/nonsense")).status).toBe(422);
+    expect((await getOps("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(
+      503,
+    );
     const ai = broker.createService(consumerService("ai", []));
     await broker.waitForServices("ai", 5_000, 20);
-    expect((await ops("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(404);
+    expect((await getOps("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(
+      404,
+    );
     await broker.destroyService(ai);
   });
 });

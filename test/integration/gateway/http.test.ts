@@ -1,4 +1,4 @@
-/** The gateway's HTTP: answers, headers, access, CORS, and errors of services on this node and on another. */
+/** Tests the gateway's HTTP behaviour: responses, headers, access, CORS, and errors from local and remote services. */
 
 import { describe, expect, it } from "@jest/globals";
 import { urlOf } from "../../../proof/world/cluster.ts";
@@ -13,24 +13,27 @@ import { allowServerErrors } from "../../support/server-errors.ts";
 
 const { world, local, remote, api } = await setUpGateways();
 
-const as = (token: string) => ({ authorization: `Bearer ${token}` });
+const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
 describe("answers", () => {
   it("201 has Location (escaped) and ETag, 204 no body", async () => {
     const created = await api("/things", {
       method: "POST",
-      headers: { ...json, ...as("user") },
+      headers: { ...json, ...bearer("user") },
       body: '{"name":"x"}',
     });
     expect(created.status).toBe(201);
     expect(created.headers.get("location")).toBe("/api/v1/things/t%201");
     expect(created.headers.get("etag")).toBe('"1"');
-    const removed = await api("/things/1", { method: "DELETE", headers: as("admin") });
+    const removed = await api("/things/1", {
+      method: "DELETE",
+      headers: bearer("admin"),
+    });
     expect([removed.status, await removed.text()]).toEqual([204, ""]);
   });
 
   it("a result holds what the contract names, and no more", async () => {
-    expect(await bodyOf(api("/things/1", { headers: as("user") }))).toEqual({
+    expect(await bodyOf(api("/things/1", { headers: bearer("user") }))).toEqual({
       id: "1",
       version: 7,
       name: "x",
@@ -38,7 +41,7 @@ describe("answers", () => {
   });
 
   it("HEAD is GET without the body", async () => {
-    const head = await api("/things/1", { method: "HEAD", headers: as("user") });
+    const head = await api("/things/1", { method: "HEAD", headers: bearer("user") });
     expect([head.status, head.headers.get("etag"), await head.text()]).toEqual([
       200,
       '"7"',
@@ -48,9 +51,11 @@ describe("answers", () => {
   });
 
   it("a well-formed X-Request-Id is taken over, as correlation id too; another is replaced", async () => {
-    const given = await api("/things", { headers: { "x-request-id": "my-request.1" } });
-    expect(given.headers.get("x-request-id")).toBe("my-request.1");
-    expect(((await given.json()) as { meta: object }).meta).toMatchObject({
+    const response = await api("/things", {
+      headers: { "x-request-id": "my-request.1" },
+    });
+    expect(response.headers.get("x-request-id")).toBe("my-request.1");
+    expect(((await response.json()) as { meta: object }).meta).toMatchObject({
       correlationId: "my-request.1",
     });
     for (const id of ["short", "has space", "a".repeat(129), "<script>alert</script>"]) {
@@ -65,7 +70,7 @@ describe("answers", () => {
     const send = (etag: string) =>
       api("/things/1", {
         method: "PATCH",
-        headers: { ...json, ...as("user"), "if-match": etag },
+        headers: { ...json, ...bearer("user"), "if-match": etag },
         body: '{"name":"x"}',
       });
     expect(((await bodyOf(send('"3"'))).meta as { ifMatch: unknown }).ifMatch).toBe(3);
@@ -99,7 +104,7 @@ describe("access", () => {
     ]);
     const resident = await api("/things/1?nonsense=1", {
       method: "DELETE",
-      headers: as("user"),
+      headers: bearer("user"),
     });
     expect([resident.status, (await bodyOf(Promise.resolve(resident))).code]).toEqual([
       403,
@@ -108,20 +113,20 @@ describe("access", () => {
   });
 
   it("a token that is not valid is 401, but is taken for none where nobody needs to be known", async () => {
-    expect((await api("/things/1", { headers: as("stolen") })).status).toBe(401);
+    expect((await api("/things/1", { headers: bearer("stolen") })).status).toBe(401);
     expect(
       (await api("/things/1", { headers: { authorization: "Basic dXNlcjp4" } })).status,
     ).toBe(401);
     expect(
       (
-        (await bodyOf(api("/things", { headers: as("stolen") }))).meta as {
+        (await bodyOf(api("/things", { headers: bearer("stolen") }))).meta as {
           userId: unknown;
         }
       ).userId,
     ).toBeNull();
     expect(
       (
-        (await bodyOf(api("/things", { headers: as("user") }))).meta as {
+        (await bodyOf(api("/things", { headers: bearer("user") }))).meta as {
           userId: unknown;
         }
       ).userId,
@@ -139,9 +144,9 @@ describe.each([
     ["missing", 404, "NOT_FOUND"],
     ["unexpected", 500, "INTERNAL_ERROR"],
     ["retryable", 503, "UNAVAILABLE"],
-  ])("%s is %i %s", async (how, status, code) => {
+  ])("%s is %i %s", async (failure, status, code) => {
     allowServerErrors(status);
-    const answer = await api(`/things/${how}/fail`, { method: "POST" }, base());
+    const answer = await api(`/things/${failure}/fail`, { method: "POST" }, base());
     const body = await bodyOf(Promise.resolve(answer));
     expect([answer.status, body.code]).toEqual([status, code]);
     expect(JSON.stringify(body)).not.toContain("hunter2");
@@ -155,7 +160,7 @@ describe.each([
     const answer = await bodyOf(
       api(
         "/things",
-        { headers: { ...as("staff"), "x-request-id": "far-away-1" } },
+        { headers: { ...bearer("staff"), "x-request-id": "far-away-1" } },
         base(),
       ),
     );
@@ -173,18 +178,20 @@ describe("CORS", () => {
       services: gatewayServices(),
       env: { CORS_ORIGINS: ["https://app.example.com"], HSTS_SECONDS: 600 },
     });
-    const from = async (origin: string) =>
+    const getAllowedOrigin = async (origin: string) =>
       (await api("/things", { headers: { origin } }, urlOf(broker))).headers.get(
         "access-control-allow-origin",
       );
-    expect(await from("https://app.example.com")).toBe("https://app.example.com");
-    // moleculer-web's own check takes a part of a listed origin for the origin.
+    expect(await getAllowedOrigin("https://app.example.com")).toBe(
+      "https://app.example.com",
+    );
+    // moleculer-web's own check would also accept a substring of a listed origin.
     for (const origin of [
       "https://app.example.co",
       "https://app.example.com.evil.org",
       "null",
     ])
-      expect(await from(origin)).toBeNull();
+      expect(await getAllowedOrigin(origin)).toBeNull();
     expect(
       (await api("/things", {}, urlOf(broker))).headers.get("strict-transport-security"),
     ).toContain("max-age=600");

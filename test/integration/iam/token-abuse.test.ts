@@ -1,4 +1,7 @@
-/** What people try with tokens (RFC 8725, RFC 9700), over REST. Each forged token differs from a good one in one thing. */
+/**
+ * Tests over REST that forged, stolen and misplaced tokens are rejected (RFC 8725, RFC 9700). Each forged token differs
+ * from a valid one in one respect.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { decodeProtectedHeader } from "jose";
@@ -48,24 +51,24 @@ describe("an access token", () => {
   });
 
   it("is not taken from the query, from another scheme, or from a cookie", async () => {
-    const ways: [string, Record<string, string>][] = [
+    const requests: [string, Record<string, string>][] = [
       [`/users/me?access_token=${ann.token}`, {}],
       ["/users/me", { authorization: `Basic ${ann.token}` }],
       ["/users/me", { authorization: ann.token }],
       ["/users/me", { cookie: `access_token=${ann.token}` }],
       ["/users/me", { "x-access-token": ann.token }],
     ];
-    for (const [path, headers] of ways)
+    for (const [path, headers] of requests)
       expect([path, (await rest.get(path, headers)).status]).toEqual([path, 401]);
   });
 });
 
 describe("a refresh token", () => {
   const refresh = (refreshToken: string) => rest.post("/auth/refresh", { refreshToken });
-  const fresh = () => rest.login(ann.email, ann.password);
+  const loginAnn = () => rest.login(ann.email, ann.password);
 
   it("works once; its repeat within 10 s gets the same successor, ten at once too", async () => {
-    const { refreshToken } = await fresh();
+    const { refreshToken } = await loginAnn();
     const answers = await Promise.all(
       Array.from({ length: 10 }, () => refresh(refreshToken)),
     );
@@ -75,7 +78,7 @@ describe("a refresh token", () => {
   });
 
   it("used again later ends its whole family, the access tokens too, and no other session", async () => {
-    const [stolen, other] = [await fresh(), await fresh()];
+    const [stolen, otherSession] = [await loginAnn(), await loginAnn()];
     const { body: next } = await refresh(stolen.refreshToken);
     await clock.setAhead(11_000);
     try {
@@ -83,15 +86,15 @@ describe("a refresh token", () => {
       expect((await refresh(next.refreshToken)).body.code).toBe("SESSION_ENDED");
       for (const token of [stolen.token, next.accessToken])
         expect((await whoIs(token)).body.code).toBe("SESSION_ENDED");
-      expect((await whoIs(other.token)).status).toBe(200);
-      expect((await refresh(other.refreshToken)).status).toBe(200);
+      expect((await whoIs(otherSession.token)).status).toBe(200);
+      expect((await refresh(otherSession.refreshToken)).status).toBe(200);
     } finally {
       await clock.setAhead(0);
     }
   });
 
   it("two rotations old ends the family at once, grace or not", async () => {
-    const { refreshToken } = await fresh();
+    const { refreshToken } = await loginAnn();
     const { body: second } = await refresh(refreshToken);
     const { body: third } = await refresh(second.refreshToken);
     expect((await refresh(refreshToken)).body.code).toBe("REFRESH_TOKEN_REUSED");
@@ -99,10 +102,10 @@ describe("a refresh token", () => {
   });
 
   it("of a session that was logged out, or is 30 days old, is worth nothing", async () => {
-    const gone = await fresh();
-    expect((await rest.as(gone).post("/auth/logout")).status).toBe(204);
-    expect((await refresh(gone.refreshToken)).body.code).toBe("SESSION_ENDED");
-    const old = await fresh();
+    const loggedOut = await loginAnn();
+    expect((await rest.as(loggedOut).post("/auth/logout")).status).toBe(204);
+    expect((await refresh(loggedOut.refreshToken)).body.code).toBe("SESSION_ENDED");
+    const old = await loginAnn();
     await clock.setAhead(30 * 24 * 3_600_000 + 1_000);
     try {
       expect((await refresh(old.refreshToken)).body.code).toBe("SESSION_ENDED");
@@ -111,24 +114,33 @@ describe("a refresh token", () => {
     }
   });
 
-  it.each<[string, (mine: Person, other: Person) => string, number]>([
-    ["an access token", (mine) => mine.token.slice(0, 200), 401],
+  it.each<[string, (ownSession: Person, otherSession: Person) => string, number]>([
+    ["an access token", (ownSession) => ownSession.token.slice(0, 200), 401],
     [
       "the secret under another session",
-      (mine, other) => `${sessionOf(other)}.${secretOf(mine)}`,
+      (ownSession, otherSession) =>
+        `${getSessionId(otherSession)}.${getSecret(ownSession)}`,
       401,
     ],
-    ["the session without its secret", (mine) => `${sessionOf(mine)}.`, 401],
-    ["another secret", (mine) => `${sessionOf(mine)}.${"A".repeat(43)}`, 401],
+    [
+      "the session without its secret",
+      (ownSession) => `${getSessionId(ownSession)}.`,
+      401,
+    ],
+    [
+      "another secret",
+      (ownSession) => `${getSessionId(ownSession)}.${"A".repeat(43)}`,
+      401,
+    ],
     [
       "a session that is not there",
-      (mine) => `01890000-0000-7000-8000-000000000000.${secretOf(mine)}`,
+      (ownSession) => `01890000-0000-7000-8000-000000000000.${getSecret(ownSession)}`,
       401,
     ],
     ["an empty text", () => "", 422],
   ])("%s is not accepted as one", async (_, make, status) => {
-    const [mine, other] = [await fresh(), bob];
-    expect((await refresh(make(mine, other))).status).toBe(status);
+    const [ownSession, otherSession] = [await loginAnn(), bob];
+    expect((await refresh(make(ownSession, otherSession))).status).toBe(status);
   });
 
   it("an operator instead of a text is a wrong body", async () => {
@@ -137,9 +149,10 @@ describe("a refresh token", () => {
     );
   });
 
-  const sessionOf = ({ refreshToken }: Person): string =>
+  const getSessionId = ({ refreshToken }: Person): string =>
     refreshToken.split(".")[0] ?? "";
-  const secretOf = ({ refreshToken }: Person): string => refreshToken.split(".")[1] ?? "";
+  const getSecret = ({ refreshToken }: Person): string =>
+    refreshToken.split(".")[1] ?? "";
 });
 
 describe("the keys", () => {
@@ -179,10 +192,10 @@ describe("the keys", () => {
 
   it("that were revoked are not brought back by a reading that began before", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_iam_slow`);
-    const held: PromiseWithResolvers<void>[] = [];
+    const blockedReads: PromiseWithResolvers<void>[] = [];
     let isSlow = false;
-    /** The real database, whose answers can be late. */
-    const slowly = {
+    /** Wraps the real database so that the test can delay the result of a read. */
+    const slowDb = {
       collection: (name: string) => {
         const real = db.collection(name);
         const find = () => ({
@@ -194,7 +207,7 @@ describe("the keys", () => {
                 .find()
                 .sort(order as never)
                 .toArray();
-              if (wait) held.push(wait);
+              if (wait) blockedReads.push(wait);
               await wait?.promise;
               return docs;
             },
@@ -203,14 +216,16 @@ describe("the keys", () => {
         return Object.assign(Object.create(real), { find });
       },
     } as unknown as Db;
-    const keyring = await Keyring.load(slowly, "");
+    const keyring = await Keyring.load(slowDb, "");
     const leaked = keyring.signingKey.kid;
     isSlow = true;
-    const late = keyring.reload();
-    await waitFor(() => held.length === 1, { message: "the reading that is late" });
+    const slowReload = keyring.reload();
+    await waitFor(() => blockedReads.length === 1, {
+      message: "the reading that is late",
+    });
     await keyring.rotate(new Date(), true);
-    held[0]?.resolve();
-    await late;
+    blockedReads[0]?.resolve();
+    await slowReload;
     expect(keyring.signingKey.kid).not.toBe(leaked);
     expect(await keyring.findPublicKey(leaked, new Date())).toBeUndefined();
   });

@@ -1,4 +1,4 @@
-/** Stored responses that name an erased person are blanked after the erasing transaction. */
+/** Tests that stored idempotent responses that mention an erased person are blanked after the erasing transaction. */
 import { expect, it, jest } from "@jest/globals";
 import { idempotencyMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
@@ -22,7 +22,7 @@ it.each([[[]], [["ada@example.com"]]])(
     });
     defer(stop);
     await call("shop.show", {}, { meta: { idempotencyKey: "key-1" } });
-    // Without the hook after the commit, the test decides when a pass runs.
+    // `afterCommit` is stubbed out, so that the test decides when the responses are blanked.
     const erase = (values) =>
       broker
         .getLocalService("shop")

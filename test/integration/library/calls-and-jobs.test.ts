@@ -1,4 +1,4 @@
-/** Idempotent calls on two nodes, the ids of their users, and jobs with nothing but `run`. */
+/** Tests idempotent calls across two nodes, how user ids are recognised, and jobs that define only `run`. */
 import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
 import { ObjectId } from "mongodb";
@@ -24,10 +24,10 @@ const orders = {
     },
     place(ctx) {
       const { sku } = ctx.params;
-      const write = (more = () => {}) =>
+      const write = (extraWork = () => {}) =>
         this.transaction(ctx, async (tx) => {
           tx.collection("orders").later.insertOne({ sku });
-          return more(tx);
+          return extraWork(tx);
         });
       return programs.get(sku)?.(write, ctx) ?? write((tx) => tx.cause.actorId);
     },
@@ -43,7 +43,13 @@ const basket = {
     },
   },
 };
-const { one, two, gateway, all, start } = await setUp(async (defer) => {
+const {
+  one: firstNode,
+  two: secondNode,
+  gateway,
+  all,
+  start,
+} = await setUp(async (defer) => {
   const { start, all } = await libraryGround(defer);
   const remote = { transporter: "Fake", namespace: crypto.randomUUID() };
   return {
@@ -69,8 +75,8 @@ const place = (node, sku, meta = {}) =>
     .call("orders.place", { sku }, { meta: { idempotencyKey: sku, ...meta } })
     .catch((error) => error.type ?? error.message);
 const count = async (sku) => (await all("orders", "orders", { sku })).length;
-const answers = one.backbone.database("orders").collection("idempotency");
-const lastAnswer = async () => {
+const answers = firstNode.backbone.database("orders").collection("idempotency");
+const findLastResponse = async () => {
   await waitFor(async () => !(await answers.findOne({ state: "running" })), {
     message: "the end of all calls",
   });
@@ -81,16 +87,14 @@ describe("a repeat", () => {
   it("between the commit and the answer is told to wait, on any node", async () => {
     const end = Promise.withResolvers();
     programs.set("early", (write) => write().then(() => end.promise));
-    const first = place(one, "early");
+    const first = place(firstNode, "early");
     await waitFor(() => count("early"), { message: "the commit" });
-    for (const node of [one, two])
+    for (const node of [firstNode, secondNode])
       expect(await place(node, "early")).toBe("IDEMPOTENCY_KEY_IN_USE");
     end.resolve("$5");
-    expect([await first, await place(two, "early"), await count("early")]).toEqual([
-      "$5",
-      "$5",
-      1,
-    ]);
+    expect([await first, await place(secondNode, "early"), await count("early")]).toEqual(
+      ["$5", "$5", 1],
+    );
   });
 
   it.each([
@@ -98,8 +102,8 @@ describe("a repeat", () => {
     ["at once", (write) => Promise.all([write(), write()])],
   ])("does not report success for one of two transactions, %s", async (sku, program) => {
     programs.set(sku, program);
-    expect(await place(one, sku)).toContain("in one transaction");
-    expect([await place(two, sku), await count(sku)]).toEqual([
+    expect(await place(firstNode, sku)).toContain("in one transaction");
+    expect([await place(secondNode, sku), await count(sku)]).toEqual([
       "IDEMPOTENCY_ACTION_INCOMPLETE",
       1,
     ]);
@@ -111,15 +115,15 @@ describe("a repeat", () => {
   ])("that is overtaken by its twin and %s commits nothing", async (sku, end) => {
     const overtaken = async () => {
       programs.delete(sku);
-      await place(two, sku);
+      await place(secondNode, sku);
       return end();
     };
     programs.set(sku, (write) => write(overtaken));
-    expect([await place(one, sku), await place(one, sku), await count(sku)]).toEqual([
-      "IDEMPOTENCY_KEY_IN_USE",
-      "system",
-      1,
-    ]);
+    expect([
+      await place(firstNode, sku),
+      await place(firstNode, sku),
+      await count(sku),
+    ]).toEqual(["IDEMPOTENCY_KEY_IN_USE", "system", 1]);
   });
 
   it.each([
@@ -134,17 +138,17 @@ describe("a repeat", () => {
     "does not write again what %s has committed before a failure",
     async (sku, commit) => {
       await Promise.all([
-        two.waitForServices("basket"),
+        secondNode.waitForServices("basket"),
         gateway.waitForServices("orders"),
       ]);
       programs.set(sku, (_, ctx) =>
         commit(ctx, sku).then(() => Promise.reject(new Error("Late."))),
       );
-      expect([await place(two, sku), await place(two, sku), await count(sku)]).toEqual([
-        "Late.",
-        "IDEMPOTENCY_ACTION_INCOMPLETE",
-        1,
-      ]);
+      expect([
+        await place(secondNode, sku),
+        await place(secondNode, sku),
+        await count(sku),
+      ]).toEqual(["Late.", "IDEMPOTENCY_ACTION_INCOMPLETE", 1]);
     },
   );
 
@@ -156,8 +160,8 @@ describe("a repeat", () => {
       return "done";
     });
     expect([
-      await place(one, "steps"),
-      await place(one, "steps"),
+      await place(firstNode, "steps"),
+      await place(firstNode, "steps"),
       await count("steps"),
     ]).toEqual(["Late.", "done", 1]);
   });
@@ -169,16 +173,16 @@ describe("a repeat", () => {
       return write(() => write(() => "nested"));
     });
     expect([
-      await place(one, "changed"),
-      await place(one, "changed"),
+      await place(firstNode, "changed"),
+      await place(firstNode, "changed"),
       await count("changed"),
     ]).toEqual(["nested", "nested", 2]);
   });
 
   it("gets the transaction's result if the process has died after the commit", async () => {
-    await place(one, "died");
-    await answers.updateOne(await lastAnswer(), { $set: { state: "running" } });
-    expect([await place(two, "died"), await count("died")]).toEqual(["system", 1]);
+    await place(firstNode, "died");
+    await answers.updateOne(await findLastResponse(), { $set: { state: "running" } });
+    expect([await place(secondNode, "died"), await count("died")]).toEqual(["system", 1]);
   });
 
   it("need not wait for a node that has stopped right after its answer", async () => {
@@ -195,18 +199,18 @@ describe("a repeat", () => {
   });
 
   it("does not run again if 1.0.0 has stored its user's answer as that of system", async () => {
-    await place(one, "old");
-    await answers.updateOne(await lastAnswer(), { $unset: { state: 1 } });
+    await place(firstNode, "old");
+    await answers.updateOne(await findLastResponse(), { $unset: { state: 1 } });
     expect([
-      await place(one, "old", { user: { _id: 7 } }),
-      await place(one, "old"),
+      await place(firstNode, "old", { user: { _id: 7 } }),
+      await place(firstNode, "old"),
       await count("old"),
     ]).toEqual(["IDEMPOTENCY_KEY_REUSED", "system", 1]);
   });
 });
 
 it("a key that is passed to ctx.call is not that of the next call", async () => {
-  await one.call("basket.fill", { sku: "lines" });
+  await firstNode.call("basket.fill", { sku: "lines" });
   expect(await count("lines")).toBe(2);
   await gateway.waitForServices("orders");
   await gateway.call("basket.fill", { sku: "lines" });
@@ -225,29 +229,24 @@ describe("ids", () => {
       { user: { sub: "s" } },
       { userID: 7 },
     ];
-    expect(await Promise.all(metas.map((meta) => place(one, "same", meta)))).toEqual([
-      "system",
-      `${a}`,
-      `${b}`,
-      "0",
-      "s",
-      "7",
-    ]);
+    expect(
+      await Promise.all(metas.map((meta) => place(firstNode, "same", meta))),
+    ).toEqual(["system", `${a}`, `${b}`, "0", "s", "7"]);
   });
 
   it("under another name give nobody else's answer or actor", async () => {
     const [ann, bob] = ["ann", "bob"].map((login) => ({ user: { login } }));
-    const hers = await place(one, "login", ann);
-    expect([await place(one, "login", ann), await place(one, "login", bob)]).toEqual([
-      hers,
-      "IDEMPOTENCY_KEY_REUSED",
-    ]);
-    expect(await place(one, "other", bob)).not.toBe(hers);
+    const annsResponse = await place(firstNode, "login", ann);
+    expect([
+      await place(firstNode, "login", ann),
+      await place(firstNode, "login", bob),
+    ]).toEqual([annsResponse, "IDEMPOTENCY_KEY_REUSED"]);
+    expect(await place(firstNode, "other", bob)).not.toBe(annsResponse);
     expect([await count("login"), await count("other")]).toEqual([1, 1]);
   });
 
   it("of aggregates may be ObjectIds and numbers", async () => {
-    await one.getLocalService("orders").transaction(null, async (tx) => {
+    await firstNode.getLocalService("orders").transaction(null, async (tx) => {
       for (const aggregateId of [a, 0]) tx.publish("order.placed", {}, { aggregateId });
     });
     const rows = await all("orders", "outbox", { eventType: "order.placed" });
@@ -257,7 +256,9 @@ describe("ids", () => {
 
 it("a job that returns no function is done after one run", async () => {
   const jobs = kinds.map(({ kind }) => ({ kind, key: "1", data: {} }));
-  await one.getLocalService("orders").transaction(null, (tx) => tx.schedule(...jobs));
+  await firstNode
+    .getLocalService("orders")
+    .transaction(null, (tx) => tx.schedule(...jobs));
   await waitFor(async () => (await all("orders", "jobs")).length === 0, {
     message: "the end of the jobs",
   });

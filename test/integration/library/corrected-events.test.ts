@@ -1,4 +1,7 @@
-/** A sender repeats an event whose dead letter is closed: as a copy, or with another body under the same id. */
+/**
+ * Tests what happens when a sender resends an event whose dead letter is closed, either unchanged or with a corrected
+ * body under the same id.
+ */
 import { createHash } from "node:crypto";
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
@@ -8,8 +11,8 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
-/** For each, a run of the unsteady handler fails. */
-const slips = [];
+/** Each entry makes one run of `flakyHandler` fail. */
+const plannedFailures = [];
 const { ground, broker, channel } = await setUp(async (defer) => {
   const ground = await libraryGround(defer);
   const handle = async ({ eventId, payload }, tx) => {
@@ -17,10 +20,13 @@ const { ground, broker, channel } = await setUp(async (defer) => {
     await tx.collection("payments").insertOne({ eventId, ...payload });
   };
   const handler = { handle, isFinal: () => true };
-  const unsteady = ({ payload, ...event }, tx) =>
-    handle({ ...event, payload: payload.cents && slips.pop() ? {} : payload }, tx);
+  const flakyHandler = ({ payload, ...event }, tx) =>
+    handle(
+      { ...event, payload: payload.cents && plannedFailures.pop() ? {} : payload },
+      tx,
+    );
   const consumes = {
-    "partner.refunded": unsteady,
+    "partner.refunded": flakyHandler,
     "partner.paid": handler,
     "partner.ordered": { ...handler, onDeadLetter: () => {} },
   };
@@ -32,8 +38,8 @@ const { ground, broker, channel } = await setUp(async (defer) => {
   return { ground, broker, channel: await connection.createConfirmChannel() };
 });
 
-/** Sends the event for the first time, which makes a dead letter. */
-async function fail(eventType, first) {
+/** Sends a new event that becomes a dead letter, and returns helpers to resend and inspect it. */
+async function createDeadLetter(eventType, firstFields) {
   const eventId = crypto.randomUUID();
   const id = `books:${eventId}`;
   const envelope = {
@@ -47,19 +53,25 @@ async function fail(eventType, first) {
     (await ground.all("books", "dead_letter_audit", { deadLetterId: id })).map(
       ({ step }) => step,
     );
-  /** @param recorded what the audit will say of it */
-  const send = async (fields, recorded, spaces = 0) => {
+  /**
+   * Sends the event with `fields` merged into its envelope.
+   * @param expectedAuditStep the audit step to wait for, such as "dropped"
+   */
+  const send = async (fields, expectedAuditStep, spaces = 0) => {
     const before = (await listSteps()).length;
     const body = JSON.stringify({ ...envelope, ...fields }, null, spaces);
     channel.publish("app.events", eventType, Buffer.from(body));
     await channel.waitForConfirms();
-    if (recorded)
-      await waitFor(async () => (await listSteps()).slice(before).includes(recorded), {
-        message: recorded,
-      });
+    if (expectedAuditStep)
+      await waitFor(
+        async () => (await listSteps()).slice(before).includes(expectedAuditStep),
+        {
+          message: expectedAuditStep,
+        },
+      );
     await ground.settled();
   };
-  await send(first, "archived");
+  await send(firstFields, "archived");
   const booked = async () =>
     (await ground.all("books", "payments", { eventId })).map(({ cents }) => cents);
   const discard = () => step("discard", { reason: "The partner sends it again." });
@@ -71,10 +83,13 @@ it.each([
   ["was no valid event", { payload: { cents: 1 }, timestamp: "soon" }],
 ])(
   "after the discard of what %s, a copy is dropped on record, and another body runs",
-  async (_, first) => {
-    const { send, step, discard, booked } = await fail("partner.paid", first);
+  async (_, firstFields) => {
+    const { send, step, discard, booked } = await createDeadLetter(
+      "partner.paid",
+      firstFields,
+    );
     await discard();
-    await send(first, "dropped", 2);
+    await send(firstFields, "dropped", 2);
     expect([await booked(), (await step("show")).status]).toEqual([[], "discarded"]);
     await send({ payload: { cents: 4_200 } });
     expect([await booked(), (await step("show")).status]).toEqual([[4_200], "resolved"]);
@@ -82,16 +97,19 @@ it.each([
 );
 
 it("a copy with a new timestamp is dropped, also after an edit, and after one by 1.4.0", async () => {
-  const first = { payload: { payer: "Ilka" }, timestamp: "2020-01-01T10:00:00+01:00" };
-  const resent = { ...first, timestamp: "2020-01-02T00:00:00Z" };
-  const { id, send, step, discard } = await fail("partner.paid", first);
+  const firstFields = {
+    payload: { payer: "Ilka" },
+    timestamp: "2020-01-01T10:00:00+01:00",
+  };
+  const resent = { ...firstFields, timestamp: "2020-01-02T00:00:00Z" };
+  const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   const payload = { payer: "Ilka Brandt" };
   await step("edit", { payload });
   await discard();
   await send({ ...resent, payload }, "dropped");
   await send({ ...resent, sentBy: "bank" }, "dropped");
   const hash = createHash("sha256")
-    .update(JSON.stringify({ eventType: "partner.paid", ...first, version: "v1" }))
+    .update(JSON.stringify({ eventType: "partner.paid", ...firstFields, version: "v1" }))
     .digest("base64url");
   const { earlierBodies } = await broker.backbone
     .database("books")
@@ -103,7 +121,7 @@ it("a copy with a new timestamp is dropped, also after an edit, and after one by
 
 it("a valid timestamp corrects an invalid one", async () => {
   const payload = { cents: 100 };
-  const { send, discard, booked } = await fail("partner.paid", {
+  const { send, discard, booked } = await createDeadLetter("partner.paid", {
     payload,
     timestamp: "soon",
   });
@@ -113,7 +131,9 @@ it("a valid timestamp corrects an invalid one", async () => {
 });
 
 it("another body that fails too reopens the letter, and the first one stays dropped", async () => {
-  const { send, step, discard } = await fail("partner.paid", { payload: { try: 1 } });
+  const { send, step, discard } = await createDeadLetter("partner.paid", {
+    payload: { try: 1 },
+  });
   await discard();
   await send({ payload: { try: 2 } }, "archived");
   expect(await step("show")).toMatchObject({ status: "open", payload: { try: 2 } });
@@ -122,13 +142,15 @@ it("another body that fails too reopens the letter, and the first one stays drop
 });
 
 it("a correction has its own retries, and a copy of an open letter has none", async () => {
-  const { send, step, discard, booked } = await fail("partner.refunded", { payload: {} });
+  const { send, step, discard, booked } = await createDeadLetter("partner.refunded", {
+    payload: {},
+  });
   const countErrors = async () => (await step("show")).errors.length;
-  const made = await countErrors();
+  const errorCount = await countErrors();
   await send({ payload: {} });
-  expect(await countErrors()).toBe(made + 1);
+  expect(await countErrors()).toBe(errorCount + 1);
   await discard();
-  slips.push(true, true, true);
+  plannedFailures.push(true, true, true);
   await send({ payload: { cents: 300 } });
   await waitFor(
     async () => (await booked()).length || (await step("show")).status === "open",
@@ -140,8 +162,8 @@ it("a correction has its own retries, and a copy of an open letter has none", as
 });
 
 it("an erasure leaves no hash, and does not turn a copy into a correction", async () => {
-  const first = { payload: { payer: "ilka", phone: "0171" } };
-  const { id, send, step, discard } = await fail("partner.paid", first);
+  const firstFields = { payload: { payer: "ilka", phone: "0171" } };
+  const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "ilka" } });
   await discard();
   const def = { personal: { of: "payer", blank: { phone: null } } };
@@ -155,21 +177,21 @@ it("an erasure leaves no hash, and does not turn a copy into a correction", asyn
   expect(await ground.all("books", "dead_letters", { _id: id })).toMatchObject([
     { earlierBodies: [] },
   ]);
-  await send(first, "archived");
+  await send(firstFields, "archived");
   expect(await step("show")).toMatchObject({ code: "DEAD_LETTER_CLOSED" });
 });
 
 it("a copy of what an operator has edited is dropped; if an earlier release has edited it, it reopens the letter", async () => {
-  const first = { payload: { payer: "Ilka" } };
-  const { id, send, step, discard } = await fail("partner.paid", first);
+  const firstFields = { payload: { payer: "Ilka" } };
+  const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "Ilka Brandt" } });
   await discard();
-  await send(first, "dropped");
+  await send(firstFields, "dropped");
   await broker.backbone
     .database("books")
     .collection("dead_letters")
     .updateOne({ _id: id }, { $unset: { earlierBodies: 1 } });
-  await send(first, "archived");
+  await send(firstFields, "archived");
   expect(await step("show")).toMatchObject({
     status: "open",
     code: "DEAD_LETTER_CLOSED",
@@ -177,7 +199,9 @@ it("a copy of what an operator has edited is dropped; if an earlier release has 
 });
 
 it("after a compensation, another body reopens the letter, and runs only by a replay", async () => {
-  const { send, step, discard, booked } = await fail("partner.ordered", { payload: {} });
+  const { send, step, discard, booked } = await createDeadLetter("partner.ordered", {
+    payload: {},
+  });
   const { compensatedAt } = await step("show");
   await discard();
   await send({ payload: {} }, "dropped");

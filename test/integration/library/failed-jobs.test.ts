@@ -1,4 +1,7 @@
-/** A job holds up only its own kind, is kept when it is given up, and compensates for a dead letter. */
+/**
+ * Tests permanently failed jobs and their retry, the `onDeadLetter` compensation, and that slow jobs block only their
+ * own type.
+ */
 import { once } from "node:events";
 import { describe, expect, it, jest } from "@jest/globals";
 import Type from "typebox";
@@ -13,14 +16,14 @@ import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { newId } from "../../../mixins/util/values/ids.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
-const HERE = /^test\/integration\/library\/failed-jobs\.test\.ts:\d+:\d+$/;
+const THIS_FILE_LOCATION = /^test\/integration\/library\/failed-jobs\.test\.ts:\d+:\d+$/;
 const broken = new Set();
 const runs = [];
 let hookFailures = 0;
 const slow = Promise.withResolvers();
-const note = (tx, what) => tx.collection("effects").insertOne({ what });
+const recordEffect = (tx, what) => tx.collection("effects").insertOne({ what });
 const charge = (kind, more = {}) => ({
   kind,
   async run({ data }) {
@@ -28,7 +31,7 @@ const charge = (kind, more = {}) => ({
     data.cents *= 100;
     if (broken.has(data.name))
       throw Object.assign(new Error(`Reset for ${data.name}.`), { code: "ECONNRESET" });
-    return (tx) => note(tx, `charged ${data.name} ${data.cents}`);
+    return (tx) => recordEffect(tx, `charged ${data.name} ${data.cents}`);
   },
   retryAfter: () => null,
   ...more,
@@ -38,10 +41,12 @@ const kinds = [
     giveUp:
       ({ data }) =>
       (tx) =>
-        note(tx, `gave up ${data.name} ${data.cents}`),
+        recordEffect(tx, `gave up ${data.name} ${data.cents}`),
   }),
   charge("throwing", { giveUp: () => null.field }),
-  charge("refused", { giveUp: () => (tx) => note(tx, "half").then(() => null.field) }),
+  charge("refused", {
+    giveUp: () => (tx) => recordEffect(tx, "half").then(() => null.field),
+  }),
   charge("unkept", { keepFailed: false }),
   { kind: "slow", concurrency: 2, run: () => runs.push("slow") && slow.promise },
 ];
@@ -67,10 +72,15 @@ const { ground, broker } = await setUp(async (defer) => {
   const consumes = {
     "order.placed": {
       handle: ({ payload }, tx) =>
-        broken.has(payload.name) ? payload.no.such : note(tx, `took ${payload.name}`),
+        broken.has(payload.name)
+          ? payload.no.such
+          : recordEffect(tx, `took ${payload.name}`),
       isFinal: () => true,
       async onDeadLetter({ payload }, tx, { error }) {
-        await note(tx, `${this.name} cancelled ${payload.name} for ${error.code}`);
+        await recordEffect(
+          tx,
+          `${this.name} cancelled ${payload.name} for ${error.code}`,
+        );
         if (hookFailures-- > 0) throw new Error("Not yet.");
       },
     },
@@ -90,7 +100,7 @@ const effects = async (part) =>
 const listFailed = async (params = {}) =>
   (await broker.call("cards.failedJobs.list", params)).items;
 
-async function giveUp(kind, name, data = {}) {
+async function failJobPermanently(kind, name, data = {}) {
   broken.add(name);
   await transact("cards", (tx) =>
     tx.schedule({ kind, key: name, data: { name, cents: 7, ...data } }),
@@ -99,7 +109,7 @@ async function giveUp(kind, name, data = {}) {
   return (await listFailed({ kind }))[0];
 }
 
-async function typed(line, options = {}) {
+async function runReplCommand(line, options = {}) {
   const [name, verb, id] = line.split(" ");
   let printed = "";
   await replCommands({ print: (text) => (printed += text) })
@@ -110,18 +120,18 @@ async function typed(line, options = {}) {
 
 describe("a job that is given up", () => {
   it("is kept with its cause and place, and an operator runs it again with its first data", async () => {
-    const job = await giveUp("charge", "kim");
+    const job = await failJobPermanently("charge", "kim");
     expect(job).toMatchObject({
       key: "kim",
       status: "open",
       failures: 1,
-      error: { code: "ECONNRESET", place: expect.stringMatching(HERE) },
+      error: { code: "ECONNRESET", place: expect.stringMatching(THIS_FILE_LOCATION) },
     });
     expect(runs).toEqual(["kim"]);
-    expect(await typed("jobs")).toMatch(/cards +charge +0 +0 +0 +0 +1/);
-    expect(await typed("jobs failed")).toContain(job.id);
+    expect(await runReplCommand("jobs")).toMatch(/cards +charge +0 +0 +0 +0 +1/);
+    expect(await runReplCommand("jobs failed")).toContain(job.id);
     broken.delete("kim");
-    expect(await typed(`jobs retry ${job.id}`, { service: "cards" })).toContain(
+    expect(await runReplCommand(`jobs retry ${job.id}`, { service: "cards" })).toContain(
       "runs again",
     );
     await ground.settled();
@@ -135,14 +145,17 @@ describe("a job that is given up", () => {
   });
 
   it("frees its key, does not replace a new job, and loses its data when it is discarded", async () => {
-    const { id } = await giveUp("charge", "lee");
+    const { id } = await failJobPermanently("charge", "lee");
     await transact("cards", (tx) =>
       tx.schedule({ kind: "charge", key: "lee", dueAt: Date.now() + 3_600_000 }),
     );
     await expect(broker.call("cards.failedJobs.retry", { id })).rejects.toThrow(
       "the same key",
     );
-    await typed(`jobs discard ${id}`, { service: "cards", reason: "Paid in cash." });
+    await runReplCommand(`jobs discard ${id}`, {
+      service: "cards",
+      reason: "Paid in cash.",
+    });
     const [stored] = await ground.all("cards", FAILED_JOBS, { _id: id });
     expect([stored.status, stored.reason, stored.data]).toEqual([
       "discarded",
@@ -152,7 +165,7 @@ describe("a job that is given up", () => {
   });
 
   it.each(["throwing", "refused"])("ends although its giveUp fails: %s", async (kind) => {
-    expect(await giveUp(kind, kind)).toMatchObject({
+    expect(await failJobPermanently(kind, kind)).toMatchObject({
       error: { code: "ECONNRESET" },
       giveUpError: { code: "TypeError" },
     });
@@ -161,15 +174,15 @@ describe("a job that is given up", () => {
   });
 
   it("is not kept if its kind says so", async () => {
-    expect(await giveUp("unkept", "unkept")).toBeUndefined();
+    expect(await failJobPermanently("unkept", "unkept")).toBeUndefined();
   });
 
   it("is erased with a person, also if it fails afterwards", async () => {
     const userId = newId();
-    const before = await giveUp("charge", "ann", { to: [{ userId }] });
+    const before = await failJobPermanently("charge", "ann", { to: [{ userId }] });
     await transact("orders", (tx) => tx.publish("user.deleted", { userId }));
     await ground.settled();
-    const after = await giveUp("charge", "ann", { userId });
+    const after = await failJobPermanently("charge", "ann", { userId });
     const stored = await ground.all("cards", FAILED_JOBS, {
       _id: { $in: [before.id, after.id] },
     });
@@ -186,17 +199,20 @@ it("a dead letter names its place in the code, and is compensated once although 
   broken.add("max");
   hookFailures = 1;
   await transact("orders", (tx) => tx.publish("order.placed", { name: "max" }));
-  const { id, place, errors } = await deadLetter(broker, "cards");
-  expect([place, errors[0].place]).toEqual([expect.stringMatching(HERE), place]);
+  const { id, place, errors } = await waitForDeadLetter(broker, "cards");
+  expect([place, errors[0].place]).toEqual([
+    expect.stringMatching(THIS_FILE_LOCATION),
+    place,
+  ]);
   expect(warn.mock.calls.join()).toContain(`(TypeError at ${place})`);
   await waitFor(async () => (await effects("max")).length, {
     message: "the compensation",
   });
   await broker.call("cards.deadLetters.replay", { id });
   await ground.settled();
-  expect((await deadLetter(broker, "cards")).episode).toBe(2);
+  expect((await waitForDeadLetter(broker, "cards")).episode).toBe(2);
   expect(await effects("max")).toEqual(["cards cancelled max for TypeError"]);
-  expect((await deadLetter(broker, "cards")).compensatedAt).toBeDefined();
+  expect((await waitForDeadLetter(broker, "cards")).compensatedAt).toBeDefined();
 
   broken.delete("max");
   const from = new Date(Date.now() - 600_000).toISOString();
@@ -261,16 +277,21 @@ it("slow jobs hold up only their own kind", async () => {
     }),
   );
   await waitFor(async () => (await effects("eve")).length, { message: "the timer" });
-  expect(runs.filter((one) => one === "slow")).toHaveLength(2);
+  expect(runs.filter((runName) => runName === "slow")).toHaveLength(2);
   slow.resolve();
   await ground.settled();
-  expect(runs.filter((one) => one === "slow")).toHaveLength(5);
+  expect(runs.filter((runName) => runName === "slow")).toHaveLength(5);
 });
 
 describe("a program that has used the library's newer names", () => {
   const db = ground.client.db(ground.options.database("blog"));
   const read = (name) => db.collection(name).find().toArray();
-  const own = { _id: "own", service: "mail", status: "open", closedAt: new Date(0) };
+  const ownDocument = {
+    _id: "own",
+    service: "mail",
+    status: "open",
+    closedAt: new Date(0),
+  };
   const storeAsIn120 = async (_id) => {
     const { error, failedAt } = {
       error: { code: "X", message: "" },
@@ -292,7 +313,7 @@ describe("a program that has used the library's newer names", () => {
 
   it("keeps its collections, and gets the jobs that 1.2.0 has put among its documents", async () => {
     for (const name of ["failed_jobs", "node_reports"])
-      await db.collection(name).insertOne(own);
+      await db.collection(name).insertOne(ownDocument);
     await db.collection("failed_jobs").createIndexes([
       { key: { status: 1, service: 1, _id: 1 } },
       {
@@ -325,8 +346,8 @@ describe("a program that has used the library's newer names", () => {
     ]);
     await blog.backbone.reports.beat();
     expect([await read("failed_jobs"), await read("node_reports")]).toEqual([
-      [own],
-      [own],
+      [ownDocument],
+      [ownDocument],
     ]);
     expect(await db.collection("failed_jobs").indexExists("closedAt_1")).toBe(false);
   });

@@ -1,4 +1,4 @@
-/** A failure holds up only what it must. */
+/** Tests that a failing or hanging handler delays only the events that must wait for it. */
 
 import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
@@ -10,11 +10,11 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
-/** What a handler does before its effect, by the name in the payload. */
-const before = new Map();
+/** What the handler does before it writes its effect, by the `name` in the event's payload. */
+const hooksByName = new Map();
 
 async function handle({ payload: { name } }, tx, tools) {
-  await before.get(name)?.(tools, tx);
+  await hooksByName.get(name)?.(tools, tx);
   await tx.collection("effects").insertOne({ name });
 }
 
@@ -39,7 +39,10 @@ const { ground, shop } = await setUp(async (defer) => {
   return { ground, shop: await ground.start(services, { ordered: ["stock"] }) };
 });
 
-/** A name is an aggregate, and maybe a number after a space. */
+/**
+ * Publishes one event per name. The name's first word is the aggregate id, so "a 1" and "a 2" belong to the aggregate
+ * "a".
+ */
 const publish = (type, ...names) =>
   shop
     .getLocalService("orders")
@@ -52,7 +55,7 @@ const effects = async (service, names) =>
   (await ground.all(service, "effects", { name: { $in: names } })).map(
     ({ name }) => name,
   );
-const handled = (service, ...names) =>
+const waitForEffects = (service, ...names) =>
   waitFor(async () => (await effects(service, names)).length === names.length, {
     message: `the effects of ${names}`,
   });
@@ -75,23 +78,23 @@ const callMissing = ({ call }) => call("missing.get", {});
 describe("a handler that hangs", () => {
   it("holds up neither its batch nor later events", async () => {
     const answer = Promise.withResolvers();
-    const met = Promise.withResolvers();
-    before.set("hangs", () => {
-      met.resolve();
+    const handlerStarted = Promise.withResolvers();
+    hooksByName.set("hangs", () => {
+      handlerStarted.resolve();
       return answer.promise;
     });
     const ids = await publish("order.placed", "left", "hangs", "right");
-    await met.promise;
+    await handlerStarted.promise;
     await publish("order.placed", "later");
-    await handled("shipping", "left", "right", "later");
+    await waitForEffects("shipping", "left", "right", "later");
     answer.resolve();
-    await handled("shipping", "hangs");
+    await waitForEffects("shipping", "hangs");
     expect(await attempts("shipping", ids)).toEqual([]);
   });
 
   it("is aborted at its time limit, writes nothing, and ends as a dead letter", async () => {
     const aborted = [];
-    before.set("slow", ({ signal }, tx) => {
+    hooksByName.set("slow", ({ signal }, tx) => {
       tx.collection("effects").later.insertOne({ name: "slow" });
       return new Promise((resolve) =>
         signal.addEventListener("abort", () => resolve(aborted.push(signal.reason.code))),
@@ -146,7 +149,7 @@ describe("a dead letter has the real cause", () => {
     ],
     ["a final error", "order.paid", fail("Never."), "Never.", 1],
   ])("after %s", async (name, type, failure, message, attempts) => {
-    before.set(name, failure);
+    hooksByName.set(name, failure);
     const [eventId] = await publish(type, name);
     expect(await deadLetter("shipping", eventId)).toMatchObject({
       message: expect.stringContaining(message),
@@ -158,13 +161,13 @@ describe("a dead letter has the real cause", () => {
 
 it("an event waits at no cost, and alone, for a service that is away", async () => {
   const { postponed } = counts("shipping");
-  before.set("service", callMissing);
+  hooksByName.set("service", callMissing);
   const ids = await publish("order.paid", "service", "beside-service");
-  await handled("shipping", "beside-service");
+  await waitForEffects("shipping", "beside-service");
   await waitFor(() => counts("shipping").postponed >= postponed + 22, {
     message: "22 waits",
   });
-  before.delete("service");
+  hooksByName.delete("service");
   await ground.settled();
   expect(await effects("shipping", ["service"])).toEqual(["service"]);
   expect((await attempts("shipping", ids)).flatMap(({ failures }) => failures)).toEqual(
@@ -175,7 +178,7 @@ it("an event waits at no cost, and alone, for a service that is away", async () 
 
 describe("in an ordered service, later events of the aggregate wait", () => {
   it("until the failed one is done", async () => {
-    before.set("a 2", async () => {
+    hooksByName.set("a 2", async () => {
       if (counts("stock").retried < 2) throw new Error("Not yet.");
     });
     const names = ["a 1", "a 2", "a 3"];
@@ -186,20 +189,20 @@ describe("in an ordered service, later events of the aggregate wait", () => {
 
   it("until it is a dead letter", async () => {
     const seen = [];
-    before.set("b 1", fail("Never."));
-    before.set("b 2", () => seen.push(counts("stock").deadLettered));
+    hooksByName.set("b 1", fail("Never."));
+    hooksByName.set("b 2", () => seen.push(counts("stock").deadLettered));
     const [eventId] = await publish("stock.moved", "b 1", "b 2");
-    await handled("stock", "b 2");
+    await waitForEffects("stock", "b 2");
     expect(seen).toEqual([1]);
     expect(await deadLetter("stock", eventId)).toMatchObject({ attempts: 4 });
   });
 
   it("until a called service is back, while other aggregates go on", async () => {
-    before.set("c 1", callMissing);
+    hooksByName.set("c 1", callMissing);
     const names = ["c 1", "c 2", "d 1"];
     await publish("stock.moved", ...names);
-    await handled("stock", "d 1");
-    before.delete("c 1");
+    await waitForEffects("stock", "d 1");
+    hooksByName.delete("c 1");
     await ground.settled();
     expect(await effects("stock", names)).toEqual(["d 1", "c 1", "c 2"]);
   });
@@ -211,24 +214,24 @@ it("a node without MongoDB leaves its messages to another one, in order, and con
       ordered: ["ledger"],
       relay: false,
     });
-  const cutOff = await start();
+  const failingNode = await start();
   await ground.settled();
-  const sound = await start();
+  const healthyNode = await start();
   const names = ["e 1", "e 2", "e 3"];
   const refusing = {
     failCommands: ["insert", "bulkWrite"],
     errorCode: 371,
-    appName: cutOff.nodeID,
+    appName: failingNode.nodeID,
   };
   await withFailCommand(ground.client, "alwaysOn", refusing, async () => {
     await publish("sum.booked", ...names);
-    await handled("ledger", ...names);
-    expect(cutOff.getLocalService("ledger").consumer.state).toBe("paused");
+    await waitForEffects("ledger", ...names);
+    expect(failingNode.getLocalService("ledger").consumer.state).toBe("paused");
   });
   expect(await effects("ledger", names)).toEqual(names);
-  await sound.stop();
+  await healthyNode.stop();
   await publish("sum.booked", "e 4");
-  await handled("ledger", "e 4");
+  await waitForEffects("ledger", "e 4");
   expect(await ground.all("ledger", "inbox")).toHaveLength(4);
 });
 

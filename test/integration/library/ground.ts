@@ -1,4 +1,7 @@
-/** Plain Moleculer brokers with the library, on databases and a vhost of their own. Nothing of the application is loaded. */
+/**
+ * Starts plain Moleculer brokers with the library, on their own databases and vhost, without loading any of the
+ * application.
+ */
 import { ServiceBroker } from "moleculer";
 import { MongoClient } from "mongodb";
 import { backbone } from "#backbone";
@@ -12,6 +15,10 @@ import {
   waitFor,
 } from "../../../proof/world/waits.ts";
 
+/**
+ * Reserves databases and a vhost for one test or file, and returns helpers that start brokers on them. `all` reads the
+ * matching documents of a service's collection.
+ */
 export async function libraryGround(defer, servers = testServers()) {
   const client = new MongoClient(servers.mongoUrl, { readConcernLevel: "majority" });
   defer(() => client.close());
@@ -26,20 +33,20 @@ export async function libraryGround(defer, servers = testServers()) {
   };
   const brokers: ServiceBroker[] = [];
   defer(() => Promise.all(brokers.map((broker) => broker.stop())));
-  const create = (more = {}, brokerOptions = {}) => {
+  const create = (backboneOptions = {}, brokerOptions = {}) => {
     const broker = new ServiceBroker({
       nodeID: `${prefix}-${brokers.length}`,
       logger: false,
       skipProcessEventRegistration: true,
       registry: { stopDelay: 0 },
-      middlewares: [backbone({ ...options, ...more })],
+      middlewares: [backbone({ ...options, ...backboneOptions })],
       ...brokerOptions,
     });
     brokers.push(broker);
     return broker;
   };
-  const start = async (services, more = {}, brokerOptions = {}) => {
-    const broker = create(more, brokerOptions);
+  const start = async (services, backboneOptions = {}, brokerOptions = {}) => {
+    const broker = create(backboneOptions, brokerOptions);
     for (const service of services) broker.createService(service);
     await broker.start();
     return broker;
@@ -56,8 +63,8 @@ export async function libraryGround(defer, servers = testServers()) {
   };
 }
 
-/** The first open dead letter of a service that matches, with its details. */
-export async function deadLetter(broker, service, filter = {}) {
+/** Waits for an open dead letter of the service that matches `filter`, and returns its details. */
+export async function waitForDeadLetter(broker, service, filter = {}) {
   const { id } = await waitFor(
     async () =>
       (await broker.call(`${service}.deadLetters.list`, { status: "open", ...filter }))

@@ -1,4 +1,7 @@
-/** The record of the installation: databases, topology, the owner of the queues, and what is not the library's. */
+/**
+ * Tests the installation's record of its databases and queues, the ownership of queues, and collections that are not
+ * the library's.
+ */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
@@ -18,12 +21,12 @@ const consumer = (name) => ({
     "order.placed": ({ payload }, tx) => tx.collection("effects").insertOne(payload),
   },
 });
-const inWebshop = (name) => database(name === "orders" ? "webshop" : name);
-const inCopy = (name) => database(`copy_${name}`);
+const webshopDatabase = (name) => database(name === "orders" ? "webshop" : name);
+const copyDatabase = (name) => database(`copy_${name}`);
 
 const relay = await ground.start([]);
 const shipping = await ground.start([consumer("shipping")], { relay: false });
-const shop = await ground.start([orders()], { relay: false, database: inWebshop });
+const shop = await ground.start([orders()], { relay: false, database: webshopDatabase });
 const place = (n) =>
   shop
     .getLocalService("orders")
@@ -48,13 +51,13 @@ describe("a service's database", () => {
       .getLocalService("late")
       .transaction(null, async (tx) => tx.publish("order.placed", { n: 0 }));
     await effect("shipping", 0);
-    const ends = [];
-    for (let one = await changes.tryNext(); one; one = await changes.tryNext()) {
-      const { updateDescription, fullDocument, wallTime } = one;
+    const leaseWasValid = [];
+    for (let change = await changes.tryNext(); change; change = await changes.tryNext()) {
+      const { updateDescription, fullDocument, wallTime } = change;
       const { expiresAt } = updateDescription?.updatedFields ?? fullDocument;
-      if (expiresAt) ends.push(expiresAt > wallTime);
+      if (expiresAt) leaseWasValid.push(expiresAt > wallTime);
     }
-    expect(new Set(ends)).toEqual(new Set([true]));
+    expect(new Set(leaseWasValid)).toEqual(new Set([true]));
   });
 
   it("must be the same on all its nodes", async () => {
@@ -94,14 +97,14 @@ describe("a deleted exchange and queue", () => {
 });
 
 describe("a second installation on the vhost", () => {
-  const refused =
+  const ownershipError =
     /shipping\.q belongs to another installation \(\w+_relay-\w{8}\).*queuePrefix/;
 
   it("is refused the queues of the first, even by force while that consumes", async () => {
     for (const takeOverQueues of [false, true])
       await expect(
-        ground.start([consumer("shipping")], { database: inCopy, takeOverQueues }),
-      ).rejects.toThrow(refused);
+        ground.start([consumer("shipping")], { database: copyDatabase, takeOverQueues }),
+      ).rejects.toThrow(ownershipError);
   });
 
   it("is refused the record of the first", async () => {
@@ -114,15 +117,17 @@ describe("a second installation on the vhost", () => {
     for (const coll of ["services", "service_releases", "installation_identity"])
       await db("relay")
         .collection(coll)
-        .aggregate([{ $out: { db: inCopy("relay"), coll } }])
+        .aggregate([{ $out: { db: copyDatabase("relay"), coll } }])
         .toArray();
-    await expect(ground.start([], { database: inCopy })).rejects.toThrow(refused);
-    const copy = await ground.start([], { database: inCopy, queuePrefix: "copy." });
+    await expect(ground.start([], { database: copyDatabase })).rejects.toThrow(
+      ownershipError,
+    );
+    const copy = await ground.start([], { database: copyDatabase, queuePrefix: "copy." });
     defer(() => copy.stop());
     const { items }: { items: object[] } = await copy.call("relay.installation");
     expect(items).toContainEqual({
       service: "orders",
-      database: inCopy("orders"),
+      database: copyDatabase("orders"),
       releases: [],
     });
   });
@@ -131,10 +136,10 @@ describe("a second installation on the vhost", () => {
     await Promise.all([relay, shop, shipping].map((node) => node.stop()));
     await db("relay").dropDatabase();
     await (await ground.start([consumer("shipping")])).stop();
-    const moved = (more) =>
-      ground.start([consumer("shipping")], { database: inCopy, ...more });
-    await expect(moved({})).rejects.toThrow(refused);
-    await (await moved({ takeOverQueues: true })).stop();
+    const startMoved = (options) =>
+      ground.start([consumer("shipping")], { database: copyDatabase, ...options });
+    await expect(startMoved({})).rejects.toThrow(ownershipError);
+    await (await startMoved({ takeOverQueues: true })).stop();
     await expect(ground.start([consumer("shipping")])).rejects.toThrow("copy_relay");
   });
 });
@@ -149,19 +154,22 @@ describe("an application's own collection", () => {
   it.each(["inbox", "attempts", "jobs", "services"])(
     "named %s ends the start, and stays as it is",
     async (name) => {
-      const own = db(name).collection(name);
-      await own.insertOne({ pupil: "Ida", at: new Date(0) });
+      const ownCollection = db(name).collection(name);
+      await ownCollection.insertOne({ pupil: "Ida", at: new Date(0) });
       await expect(startIn(name)).rejects.toThrow(
         `needs: ${name}. Remedy: give backbone() a collectionPrefix`,
       );
-      expect([await own.countDocuments(), (await own.indexes()).length]).toEqual([1, 1]);
+      expect([
+        await ownCollection.countDocuments(),
+        (await ownCollection.indexes()).length,
+      ]).toEqual([1, 1]);
     },
   );
 
   it("is left alone with the prefix that the refusal asks for", async () => {
     await db("club").collection("inbox").insertOne({ member: "Ida" });
-    const start = (more) =>
-      ground.start([consumer("club")], { database: () => database("club"), ...more });
+    const start = (options) =>
+      ground.start([consumer("club")], { database: () => database("club"), ...options });
     await expect(start({})).rejects.toThrow("collectionPrefix");
     await start({ collectionPrefix: "backbone_" });
     expect(await db("club").collection("inbox").indexes()).toHaveLength(1);

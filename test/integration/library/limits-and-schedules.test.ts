@@ -1,4 +1,4 @@
-/** `perSecond` and `repeat` hold across nodes. */
+/** Tests that the job options `perSecond` (a rate limit) and `repeat` (a cron schedule) apply across all nodes. */
 import { describe, expect, it } from "@jest/globals";
 import { jobsMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
@@ -8,7 +8,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-async function openOffice(start = "2087-03-01T12:00:00Z", options = { amqpUrl: false }) {
+async function setUpOffice(start = "2087-03-01T12:00:00Z", options = { amqpUrl: false }) {
   const ground = await libraryGround(defer);
   let now = new Date(start);
   const startNodes = (count, kind, pools = undefined) =>
@@ -26,21 +26,28 @@ async function openOffice(start = "2087-03-01T12:00:00Z", options = { amqpUrl: f
         },
       ),
     );
-  const jump = (time) => {
+  const setClock = (time) => {
     now = new Date(time);
   };
-  const moveTo = (time) => ground.settled(jump(time));
+  const setClockAndSettle = (time) => ground.settled(setClock(time));
   const schedule = ([node], ...jobs) =>
     node.getLocalService("office").transaction(null, (tx) => tx.schedule(...jobs));
   const stop = (nodes) => Promise.all(nodes.map((node) => node.stop()));
-  return { ground, startNodes, jump, moveTo, schedule, stop };
+  return {
+    ground,
+    startNodes,
+    jump: setClock,
+    moveTo: setClockAndSettle,
+    schedule,
+    stop,
+  };
 }
 
 describe("perSecond", () => {
   it.each(["kind", "pool"])(
     "of a %s is one limit for three nodes, and waiting for it is no failure",
     async (where) => {
-      const { ground, startNodes, schedule } = await openOffice();
+      const { ground, startNodes, schedule } = await setUpOffice();
       const starts = [];
       const run = ({ attempts, failures }) =>
         void starts.push({ at: performance.now(), attempts, failures });
@@ -50,39 +57,39 @@ describe("perSecond", () => {
             { concurrency: 4, lanes: { mail: 1 }, perSecond: 10 },
           ])
         : await startNodes(3, { run, perSecond: 10 });
-      const since = performance.now();
+      const startedAt = performance.now();
       await Promise.all(
         nodes.map((node) => schedule([node], ...Array(7).fill({ kind: "report", lane }))),
       );
       await ground.settled();
       expect(starts).toMatchObject(Array(21).fill({ attempts: 1, failures: 0 }));
-      // A busy machine can only make them later.
-      expect(starts.filter(({ at }, n) => at - since < n * 100 - 10)).toEqual([]);
+      // Only too early starts are checked, because a busy machine can delay any job.
+      expect(starts.filter(({ at }, n) => at - startedAt < n * 100 - 10)).toEqual([]);
     },
   );
 
   it("follows the pause that a job asks for, on all nodes, and refuses a lane that would evade it", async () => {
-    const { ground, startNodes, schedule } = await openOffice();
+    const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = (_, { throttle }) => throttle(600_000, runs++);
-    const [one, other] = await startNodes(2, { run, perSecond: 100 }, () => [
+    const [firstNode, secondNode] = await startNodes(2, { run, perSecond: 100 }, () => [
       { concurrency: 1, lanes: { fast: 1 } },
     ]);
-    await schedule([one], { kind: "report" });
+    await schedule([firstNode], { kind: "report" });
     await ground.settled();
-    await schedule([other], { kind: "report" });
+    await schedule([secondNode], { kind: "report" });
     await ground.settled();
     expect([runs, await ground.all("office", "jobs")]).toMatchObject([
       1,
       [{ attempts: 0 }],
     ]);
-    await expect(schedule([one], { kind: "report", lane: "fast" })).rejects.toThrow(
+    await expect(schedule([firstNode], { kind: "report", lane: "fast" })).rejects.toThrow(
       "give perSecond to the pool",
     );
   });
 
   it("holds back the jobs that had their slots before a throttle", async () => {
-    const { ground, startNodes, schedule } = await openOffice();
+    const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = async (_, { throttle }) => {
       runs++;
@@ -115,15 +122,21 @@ describe("repeat", () => {
   });
 
   it("runs once for each due time on three nodes, and once for all that were missed", async () => {
-    const { startNodes, moveTo, jump, stop } = await openOffice();
+    const {
+      startNodes,
+      moveTo: setClockAndSettle,
+      jump: setClock,
+      stop,
+    } = await setUpOffice();
     const runs = [];
     const nodes = await startNodes(3, daily(runs));
     for (const time of ["02T01:29", "02T01:30", "02T09:00", "03T01:31"])
-      await moveTo(`2087-03-${time}Z`);
+      await setClockAndSettle(`2087-03-${time}Z`);
     await stop(nodes);
-    jump("2087-03-09T12:00Z");
+    setClock("2087-03-09T12:00Z");
     await startNodes(2, daily(runs));
-    for (const time of ["09T13:00", "10T01:30"]) await moveTo(`2087-03-${time}Z`);
+    for (const time of ["09T13:00", "10T01:30"])
+      await setClockAndSettle(`2087-03-${time}Z`);
     expect(runs).toEqual(
       ["02", "03", "04", "10"].map((day) => `2087-03-${day}T01:30:00.000Z`),
     );
@@ -133,17 +146,22 @@ describe("repeat", () => {
     ["forward", "2087-03-29", ["03-29T01:30", "03-30T01:00", "03-31T00:30"]],
     ["back", "2087-10-25", ["10-25T00:30", "10-26T00:30", "10-27T01:30"]],
   ])("runs once a day when the clocks go %s", async (_, first, expected) => {
-    const { startNodes, moveTo } = await openOffice(first);
+    const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(first);
     const runs = [];
     await startNodes(1, daily(runs));
     for (let day = 0; day < 3; day++)
       for (let minutes = 10; minutes < 180; minutes += 30)
-        await moveTo(Date.parse(first) + (day * 1_440 + minutes) * 60_000);
+        await setClockAndSettle(Date.parse(first) + (day * 1_440 + minutes) * 60_000);
     expect(runs).toEqual(expected.map((time) => `2087-${time}:00.000Z`));
   });
 
   it("never overlaps, and goes on after a run that is given up or waits for its retry", async () => {
-    const { ground, startNodes, moveTo, jump } = await openOffice();
+    const {
+      ground,
+      startNodes,
+      moveTo: setClockAndSettle,
+      jump: setClock,
+    } = await setUpOffice();
     const [ids, release] = [[], Promise.withResolvers()];
     let outcome = "hangs";
     const run = async ({ _id }) => {
@@ -154,17 +172,17 @@ describe("repeat", () => {
     const retryAfter = (_, { message }) => (message === "final" ? null : 86_400_000);
     const nodes = await startNodes(2, { repeat: { cron: "0 * * * *" }, run, retryAfter });
     defer(() => release.resolve());
-    jump("2087-03-01T13:00Z");
+    setClock("2087-03-01T13:00Z");
     await waitFor(() => ids.length, { message: "the first run" });
-    jump("2087-03-01T15:00Z");
+    setClock("2087-03-01T15:00Z");
     for (const node of nodes) await node.getLocalService("office").jobs.waiting();
     expect(await ground.all("office", "jobs")).toHaveLength(1);
     outcome = "final";
     release.resolve();
     await ground.settled();
     outcome = "passing";
-    await moveTo("2087-03-01T16:00Z");
-    await moveTo("2087-03-01T17:00Z");
+    await setClockAndSettle("2087-03-01T16:00Z");
+    await setClockAndSettle("2087-03-01T17:00Z");
     expect(ids).toEqual(["13:00", "14:00", "16:00", "17:00"]);
     expect((await nodes[0].call("office.failedJobs.list")).items).toMatchObject([
       {
@@ -185,34 +203,40 @@ describe("repeat", () => {
 
   it("is named by health after 50 failures of runs that were given up, until one succeeds", async () => {
     const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
-    const { startNodes, moveTo } = await openOffice(undefined, withRelay);
+    const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(
+      undefined,
+      withRelay,
+    );
     let isBroken = true;
     const [node] = await startNodes(1, {
       repeat: { cron: "0 * * * *" },
       run: () => isBroken && Promise.reject(new Error("The token has expired.")),
       retryAfter: (failures) => (failures < 25 ? 0 : 86_400_000),
     });
-    const isNamed = async () =>
+    const isReported = async () =>
       (await checkHealth(node)).problems.some(({ code }) => code === "jobs_failing");
-    await moveTo("2087-03-01T13:00Z");
-    expect(await isNamed()).toBe(false);
-    await moveTo("2087-03-01T14:00Z");
-    await waitFor(isNamed, { message: "the alarm" });
+    await setClockAndSettle("2087-03-01T13:00Z");
+    expect(await isReported()).toBe(false);
+    await setClockAndSettle("2087-03-01T14:00Z");
+    await waitFor(isReported, { message: "the alarm" });
     isBroken = false;
-    await moveTo("2087-03-01T15:00Z");
-    await waitFor(async () => !(await isNamed()), { message: "its end" });
+    await setClockAndSettle("2087-03-01T15:00Z");
+    await waitFor(async () => !(await isReported()), { message: "its end" });
   });
 
   it("is a warning of health from the first run that fails permanently, until one succeeds", async () => {
     const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
-    const { startNodes, moveTo } = await openOffice(undefined, withRelay);
+    const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(
+      undefined,
+      withRelay,
+    );
     let isBroken = true;
     const [node] = await startNodes(1, {
       repeat: { cron: "0 3 * * *" },
       run: () => isBroken && Promise.reject(new Error("The template is missing.")),
       retryAfter: () => null,
     });
-    const becomes = (expected) =>
+    const waitForHealth = (expected) =>
       waitFor(
         async () => {
           const { status, problems } = await checkHealth(node);
@@ -221,19 +245,19 @@ describe("repeat", () => {
         },
         { message: expected },
       );
-    await moveTo("2087-03-02T03:00Z");
-    await becomes("ready, schedule_failed office/report");
+    await setClockAndSettle("2087-03-02T03:00Z");
+    await waitForHealth("ready, schedule_failed office/report");
     isBroken = false;
     await node.call(
       "office.jobsRunNow",
       { kind: "report" },
       { meta: { user: { id: "kim" } } },
     );
-    await becomes("ready");
+    await waitForHealth("ready");
   });
 
   it("a successful run closes the earlier failed runs, which can still be retried, and no other failed job", async () => {
-    const { ground, startNodes, moveTo } = await openOffice();
+    const { ground, startNodes, moveTo: setClockAndSettle } = await setUpOffice();
     let brokenDays = [undefined, 2, 3, 5];
     const [node] = await startNodes(1, {
       repeat: { cron: "0 3 * * *" },
@@ -252,7 +276,7 @@ describe("repeat", () => {
         tx.schedule({ kind: "report", key: "by hand", data: {} }),
       );
     await ground.settled();
-    for (const day of [2, 3, 4, 5]) await moveTo(`2087-03-0${day}T03:00Z`);
+    for (const day of [2, 3, 4, 5]) await setClockAndSettle(`2087-03-0${day}T03:00Z`);
     expect(await listKeys("discarded")).toEqual([
       "repeat@2087-03-03",
       "repeat@2087-03-02",
@@ -270,32 +294,37 @@ describe("repeat", () => {
   });
 
   it("makes one run of the times that pass during a pause", async () => {
-    const { ground, startNodes, jump, moveTo } = await openOffice();
+    const {
+      ground,
+      startNodes,
+      jump: setClock,
+      moveTo: setClockAndSettle,
+    } = await setUpOffice();
     const runs = [];
     const [node] = await startNodes(1, daily(runs));
     const [{ pauses }, target] = [node.backbone, { service: "office", kind: "report" }];
     await pauses.begin({ ...target, id: "a", pausedAt: new Date() });
     for (const day of ["02", "03", "04"]) {
-      jump(`2087-03-${day}T09:00Z`);
+      setClock(`2087-03-${day}T09:00Z`);
       await node.getLocalService("office").jobs.waiting();
     }
     await pauses.end(target, {});
     await ground.settled();
-    await moveTo("2087-03-05T09:00Z");
+    await setClockAndSettle("2087-03-05T09:00Z");
     expect(runs).toEqual(["02", "05"].map((day) => `2087-03-${day}T01:30:00.000Z`));
   });
 
   it("keeps one run through an outage", async () => {
-    const { ground, startNodes, moveTo } = await openOffice();
+    const { ground, startNodes, moveTo: setClockAndSettle } = await setUpOffice();
     await startNodes(1, { ...daily([]), run: (_, { call }) => call("stock.count") });
-    for (const day of ["02", "03"]) await moveTo(`2087-03-${day}T09:00Z`);
+    for (const day of ["02", "03"]) await setClockAndSettle(`2087-03-${day}T09:00Z`);
     expect(await ground.all("office", "jobs")).toMatchObject([
       { data: { dueAt: new Date("2087-03-02T01:30Z") } },
     ]);
   });
 
   it("shows its next and last run, and runs now, but neither beside another run nor in its place", async () => {
-    const { ground, startNodes, jump } = await openOffice();
+    const { ground, startNodes, jump: setClock } = await setUpOffice();
     const [runs, release] = [[], Promise.withResolvers()];
     const run = (job) => release.promise.then(() => daily(runs).run(job));
     const nodes = await startNodes(2, { ...daily(runs), run });
@@ -315,7 +344,7 @@ describe("repeat", () => {
       "SCHEDULE_BUSY",
       "report",
     ]);
-    jump("2087-03-02T01:31Z");
+    setClock("2087-03-02T01:31Z");
     await nodes[0].getLocalService("office").jobs.waiting();
     release.resolve();
     await ground.settled();
@@ -329,7 +358,12 @@ describe("repeat", () => {
   it.each(["report", "other"])(
     "drops its paused run when a release has only the plain kind %s, and begins anew when it returns",
     async (kind) => {
-      const { ground, startNodes, jump, moveTo } = await openOffice();
+      const {
+        ground,
+        startNodes,
+        jump: setClock,
+        moveTo: setClockAndSettle,
+      } = await setUpOffice();
       const runs = [];
       const [old] = await startNodes(1, daily(runs));
       const target = { service: "office", kind: "report" };
@@ -337,25 +371,26 @@ describe("repeat", () => {
       await expect(old.call("office.jobsRunNow", { kind: "report" })).rejects.toThrow(
         "is paused",
       );
-      jump("2087-03-02T09:00Z");
+      setClock("2087-03-02T09:00Z");
       await old.getLocalService("office").jobs.waiting();
       const [next] = await startNodes(1, { kind, run: daily(runs).run });
       await old.stop();
       await next.backbone.pauses.end(target, {});
       await ground.settled();
       expect(await next.call("office.jobsState")).toEqual([]);
-      jump("2087-03-20T15:00Z");
+      setClock("2087-03-20T15:00Z");
       await startNodes(1, daily(runs));
-      for (const time of ["20T15:01", "21T01:30"]) await moveTo(`2087-03-${time}Z`);
+      for (const time of ["20T15:01", "21T01:30"])
+        await setClockAndSettle(`2087-03-${time}Z`);
       expect(runs).toEqual(["2087-03-21T01:30:00.000Z"]);
     },
   );
 
   it("makes up for a downtime, although a node with other kinds starts first", async () => {
-    const { ground, startNodes, jump, stop } = await openOffice();
+    const { ground, startNodes, jump: setClock, stop } = await setUpOffice();
     const runs = [];
     await stop(await startNodes(1, daily(runs)));
-    jump("2087-03-05T12:00Z");
+    setClock("2087-03-05T12:00Z");
     await startNodes(1, { kind: "other", run() {} });
     await startNodes(1, daily(runs));
     await ground.settled();
@@ -363,19 +398,25 @@ describe("repeat", () => {
   });
 
   it("changes and ends with its release", async () => {
-    const { ground, startNodes, moveTo, jump, stop } = await openOffice();
+    const {
+      ground,
+      startNodes,
+      moveTo: setClockAndSettle,
+      jump: setClock,
+      stop,
+    } = await setUpOffice();
     const runs = [];
     const first = await startNodes(1, daily(runs));
-    await moveTo("2087-03-02T01:30Z");
+    await setClockAndSettle("2087-03-02T01:30Z");
     await stop(first);
-    // The new time has passed today, and the report has been made.
-    jump("2087-03-02T12:00Z");
+    // The new schedule's time, 08:00, has already passed today. Today's report has been made, so no run is made up.
+    setClock("2087-03-02T12:00Z");
     const second = await startNodes(1, daily(runs, "0 8 * * *"));
     for (const time of ["02T13:00", "03T01:30", "03T07:00"])
-      await moveTo(`2087-03-${time}Z`);
+      await setClockAndSettle(`2087-03-${time}Z`);
     await stop(second);
     await startNodes(1, { run: daily(runs).run });
-    await moveTo("2087-03-09T12:00Z");
+    await setClockAndSettle("2087-03-09T12:00Z");
     expect([runs, await ground.all("office", "jobs")]).toEqual([
       ["2087-03-02T01:30:00.000Z", "2087-03-03T07:00:00.000Z"],
       [],
@@ -384,7 +425,7 @@ describe("repeat", () => {
 });
 
 it("a wrong limit or schedule stops the start", async () => {
-  const { startNodes } = await openOffice();
+  const { startNodes } = await setUpOffice();
   const wrong = [
     "61 * * * *",
     "* * *",

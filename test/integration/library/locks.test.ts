@@ -1,4 +1,4 @@
-/** `tx.lock`, between transactions and between the branches of one. */
+/** Tests `tx.lock`, both between transactions and between parallel branches of one transaction. */
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -8,14 +8,17 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
 const PEOPLE = [0, 1, 2, 3, 4, 5];
-const hasRoom = async (tx, course) =>
+const hasFreeSeat = async (tx, course) =>
   (await tx.collection("seats").countDocuments({ course })) < 3;
-/** Each step may take its time, as a call to another service would. */
+/**
+ * Locks the course and takes a seat if one is free. `before` and `after` add delays in milliseconds, as a call to
+ * another service would. `checksFirst` checks for a free seat before locking.
+ */
 async function takeSeat(tx, course, { before = 0, after = 0, checksFirst = false } = {}) {
   if (before) await sleep(before);
-  const wasFree = checksFirst && (await hasRoom(tx, course));
+  const wasFree = checksFirst && (await hasFreeSeat(tx, course));
   await tx.lock(course);
-  const isFree = checksFirst ? wasFree : await hasRoom(tx, course);
+  const isFree = checksFirst ? wasFree : await hasFreeSeat(tx, course);
   if (after) await sleep(after);
   if (isFree) await tx.collection("seats").insertOne({ course });
 }
@@ -33,8 +36,9 @@ const { ground, transaction } = await setUp(async (defer) => {
   const service = broker.getLocalService("school");
   return { ground, transaction: (...args) => service.transaction(null, ...args) };
 });
-const taken = async (course) => (await ground.all("school", "seats", { course })).length;
-const forAll = (work) => Promise.all(PEOPLE.map(work));
+const countSeats = async (course) =>
+  (await ground.all("school", "seats", { course })).length;
+const forAllPeople = (work) => Promise.all(PEOPLE.map(work));
 
 describe("three seats stay three", () => {
   it("among simultaneous calls, also after their reads and in groups", async () => {
@@ -42,25 +46,25 @@ describe("three seats stay three", () => {
     const book = (_, n) =>
       transaction((tx) => takeSeat(tx, "yoga", { checksFirst: true }), groups[n % 3]);
     await Promise.all(Array.from({ length: 12 }, book));
-    expect(await taken("yoga")).toBe(3);
+    expect(await countSeats("yoga")).toBe(3);
   });
 
   it("among inner transactions, which take turns", async () => {
     await transaction(async (outer) => {
-      await forAll((n) =>
+      await forAllPeople((n) =>
         transaction((tx) => takeSeat(tx, "inner", { before: n % 2, after: 2 })),
       );
       await takeSeat(outer, "inner");
     });
-    expect(await taken("inner")).toBe(3);
+    expect(await countSeats("inner")).toBe(3);
   });
 
   it("among inner transactions of a function that has looked at the seats", async () => {
     await transaction(async (outer) => {
-      await hasRoom(outer, "seen");
-      await forAll(() => transaction((tx) => takeSeat(tx, "seen")));
+      await hasFreeSeat(outer, "seen");
+      await forAllPeople(() => transaction((tx) => takeSeat(tx, "seen")));
     });
-    expect(await taken("seen")).toBe(3);
+    expect(await countSeats("seen")).toBe(3);
   });
 
   it("in handleAll, without a failed attempt", async () => {
@@ -68,7 +72,7 @@ describe("three seats stay three", () => {
       for (const _ of PEOPLE) tx.publish("person.registered", { course: "batch" });
     });
     await ground.settled();
-    expect([await taken("batch"), await ground.all("school", "attempts")]).toEqual([
+    expect([await countSeats("batch"), await ground.all("school", "attempts")]).toEqual([
       3,
       [],
     ]);
@@ -77,28 +81,28 @@ describe("three seats stay three", () => {
   it("in a function that locks the key again and again", async () => {
     await transaction(async (tx) => {
       await Promise.all([tx.lock("again"), tx.lock("again")]);
-      await hasRoom(tx, "again");
+      await hasFreeSeat(tx, "again");
       for (const n of PEOPLE) await takeSeat(tx, "again", { before: n % 2 });
       await transaction((inner) => takeSeat(inner, "again"));
       await tx.collection("seats").updateMany({ course: "again" }, { $set: { n: 1 } });
     });
-    expect(await taken("again")).toBe(3);
+    expect(await countSeats("again")).toBe(3);
   });
 
   it("in a holder that writes after its inner transactions have locked the key twice at once", async () => {
     const lockTwice = (tx) => Promise.all([tx.lock("twice"), tx.lock("twice")]);
     await transaction(async (tx) => {
       await takeSeat(tx, "twice");
-      await forAll(() =>
+      await forAllPeople(() =>
         transaction(async (inner) => {
           await lockTwice(inner);
-          if (await hasRoom(inner, "twice"))
+          if (await hasFreeSeat(inner, "twice"))
             await inner.collection("seats").insertOne({ course: "twice" });
         }),
       );
       await tx.collection("notes").insertOne({});
     });
-    expect(await taken("twice")).toBe(3);
+    expect(await countSeats("twice")).toBe(3);
   });
 });
 
@@ -109,54 +113,57 @@ describe("branches of one function", () => {
     ["after the check", () => ({ checksFirst: true })],
   ])(
     "that lock one key %s fail with its name, also if the error is caught",
-    async (course, how) => {
-      const ending = transaction((tx) =>
-        forAll((n) => takeSeat(tx, course, how(n)).catch(() => {})),
+    async (course, buildOptions) => {
+      const result = transaction((tx) =>
+        forAllPeople((n) => takeSeat(tx, course, buildOptions(n)).catch(() => {})),
       );
-      await expect(ending).rejects.toMatchObject({
+      await expect(result).rejects.toMatchObject({
         code: "TRANSACTION_LOCK_SHARED",
         message: expect.stringContaining(`"${course}"`),
       });
-      expect(await taken(course)).toBe(0);
+      expect(await countSeats(course)).toBe(0);
     },
   );
 
   it("that are inner transactions fail if they rely on a check before their turn", async () => {
-    const ending = transaction(() =>
-      forAll(() => transaction((tx) => takeSeat(tx, "stale", { checksFirst: true }))),
+    const result = transaction(() =>
+      forAllPeople(() =>
+        transaction((tx) => takeSeat(tx, "stale", { checksFirst: true })),
+      ),
     );
-    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
-    expect(await taken("stale")).toBe(0);
+    await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+    expect(await countSeats("stale")).toBe(0);
   });
 
   it("that lock at once a key which the function holds already fail too", async () => {
-    const ending = transaction(async (tx) => {
+    const result = transaction(async (tx) => {
       await tx.lock("held");
-      await forAll(() => takeSeat(tx, "held").catch(() => {}));
+      await forAllPeople(() => takeSeat(tx, "held").catch(() => {}));
     });
-    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+    await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
   });
 
   describe.each([
     ["returns", () => {}],
     ["reads again", (tx) => tx.collection("courses").findOne({})],
     ["takes a note", (tx) => tx.collection("notes").insertOne({})],
-  ])("whose helper reads, locks and %s", (name, more) => {
+  ])("whose helper reads, locks and %s", (name, afterLock) => {
     const book = async (tx, course) => {
       await tx
         .collection("courses")
         .findOne({})
-        .then(() => tx.lock(course).then(() => more(tx)));
-      if (await hasRoom(tx, course)) await tx.collection("seats").insertOne({ course });
+        .then(() => tx.lock(course).then(() => afterLock(tx)));
+      if (await hasFreeSeat(tx, course))
+        await tx.collection("seats").insertOne({ course });
     };
 
     it("fail too, also if the function has had the key before", async () => {
       for (const before of [() => {}, book]) {
-        const ending = transaction(async (tx) => {
+        const result = transaction(async (tx) => {
           await before(tx, name);
-          await forAll(() => book(tx, name).catch(() => {}));
+          await forAllPeople(() => book(tx, name).catch(() => {}));
         });
-        await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+        await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
       }
     });
 
@@ -164,24 +171,24 @@ describe("branches of one function", () => {
       await transaction(async (tx) => {
         await Promise.all([
           Array.fromAsync(PEOPLE, () => book(tx, `${name} in turn`)),
-          forAll(() => transaction((inner) => book(inner, `${name} inner`))),
-          forAll((n) => book(tx, `${name} ${n}`)),
+          forAllPeople(() => transaction((inner) => book(inner, `${name} inner`))),
+          forAllPeople((n) => book(tx, `${name} ${n}`)),
         ]);
       });
-      expect(await taken({ $regex: `^${name}` })).toBe(3 + 3 + 6);
+      expect(await countSeats({ $regex: `^${name}` })).toBe(3 + 3 + 6);
     });
   });
 
   it("may lock a key each", async () => {
-    await transaction((tx) => forAll((n) => takeSeat(tx, `own ${n}`)));
-    expect(await taken({ $regex: "^own" })).toBe(6);
+    await transaction((tx) => forAllPeople((n) => takeSeat(tx, `own ${n}`)));
+    expect(await countSeats({ $regex: "^own" })).toBe(6);
   });
 
   it("may lock one key if they check nothing", async () => {
     const add = (tx) =>
       tx.lock("blind").then(() => tx.collection("seats").insertOne({ course: "blind" }));
-    await transaction((tx) => forAll(() => add(tx)));
-    expect(await taken("blind")).toBe(6);
+    await transaction((tx) => forAllPeople(() => add(tx)));
+    expect(await countSeats("blind")).toBe(6);
   });
 });
 
@@ -197,9 +204,9 @@ describe("branches that hold one key", () => {
     (await ground.all("school", name)).map(({ taken }) => taken);
 
   it("may each change their own document, whenever they begin", async () => {
-    await transaction((tx) => forAll((_id) => take(tx, "stock", { _id })));
+    await transaction((tx) => forAllPeople((_id) => take(tx, "stock", { _id })));
     await transaction((tx) =>
-      forAll(async (_id) => {
+      forAllPeople(async (_id) => {
         for (let left = _id; left > 0; left--) await tx.collection("notes").findOne({});
         await take(tx, "stock", { _id });
       }),
@@ -213,10 +220,10 @@ describe("branches that hold one key", () => {
     ["a read without an id", (_id) => [{}, { _id }]],
     ["a write without an id", (_id) => [{ _id }, {}]],
   ])("fail if they may meet through %s", async (_, listFilters) => {
-    const ending = transaction((tx) =>
-      forAll((n) => take(tx, "shelf", ...listFilters(n)).catch(() => {})),
+    const result = transaction((tx) =>
+      forAllPeople((n) => take(tx, "shelf", ...listFilters(n)).catch(() => {})),
     );
-    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+    await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
   });
 
   it("take turns as inner transactions, in whatever order they lock a second one", async () => {
@@ -226,7 +233,7 @@ describe("branches that hold one key", () => {
       });
     await transaction(async (tx) => {
       await tx.collection("anna").countDocuments({});
-      await forAll((n) =>
+      await forAllPeople((n) =>
         n % 2 ? transfer("anna", "boris") : transfer("boris", "anna"),
       );
     });
@@ -235,14 +242,14 @@ describe("branches that hold one key", () => {
 });
 
 it("inner transactions with keys of their own run side by side, and once", async () => {
-  const everybody = Promise.withResolvers();
+  const allLocked = Promise.withResolvers();
   let holders = 0;
   await transaction(() =>
-    forAll((n) =>
+    forAllPeople((n) =>
       transaction(async (tx) => {
         await tx.lock(`article ${n}`);
-        if (++holders === PEOPLE.length) everybody.resolve();
-        await within(4_000, everybody.promise);
+        if (++holders === PEOPLE.length) allLocked.resolve();
+        await within(4_000, allLocked.promise);
       }),
     ),
   );
@@ -256,7 +263,7 @@ it("three inner transactions that wait for each other in a ring all end, also if
         await takeSeat(tx, course);
     }).catch(() => {});
   await transaction(() => Promise.all([0, 1, 2].map(step)));
-  expect(await taken({ $regex: "^ring" })).toBe(6);
+  expect(await countSeats({ $regex: "^ring" })).toBe(6);
 });
 
 it("a time-out names the key, also between branches that wait for each other with one key", async () => {
@@ -276,7 +283,7 @@ it("a time-out names the key, also between branches that wait for each other wit
     [
       transaction((tx) => tx.lock("busy")),
       waitForEachOther("a", (tx) => tx.lock("a")),
-    ].map((ending) => ending.catch((error) => error)),
+    ].map((result) => result.catch((error) => error)),
   );
   done.resolve();
   await Promise.all([holding, withOwnKeys]);

@@ -1,11 +1,11 @@
-/** Events that RabbitMQ has confirmed, but that a service never gets. */
+/** Tests that the relay resends events that RabbitMQ has confirmed but that a service never received. */
 import { expect, it, jest } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const ground = await setUp(libraryGround);
 const defer = deferPerTest();
@@ -47,7 +47,8 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
   defer(() => connection.close());
   const channel = await connection.createChannel();
 
-  // An inbox would have forgotten this one, so nobody can tell whether it was handled.
+  // Makes this event older than the inbox retention period. The relay can't tell whether it was handled, so it must not
+  // resend it.
   await receipts.updateMany(
     { rows: await place(0) },
     { $set: { at: new Date(Date.now() - 31 * DAY_MS) } },
@@ -56,8 +57,9 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
   await channel.deleteQueue("stopped.q");
   await channel.unbindQueue("unbound.q", "app.events", "order.*");
   await place(2);
-  await deadLetter(shop, "failing");
-  // The first check may cover only one of its events, and the next waits until its queue is empty.
+  await waitForDeadLetter(shop, "failing");
+  // The relay's first check may cover only one of the stopped service's events, and the next check waits until that
+  // service's queue is empty.
   await waitFor(() => warn.mock.calls.join().includes("sent stopped"), {
     message: "an event for the stopped service",
     deadlineMs: 90_000,
@@ -114,13 +116,14 @@ it("sends no copy of an event that is being handled, waits for its turn, or wait
       { message: "the receipt" },
     );
   };
-  // Each round lasts until a service that has finished is checked.
+  // Each round ends when the relay has checked that the service `quick` has handled the event.
   for (const type of ["order.placed", "order.paid"]) {
     await place(type);
     await waitFor(() => isChecked("quick"), { message: "a check", deadlineMs: 60_000 });
   }
   expect([await isChecked("slow"), await isChecked("retrying")]).toEqual([false, false]);
-  // A busy machine loses this short lease, and the next holder may publish an event again. So the log tells of the check's copies.
+  // On a busy machine the relay can lose its short lease and publish an event twice. So this count is only a minimum,
+  // and the log below shows whether the check has resent anything.
   expect(runs.filter((run) => run === "failing").length).toBeGreaterThanOrEqual(4);
   expect(runs.filter((run) => run === "slow")).toHaveLength(1);
   answer.resolve();
@@ -148,15 +151,20 @@ it("a lost event that can't be sent again is logged, holds up no other, and is s
       { eventType: "order.placed" },
       { $set: { "meta.headers": { note } } },
     );
-  // The check repairs the bindings just before it reads the rows to send.
+  // The relay repairs the bindings just before it reads the rows to resend, so the test adds an oversized header at
+  // that moment.
   const { connection } = shop.backbone;
   const repair = connection.repair.bind(connection);
   jest
     .spyOn(connection, "repair")
     .mockImplementationOnce(() => setHeader("x".repeat(70_000)).then(() => repair()));
-  const own = await amqp.connect(ground.options.amqpUrl);
-  defer(() => own.close());
-  await (await own.createChannel()).unbindQueue("unbound.q", "app.events", "order.*");
+  const ownConnection = await amqp.connect(ground.options.amqpUrl);
+  defer(() => ownConnection.close());
+  await (await ownConnection.createChannel()).unbindQueue(
+    "unbound.q",
+    "app.events",
+    "order.*",
+  );
   await shop.getLocalService("orders").transaction(null, async (tx) => {
     tx.publish("order.placed", { n: 1 });
     tx.publish("order.paid", { n: 2 });

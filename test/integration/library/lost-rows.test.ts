@@ -1,4 +1,7 @@
-/** A run that follows a duplicate key commits only if the keys of the first run exist afterwards. */
+/**
+ * Tests that no rows are lost when a transaction's function runs again after a duplicate key. The second run may commit
+ * only if the unique keys that the first run inserted exist afterwards.
+ */
 import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 import { Readable } from "node:stream";
@@ -27,7 +30,7 @@ const { broker, db, published } = await setUp(async (defer) => {
   return service;
 });
 const transaction = (work) => broker.getLocalService("shop").transaction(null, work);
-const rowsOf = (source) => source.collection(name);
+const rowsCollection = (source) => source.collection(name);
 const toPerson = (email) => ({ email });
 const EMAILS = ["ada", "ben", "taken", "cem"];
 const CASE_INSENSITIVE = { collation: { locale: "en", strength: 2 } };
@@ -38,14 +41,14 @@ let name = "";
 async function prepare(key, options = {}, documents = []) {
   name = `rows-${randomUUID()}`;
   await db.createCollection(name);
-  if (!key._id) await rowsOf(db).createIndex(key, { unique: true, ...options });
-  if (documents.length > 0) await rowsOf(db).insertMany(documents);
+  if (!key._id) await rowsCollection(db).createIndex(key, { unique: true, ...options });
+  if (documents.length > 0) await rowsCollection(db).insertMany(documents);
   await refreshCatalog(db);
 }
 beforeEach(() => prepare({ email: 1 }, {}, [toPerson("taken")]));
 
 async function expectNothingStored(work) {
-  const read = async () => [await rowsOf(db).find().toArray(), await published()];
+  const read = async () => [await rowsCollection(db).find().toArray(), await published()];
   const before = await read();
   const importing = transaction(async (tx) => {
     await work(tx);
@@ -55,10 +58,13 @@ async function expectNothingStored(work) {
   expect(await read()).toEqual(before);
 }
 const insertAll = (rows) => async (tx) => {
-  for await (const row of rows) await rowsOf(tx).insertOne(row);
+  for await (const row of rows) await rowsCollection(tx).insertOne(row);
 };
 
-/** Runs a find-or-create whose first run finds nothing, and then loses the race against a copy of itself. */
+/**
+ * Runs a find-or-create that loses a race. Its first run calls `create` outside the transaction, as a competitor would,
+ * and then inside it. Its second run must find the rows and commit.
+ */
 async function loseRace(create) {
   let runs = 0;
   const result = await transaction(async (tx) => {
@@ -90,35 +96,35 @@ it.each([
 ])("an import from %s fails at a duplicate key, and stores nothing", async (_, open) => {
   const emails = open();
   await expectNothingStored(async (tx) => {
-    for await (const email of emails) await rowsOf(tx).insertOne({ email });
+    for await (const email of emails) await rowsCollection(tx).insertOne({ email });
   });
 });
 
 it("an import that splices its rows fails at a duplicate key, although the second run gets as many", async () => {
   const rows = ["ada", "taken", "ben", "cem"].map(toPerson);
-  await expectNothingStored((tx) => rowsOf(tx).insertMany(rows.splice(0, 2)));
+  await expectNothingStored((tx) => rowsCollection(tx).insertMany(rows.splice(0, 2)));
 });
 
 it.each([
   [
     "catches the error",
     (tx, row) =>
-      rowsOf(tx)
+      rowsCollection(tx)
         .insertOne(row)
         .catch(() => {}),
   ],
   [
     "reads after each row",
     (tx, row) =>
-      rowsOf(tx)
+      rowsCollection(tx)
         .insertOne(row)
-        .then(() => rowsOf(tx).findOne(row)),
+        .then(() => rowsCollection(tx).findOne(row)),
   ],
-  ["uses later", (tx, row) => rowsOf(tx).later.insertOne(row)],
+  ["uses later", (tx, row) => rowsCollection(tx).later.insertOne(row)],
   [
     "uses upserts",
     (tx, row) =>
-      rowsOf(tx).later.updateOne(
+      rowsCollection(tx).later.updateOne(
         { _id: `id of ${row.email}` },
         { $set: row },
         { upsert: true },
@@ -126,7 +132,8 @@ it.each([
   ],
   [
     "sends the earlier rows at once",
-    (tx, row) => rowsOf(tx).insertMany([row], row.email === "taken" ? undefined : {}),
+    (tx, row) =>
+      rowsCollection(tx).insertMany([row], row.email === "taken" ? undefined : {}),
   ],
 ])("an import that %s fails at a duplicate key", async (_, insert) => {
   const rows = ["ada", "taken"].map(toPerson).values();
@@ -140,7 +147,7 @@ it("an import that commits through the session fails at a duplicate key", async 
   const rows = EMAILS.map(toPerson).values();
   await expectNothingStored(async (tx) => {
     await insertAll(rows)(tx);
-    await rowsOf(tx).countDocuments({});
+    await rowsCollection(tx).countDocuments({});
     await tx.session.commitTransaction();
   });
 });
@@ -202,7 +209,7 @@ it("an import fails at a duplicate key that contains the generated id of its own
   const emails = ["ada", "ada"].values();
   await expectNothingStored(async (tx) => {
     const { insertedId: importId } = await tx.collection("log").insertOne({});
-    for (const email of emails) await rowsOf(tx).insertOne({ importId, email });
+    for (const email of emails) await rowsCollection(tx).insertOne({ importId, email });
   });
 });
 
@@ -210,13 +217,13 @@ it("only the import with the duplicate key fails when imports share a commit", a
   const imports = Array.from({ length: 20 }, (_, n) =>
     [`first ${n}`, n === 10 ? "taken" : `second ${n}`].map(toPerson).values(),
   );
-  const ends = await Promise.allSettled(
+  const outcomes = await Promise.allSettled(
     imports.map((rows) => transaction(insertAll(rows))),
   );
-  expect(ends.flatMap(({ reason }, n) => (reason ? [n, reason.code] : []))).toEqual([
+  expect(outcomes.flatMap(({ reason }, n) => (reason ? [n, reason.code] : []))).toEqual([
     10, 11000,
   ]);
-  expect(await rowsOf(db).countDocuments()).toBe(1 + 2 * 19);
+  expect(await rowsCollection(db).countDocuments()).toBe(1 + 2 * 19);
 });
 
 it.each([
@@ -254,14 +261,14 @@ it.each([
   "a find-or-create of several documents commits after a lost race on %s index",
   async (_, key, options, createRows) => {
     await prepare(key, options);
-    await loseRace((source) => rowsOf(source).insertMany(createRows()));
+    await loseRace((source) => rowsCollection(source).insertMany(createRows()));
   },
 );
 
 it("a find-or-create commits if the winner has spelled a case-insensitive key differently", async () => {
   await prepare({ email: 1 }, CASE_INSENSITIVE);
   await loseRace((source) =>
-    rowsOf(source).insertMany(
+    rowsCollection(source).insertMany(
       (source === db ? ["ADA", "BEN"] : ["ada", "ben"]).map(toPerson),
     ),
   );
@@ -270,17 +277,17 @@ it("a find-or-create commits if the winner has spelled a case-insensitive key di
 it("a find-or-create of a path commits, although a child's key contains its parent's generated id", async () => {
   await prepare({ parentId: 1, title: 1 });
   await loseRace(async (source) => {
-    const { insertedId } = await rowsOf(source).insertOne({
+    const { insertedId } = await rowsCollection(source).insertOne({
       parentId: FIRST_ID,
       title: "a",
     });
-    await rowsOf(source).insertOne({ parentId: insertedId, title: "b" });
+    await rowsCollection(source).insertOne({ parentId: insertedId, title: "b" });
   });
 });
 
 it("a find-or-create with upserts commits after a lost race", async () => {
   await loseRace(async (source) => {
-    const rows = rowsOf(source).later ?? rowsOf(source);
+    const rows = rowsCollection(source).later ?? rowsCollection(source);
     for (const email of ["ada", "ben"]) {
       const _id = randomUUID();
       await rows.updateOne({ _id }, { $setOnInsert: { email } }, { upsert: true });
@@ -294,8 +301,8 @@ it("simultaneous find-or-creates of overlapping lists all commit, or fail as the
   const findOrCreate = (emails) => {
     const creating = transaction(async (tx) => {
       for (const email of emails)
-        if (!(await rowsOf(db).findOne({ email })))
-          await rowsOf(tx)
+        if (!(await rowsCollection(db).findOne({ email })))
+          await rowsCollection(tx)
             .insertOne({ email })
             .catch((error) => {
               throw error.code === 11000 ? new Error("Lost twice.") : error;
@@ -307,28 +314,30 @@ it("simultaneous find-or-creates of overlapping lists all commit, or fail as the
     );
   };
   const lists = Array.from({ length: 20 }, (_, n) => ["shared", `own ${n}`, "common"]);
-  const ends = await Promise.all(lists.map(findOrCreate));
-  expect(ends.filter((end) => end !== "stored" && end !== "Lost twice.")).toEqual([]);
-  const stored = ends.filter((end) => end === "stored").length;
-  expect(await rowsOf(db).countDocuments()).toBe(3 + stored);
+  const outcomes = await Promise.all(lists.map(findOrCreate));
+  expect(
+    outcomes.filter((outcome) => outcome !== "stored" && outcome !== "Lost twice."),
+  ).toEqual([]);
+  const stored = outcomes.filter((outcome) => outcome === "stored").length;
+  expect(await rowsCollection(db).countDocuments()).toBe(3 + stored);
 });
 
 it("a second run commits if it creates the rows that the winner has not", async () => {
   let runs = 0;
   await transaction((tx) =>
-    rowsOf(tx).insertMany(
+    rowsCollection(tx).insertMany(
       EMAILS.filter((email) => email !== "taken" || ++runs === 1).map(toPerson),
     ),
   );
-  expect([runs, await rowsOf(db).countDocuments()]).toEqual([2, 4]);
+  expect([runs, await rowsCollection(db).countDocuments()]).toEqual([2, 4]);
 });
 
 it("a toggle that has lost a race may delete the winner's document in its second run", async () => {
   let runs = 0;
   await transaction((tx) =>
-    rowsOf(tx)[++runs === 1 ? "insertOne" : "deleteOne"](toPerson("taken")),
+    rowsCollection(tx)[++runs === 1 ? "insertOne" : "deleteOne"](toPerson("taken")),
   );
-  expect(await rowsOf(db).countDocuments()).toBe(0);
+  expect(await rowsCollection(db).countDocuments()).toBe(0);
 });
 
 it("a code that is drawn again commits, with one warning that names retry: false", async () => {
@@ -336,11 +345,11 @@ it("a code that is drawn again commits, with one warning that names retry: false
   const codes = ["taken", "free", "taken", "also free"];
   const draw = async (tx) => {
     await tx.collection("log").insertOne({ _id: randomUUID() });
-    await rowsOf(tx).insertOne({ _id: randomUUID(), email: codes.shift() });
+    await rowsCollection(tx).insertOne({ _id: randomUUID(), email: codes.shift() });
   };
   await transaction(draw);
   await transaction(draw);
-  expect(await rowsOf(db).countDocuments()).toBe(3);
+  expect(await rowsCollection(db).countDocuments()).toBe(3);
   expect(warn.mock.calls).toEqual([
     [expect.stringContaining("retry: false"), { code: "BACKBONE_FUNCTION_REPEATED" }],
   ]);
@@ -349,10 +358,10 @@ it("a code that is drawn again commits, with one warning that names retry: false
 it("an import without a duplicate key takes two commands, and the check takes one query for 100 keys", async () => {
   const createRows = (prefix) =>
     Array.from({ length: 100 }, (_, n) => toPerson(`${prefix} ${n}`));
-  await transaction((tx) => rowsOf(tx).insertMany(createRows("first")));
+  await transaction((tx) => rowsCollection(tx).insertMany(createRows("first")));
   commands.length = 0;
-  await transaction((tx) => rowsOf(tx).insertMany(createRows("second")));
+  await transaction((tx) => rowsCollection(tx).insertMany(createRows("second")));
   expect(commands).toEqual(["insert", "commitTransaction"]);
-  await loseRace((source) => rowsOf(source).insertMany(createRows("third")));
+  await loseRace((source) => rowsCollection(source).insertMany(createRows("third")));
   expect(commands.filter((command) => command === "aggregate")).toHaveLength(1);
 });

@@ -1,4 +1,4 @@
-/** The mixins as a Moleculer team uses them: the default validator, no contracts, no settings. */
+/** Tests the mixins in a plain Moleculer application, with the default validator and without contracts or settings. */
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
@@ -11,7 +11,7 @@ import {
 } from "#backbone";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const publisher = (name = "orders") => ({
   name,
@@ -76,7 +76,7 @@ const shop = await setUp(async (defer) => {
 });
 const { broker } = shop;
 const place = (params, meta = {}) => broker.call("orders.place", params, { meta });
-const shipped = async (sku) => {
+const loadShipments = async (sku) => {
   await shop.settled();
   return shop.all("shipping", "shipments", { sku });
 };
@@ -90,20 +90,22 @@ describe("outbox and consumer", () => {
       { requestID: "r-1", meta: { user: { id: 7 } } },
     );
     const meta = { actorId: "7", correlationId: "r-1", producer: "orders" };
-    expect(await shipped("A-1")).toMatchObject([{ version: "v1", by: "shipping", meta }]);
+    expect(await loadShipments("A-1")).toMatchObject([
+      { version: "v1", by: "shipping", meta },
+    ]);
   });
 
   it("a request id that AMQP would refuse does not hold the event back", async () => {
     await broker.call("orders.place", { sku: "A-long" }, { requestID: "r".repeat(300) });
-    expect(await shipped("A-long")).toHaveLength(1);
+    expect(await loadShipments("A-long")).toHaveLength(1);
   });
 
   it("the most specific handler gets an event, and a version can be named", async () => {
     await place({ sku: "A-2", type: "order.cancelled" });
     await place({ sku: "A-3", options: { version: "v2" } });
-    expect(await shipped("A-2")).toEqual([]);
+    expect(await loadShipments("A-2")).toEqual([]);
     expect(await shop.all("shipping", "returns")).toMatchObject([{ sku: "A-2" }]);
-    expect(await shipped("A-3")).toMatchObject([{ version: "v2" }]);
+    expect(await loadShipments("A-3")).toMatchObject([{ version: "v2" }]);
   });
 
   it.each([
@@ -113,14 +115,14 @@ describe("outbox and consumer", () => {
     [{ options: { version: "2" } }, "must be v1, v2"],
   ])("%j leaves neither the write nor the event", async (params, message) => {
     await expect(place({ sku: "A-4", ...params })).rejects.toThrow(message);
-    expect(await shipped("A-4")).toEqual([]);
+    expect(await loadShipments("A-4")).toEqual([]);
     expect(await shop.all("orders", "orders", { sku: "A-4" })).toEqual([]);
   });
 
   it("a dead letter has had one attempt for each delay and two more, and is corrected within its tenant and replayed", async () => {
     await place({ sku: "broken", payload: { sku: "broken", shopId: "north" } });
-    const { id, ...letter } = await deadLetter(broker, "shipping");
-    expect(letter).toMatchObject({
+    const { id, ...deadLetterFields } = await waitForDeadLetter(broker, "shipping");
+    expect(deadLetterFields).toMatchObject({
       attempts: 4,
       message: "Not in the warehouse.",
       shopId: "north",
@@ -136,7 +138,7 @@ describe("outbox and consumer", () => {
     });
     await edit({ sku: "A-5", shopId: "north" });
     await broker.call("shipping.deadLetters.replay", { id });
-    expect(await shipped("A-5")).toHaveLength(1);
+    expect(await loadShipments("A-5")).toHaveLength(1);
     const { status, audit } = await broker.call("shipping.deadLetters.show", { id });
     expect(status).toBe("resolved");
     expect(audit).toContainEqual(
@@ -201,16 +203,16 @@ describe("idempotency", () => {
     const first = await place({ sku: "K-1" }, { idempotencyKey: "k1" });
     const meta = { idempotencyKey: "k1" };
     expect(await place({ sku: "K-1" }, meta)).toEqual(first);
-    expect(await shipped("K-1")).toHaveLength(1);
+    expect(await loadShipments("K-1")).toHaveLength(1);
     await place({ sku: "K-1" }, { idempotencyKey: "k1", user: { id: "other" } });
-    expect(await shipped("K-1")).toHaveLength(2);
+    expect(await loadShipments("K-1")).toHaveLength(2);
   });
 
   it("of simultaneous calls one runs; the others get its answer, or an error that can be retried", async () => {
     const calls = await Promise.allSettled(
       Array.from({ length: 6 }, () => place({ sku: "K-2" }, { idempotencyKey: "k2" })),
     );
-    expect(await shipped("K-2")).toHaveLength(1);
+    expect(await loadShipments("K-2")).toHaveLength(1);
     for (const { reason } of calls.filter(({ status }) => status === "rejected"))
       expect(reason).toMatchObject({
         code: 409,
@@ -235,20 +237,22 @@ describe("idempotency", () => {
       broker.call("orders.placeTwo", {}, { meta: { idempotencyKey: "k5" } });
     expect(await call()).toEqual(await call());
     expect(
-      [await shipped("inner-1"), await shipped("inner-2")].map(({ length }) => length),
+      [await loadShipments("inner-1"), await loadShipments("inner-2")].map(
+        ({ length }) => length,
+      ),
     ).toEqual([1, 1]);
   });
 
   it("calls that share one meta object are each protected", async () => {
     const meta = { idempotencyKey: "k7" };
-    const both = () =>
+    const callBoth = () =>
       Promise.all([
         broker.call("orders.placeTwo", {}, { meta }),
         place({ sku: "K-7" }, meta),
       ]);
-    const [, first] = await both();
-    expect((await both())[1]).toEqual(first);
-    expect(await shipped("K-7")).toHaveLength(1);
+    const [, first] = await callBoth();
+    expect((await callBoth())[1]).toEqual(first);
+    expect(await loadShipments("K-7")).toHaveLength(1);
     expect(meta).toEqual({ idempotencyKey: "k7", idempotencyReplayed: true });
   });
 
@@ -262,24 +266,24 @@ describe("idempotency", () => {
 
 describe("several nodes", () => {
   it("the active relay publishes the outbox of a service that it has never seen, also from a node without RabbitMQ", async () => {
-    const other = await shop.start([publisher("kiosk")], { amqpUrl: false });
-    await other.call("kiosk.place", { sku: "N-1" });
-    expect(await shipped("N-1")).toMatchObject([{ meta: { producer: "kiosk" } }]);
+    const otherNode = await shop.start([publisher("kiosk")], { amqpUrl: false });
+    await otherNode.call("kiosk.place", { sku: "N-1" });
+    expect(await loadShipments("N-1")).toMatchObject([{ meta: { producer: "kiosk" } }]);
   });
 
   it("an existing client is used and left open", async () => {
     const mongoClient = new MongoClient(shop.options.mongoUrl, { w: 1 });
     defer(() => mongoClient.close());
-    const other = await shop.start([publisher("phone")], {
+    const otherNode = await shop.start([publisher("phone")], {
       mongoUrl: undefined,
       mongoClient,
     });
-    await other.call("phone.place", { sku: "N-2" });
-    expect(await shipped("N-2")).toHaveLength(1);
-    expect(other.backbone.database("phone").writeConcern).toMatchObject({
+    await otherNode.call("phone.place", { sku: "N-2" });
+    expect(await loadShipments("N-2")).toHaveLength(1);
+    expect(otherNode.backbone.database("phone").writeConcern).toMatchObject({
       w: "majority",
     });
-    await other.stop();
+    await otherNode.stop();
     expect(await mongoClient.db("admin").command({ ping: 1 })).toMatchObject({ ok: 1 });
   });
 });

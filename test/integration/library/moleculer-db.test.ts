@@ -1,3 +1,4 @@
+/** Tests `OutboxAdapter`, the moleculer-db adapter that publishes an event for each change of an entity. */
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
 import DbService from "moleculer-db";
@@ -13,7 +14,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-async function products(options = {}, adapterOptions = undefined) {
+async function startProducts(options = {}, adapterOptions = undefined) {
   const schema = {
     name: "products",
     mixins: [
@@ -55,7 +56,7 @@ async function products(options = {}, adapterOptions = undefined) {
 }
 
 it("create, update and remove publish the entity as its fields show it", async () => {
-  const { call, events, count } = await products();
+  const { call, events, count } = await startProducts();
   const { _id } = await call("products.create", { name: "Lamp", price: 5, cost: 2 });
   expect(await call("products.update", { id: _id, price: 6 })).toEqual({
     _id,
@@ -73,7 +74,7 @@ it("create, update and remove publish the entity as its fields show it", async (
 });
 
 it("several entities get one event each, and lists sort and page", async () => {
-  const { call, events } = await products();
+  const { call, events } = await startProducts();
   await call("products.insert", {
     entities: [3, 20, 7].map((price) => ({ name: "Lamp", price })),
   });
@@ -90,7 +91,7 @@ it("several entities get one event each, and lists sort and page", async () => {
 });
 
 it("an unknown id, or a query in its place, changes and publishes nothing, and leaves a key unused", async () => {
-  const { call, events, count } = await products();
+  const { call, events, count } = await startProducts();
   await call("products.create", { name: "Lamp" });
   for (const id of ["missing", "missing", { $ne: null }])
     await expect(
@@ -106,7 +107,7 @@ it("an event that its contract refuses takes the entity with it", async () => {
     events,
     consumes: ["delivery.*"],
   });
-  const { call, count } = await products({ contracts: [contract] });
+  const { call, count } = await startProducts({ contracts: [contract] });
   await expect(call("products.create", { price: 1 })).rejects.toThrow(
     "product.created v1",
   );
@@ -114,7 +115,7 @@ it("an event that its contract refuses takes the entity with it", async () => {
 });
 
 it("the adapter joins the transaction of an action or a handler", async () => {
-  const { call, deliver, events, count } = await products();
+  const { call, deliver, events, count } = await startProducts();
   await expect(call("products.bundle", { fails: true })).rejects.toThrow("No bulb.");
   await expect(
     deliver("delivery.arrived", { name: "Desk", fails: true }),
@@ -136,7 +137,7 @@ it.each([
 ])(
   "an import from an iterator keeps its rows if the adapter %s after an insert through tx",
   async (_, use, entities) => {
-    const { adapter, db, count } = await products();
+    const { adapter, db, count } = await startProducts();
     const names = ["Lamp", "Bulb"].values();
     await adapter.service.transaction(null, async (tx) => {
       for (const name of names) {
@@ -152,7 +153,7 @@ it.each([
 );
 
 it("a cursor of the adapter sees the writes of its transaction", async () => {
-  const { adapter } = await products();
+  const { adapter } = await startProducts();
   const seen = await adapter.service.transaction(null, async () => {
     await adapter.insert({ name: "Lamp" });
     return [await adapter.createCursor().toArray(), await adapter.createCursor({}, true)];
@@ -161,7 +162,7 @@ it("a cursor of the adapter sees the writes of its transaction", async () => {
 });
 
 it("a create with an idempotency key happens once, and its stored answer has no hidden field", async () => {
-  const { call, count, db } = await products();
+  const { call, count, db } = await startProducts();
   const create = () =>
     call("products.create", { name: "Lamp", cost: 2 }, { meta: { idempotencyKey: "k" } });
   expect(await create()).toEqual(await create());
@@ -170,7 +171,7 @@ it("a create with an idempotency key happens once, and its stored answer has no 
 });
 
 it("simultaneous changes of one entity all succeed, each with its event", async () => {
-  const { adapter, events } = await products();
+  const { adapter, events } = await startProducts();
   const { _id } = await adapter.insert({ price: 0 });
   await Promise.all(
     Array.from({ length: 300 }, () => adapter.updateById(_id, { $inc: { price: 1 } })),
@@ -179,7 +180,7 @@ it("simultaneous changes of one entity all succeed, each with its event", async 
 });
 
 it("the event of a large entity names the fields that it leaves out", async () => {
-  const { call, events, count } = await products();
+  const { call, events, count } = await startProducts();
   const { _id } = await call("products.create", { name: "é".repeat(140_000), price: 5 });
   await call("products.remove", { id: _id });
   const payload = { _id, price: 5, _omitted: ["name"] };
@@ -191,7 +192,7 @@ it("the event of a large entity names the fields that it leaves out", async () =
 });
 
 it("without dropIn, an update leaves out what is undefined and counts every match", async () => {
-  const { adapter, events } = await products({}, { dropIn: false });
+  const { adapter, events } = await startProducts({}, { dropIn: false });
   await adapter.collection.insertOne({ _id: "a", price: 5 });
   const update = { $set: { name: "Lamp", price: undefined } };
   expect(await adapter.updateById("a", update)).toEqual({
@@ -204,7 +205,7 @@ it("without dropIn, an update leaves out what is undefined and counts every matc
 });
 
 it("updates mean what they mean with the official adapter", async () => {
-  const { adapter, events } = await products();
+  const { adapter, events } = await startProducts();
   const warn = mock.method(process, "emitWarning", () => {});
   defer(() => warn.mock.restore());
   await adapter.db.collection("products").insertMany([

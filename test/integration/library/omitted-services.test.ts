@@ -1,4 +1,4 @@
-/** Services that an installation lacks, and nodes that have none. */
+/** Tests installations that omit a declared service, and nodes that run no service. */
 import { expect, it } from "@jest/globals";
 import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
@@ -58,7 +58,7 @@ it("a node without services records and declares nothing, until it gets one", as
     await readDepths(shell),
   ];
   expect(await readRecord()).toEqual([0, 0, [null, null]]);
-  // A gateway has no mixin of the library.
+  // Any service counts, even a gateway that uses none of the library's mixins.
   shell.createService({ name: "gateway" });
   await shell.waitForServices("gateway", 0, 20);
   expect(await readRecord()).toEqual([3, 1, [0, 0]]);
@@ -66,15 +66,22 @@ it("a node without services records and declares nothing, until it gets one", as
 
 it("the product removes the queues of a service that a contract has recorded, once no node has that contract", async () => {
   const ground = await libraryGround(defer);
-  const quick = { ...ground.options, contracts, relayOptions: { leaseMs: 500 } };
-  const spoiling = await ground.start([{ name: "shell" }], { ...quick, relay: false });
+  const shortLeaseOptions = {
+    ...ground.options,
+    contracts,
+    relayOptions: { leaseMs: 500 },
+  };
+  const fullContractNode = await ground.start([{ name: "shell" }], {
+    ...shortLeaseOptions,
+    relay: false,
+  });
   const middlewares = [
-    backbone({ ...quick, omitServices: ["billing"] }),
+    backbone({ ...shortLeaseOptions, omitServices: ["billing"] }),
     omittedServicesMiddleware(["billing"]),
   ];
   const early = await ground.start([orders()], {}, { middlewares });
   expect(await readDepths(early)).toEqual([0, 0]);
-  await Promise.all([spoiling.stop(), early.stop()]);
+  await Promise.all([fullContractNode.stop(), early.stop()]);
   const node = await ground.start([orders()], {}, { middlewares });
   await waitFor(async () => (await readDepths(node))[0] === null, {
     message: "the removal",

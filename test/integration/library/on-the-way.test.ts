@@ -1,4 +1,7 @@
-/** What a program gives arrives as it is, or is refused at the call; and no stored row halts the others. */
+/**
+ * Tests that published values arrive unchanged or are rejected at the call, that a bad outbox row blocks no other, and
+ * the diagnostics at startup.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { Long, ObjectId } from "mongodb";
 import Type from "typebox";

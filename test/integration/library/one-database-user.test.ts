@@ -1,4 +1,4 @@
-/** A user as managed hosts give it: `readWrite` on one database, and nothing else. */
+/** Tests the library with a MongoDB user as managed hosts provide it, with only `readWrite` on one database. */
 import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
@@ -37,7 +37,7 @@ it("gets its events through the change stream, may change the retention, and is 
       retention: { inboxDays },
       relayOptions: { sweepMs: 600_000 },
     });
-    // The sweep at the start can publish only the first one.
+    // The sweep at the start can publish only the first event, so the others must come through the change stream.
     for (const _ of [1, 2, 3]) {
       await broker
         .getLocalService("orders")

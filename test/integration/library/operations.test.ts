@@ -1,4 +1,4 @@
-/** Bulk operations, stale bindings and the console's route, in an application that has only the library. */
+/** Tests bulk operations, stale bindings and the console's route in an application that uses only the library. */
 import { expect, it } from "@jest/globals";
 import ApiGateway from "moleculer-web";
 import { consumerMixin, outboxMixin } from "#backbone";
@@ -8,7 +8,7 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
-const VERDICTS = {
+const AUTH_RESULTS = {
   ida: { id: "ida" },
   guest: { id: "guest", readOnly: true },
   nameless: true,
@@ -16,7 +16,7 @@ const VERDICTS = {
 async function authorize({ headers: { authorization } }, res) {
   if (authorization === "broken") throw new Error("secret");
   if (authorization === "elsewhere") return res.writeHead(418).end();
-  return VERDICTS[authorization];
+  return AUTH_RESULTS[authorization];
 }
 let isBroken = true;
 
@@ -103,9 +103,9 @@ it("replays the letters of a consumer in the operator's name, and pauses while t
   await broker.getLocalService("orders").transaction(null, async (tx) => {
     for (const number of [1, 2, 3]) tx.publish("order.placed", { number });
   });
-  const until = (path, fits) =>
-    waitFor(async () => fits(await api(path)), { message: path });
-  await until("/dead-letters/count", ({ count }) => count === 3);
+  const waitForResponse = (path, condition) =>
+    waitFor(async () => condition(await api(path)), { message: path });
+  await waitForResponse("/dead-letters/count", ({ count }) => count === 3);
   expect(await api("/health")).toMatchObject({ status: "ready" });
   await broker.backbone.reports.beat();
   expect(await api("/flow")).toMatchObject({
@@ -124,10 +124,13 @@ it("replays the letters of a consumer in the operator's name, and pauses while t
     ],
   });
   const { id } = await api("/replays", { filter: { consumer: "shipping" }, canary: 1 });
-  await until(`/replays/${id}`, ({ pausedBy }) => pausedBy === "system:operations");
+  await waitForResponse(
+    `/replays/${id}`,
+    ({ pausedBy }) => pausedBy === "system:operations",
+  );
   isBroken = false;
   await api(`/replays/${id}/resume`, {});
-  await until(`/replays/${id}`, ({ became }) => became.resolved === 2);
+  await waitForResponse(`/replays/${id}`, ({ became }) => became.resolved === 2);
   expect(await ground.all("shipping", "shipments")).toHaveLength(2);
   const { items } = await api("/audit?step=replayed&limit=5");
   expect(items.map(({ actorId }) => actorId)).toEqual(["ida", "ida", "ida"]);

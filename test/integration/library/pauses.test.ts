@@ -1,4 +1,4 @@
-/** An operator pauses a consumer or a kind of job, on all nodes. */
+/** Tests that an operator can pause and resume a consumer or a job type on all nodes. */
 import { once } from "node:events";
 import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
@@ -12,12 +12,12 @@ import { libraryGround } from "./ground.ts";
 const defer = deferPerTest();
 const [BASIC_CANCEL, BASIC_CANCEL_OK] = [0x3c_001e, 0x3c_001f];
 const meta = { user: { id: "kim" } };
-const range = (from, to) => Array.from({ length: to - from }, (_, at) => from + at);
+const range = (from, to) => Array.from({ length: to - from }, (_, index) => from + index);
 
-async function openShop(options = {}) {
+async function startShop(options = {}) {
   const ground = await libraryGround(defer);
   const shop = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], options);
-  const step = (name, params) => shop.call(`relay.${name}`, params, { meta });
+  const callRelay = (name, params) => shop.call(`relay.${name}`, params, { meta });
   const place = (numbers) =>
     shop.getLocalService("orders").transaction(null, async (tx) => {
       for (const n of numbers)
@@ -28,16 +28,21 @@ async function openShop(options = {}) {
         );
     });
   const startNode = (schema) => ground.start([schema], { ...options, relay: false });
-  return { ground, shop, step, place, startNode };
+  return { ground, shop, step: callRelay, place, startNode };
 }
 
 it("an ordered consumer that the broker cancels returns all its messages, and stays unsubscribed while it is paused", async () => {
-  const { ground, step, place, startNode } = await openShop({ ordered: ["shipping"] });
-  const seen = [];
-  let isAway = true;
+  const {
+    ground,
+    step: callRelay,
+    place,
+    startNode,
+  } = await startShop({ ordered: ["shipping"] });
+  const handledNumbers = [];
+  let isUnavailable = true;
   const handle = async ({ payload: { n } }) => {
-    if (isAway) throw new UnavailableError("The stock is away.");
-    seen.push(n);
+    if (isUnavailable) throw new UnavailableError("The stock is away.");
+    handledNumbers.push(n);
   };
   const node = await startNode({
     name: "shipping",
@@ -49,18 +54,22 @@ it("an ordered consumer that the broker cancels returns all its messages, and st
   const probe = await connection.createChannel();
   const dispatches = jest.spyOn(Object.getPrototypeOf(probe), "dispatchMessage");
   defer(() => dispatches.mockRestore());
-  /** As RabbitMQ 4.3 at its consumer timeout: the oldest message returns, the consumer is cancelled, and the channel stays open. */
+  /**
+   * Simulates the consumer timeout of RabbitMQ 4.3: the oldest message is requeued, the consumer is cancelled, and the
+   * channel stays open.
+   */
   const timeOut = async () => {
     await waitFor(() => consumer.report().held === 3, { message: "three messages" });
-    const at = dispatches.mock.calls.findLastIndex(
+    const index = dispatches.mock.calls.findLastIndex(
       ([, message]) => message && JSON.parse(message.content).payload?.n === 0,
     );
     const [channel, [fields, oldest]] = [
-      dispatches.mock.contexts[at],
-      dispatches.mock.calls[at],
+      dispatches.mock.contexts[index],
+      dispatches.mock.calls[index],
     ];
     const closed = once(channel, "close");
-    // amqplib's own cancel would forget the consumer, which a cancel by the broker must still find.
+    // Sends the cancel as a raw RPC. amqplib's `cancel()` would remove the consumer from the channel, but the simulated
+    // cancel event must still find it there.
     const cancel = { consumerTag: fields.consumerTag, nowait: false };
     await channel.rpc(BASIC_CANCEL, cancel, BASIC_CANCEL_OK);
     channel.nack(oldest);
@@ -70,7 +79,7 @@ it("an ordered consumer that the broker cancels returns all its messages, and st
   await place(range(0, 3));
   await timeOut();
   await waitFor(() => consumer.report().held === 3, { message: "their return" });
-  await step("pause", { service: "shipping", reason: "A broken release." });
+  await callRelay("pause", { service: "shipping", reason: "A broken release." });
   await pauses.refresh();
   await timeOut();
   await waitFor(
@@ -81,11 +90,11 @@ it("an ordered consumer that the broker cancels returns all its messages, and st
     { message: "a queue without a consumer" },
   );
   expect(consuming.connected).toBe(true);
-  isAway = false;
-  await step("resume", { service: "shipping" });
+  isUnavailable = false;
+  await callRelay("resume", { service: "shipping" });
   await pauses.refresh();
   await ground.settled();
-  expect(seen).toEqual([0, 1, 2]);
+  expect(handledNumbers).toEqual([0, 1, 2]);
 });
 
 describe.each([
@@ -93,8 +102,13 @@ describe.each([
   ["an ordered consumer", ["shipping"]],
 ])("%s", (_, ordered) => {
   it("finishes its running event, and keeps the others in their order, without an attempt or a delivery", async () => {
-    const { ground, step, place, startNode } = await openShop({ ordered, prefetch: 4 });
-    const [seen, running, release] = [
+    const {
+      ground,
+      step: callRelay,
+      place,
+      startNode,
+    } = await startShop({ ordered, prefetch: 4 });
+    const [handledNumbers, running, release] = [
       [],
       Promise.withResolvers(),
       Promise.withResolvers(),
@@ -102,7 +116,7 @@ describe.each([
     const handle = async ({ payload: { n } }) => {
       if (n === 0) running.resolve();
       await release.promise;
-      seen.push(n);
+      handledNumbers.push(n);
     };
     const node = await startNode({
       name: "shipping",
@@ -114,7 +128,7 @@ describe.each([
     await running.promise;
     const { consumer } = node.getLocalService("shipping");
     await waitFor(() => consumer.report().held === 4, { message: "the prefetch" });
-    const pause = await step("pause", {
+    const pause = await callRelay("pause", {
       service: "shipping",
       reason: "A broken release.",
     });
@@ -132,29 +146,41 @@ describe.each([
         ),
       { message: "the waiting events" },
     );
-    expect(seen).toEqual([0]);
-    // Messages that RabbitMQ has delivered before count as infinitely old.
+    expect(handledNumbers).toEqual([0]);
+    // The consumer reports a redelivered message as infinitely old, so the ages reveal any redelivery.
     const ages = [];
     const watching = setInterval(() => ages.push(consumer.report().holdsForMs), 1);
-    await step("resume", { service: "shipping" });
+    await callRelay("resume", { service: "shipping" });
     await ground.settled().finally(() => clearInterval(watching));
-    expect([seen, await ground.all("shipping", "attempts")]).toEqual([range(0, 9), []]);
+    expect([handledNumbers, await ground.all("shipping", "attempts")]).toEqual([
+      range(0, 9),
+      [],
+    ]);
     expect(ages).not.toContain(Number.MAX_SAFE_INTEGER);
   });
 });
 
 it("warns of a consumer that does not follow the pause", async () => {
-  const { step, startNode } = await openShop();
+  const { step: callRelay, startNode } = await startShop();
   const consumes = { "order.placed": () => {} };
   const node = await startNode({ name: "shipping", mixins: [consumerMixin()], consumes });
   const channel = await node.backbone.connection.createChannel();
   await channel.consume("shipping.q", () => {});
-  const { warning } = await step("pause", { service: "shipping", reason: "It fails." });
+  const { warning } = await callRelay("pause", {
+    service: "shipping",
+    reason: "It fails.",
+  });
   expect(warning).toContain("shipping.q still has a consumer");
 });
 
 it("holds on all nodes and over a restart, also for an event on its way back from a retry queue", async () => {
-  const { ground, shop, step, place, startNode } = await openShop({
+  const {
+    ground,
+    shop,
+    step: callRelay,
+    place,
+    startNode,
+  } = await startShop({
     relayOptions: { leaseMs: 500 },
     retryDelaysSeconds: [3],
   });
@@ -173,7 +199,7 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
   defer(() => failing.resolve());
   await place([0]);
   await waitFor(() => runs === 2, { message: "the second attempt" });
-  const pause = await step("pause", { service: "shipping", reason: "It fails." });
+  const pause = await callRelay("pause", { service: "shipping", reason: "It fails." });
   expect(pause).toMatchObject({
     kind: null,
     pausedBy: "kim",
@@ -194,7 +220,8 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
   });
   expect([runs, (await waiting()).consumers]).toEqual([2, 0]);
 
-  // Without the pause, the relay would call this a stall as soon as it does for the stopped service.
+  // Once the relay reports the stopped service as stalled, it would also have reported `shipping` if it ignored the
+  // pause.
   await (await startNode({ ...shipping(), name: "stopped" })).stop();
   await place([2]);
   const { problems } = await waitFor(
@@ -214,14 +241,14 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
   ]);
 
   isBroken = false;
-  await step("resume", { service: "shipping", reason: "Mended." });
+  await callRelay("resume", { service: "shipping", reason: "Mended." });
   await waitFor(async () => (await ground.all("shipping", "inbox")).length === 3, {
     message: "all events",
   });
   expect(
     (await ground.all("shipping", "inbox")).map(({ attempt }) => attempt).sort(),
   ).toEqual([1, 1, 3]);
-  expect(await step("pauses")).toMatchObject({
+  expect(await callRelay("pauses")).toMatchObject({
     items: [],
     history: [
       { id: pause.id, reason: "It fails.", resumedBy: "kim", resumeReason: "Mended." },
@@ -230,20 +257,20 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
 });
 
 it("is listed by its beginning, whether it has ended or not", async () => {
-  const { step, startNode } = await openShop();
+  const { step: callRelay, startNode } = await startShop();
   const names = ["a", "b", "c", "d"];
   const kinds = names.map((kind) => ({ kind, run: () => {} }));
   await startNode({ name: "office", mixins: [jobsMixin({ kinds })] });
   for (const kind of names)
-    await step("pause", { service: "office", kind, reason: "A drill." });
-  for (const kind of ["d", "b"]) await step("resume", { service: "office", kind });
+    await callRelay("pause", { service: "office", kind, reason: "A drill." });
+  for (const kind of ["d", "b"]) await callRelay("resume", { service: "office", kind });
   const list = async (limit) =>
-    (await step("pauses", { limit })).history.map(({ kind }) => kind).join("");
+    (await callRelay("pauses", { limit })).history.map(({ kind }) => kind).join("");
   expect([await list(1), await list(3), await list(9)]).toEqual(["d", "dcb", "dcba"]);
 });
 
 it("of one kind of job leaves the other kinds running, and health ready", async () => {
-  const { ground, shop, step, startNode } = await openShop();
+  const { ground, shop, step: callRelay, startNode } = await startShop();
   const done = [];
   const kinds = ["mail", "print"].map((kind) => ({
     kind,
@@ -252,8 +279,8 @@ it("of one kind of job leaves the other kinds running, and health ready", async 
   const office = () => ({ name: "office", mixins: [jobsMixin({ kinds })] });
   const first = await startNode(office());
   const target = { service: "office", kind: "mail" };
-  const { id } = await step("pause", { ...target, reason: "The provider bounces." });
-  expect((await step("pause", { ...target, reason: "Again." })).id).toBe(id);
+  const { id } = await callRelay("pause", { ...target, reason: "The provider bounces." });
+  expect((await callRelay("pause", { ...target, reason: "Again." })).id).toBe(id);
   await first.stop();
   const node = await startNode(office());
   await node
@@ -262,7 +289,8 @@ it("of one kind of job leaves the other kinds running, and health ready", async 
   await waitFor(async () => (await ground.all("office", "jobs")).length === 1, {
     message: "the other kind",
   });
-  // One look finds the runner asleep and wakes it, and the next finds it looking for jobs.
+  // Checks several times, because one check finds the runner idle and wakes it, and the next finds it searching for
+  // jobs.
   for (const _look of range(0, 10))
     await expect(settled(node, { deadlineMs: 0 })).rejects.toThrow(
       "The kind of job mail of office is paused by kim",
@@ -274,19 +302,19 @@ it("of one kind of job leaves the other kinds running, and health ready", async 
   expect(await ground.all("office", "jobs")).toMatchObject([
     { kind: "mail", attempts: 0 },
   ]);
-  await expect(step("resume", { service: "office" })).rejects.toThrow(
+  await expect(callRelay("resume", { service: "office" })).rejects.toThrow(
     "Paused: office mail.",
   );
-  await step("resume", target);
+  await callRelay("resume", target);
   await ground.settled();
   expect([done, (await checkHealth(shop)).problems]).toEqual([["print", "mail"], []]);
 
-  await expect(step("pause", { ...target, kind: "mial", reason: "x" })).rejects.toThrow(
-    "there are: mail, print.",
-  );
-  await expect(step("pause", { service: "office", reason: "x" })).rejects.toThrow(
+  await expect(
+    callRelay("pause", { ...target, kind: "mial", reason: "x" }),
+  ).rejects.toThrow("there are: mail, print.");
+  await expect(callRelay("pause", { service: "office", reason: "x" })).rejects.toThrow(
     "office is no consumer",
   );
-  await expect(step("pause", target)).rejects.toThrow("reason");
-  await expect(step("resume", target)).rejects.toThrow("is not paused");
+  await expect(callRelay("pause", target)).rejects.toThrow("reason");
+  await expect(callRelay("resume", target)).rejects.toThrow("is not paused");
 });

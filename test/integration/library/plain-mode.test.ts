@@ -1,4 +1,4 @@
-/** No optimisation changes what a program does. */
+/** Tests that programs give the same results with the library's optimisations as in plain mode, which turns them off. */
 import { expect, it } from "@jest/globals";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { openComparison } from "../../support/programs/compare.ts";
@@ -6,15 +6,19 @@ import { ALL_WAYS, everyStep } from "../../support/programs/generate.ts";
 
 const { compare, search } = await setUp(openComparison);
 
-const crowd = (way, size, steps, odd = {}) =>
-  Array.from({ length: size }, (_, at) => ({
+/**
+ * Builds `size` programs that run concurrently. `way` says how they are started, such as by an action or a handler.
+ * `stepsByIndex` replaces the steps of single programs.
+ */
+const buildPrograms = (way, size, steps, stepsByIndex = {}) =>
+  Array.from({ length: size }, (_, index) => ({
     way,
     input: {
-      owner: `0.${at}`,
+      owner: `0.${index}`,
       crowd: "0",
       amount: 7,
       lines: ["a"],
-      steps: odd[at] ?? steps,
+      steps: stepsByIndex[index] ?? steps,
     },
   }));
 const parse = (rows) => rows.map((row) => JSON.parse(row));
@@ -23,7 +27,8 @@ it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
   const { programs } = everyStep(way);
   if (!["action", "group", "siblings"].includes(way))
     return void (await compare({ programs }));
-  // Nobody repeats a call that has met conflicts for 5 s, so no two crowds of a round write the same document.
+  // A call fails after 5 s of write conflicts and is not repeated. The programs therefore run in rounds, in which no
+  // two groups write the same document.
   const rounds = Map.groupBy(programs, ({ input: { crowd, steps } }) =>
     /^(count|deposit|takeSeat)/.test(steps[1]) ? steps[1] : Math.floor(crowd / 7),
   );
@@ -32,10 +37,13 @@ it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
 
 it("random programs have the plain result", () => search(12, 1));
 
-// Both modes could be wrong in the same way, so these know the right values.
+// Both modes could be wrong in the same way, so the following tests also assert the expected values.
 it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
   const steps = ["changeInput", "changeTime", "saveModel"];
-  const programs = crowd(way, 3, steps, { 1: [...steps, "conflict"], 2: ["throw"] });
+  const programs = buildPrograms(way, 3, steps, {
+    1: [...steps, "conflict"],
+    2: ["throw"],
+  });
   const result = await compare({ programs });
   const { logs } = way === "ordered" ? result.queue : result.shop;
   const version = ["action", "group", "job", "siblings"].includes(way) ? null : 2;
@@ -52,7 +60,7 @@ it.each(ALL_WAYS)("inner transactions fail with the outer one: %s", async (way) 
     "updateModel",
   ];
   const { shop, queue, other } = await compare({
-    programs: crowd(way, 1, [...steps, "throw"]),
+    programs: buildPrograms(way, 1, [...steps, "throw"]),
   });
   for (const { rows, members, events } of [shop, queue, other]) {
     expect([rows.length, members]).toEqual([1, []]);
@@ -65,29 +73,31 @@ it.each([
   ["handler", "depositByAction"],
   ["handler", "depositByClient"],
 ])("twenty deposits of 1 make 20: %s, %s", async (way, step) => {
-  const result = await compare({ programs: crowd(way, 20, [step]) });
+  const result = await compare({ programs: buildPrograms(way, 20, [step]) });
   const { totals } = way === "ordered" ? result.queue : result.shop;
   expect(parse(totals)).toContainEqual({ _id: "balance", n: 20 });
 });
 
 it("two duplicates among 200 calls fail alone, without a fight over the counter", async () => {
   const duplicate = ["duplicate", "countLater"];
-  const programs = crowd("action", 200, ["insert", "countLater"], {
+  const programs = buildPrograms("action", 200, ["insert", "countLater"], {
     50: duplicate,
     150: duplicate,
   });
   const { answers, shop } = await compare({ programs, isRush: true });
-  expect(answers.filter((one) => one === "failed: 11000")).toHaveLength(2);
+  expect(answers.filter((answer) => answer === "failed: 11000")).toHaveLength(2);
   expect(parse(shop.totals)).toContainEqual({ _id: "count", n: 198 });
 });
 
 it("a read beside tx finds what the handler before has added", async () => {
-  const { shop } = await compare({ programs: crowd("handler", 4, ["addMissing"]) });
+  const { shop } = await compare({
+    programs: buildPrograms("handler", 4, ["addMissing"]),
+  });
   expect(shop.turns).toHaveLength(1);
 });
 
 it("a call whose parameters can't be restored does not run twice for a deferred insert", async () => {
-  const programs = crowd("action", 1, ["changeBytes"]);
+  const programs = buildPrograms("action", 1, ["changeBytes"]);
   programs[0].input.bytes = new Uint8Array(1);
   expect((await compare({ programs })).answers).toEqual(["failed: 1"]);
 });
@@ -99,7 +109,9 @@ it.each([
   ["callAfterFailure", 14],
   ["strayRead", "TRANSACTION_ENDED"],
 ])("a call fails with its first error: %s", async (step, code) => {
-  const programs = crowd("action", 2, ["insert", step], { 1: ["duplicate", step] });
+  const programs = buildPrograms("action", 2, ["insert", step], {
+    1: ["duplicate", step],
+  });
   const { answers } = await compare({ programs });
   expect(answers).toEqual([`failed: ${code}`, "failed: 11000"]);
 });
@@ -107,7 +119,7 @@ it.each([
 it("a function that consumes an iterator fails at its bad step, and stores no later one", async () => {
   const bad = ["throwInside", "badUpdate", "lockInBranches"];
   const steps = bad.map((step) => ["insert", step, "insert", "read", "publish"]);
-  const programs = crowd("action", bad.length, [], steps);
+  const programs = buildPrograms("action", bad.length, [], steps);
   for (const { input } of programs) input.isIterator = true;
   expect((await compare({ programs })).answers).toEqual(
     ["BROKEN", 14, "TRANSACTION_LOCK_SHARED"].map((code) => `failed: ${code}`),
@@ -119,7 +131,7 @@ it.each([
   [["insert", "read", "badUpdate"]],
   [["insertLater", "badUpdate"]],
 ])("a failure that can hide no duplicate causes no second run: %j", async (steps) => {
-  const programs = crowd("action", 1, ["countRuns", ...steps]);
+  const programs = buildPrograms("action", 1, ["countRuns", ...steps]);
   const { shop } = await compare({ programs });
   expect(parse(shop.totals)).toContainEqual({ _id: "0.0", n: 1 });
 });

@@ -1,4 +1,7 @@
-/** Health says when work does not move, and only then. A lease of 500 ms makes every time a tenth as long. */
+/**
+ * Tests that the health check reports stalled work, and nothing else. The relay's lease of 500 ms shortens all its time
+ * thresholds to a tenth.
+ */
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
@@ -11,7 +14,7 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
-const QUICK = { relayOptions: { leaseMs: 500 } };
+const SHORT_LEASE = { relayOptions: { leaseMs: 500 } };
 const consumer = (name, handler: unknown = () => {}) => ({
   name,
   mixins: [consumerMixin()],
@@ -49,7 +52,8 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
         timeoutMs: 3_000,
         retryAfter: () => 0,
       }),
-      // Both have a long job, which has met an outage, or follows one that ended after a time-out.
+      // Neither `recovered` nor `mixed` may be reported as stalled. Each runs a long job: the first after an outage,
+      // the second while another job has an earlier timeout on record.
       worker("recovered", {
         run: ({ awaySince }, { call }) =>
           awaySince ? slow.promise : call("stock.count"),
@@ -67,33 +71,36 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
         retryAfter: () => ({ inMs: 0, free: true }),
       }),
       worker("waiting", { run: (_, { call }) => call("stock.count") }),
-      // The first keeps meeting an outage. The second has met it once, and waits for its turn.
+      // `metered` hits the outage again and again. `rare` has hit it once, and then waits for its rate limit.
       worker("metered", { perSecond: 10, run: (_, { call }) => call("stock.count") }),
       worker("rare", { perSecond: 1 / 600, run: (_, { call }) => call("stock.count") }),
       worker("limited", {}, () => [{ concurrency: 1, lanes: { mail: 1 }, gate }]),
     ],
     {
-      ...QUICK,
+      ...SHORT_LEASE,
       ordered: ["ordered"],
       prefetch: 1,
       managementUrl: testServers().managementUrl,
     },
     { metrics: true },
   );
-  const others = { ...QUICK, ordered: ["ordered"], relay: false };
+  const otherNodeOptions = { ...SHORT_LEASE, ordered: ["ordered"], relay: false };
   const repeating = ["dead", "removed"].map((name) =>
     worker(name, { repeat: { cron: "0 0 * * *" } }),
   );
   const clock = () => new Date("2020-01-01T12:00Z");
   await (
-    await ground.start([consumer("stopped"), ...repeating], { ...others, clock })
+    await ground.start([consumer("stopped"), ...repeating], {
+      ...otherNodeOptions,
+      clock,
+    })
   ).stop();
-  await ground.start([worker("removed", { kind: "other" })], others);
+  await ground.start([worker("removed", { kind: "other" })], otherNodeOptions);
   const writer = await ground.start([{ name: "printing", mixins: [outboxMixin()] }], {
-    ...QUICK,
+    ...SHORT_LEASE,
     amqpUrl: false,
   });
-  const twice = async (broker, service, work) => {
+  const runTwice = async (broker, service, work) => {
     for (const key of ["a", "b"])
       await broker
         .getLocalService(service)
@@ -101,15 +108,18 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   };
   const print = (lane) => (tx, key) =>
     tx.schedule({ kind: "print", key, data: {}, lane });
-  await twice(shop, "orders", (tx) => tx.publish("order.placed", {}));
-  await twice(shop, "orders", (tx) => tx.publish("order.noted", {}, { optional: true }));
-  await twice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
+  await runTwice(shop, "orders", (tx) => tx.publish("order.placed", {}));
+  await runTwice(shop, "orders", (tx) =>
+    tx.publish("order.noted", {}, { optional: true }),
+  );
+  await runTwice(shop, "long", (tx) => tx.publish("order.plcaed", {}));
   for (const service of ["long", "retrying", "late", "waiting", "recovered", "asked"])
-    await twice(shop, service, print(undefined));
-  for (const service of ["metered", "rare"]) await twice(shop, service, print(undefined));
-  await twice(shop, "limited", print("mail"));
-  await twice(writer, "printing", print(undefined));
-  await twice(shop, "failing", print(undefined));
+    await runTwice(shop, service, print(undefined));
+  for (const service of ["metered", "rare"])
+    await runTwice(shop, service, print(undefined));
+  await runTwice(shop, "limited", print("mail"));
+  await runTwice(writer, "printing", print(undefined));
+  await runTwice(shop, "failing", print(undefined));
   await ground.client
     .db(ground.options.database("failing"))
     .collection("jobs")
@@ -150,24 +160,24 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   ];
   const schedule = (service, length = 1) =>
     shop.getLocalService(service).transaction(null, async (tx) => {
-      for (let at = 0; at < length; at++) tx.schedule({ kind: "print" });
+      for (let index = 0; index < length; index++) tx.schedule({ kind: "print" });
     });
-  const since = performance.now();
+  const startedAt = performance.now();
   let arrived = 0;
-  /** Two a second, however slowly the test asks. */
-  const arrive = async () => {
-    const due = Math.ceil((performance.now() - since) / 500) - arrived;
-    arrived += due;
+  /** Schedules jobs at an average of two a second, however seldom the test calls it. */
+  const scheduleArrivals = async () => {
+    const newJobCount = Math.ceil((performance.now() - startedAt) / 500) - arrived;
+    arrived += newJobCount;
     for (const service of ["hanging", "overrun", "throttled", "refused", "clogged"])
-      await schedule(service, due);
-    // Two wait behind the one that runs, for ever.
+      await schedule(service, newJobCount);
+    // Keeps two jobs of `sound` waiting behind the running one at all times.
     if ((await ground.all("sound", "jobs")).length < 3) await schedule("sound");
   };
   const health = await waitFor(
     async () => {
-      await arrive();
+      await scheduleArrivals();
       const found = await checkHealth(writer);
-      return stalls.every((one) => toNames(found).includes(one)) && found;
+      return stalls.every((stall) => toNames(found).includes(stall)) && found;
     },
     { message: "the stalls", deadlineMs: 90_000, everyMs: 500 },
   );
@@ -184,7 +194,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     "Events of the type order.plcaed wait in the outbox, because no queue is bound for them",
     "Jobs of the kind print are due and nobody takes them, because no node runs that kind",
     "The schedule print of dead was due at 2020-01-02T00:00:00.000Z, and no node runs it",
-    // A relay that loses its short lease sends some of them twice.
+    // The count varies, because a relay that loses its short lease sends some events twice.
     expect.stringMatching(
       /^stopped.q holds \d events and has no consumer, because no node runs stopped$/,
     ),
@@ -198,7 +208,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
     ...Array(2).fill("…, because they arrive faster than their rate limit allows"),
     "…, because they arrive faster than they end",
   ]);
-  // The node holds one of the two events of `slow`.
+  // One of the two events of `slow` is being handled by the node, and still counts as waiting.
   const { queues, waitingInOutboxes } = await shop.call("relay.flow");
   expect(queues.find(({ service }) => service === "slow").waiting).toBeGreaterThanOrEqual(
     2,
@@ -211,16 +221,19 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   };
   await waitFor(async () => (await readGauge()) === 1, { message: "the metric" });
 
-  await ground.start([consumer("stopped"), worker("printing", {})], others);
+  await ground.start([consumer("stopped"), worker("printing", {})], otherNodeOptions);
   await shop.call("relay.retire", { service: "dead", kind: "print" });
-  let left = [];
+  let remainingProblems = [];
   await waitFor(
     async () => {
-      await arrive();
-      left = toNames(await checkHealth(writer));
-      return left.join() === stalls.slice(0, -3).join();
+      await scheduleArrivals();
+      remainingProblems = toNames(await checkHealth(writer));
+      return remainingProblems.join() === stalls.slice(0, -3).join();
     },
-    { message: () => `the end of three stalls, and of no other: ${left.join(", ")}` },
+    {
+      message: () =>
+        `the end of three stalls, and of no other: ${remainingProblems.join(", ")}`,
+    },
   );
   expect(await readGauge()).toBe(0);
 });
@@ -228,17 +241,17 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
 it("names a node that has lost MongoDB on the others, until it writes again", async () => {
   const ground = await libraryGround(defer);
   const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
-  const relay = await ground.start([], QUICK, cluster);
-  const node = await ground.start([], { ...QUICK, relay: false }, cluster);
-  const becomes = (names) =>
+  const relay = await ground.start([], SHORT_LEASE, cluster);
+  const node = await ground.start([], { ...SHORT_LEASE, relay: false }, cluster);
+  const waitForProblems = (names) =>
     waitFor(async () => toNames(await checkHealth(relay)).join() === names, {
       message: names,
     });
   const failing = { failCommands: ["update"], appName: node.nodeID, errorCode: 64 };
   await withFailCommand(ground.client, "alwaysOn", failing, () =>
-    becomes(`node_cut_off ${node.nodeID}`),
+    waitForProblems(`node_cut_off ${node.nodeID}`),
   );
-  await becomes("");
+  await waitForProblems("");
 });
 
 it.each([
@@ -251,11 +264,11 @@ it.each([
 ])("is unavailable with that cause while MongoDB %s", async (_, options, fault) => {
   const ground = await libraryGround(defer);
   const node = await ground.start([], {
-    ...QUICK,
+    ...SHORT_LEASE,
     amqpUrl: false,
     mongoUrl: ground.options.mongoUrl + options,
   });
-  const becomes = (name) =>
+  const waitForProblems = (name) =>
     waitFor(
       async () => {
         const health = await checkHealth(node);
@@ -265,7 +278,7 @@ it.each([
     );
   const failing = { failCommands: ["update"], appName: node.nodeID, ...fault };
   await withFailCommand(ground.client, "alwaysOn", failing, async () => {
-    expect(await becomes("writes_unconfirmed mongodb")).toBe("unavailable");
+    expect(await waitForProblems("writes_unconfirmed mongodb")).toBe("unavailable");
   });
-  expect(await becomes("no_relay relay")).toBe("degraded");
+  expect(await waitForProblems("no_relay relay")).toBe("degraded");
 });

@@ -1,4 +1,4 @@
-/** What travels with an event, and when it leaves. */
+/** Tests the metadata that travels with an event, delayed events, and invalid publish options. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { expect, it } from "@jest/globals";
 import * as otel from "@opentelemetry/api";
@@ -10,7 +10,7 @@ import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const defer = deferPerTest();
 
@@ -73,7 +73,7 @@ it("a request's id, span, chosen meta and headers outlast retries and a replay, 
     { headers },
     { requestID: "r-1", meta: { tenant, token: "secret" } },
   );
-  const { id } = await deadLetter(broker, "shipping");
+  const { id } = await waitForDeadLetter(broker, "shipping");
   isBroken = false;
   await broker.call("shipping.deadLetters.replay", { id }, { meta: { tenant: "other" } });
   await ground.settled();

@@ -1,4 +1,4 @@
-/** No wait for RabbitMQ lasts for ever, and a node without it holds up no other. */
+/** Tests that every wait for RabbitMQ has an end, and that a node without RabbitMQ blocks no other node. */
 import { expect, it } from "@jest/globals";
 import { consumerMixin } from "#backbone";
 import { EventConnection } from "../../../mixins/amqp/connection.ts";
@@ -14,7 +14,7 @@ const { ground, proxy, url, connect } = await setUp(async (defer) => {
   const url = proxy.through(ground.options.amqpUrl);
   const connect = async (options) => {
     const logger = { info() {}, warn() {} };
-    // Heartbeats must not be what ends the wait.
+    // The heartbeat is very long, so that the library's own timeouts must end each wait.
     const connection = new EventConnection({
       url: `${url}?heartbeat=600`,
       name: "test",
@@ -61,12 +61,12 @@ it("a relay without RabbitMQ leaves the lease to one that has it", async () => {
     "order.placed": (_, tx) => tx.collection("shipments").insertOne({}),
   };
   const services = () => [{ name: "shipping", mixins: [consumerMixin()], consumes }];
-  const cutOff = await ground.start(services(), { amqpUrl: url });
-  const state = async () => (await cutOff.call("relay.status")).state;
+  const disconnectedNode = await ground.start(services(), { amqpUrl: url });
+  const state = async () => (await disconnectedNode.call("relay.status")).state;
   await waitFor(async () => (await state()) === "holder", { message: "the lease" });
-  const sound = await ground.start(services());
+  const connectedNode = await ground.start(services());
   proxy.cut();
-  await sound
+  await connectedNode
     .getLocalService("shipping")
     .transaction(null, async (tx) => tx.publish("order.placed", {}));
   await waitFor(async () => (await ground.all("shipping", "shipments")).length === 1, {

@@ -1,3 +1,4 @@
+/** Runs the example program of the project's README, and checks its output. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { format } from "node:util";
@@ -13,15 +14,15 @@ const defer = deferPerTest();
 
 it("the program of the front page stores a fault, and gives the caretaker one task", async () => {
   const { options, all } = await libraryGround(defer);
-  const [, program, shown] = /```js\n(.*?)```.*?It prints `(.*?)`/s.exec(
+  const [, program, documentedOutput] = /```js\n(.*?)```.*?It prints `(.*?)`/s.exec(
     readFileSync(join(ROOT, "README.md"), "utf8"),
   );
-  // Only the databases' names and the log differ, because tests share the servers and the process.
+  // The test changes only the database names and the logging, because tests share the servers and the process.
   const modules = {
     moleculer: {
       ServiceBroker: class extends moleculer.ServiceBroker {
-        constructor(own) {
-          super({ ...own, logger: false, skipProcessEventRegistration: true });
+        constructor(givenOptions) {
+          super({ ...givenOptions, logger: false, skipProcessEventRegistration: true });
           defer(() => this.stop());
         }
       },
@@ -29,7 +30,8 @@ it("the program of the front page stores a fault, and gives the caretaker one ta
     "@residents/backbone/testing": { settled },
     "@residents/backbone": {
       ...library,
-      backbone: (own) => library.backbone({ ...own, database: options.database }),
+      backbone: (givenOptions) =>
+        library.backbone({ ...givenOptions, database: options.database }),
     },
   };
   const printed = [];
@@ -42,7 +44,7 @@ it("the program of the front page stores a fault, and gives the caretaker one ta
   );
   const env = { MONGO_URL: options.mongoUrl, AMQP_URL: options.amqpUrl };
   await run(modules, { env }, { log: (value) => printed.push(format(value)) });
-  expect(printed).toEqual([shown]);
+  expect(printed).toEqual([documentedOutput]);
   expect(await all("repairs", "faults")).toMatchObject([{ title: "Blocked drain" }]);
   expect(await all("caretaker", "tasks")).toMatchObject([{ title: "Blocked drain" }]);
 });

@@ -1,4 +1,4 @@
-/** Releases of one service that differ in their handlers. */
+/** Tests rolling upgrades in which two releases of a service have different event handlers. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
@@ -12,36 +12,36 @@ import { libraryGround } from "./ground.ts";
 const ground = await setUp(libraryGround);
 const db = (name) => ground.client.db(ground.options.database(name));
 const inbox = db("shipping").collection<InboxEntry>("inbox");
-const note = ({ eventId }, tx) => tx.collection("effects").insertOne({ eventId });
-const release = (version, consumes) =>
+const recordEffect = ({ eventId }, tx) => tx.collection("effects").insertOne({ eventId });
+const startRelease = (version, consumes) =>
   ground.start([{ name: "shipping", version, mixins: [consumerMixin()], consumes }], {
     relay: false,
     relayOptions: {},
   });
 const startSecond = () =>
-  release(2, {
-    "order.placed": note,
-    "refund.*": { handle: note, when: ({ isTest }) => !isTest },
+  startRelease(2, {
+    "order.placed": recordEffect,
+    "refund.*": { handle: recordEffect, when: ({ isTest }) => !isTest },
   });
 
 const shop = await ground.start([{ name: "orders", mixins: [outboxMixin()] }], {
   relayOptions: { sweepMs: 500 },
 });
-const first = await release(1, { "order.placed": note });
+const first = await startRelease(1, { "order.placed": recordEffect });
 let second = await startSecond();
 
 const refund = (payload = {}): Promise<string> =>
   shop
     .getLocalService("orders")
     .transaction(null, async (tx) => tx.publish("refund.issued", payload));
-const entry = (eventId, fields) =>
+const waitForInboxEntry = (eventId, fields) =>
   waitFor(() => inbox.findOne({ eventId, ...fields }), {
     message: JSON.stringify(fields),
   });
 const countEffects = async (eventId) =>
   (await ground.all("shipping", "effects", { eventId })).length;
 
-async function endSecond(): Promise<void> {
+async function stopSecondRelease(): Promise<void> {
   await second.stop();
   await db("relay")
     .collection("service_releases")
@@ -54,40 +54,41 @@ async function endSecond(): Promise<void> {
 describe("an event that only one release handles", () => {
   it("takes effect once while both run, and costs no attempt", async () => {
     const eventIds = await Promise.all(Array.from({ length: 12 }, () => refund()));
-    for (const eventId of eventIds) await entry(eventId, {});
+    for (const eventId of eventIds) await waitForInboxEntry(eventId, {});
     expect(await inbox.countDocuments({ result: "handled", attempt: 1 })).toBe(12);
     expect(await ground.all("shipping", "effects")).toHaveLength(12);
   });
 
   it("is skipped while that release is down, or by a node of 1.0.0, and recovered", async () => {
-    await endSecond();
-    const [plain, byEarlier, unselected] = [
+    await stopSecondRelease();
+    const [plain, skippedByOldNode, unselected] = [
       await refund(),
       await refund(),
       await refund({ isTest: true }),
     ];
     for (const eventId of [plain, unselected])
-      await entry(eventId, { reason: "no handler" });
-    const skipped = await entry(byEarlier, { reason: "no handler" });
-    await inbox.updateOne({ eventId: byEarlier }, { $unset: { reason: 1 } });
+      await waitForInboxEntry(eventId, { reason: "no handler" });
+    const skipped = await waitForInboxEntry(skippedByOldNode, { reason: "no handler" });
+    await inbox.updateOne({ eventId: skippedByOldNode }, { $unset: { reason: 1 } });
     const foreign = newId();
     await inbox.insertOne({ ...skipped, _id: `shipping/${foreign}`, eventId: foreign });
 
     second = await startSecond();
     await shop.backbone.record.refresh();
-    for (const eventId of [plain, byEarlier]) await entry(eventId, { result: "handled" });
-    await entry(unselected, { reason: "condition" });
-    await entry(foreign, { reason: "in no outbox" });
-    expect(await Promise.all([plain, byEarlier, unselected].map(countEffects))).toEqual([
-      1, 1, 0,
-    ]);
+    for (const eventId of [plain, skippedByOldNode])
+      await waitForInboxEntry(eventId, { result: "handled" });
+    await waitForInboxEntry(unselected, { reason: "condition" });
+    await waitForInboxEntry(foreign, { reason: "in no outbox" });
+    expect(
+      await Promise.all([plain, skippedByOldNode, unselected].map(countEffects)),
+    ).toEqual([1, 1, 0]);
   });
 
   it("takes effect at a replay if it was skipped before the handler existed", async () => {
-    await endSecond();
+    await stopSecondRelease();
     await shop.backbone.record.refresh();
     const eventId = await refund();
-    await entry(eventId, { reason: "no handler" });
+    await waitForInboxEntry(eventId, { reason: "no handler" });
     const from = new Date(Date.now() - HOUR_MS);
     await inbox.updateOne({ eventId }, { $set: { at: from } });
     await first.stop();
@@ -96,23 +97,23 @@ describe("an event that only one release handles", () => {
       from: from.toISOString(),
       to: new Date().toISOString(),
     });
-    await entry(eventId, { result: "handled" });
+    await waitForInboxEntry(eventId, { result: "handled" });
     expect(await ground.all("shipping", "effects")).toHaveLength(15);
   });
 });
 
 describe("a handler that is more specific than an older release's wildcard", () => {
-  const by = (key) => (_, tx) => tx.collection("effects").insertOne({ key });
-  const start = (name, keys, more) =>
+  const buildHandler = (key) => (_, tx) => tx.collection("effects").insertOne({ key });
+  const start = (name, keys, options) =>
     ground.start(
       [
         {
           name,
           mixins: [consumerMixin()],
-          consumes: Object.fromEntries(keys.map((key) => [key, by(key)])),
+          consumes: Object.fromEntries(keys.map((key) => [key, buildHandler(key)])),
         },
       ],
-      { relay: false, relayOptions: {}, ...more },
+      { relay: false, relayOptions: {}, ...options },
     );
   const publish = (node, name) =>
     node
@@ -134,17 +135,17 @@ describe("a handler that is more specific than an older release's wildcard", () 
   it.each([
     ["rents", {}],
     ["fees", { contracts }],
-  ])("gets all its events: %s", async (name, more) => {
-    await start(name, [`${name}.*`], more);
-    await publish(await start(name, [`${name}.*`, `${name}.paid`], more), name);
+  ])("gets all its events: %s", async (name, options) => {
+    await start(name, [`${name}.*`], options);
+    await publish(await start(name, [`${name}.*`, `${name}.paid`], options), name);
     expect(await usedKeys(name)).toEqual([`${name}.paid`]);
   });
 
   it("gets them after the rollout if the service is ordered, and the log says so", async () => {
-    const more = { ordered: ["dues"] };
-    const older = await start("dues", ["dues.*"], more);
+    const options = { ordered: ["dues"] };
+    const older = await start("dues", ["dues.*"], options);
     const warn = jest.spyOn(older.getLocalService("dues").logger, "warn");
-    await publish(await start("dues", ["dues.paid"], more), "dues");
+    await publish(await start("dues", ["dues.paid"], options), "dues");
     await waitFor(() => warn.mock.calls.join().includes("Remedy: finish the rollout"), {
       message: "the remedy",
     });
@@ -155,23 +156,38 @@ describe("a handler that is more specific than an older release's wildcard", () 
 
 describe("an event that another node skips just after this one has reopened it", () => {
   it("is done only for a node without a handler", async () => {
-    const { eventId } = await entry({ $exists: true }, { reason: "in no outbox" });
-    const done = (wanted) =>
-      findProcessedIds(db("shipping"), "shipping", [eventId], wanted);
-    expect([(await done([])).size, (await done([eventId])).size]).toEqual([1, 0]);
+    const { eventId } = await waitForInboxEntry(
+      { $exists: true },
+      { reason: "in no outbox" },
+    );
+    const findProcessed = (handleableIds) =>
+      findProcessedIds(db("shipping"), "shipping", [eventId], handleableIds);
+    expect([
+      (await findProcessed([])).size,
+      (await findProcessed([eventId])).size,
+    ]).toEqual([1, 0]);
   });
 });
 
 describe("an event type that only the newer contracts declare", () => {
   it("waits for the newer release instead of becoming a dead letter", async () => {
     const start = (...types: string[]) => {
-      const each = (value) => Object.fromEntries(types.map((type) => [type, value]));
+      const forAllTypes = (value) =>
+        Object.fromEntries(types.map((type) => [type, value]));
       return ground.start(
-        [{ name: "posts", mixins: [consumerMixin()], consumes: each(note) }],
+        [
+          {
+            name: "posts",
+            mixins: [consumerMixin()],
+            consumes: forAllTypes(recordEffect),
+          },
+        ],
         {
           relay: false,
           relayOptions: {},
-          contracts: [{ service: "posts", events: each(event({})), consumes: types }],
+          contracts: [
+            { service: "posts", events: forAllTypes(event({})), consumes: types },
+          ],
         },
       );
     };

@@ -1,4 +1,7 @@
-/** A run that is repeated only to deliver an error never commits. The imports here read their rows from an iterator. */
+/**
+ * Tests that a function that runs a second time only to receive an error never commits. Most imports here read their
+ * rows from an iterator, so a second run would see fewer rows.
+ */
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoBulkWriteError, MongoServerError } from "mongodb";
 import { outboxMixin } from "#backbone";
@@ -52,7 +55,7 @@ describe.each([
   ["alone", ["invalid"], false],
   ["beside another collection", undefined, true],
 ])("an invalid row %s", (_, names, isLogged) => {
-  const fail = (insert) =>
+  const importAndCatch = (insert) =>
     importPeople(
       async (tx, name) => {
         if (isLogged) await tx.collection("log").insertOne({ name });
@@ -64,8 +67,8 @@ describe.each([
 
   it("fails with the error of insertOne", async () => {
     const [error, direct] = [
-      await fail(add),
-      await add(db, "invalid").catch((one) => one),
+      await importAndCatch(add),
+      await add(db, "invalid").catch((directError) => directError),
     ];
     const read = ({ name, code }) => ({ name, code });
     expect(error).toBeInstanceOf(MongoServerError);
@@ -73,7 +76,7 @@ describe.each([
   });
 
   it("fails with the error of insertMany", async () => {
-    const error = await fail((tx, name) =>
+    const error = await importAndCatch((tx, name) =>
       tx.collection("people").insertMany([person(name)]),
     );
     expect(error).toBeInstanceOf(MongoBulkWriteError);
@@ -116,10 +119,10 @@ it("an import fails with the error that it has made of an inner transaction's", 
 });
 
 it("an import from an array fails at a duplicate key, even if it catches the error", async () => {
-  const ending = transaction(async (tx) => {
+  const result = transaction(async (tx) => {
     for (const name of ["ada", "taken", "cem"]) await add(tx, name).catch(() => {});
   });
-  await expect(ending).rejects.toMatchObject({ code: 11000 });
+  await expect(result).rejects.toMatchObject({ code: 11000 });
   expect(await countPeople()).toBe(1);
 });
 
@@ -135,23 +138,23 @@ describe("a second run still", () => {
   });
 
   it("lets a function catch the duplicate key, call an action, and throw its own error", async () => {
-    const ending = transaction((tx) =>
+    const result = transaction((tx) =>
       add(tx, "taken").catch(async () => {
         await broker.call("shop.notify");
         throw new Error("This address is taken.");
       }),
     );
-    await expect(ending).rejects.toThrow("This address is taken.");
+    await expect(result).rejects.toThrow("This address is taken.");
     expect(notify).toHaveBeenCalledTimes(1);
   });
 
   it("commits the neighbours of a function that fails in a shared commit", async () => {
-    const ends = await Promise.allSettled(
+    const outcomes = await Promise.allSettled(
       ["ada", "ben", "taken", "cem"].map((name) =>
         transaction((tx) => add(tx, name), { group: "all" }),
       ),
     );
-    expect(ends.map(({ reason }) => reason?.code)).toEqual([
+    expect(outcomes.map(({ reason }) => reason?.code)).toEqual([
       undefined,
       undefined,
       11000,
@@ -171,7 +174,7 @@ describe("a second run still", () => {
     expect(await countPeople()).toBe(2);
   });
 
-  // Last, because the service defers no insert afterwards.
+  // This test must be the last, because it makes the service stop deferring inserts.
   it("commits a function that takes the session after an insert", async () => {
     await transaction(async (tx) => {
       await add(tx, "ada");

@@ -1,10 +1,10 @@
-/** The library's REPL commands, on a node that has neither services nor a backbone. */
+/** Tests the library's REPL commands, run on a node that has neither services nor the backbone middleware. */
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { replCommands } from "#backbone/repl";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const orders = {
   name: "orders",
@@ -43,14 +43,17 @@ const { ground, main, other, shell } = await setUp(async (defer) => {
   const shell = await ground.start([], {}, { transporter, middlewares: [] });
   await shell.waitForServices(["orders", "v2.shipping", "gift_wrap", "relay"], 0, 20);
   await main.call("orders.place", { sku: "bad" });
-  await deadLetter(main, "v2.shipping");
-  await deadLetter(other, "gift_wrap");
+  await waitForDeadLetter(main, "v2.shipping");
+  await waitForDeadLetter(other, "gift_wrap");
   await ground.settled();
   return { ground, main, other, shell };
 });
 
-/** Types a line without its options. @returns what was printed */
-async function typed(line, options = {}, { on = shell, meta = undefined } = {}) {
+/**
+ * Runs a REPL command. `line` has the command and its arguments, and `options` its flags.
+ * @returns the printed output
+ */
+async function runCommand(line, options = {}, { on = shell, meta = undefined } = {}) {
   const [name, first, id] = line.split(" ");
   let printed = "";
   const print = (text) => {
@@ -61,58 +64,65 @@ async function typed(line, options = {}, { on = shell, meta = undefined } = {}) 
     .action(on, { options, verb: first, service: first, pattern: first, id, kind: id });
   return printed;
 }
-const json = async (line, options = {}) =>
-  JSON.parse(await typed(line, { ...options, json: true }));
-const idOf = async (consumer) => (await json("dlq list", { consumer })).items[0].id;
+const runJsonCommand = async (line, options = {}) =>
+  JSON.parse(await runCommand(line, { ...options, json: true }));
+const findDeadLetterId = async (consumer) =>
+  (await runJsonCommand("dlq list", { consumer })).items[0].id;
 
 describe("the REPL of a cluster with only the library", () => {
   it("shows the queues of all nodes, with or without a backbone of its own", async () => {
-    const { items } = await json("queues");
+    const { items } = await runJsonCommand("queues");
     expect(items.map(({ name }) => name)).toEqual([
       "parked.dlq",
       ...["gift_wrap", "shipping"].flatMap((service) =>
         ["dlq", "q", "retry.0.05s", "retry.0.1s"].map((queue) => `${service}.${queue}`),
       ),
     ]);
-    expect(await typed("queues shipping", {}, { on: other })).toMatch(
+    expect(await runCommand("queues shipping", {}, { on: other })).toMatch(
       /^shipping\.q +0 +1$/m,
     );
   });
 
   it("shows the relay and the outboxes", async () => {
-    expect(await json("relay")).toMatchObject({ nodeId: main.nodeID });
-    expect(await json("outbox")).toMatchObject({
+    expect(await runJsonCommand("relay")).toMatchObject({ nodeId: main.nodeID });
+    expect(await runJsonCommand("outbox")).toMatchObject({
       items: ["gift_wrap", "orders", "shipping"].map((service) => ({
         service,
         pending: 0,
       })),
       unavailable: [],
     });
-    expect(await typed("outbox failed")).toBe("All events can be published.");
-    expect(await typed("outbox republish", { from: "1h", dryRun: true })).toMatch(
+    expect(await runCommand("outbox failed")).toBe("All events can be published.");
+    expect(await runCommand("outbox republish", { from: "1h", dryRun: true })).toMatch(
       /^orders +1 +0$/m,
     );
   });
 
   it("merges the dead letters of all services into pages and groups", async () => {
-    const first = await json("dlq list", { limit: 1 });
-    const second = await json("dlq list", { limit: 1, cursor: first.nextCursor });
+    const first = await runJsonCommand("dlq list", { limit: 1 });
+    const second = await runJsonCommand("dlq list", {
+      limit: 1,
+      cursor: first.nextCursor,
+    });
     expect(
       [...first.items, ...second.items].map(({ consumer }) => consumer).sort(),
     ).toEqual(["gift_wrap", "shipping"]);
     expect(second.nextCursor).toBeNull();
-    expect((await json("dlq groups")).items).toMatchObject([{ count: 1 }, { count: 1 }]);
+    expect((await runJsonCommand("dlq groups")).items).toMatchObject([
+      { count: 1 },
+      { count: 1 },
+    ]);
   });
 
   it("changes one field of a letter, and keeps text as text", async () => {
-    const id = await idOf("gift_wrap");
-    const edit = (options) => typed(`dlq edit ${id}`, options);
+    const id = await findDeadLetterId("gift_wrap");
+    const edit = (options) => runCommand(`dlq edit ${id}`, options);
     await edit({ field: "lines", jsonValue: '[{"count":1,"note":"a"}]' });
     await edit({ field: "lines.0.count", jsonValue: "2" });
     expect(await edit({ field: "lines.0.note", value: "007" })).toContain(
       'lines.0.note was "a", and is "007" now.',
     );
-    for (const [options, told] of [
+    for (const [options, expectedMessage] of [
       [{ field: "lines.0.count", value: "3" }, "needs --json-value"],
       [{ field: "lines.0.count", jsonValue: "three" }, "must be JSON"],
       [{ field: "lines.1", jsonValue: "{}" }, "no place for lines.1"],
@@ -121,20 +131,20 @@ describe("the REPL of a cluster with only the library", () => {
       [{ field: "sku" }, "either --value or --json-value"],
       [{ field: "sku", value: "x", payload: "{}" }, "or else --field"],
     ])
-      expect(await edit(options)).toContain(told);
-    expect((await json(`dlq show ${id}`)).payload).toEqual({
+      expect(await edit(options)).toContain(expectedMessage);
+    expect((await runJsonCommand(`dlq show ${id}`)).payload).toEqual({
       sku: "bad",
       lines: [{ count: 2, note: "007" }],
     });
   });
 
   it("loses neither of two simultaneous changes in silence", async () => {
-    const id = await idOf("gift_wrap");
-    const told = await Promise.all(
-      ["a", "b"].map((field) => typed(`dlq edit ${id}`, { field, value: "x" })),
+    const id = await findDeadLetterId("gift_wrap");
+    const outputs = await Promise.all(
+      ["a", "b"].map((field) => runCommand(`dlq edit ${id}`, { field, value: "x" })),
     );
-    const { payload } = await json(`dlq show ${id}`);
-    expect(told.map((text) => !text.startsWith("Error"))).toEqual([
+    const { payload } = await runJsonCommand(`dlq show ${id}`);
+    expect(outputs.map((text) => !text.startsWith("Error"))).toEqual([
       "a" in payload,
       "b" in payload,
     ]);
@@ -142,29 +152,31 @@ describe("the REPL of a cluster with only the library", () => {
 
   it("lists the event types with their publishers and consumers", async () => {
     await main.backbone.reports.beat();
-    expect(await typed("event-types order.*")).toMatch(
+    expect(await runCommand("event-types order.*")).toMatch(
       /^order\.placed +\d +orders +gift_wrap shipping$/m,
     );
-    expect(await typed("event-types order")).toContain("No event type matches order.");
+    expect(await runCommand("event-types order")).toContain(
+      "No event type matches order.",
+    );
   });
 
   it("corrects and replays a letter", async () => {
-    const id = await idOf("shipping");
-    expect(await typed(`dlq show ${id}`)).toContain("No such article.");
-    await typed(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
-    expect(await typed(`dlq dry-run ${id}`)).toMatch(/^allowed +yes$/m);
-    await typed(`dlq replay ${id}`);
+    const id = await findDeadLetterId("shipping");
+    expect(await runCommand(`dlq show ${id}`)).toContain("No such article.");
+    await runCommand(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
+    expect(await runCommand(`dlq dry-run ${id}`)).toMatch(/^allowed +yes$/m);
+    await runCommand(`dlq replay ${id}`);
     await ground.settled();
     expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
   });
 
   it("pauses a consumer, shows what waits for it, and resumes it", async () => {
-    expect(await typed("pause shipping", { reason: "Broken." })).toMatch(
+    expect(await runCommand("pause shipping", { reason: "Broken." })).toMatch(
       /^The consumer of shipping is paused by operator:\S+ Broken\.$/,
     );
     await main.call("orders.place", { sku: "B-2" });
     await waitFor(
-      async () => /^shipping\.q +1 +0 +paused$/m.test(await typed("queues")),
+      async () => /^shipping\.q +1 +0 +paused$/m.test(await runCommand("queues")),
       {
         message: "the event in its queue",
       },
@@ -173,19 +185,21 @@ describe("the REPL of a cluster with only the library", () => {
       { pause: null },
       { waiting: 1, pause: { reason: "Broken." } },
     ]);
-    expect(await typed("pauses")).toMatch(
+    expect(await runCommand("pauses")).toMatch(
       /^shipping +- +[\d :-]+ - +operator.+Broken\.$/m,
     );
-    expect(await typed("resume shipping")).toBe("The consumer of shipping is resumed.");
+    expect(await runCommand("resume shipping")).toBe(
+      "The consumer of shipping is resumed.",
+    );
     await ground.settled();
     expect(await ground.all("shipping", "done")).toHaveLength(2);
   });
 
   it("records who has discarded and restored a letter", async () => {
-    const id = await idOf("gift_wrap");
-    await typed(`dlq discard ${id}`, { reason: "a test" });
-    await typed(`dlq restore ${id}`, {}, { meta: { user: { id: "ada" } } });
-    expect((await json(`dlq audit ${id}`)).items.slice(0, 2)).toMatchObject([
+    const id = await findDeadLetterId("gift_wrap");
+    await runCommand(`dlq discard ${id}`, { reason: "a test" });
+    await runCommand(`dlq restore ${id}`, {}, { meta: { user: { id: "ada" } } });
+    expect((await runJsonCommand(`dlq audit ${id}`)).items.slice(0, 2)).toMatchObject([
       { step: "restored", actorId: "ada" },
       { step: "discarded", actorId: expect.stringMatching(/^operator:./) },
     ]);
@@ -209,18 +223,19 @@ describe("the REPL of a cluster with only the library", () => {
       { service: "x" },
       "A service with an outbox named x was not found.",
     ],
-  ])("explains the mistake in %s %j", async (line, options, told) => {
-    expect(await typed(line, options)).toContain(told);
+  ])("explains the mistake in %s %j", async (line, options, expectedMessage) => {
+    expect(await runCommand(line, options)).toContain(expectedMessage);
   });
 
   it("names a service that has left, and still shows its queue", async () => {
     await other.stop();
     await waitFor(
-      async () => (await typed("dlq list")).includes("No answer from: gift_wrap."),
+      async () => (await runCommand("dlq list")).includes("No answer from: gift_wrap."),
       { message: "the gap" },
     );
     await waitFor(
-      async () => /^gift_wrap\.q +0 +0 +nobody consumes$/m.test(await typed("queues")),
+      async () =>
+        /^gift_wrap\.q +0 +0 +nobody consumes$/m.test(await runCommand("queues")),
       { message: "no consumer" },
     );
   });

@@ -1,4 +1,4 @@
-/** With `retry: false`, the function of a transaction runs at most once. */
+/** Tests that a transaction's function runs at most once with `retry: false`. */
 import { Readable } from "node:stream";
 import { expect, it, jest } from "@jest/globals";
 import { consumerMixin, idempotencyMixin } from "#backbone";
@@ -6,7 +6,7 @@ import { isolate } from "#backbone/testing";
 import { testServers } from "../../../proof/world/servers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
-const ONCE = { retry: false };
+const NO_RETRY = { retry: false };
 const defer = deferPerTest();
 const add = (tx, _id) => tx.collection("people").insertOne({ _id });
 
@@ -16,13 +16,14 @@ async function startShop(options = {}) {
     name: "shop",
     mixins: [consumerMixin(), idempotencyMixin()],
     actions: { run: (ctx) => work(ctx) },
-    consumes: { "file.uploaded": () => transaction(async () => {}, ONCE) },
+    consumes: { "file.uploaded": () => transaction(async () => {}, NO_RETRY) },
   };
   const shop = await isolate(schema, { mongoUrl: testServers().mongoUrl, ...options });
   defer(shop.stop);
   await shop.db.createCollection("people");
   const service = shop.broker.getLocalService("shop");
-  const transaction = (run, more, ctx = null) => service.transaction(ctx, run, more);
+  const transaction = (run, txOptions, ctx = null) =>
+    service.transaction(ctx, run, txOptions);
   const callWithKey = (run) => {
     work = run;
     return shop.call("shop.run", { rows: 0 }, { meta: { idempotencyKey: "key-1" } });
@@ -46,7 +47,7 @@ it.each([{}, { strict: true }, { strict: true, restoreInput: false }])(
           tx.publish("import.done", {});
           return ctx.params.rows;
         },
-        ONCE,
+        NO_RETRY,
         ctx,
       );
     expect([await callWithKey(importRows), await callWithKey(importRows)]).toEqual([
@@ -65,7 +66,7 @@ it("with retry: false, a duplicate key is thrown at its insert in the only run",
   const work = jest.fn((tx) =>
     add(tx, "taken").catch(() => Promise.reject(new Error("Taken."))),
   );
-  await expect(transaction(work, ONCE)).rejects.toThrow("Taken.");
+  await expect(transaction(work, NO_RETRY)).rejects.toThrow("Taken.");
   expect([work.mock.calls.length, await listIds()]).toEqual([1, ["taken"]]);
 });
 
@@ -84,8 +85,8 @@ it.each([
       if (work.mock.calls.length === 1) await visit(db);
       await visit(tx);
     });
-    const ending = await transaction(work, { retry }).catch((error) => error.code);
-    expect([ending, work.mock.calls.length]).toEqual([code, runs]);
+    const errorCode = await transaction(work, { retry }).catch((error) => error.code);
+    expect([errorCode, work.mock.calls.length]).toEqual([code, runs]);
   },
 );
 
@@ -98,15 +99,16 @@ it("with retry: false, inner transactions that lock keys in opposite orders comm
       await add(tx, first);
     });
   const work = jest.fn(() => Promise.all([lockBoth("a", "b"), lockBoth("b", "a")]));
-  await transaction(work, ONCE);
+  await transaction(work, NO_RETRY);
   expect([work.mock.calls.length, await listIds()]).toEqual([1, ["a", "b"]]);
 });
 
 it("retry: false is rejected in a group, a transaction and a handler, before its function runs", async () => {
   const { transaction, callWithKey, deliver } = await startShop();
   const work = jest.fn();
-  const nest = (ctx) => transaction(() => transaction(work, ONCE, ctx), undefined, ctx);
-  await expect(transaction(work, { ...ONCE, group: "all" })).rejects.toThrow(
+  const nest = (ctx) =>
+    transaction(() => transaction(work, NO_RETRY, ctx), undefined, ctx);
+  await expect(transaction(work, { ...NO_RETRY, group: "all" })).rejects.toThrow(
     "can't have a group",
   );
   await expect(nest(null)).rejects.toThrow("can't be nested");

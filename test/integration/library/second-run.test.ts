@@ -1,4 +1,7 @@
-/** What a function finds when it runs again. */
+/**
+ * Tests the state of `ctx.params`, `ctx.meta` and `ctx.locals` when a transaction's function runs a second time. The
+ * library must undo the first run's changes, and keep those of other code.
+ */
 import { setTimeout as sleep, setImmediate as turn } from "node:timers/promises";
 import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { ServiceBroker } from "moleculer";
@@ -44,12 +47,12 @@ const run = (params, work, meta = { user: { id: "mara", visits: 0 } }) => {
   return broker.call("shop.run", params, { meta });
 };
 const book = (tx, amount) => tx.collection("bookings").insertOne({ amount });
-const booked = async () =>
+const loadBookedAmounts = async () =>
   (await db.collection("bookings").find().toArray()).map(({ amount }) => amount);
 const createRows = (length) => Array.from({ length }, () => ({ amount: 7 }));
 
-/** The first run of `work` ends in a real conflict. */
-function conflicting(ctx, work) {
+/** Runs `work` in a transaction whose first run ends in a real write conflict, so that `work` runs twice. */
+function runWithConflict(ctx, work) {
   const _id = crypto.randomUUID();
   let runs = 0;
   return shop.transaction(ctx, async (tx) => {
@@ -68,8 +71,8 @@ const convert = (row) => (tx) => {
   return book(tx, row.amount);
 };
 
-/** Each makes a change from another place. */
-const PLACES = {
+/** Ways to call `change` at different moments within a transaction's function. */
+const CHANGE_TIMINGS = {
   "at once": (change) => change(),
   "after a read": (change, tx) => tx.collection("turns").findOne({}).then(change),
   "after a timer": (change) => sleep(1).then(change),
@@ -81,52 +84,54 @@ const PLACES = {
 beforeEach(() => db.collection("bookings").deleteMany({}));
 
 describe("the function's own change of its input is taken back", () => {
-  it.each(Object.keys(PLACES))("if it is made %s", async (place) => {
+  it.each(Object.keys(CHANGE_TIMINGS))("if it is made %s", async (place) => {
     await run({ amount: 7 }, (ctx) =>
-      conflicting(ctx, (tx) => PLACES[place](() => convert(ctx.params)(tx), tx, ctx)),
+      runWithConflict(ctx, (tx) =>
+        CHANGE_TIMINGS[place](() => convert(ctx.params)(tx), tx, ctx),
+      ),
     );
-    expect(await booked()).toEqual([700]);
+    expect(await loadBookedAmounts()).toEqual([700]);
   });
 
   it("beside a transaction of the same call", async () => {
     await run({ amount: 7 }, (ctx) =>
       Promise.all([
-        conflicting(ctx, convert(ctx.params)),
+        runWithConflict(ctx, convert(ctx.params)),
         shop.transaction(ctx, (tx) => book(tx, 700)),
       ]),
     );
-    expect(await booked()).toEqual([700, 700]);
+    expect(await loadBookedAmounts()).toEqual([700, 700]);
   });
 
   it("in a group of which one is refused, also where all have changed one field", async () => {
     const count = await run({ rows: createRows(5), count: 0 }, async (ctx) => {
-      const work = (row, at) => async (tx) => {
-        if (at === 4) throw new Error("No such account.");
+      const work = (row, index) => async (tx) => {
+        if (index === 4) throw new Error("No such account.");
         ctx.params.count++;
         await convert(row)(tx);
       };
       await Promise.allSettled(
-        ctx.params.rows.map((row, at) =>
-          shop.transaction(ctx, work(row, at), { group: "a" }),
+        ctx.params.rows.map((row, index) =>
+          shop.transaction(ctx, work(row, index), { group: "a" }),
         ),
       );
       return ctx.params.count;
     });
-    expect([count, await booked()]).toEqual([4, [700, 700, 700, 700]]);
+    expect([count, await loadBookedAmounts()]).toEqual([4, [700, 700, 700, 700]]);
   });
 
   it("late in a large import whose first rows needed none", async () => {
     await run({ rows: createRows(5_000) }, async (ctx) => {
       for (let left = 6; left > 0; left--) await shop.transaction(ctx, async () => {});
-      await conflicting(ctx, convert(ctx.params.rows[6]));
+      await runWithConflict(ctx, convert(ctx.params.rows[6]));
     });
-    expect(await booked()).toEqual([700]);
+    expect(await loadBookedAmounts()).toEqual([700]);
   });
 
   it("from a row that a listener has taken out of its input", async () => {
-    program = (ctx) => conflicting(ctx, convert(ctx.params.rows.shift()));
+    program = (ctx) => runWithConflict(ctx, convert(ctx.params.rows.shift()));
     await broker.emit("heard", { rows: createRows(1) });
-    expect(await booked()).toEqual([700]);
+    expect(await loadBookedAmounts()).toEqual([700]);
   });
 
   it("if it replaces an instance whose fields are private", async () => {
@@ -141,21 +146,21 @@ describe("the function's own change of its input is taken back", () => {
     }
     const params = { price: new Money(7), order: { price: new Money(7) }, list: [] };
     await run(params, (ctx) =>
-      conflicting(ctx, (tx) => {
+      runWithConflict(ctx, (tx) => {
         params.price = new Money(params.price * 100);
         params.order = { price: new Money(params.order.price * 100) };
         params.list.push(new Money(700));
         return book(tx, [params.price, params.order.price, ...params.list].map(Number));
       }),
     );
-    expect(await booked()).toEqual([[700, 700, 700]]);
+    expect(await loadBookedAmounts()).toEqual([[700, 700, 700]]);
   });
 
-  // Strict, because after a conflict there is no second run if the first has taken 5 s.
+  // Uses strict mode to force the second run. After a real conflict, a first run of over 5 s would not be retried.
   it("if it changes 200,000 values at once", async () => {
     const amounts = Array(200_000).fill(7);
     const work = jest.fn(async () => {
-      for (const at of amounts.keys()) amounts[at] *= 100;
+      for (const index of amounts.keys()) amounts[index] *= 100;
     });
     const actions = {
       run(ctx) {
@@ -181,7 +186,7 @@ describe("the function's own change of its input is taken back", () => {
     const before = structuredClone(params);
     const seen = [];
     await run(params, (ctx) =>
-      conflicting(ctx, () => {
+      runWithConflict(ctx, () => {
         seen.push(structuredClone([ctx.params, ctx.locals]));
         params.list.shift();
         params.at.setTime(5);
@@ -207,7 +212,7 @@ describe("the function's own change of its input is taken back", () => {
         const call = changed.promise.then(
           () => whose === "another" && ctx.call("rates.today", {}),
         );
-        return conflicting(ctx, () => {
+        return runWithConflict(ctx, () => {
           ctx.meta.user.visits++;
           changed.resolve();
           return whose === "another" ? call : ctx.call("rates.today", {});
@@ -221,7 +226,7 @@ describe("the function's own change of its input is taken back", () => {
   it("if a branch of the first run makes it during the second", async () => {
     const [again, late] = [Promise.withResolvers(), Promise.withResolvers()];
     await run({ amount: 7 }, (ctx) =>
-      conflicting(ctx, async (tx, isFirst) => {
+      runWithConflict(ctx, async (tx, isFirst) => {
         if (isFirst)
           return void again.promise.then(() => {
             ctx.params.amount *= 100;
@@ -232,7 +237,7 @@ describe("the function's own change of its input is taken back", () => {
         await convert(ctx.params)(tx);
       }),
     );
-    expect(await booked()).toEqual([700]);
+    expect(await loadBookedAmounts()).toEqual([700]);
   });
 
   it("and is warned of once, with the field, unless it is an inserted document's id", async () => {
@@ -258,24 +263,25 @@ describe("a change by other code stays", () => {
     await run({ rows: createRows(6) }, (ctx) => {
       const work = async () => {
         while (ctx.params.rows.length > 0)
-          await conflicting(ctx, convert(ctx.params.rows.shift()));
+          await runWithConflict(ctx, convert(ctx.params.rows.shift()));
       };
       return Promise.all([work(), work()]);
     });
-    expect(await booked()).toEqual(Array(6).fill(700));
+    expect(await loadBookedAmounts()).toEqual(Array(6).fill(700));
   });
 
-  it.each(Object.keys(PLACES))(
+  it.each(Object.keys(CHANGE_TIMINGS))(
     "and is no error for a function that only reads, %s",
     async (place) => {
       const { notes, made } = await run({ notes: [] }, async (ctx) => {
         let [isRunning, made] = [true, 0];
-        const read = (tx) => PLACES[place](() => ctx.params.notes.length, tx, ctx);
-        const ending = conflicting(ctx, read).finally(() => {
+        const read = (tx) =>
+          CHANGE_TIMINGS[place](() => ctx.params.notes.length, tx, ctx);
+        const result = runWithConflict(ctx, read).finally(() => {
           isRunning = false;
         });
         for (; isRunning; await turn()) ctx.params.notes.push(made++);
-        await ending;
+        await result;
         return { ...ctx.params, made };
       });
       expect(notes).toHaveLength(made);
@@ -287,7 +293,7 @@ describe("a change by other code stays", () => {
     const work = (ctx) => {
       const called = Promise.withResolvers();
       const other = called.promise.then(() => ctx.call("rates.today", { server: "b" }));
-      return conflicting(ctx, async (_, isFirst) => {
+      return runWithConflict(ctx, async (_, isFirst) => {
         if (isFirst) called.resolve(await ctx.call("rates.today", { server: "a" }));
         await other;
       });
@@ -300,7 +306,7 @@ describe("a change by other code stays", () => {
     const params = { id: "a".repeat(24) };
     const parse = () => Object.assign(params, { id: new ObjectId(params.id) });
     await run(params, (ctx) =>
-      Promise.all([conflicting(ctx, async () => parse()), parse()]),
+      Promise.all([runWithConflict(ctx, async () => parse()), parse()]),
     );
     expect(params.id).toEqual(new ObjectId("a".repeat(24)));
   });
@@ -318,15 +324,15 @@ describe("a change by other code stays", () => {
     async (field, change, left) => {
       const params = { total: 0, rows: [1, 2, 3] };
       const work = (ctx) => {
-        const ending = conflicting(ctx, (tx) => book(tx, change(params)));
+        const result = runWithConflict(ctx, (tx) => book(tx, change(params)));
         change(params);
-        return ending;
+        return result;
       };
       await expect(run(params, work)).rejects.toMatchObject({
         code: "TRANSACTION_INPUT_CHANGED",
         message: expect.stringContaining(`changed ${field};`),
       });
-      expect([params, await booked()]).toMatchObject([left, []]);
+      expect([params, await loadBookedAmounts()]).toMatchObject([left, []]);
     },
   );
 });
@@ -350,8 +356,8 @@ it("an input with a circle, and getters that throw or count, does no harm", asyn
   };
   params.itself = params;
   const work = (tx) => convert(params)(tx).then(() => convert(closed)(tx));
-  await run(params, (ctx) => conflicting(ctx, work), { closed });
-  expect(await booked()).toEqual([700, 700]);
+  await run(params, (ctx) => runWithConflict(ctx, work), { closed });
+  expect(await loadBookedAmounts()).toEqual([700, 700]);
 });
 
 it("a long call stops watching what was replaced in its meta, unless the input still holds it", async () => {
@@ -369,13 +375,13 @@ it("a long call stops watching what was replaced in its meta, unless the input s
       await shop.transaction(ctx, async () => {});
     }
     reads = 0;
-    await conflicting(ctx, convert(row));
+    await runWithConflict(ctx, convert(row));
   });
-  expect([reads, await booked()]).toEqual([0, [700]]);
+  expect([reads, await loadBookedAmounts()]).toEqual([0, [700]]);
 });
 
-/** Keeps another transaction of the call open during `work`. */
-async function besideAnother(ctx, work) {
+/** Keeps another transaction of the same call open while `work` runs. */
+async function withOpenTransaction(ctx, work) {
   const { promise, resolve } = Promise.withResolvers();
   const other = shop.transaction(ctx, () => promise);
   try {
@@ -390,8 +396,8 @@ const alone = (_, work) => work();
 describe("meta and locals", () => {
   it("keep no id that was rolled back while another transaction is open", async () => {
     const cartId = await run({}, async (ctx) => {
-      await besideAnother(ctx, () =>
-        conflicting(ctx, async (tx) => {
+      await withOpenTransaction(ctx, () =>
+        runWithConflict(ctx, async (tx) => {
           ctx.locals.cartId ??= (
             await tx
               .collection("bookings")
@@ -409,7 +415,7 @@ describe("meta and locals", () => {
   it.each([
     [
       "keep what was added while another transaction is open",
-      besideAnother,
+      withOpenTransaction,
       [{ clerk: "Ilka" }, { count: 0, both: 0, token: "new", desk: 1 }],
     ],
     [
@@ -417,7 +423,7 @@ describe("meta and locals", () => {
       alone,
       [{}, { count: 0, both: 0, token: "old" }],
     ],
-  ])("%s", async (_, around, expected) => {
+  ])("%s", async (_, wrap, expected) => {
     const change = (meta) => Object.assign(meta, { token: "new", both: meta.both + 1 });
     const work = (ctx) => async () => {
       const found = structuredClone([ctx.params, ctx.locals, ctx.meta]);
@@ -432,7 +438,7 @@ describe("meta and locals", () => {
     const meta = { count: 0, both: 0, token: "old" };
     const found = await run(
       {},
-      (ctx) => around(ctx, () => conflicting(ctx, work(ctx))),
+      (ctx) => wrap(ctx, () => runWithConflict(ctx, work(ctx))),
       meta,
     );
     expect(found).toEqual([{}, ...expected]);
@@ -446,22 +452,25 @@ describe("meta and locals", () => {
     async (_, call) => {
       const change = ({ trail }) => trail.push(trail.length);
       const line = (ctx, n) =>
-        conflicting(ctx, (tx) => call(ctx, { change }).then(() => book(tx, n)));
+        runWithConflict(ctx, (tx) => call(ctx, { change }).then(() => book(tx, n)));
       await run({}, (ctx) => Promise.all([1, 2, 3].map((n) => line(ctx, n))), {
         trail: [],
       });
-      expect((await booked()).sort()).toEqual([1, 2, 3]);
+      expect((await loadBookedAmounts()).sort()).toEqual([1, 2, 3]);
     },
   );
 });
 
 describe("a large input", () => {
-  const ballast = Array(100_000).fill(0);
-  /** Runs `work` when the library has stopped comparing the input at every switch. */
-  const runLate = (row, around, work) =>
-    run({ row, ballast }, async (ctx) => {
+  const padding = Array(100_000).fill(0);
+  /**
+   * Runs `work` in a call with a large input, after three empty transactions. By then the library saves time by not
+   * comparing the input at every asynchronous switch.
+   */
+  const runWithLargeInput = (row, wrap, work) =>
+    run({ row, ballast: padding }, async (ctx) => {
       for (let left = 3; left > 0; left--) await shop.transaction(ctx, async () => {});
-      return around(ctx, () => work(ctx));
+      return wrap(ctx, () => work(ctx));
     });
   const store = async (ctx, tx, row) => {
     ctx.locals.clerk ??= "Ilka";
@@ -495,22 +504,25 @@ describe("a large input", () => {
           shop.transaction(ctx, (tx) => store(ctx, tx, row)),
         ),
     ],
-  ])("whose 20 rows are imported %s is read at most %i times", async (_, most, work) => {
-    const get = jest.fn();
-    const probe = Object.defineProperty({}, "value", { get, enumerable: true });
-    const rows = createRows(20);
-    await run({ rows, probe, ballast }, (ctx) => work(ctx, rows));
-    expect(await booked()).toHaveLength(20);
-    expect(get.mock.calls.length).toBeLessThanOrEqual(most);
-  });
+  ])(
+    "whose 20 rows are imported %s is read at most %i times",
+    async (_, maxReads, work) => {
+      const get = jest.fn();
+      const probe = Object.defineProperty({}, "value", { get, enumerable: true });
+      const rows = createRows(20);
+      await run({ rows, probe, ballast: padding }, (ctx) => work(ctx, rows));
+      expect(await loadBookedAmounts()).toHaveLength(20);
+      expect(get.mock.calls.length).toBeLessThanOrEqual(maxReads);
+    },
+  );
 
   it.each([
     ["alone", alone],
-    ["beside another", besideAnother],
-  ])("gets a late change once from a function that runs %s", async (_, around) => {
+    ["beside another", withOpenTransaction],
+  ])("gets a late change once from a function that runs %s", async (_, wrap) => {
     const row = { amount: 7 };
-    await runLate(row, around, (ctx) =>
-      conflicting(ctx, async (tx) => {
+    await runWithLargeInput(row, wrap, (ctx) =>
+      runWithConflict(ctx, async (tx) => {
         Object.assign(row, { id: crypto.randomUUID(), at: new Date() });
         row.notes ??= [];
         row.notes.push("converted");
@@ -518,7 +530,7 @@ describe("a large input", () => {
         if (row.amount > 700) throw new Error("The amount is too large.");
       }),
     );
-    expect([row.notes, await booked()]).toEqual([["converted"], [700]]);
+    expect([row.notes, await loadBookedAmounts()]).toEqual([["converted"], [700]]);
   });
 
   it("gets each late change once in a group of which one is refused", async () => {
@@ -527,22 +539,22 @@ describe("a large input", () => {
       ...rows.map(convert),
       () => Promise.reject(new Error("No such account.")),
     ];
-    await runLate(rows, alone, (ctx) =>
+    await runWithLargeInput(rows, alone, (ctx) =>
       Promise.allSettled(
         works.map((work) => shop.transaction(ctx, work, { group: "a" })),
       ),
     );
-    expect(await booked()).toEqual(Array(5).fill(700));
+    expect(await loadBookedAmounts()).toEqual(Array(5).fill(700));
   });
 
   it("keeps what the caller changes beside several transactions", async () => {
     const row = { amount: 7 };
-    await runLate(row, besideAnother, (ctx) => {
-      const ending = conflicting(ctx, convert(row));
+    await runWithLargeInput(row, withOpenTransaction, (ctx) => {
+      const result = runWithConflict(ctx, convert(row));
       row.status = "begun";
-      return ending;
+      return result;
     });
-    expect([row.status, await booked()]).toEqual(["begun", [700]]);
+    expect([row.status, await loadBookedAmounts()]).toEqual(["begun", [700]]);
   });
 
   describe("beside another transaction", () => {
@@ -570,8 +582,8 @@ describe("a large input", () => {
       ["in a document", (tx) => customers(tx).findOneAndUpdate(...upsert())],
     ])("keeps no rolled-back id %s", async (_, add) => {
       const row = { amount: 7 };
-      await runLate(row, besideAnother, (ctx) =>
-        conflicting(ctx, async (tx) => {
+      await runWithLargeInput(row, withOpenTransaction, (ctx) =>
+        runWithConflict(ctx, async (tx) => {
           await customers(tx).findOne({});
           row.customer ??= await add(tx);
           const customer = await customers(tx).findOne({
@@ -580,19 +592,19 @@ describe("a large input", () => {
           await book(tx, customer._id);
         }),
       );
-      const ids = await booked();
+      const ids = await loadBookedAmounts();
       expect([ids, await isStored(ids[0])]).toEqual([
         [row.customer._id ?? row.customer],
         true,
       ]);
     });
 
-    // Before the next tests, because an action warns only once.
+    // This test must come before the next ones, because an action warns only once.
     it("warns of a rolled-back id that the function or the caller may have made", async () => {
       using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
       const row = {};
-      await runLate(row, besideAnother, (ctx) =>
-        conflicting(ctx, async (tx) => {
+      await runWithLargeInput(row, withOpenTransaction, (ctx) =>
+        runWithConflict(ctx, async (tx) => {
           row.customerId ??= await insert(tx, { _id: crypto.randomUUID() });
         }),
       );
@@ -625,24 +637,24 @@ describe("a large input", () => {
       ],
     ])("keeps an id that the caller has chosen, if the function %s", async (_, store) => {
       const [row, id, seen] = [{}, crypto.randomUUID(), []];
-      await runLate(row, besideAnother, (ctx) => {
+      await runWithLargeInput(row, withOpenTransaction, (ctx) => {
         row.id = id;
-        return conflicting(ctx, async (tx, isFirst) => {
+        return runWithConflict(ctx, async (tx, isFirst) => {
           seen.push(row.id);
           await store(tx, row, isFirst);
           await book(tx, row.id);
         });
       });
-      expect([row.id, await booked(), seen]).toEqual([id, [id], [id, id]]);
+      expect([row.id, await loadBookedAmounts(), seen]).toEqual([id, [id], [id, id]]);
     });
   });
 
   it("commits nothing if the caller has changed the function's field too", async () => {
     const row = { amount: 7 };
-    const ending = runLate(row, besideAnother, (ctx) =>
-      Promise.all([conflicting(ctx, convert(row)), row.amount++]),
+    const result = runWithLargeInput(row, withOpenTransaction, (ctx) =>
+      Promise.all([runWithConflict(ctx, convert(row)), row.amount++]),
     );
-    await expect(ending).rejects.toMatchObject({ code: "TRANSACTION_INPUT_CHANGED" });
-    expect([row.amount, await booked()]).toEqual([701, []]);
+    await expect(result).rejects.toMatchObject({ code: "TRANSACTION_INPUT_CHANGED" });
+    expect([row.amount, await loadBookedAmounts()]).toEqual([701, []]);
   });
 });

@@ -1,9 +1,11 @@
-/** All services in one database that the application had before, with prefixes for what the library adds. */
+/**
+ * Tests services that share an application's existing database, with prefixes for the library's collections and queues.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, untilDone } from "#backbone";
 import { deleteOrphanedChunks } from "../../../mixins/dead-letters/body.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { deadLetter, libraryGround } from "./ground.ts";
+import { libraryGround, waitForDeadLetter } from "./ground.ts";
 
 const ground = await setUp(libraryGround);
 const db = ground.client.db(ground.options.database("all"));
@@ -58,7 +60,7 @@ describe("services in one database", () => {
 
   it("reach only their own dead letters", async () => {
     await transact("mail", async (tx) => tx.publish("order.held", {}));
-    const { id } = await deadLetter(broker, "mail");
+    const { id } = await waitForDeadLetter(broker, "mail");
     await expect(broker.call("sms.deadLetters.replay", { id })).rejects.toThrow(id);
     isBroken = false;
     await broker.call("mail.deadLetters.replay", { id });

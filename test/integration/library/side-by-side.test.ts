@@ -1,4 +1,7 @@
-/** A node of each earlier release runs beside one of today's, as during an upgrade. It needs git's history. */
+/**
+ * Tests that a node of each earlier release can run next to a current node, as during an upgrade. The test is skipped
+ * without the git history.
+ */
 import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -58,7 +61,7 @@ function loadLibrary(commit) {
     const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
     const node = await start(today, [shipping(today, "today")], true, cluster);
     const old = await start(earlier, [shipping(earlier, release)], false, cluster);
-    // Only its leases tell of this one, which has no transporter.
+    // This node has no transporter, so the others know of it only through its job leases.
     const worker = await start(earlier, [reports], false);
     defer(() => long.resolve());
     const transact = (broker, name, work) =>
@@ -79,7 +82,8 @@ function loadLibrary(commit) {
       20, 2,
     ]);
 
-    // This stall begins later than a false one would, and takes as long to be reported.
+    // Creates a real stall. It begins later than a false alarm would and takes as long to be reported, so any false
+    // alarm has appeared by then.
     const writer = await start(
       today,
       [{ name: "printing", mixins: [today.outboxMixin()] }],

@@ -1,4 +1,4 @@
-/** Nested transactions, forgotten awaits and jobs as plain JavaScript gives them. */
+/** Tests common mistakes in plain JavaScript: nested transactions, forgotten awaits, and loosely typed jobs. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { consumerMixin, jobsMixin } from "#backbone";
@@ -10,7 +10,10 @@ const add = (_id) => (tx) =>
   tx.collection("counts").updateOne({ _id }, { $inc: { n: 1 } }, { upsert: true });
 const fail = () => Promise.reject(new Error("Refused."));
 const run = (work) => broker.getLocalService("shop").transaction(null, work);
-/** Conflicts with itself unless `inner` joins. */
+/**
+ * Returns a function that increments a counter twice, once through `inner`. It would conflict with itself unless
+ * `inner` joins its transaction.
+ */
 const addTwice =
   (id, inner = () => run(add(id))) =>
   async (tx) => {
@@ -34,7 +37,7 @@ const kinds = [
 ];
 const shop = {
   name: "shop",
-  // The jobs of all mixins add up.
+  // The job types are split over two mixins, to test that they are merged.
   mixins: [
     consumerMixin(),
     jobsMixin({ kinds: kinds.slice(0, 1) }),
@@ -48,13 +51,13 @@ const { broker, all, settled, create } = await setUp(async (defer) => {
   return { ...ground, broker: await ground.start([shop]) };
 });
 const count = async (_id) => (await all("shop", "counts", { _id }))[0]?.n ?? 0;
-const counted = (id) => waitFor(() => count(id), { message: id });
+const waitForCount = (id) => waitFor(() => count(id), { message: id });
 const schedule = (...jobs) => run((tx) => tx.schedule(...jobs));
 async function collectWarnings(work) {
   const warnings = [];
   const spy = jest
     .spyOn(process, "emitWarning")
-    .mockImplementation((one) => warnings.push(one));
+    .mockImplementation((warning) => warnings.push(warning));
   await work().finally(() => spy.mockRestore());
   return warnings.join("\n");
 }
@@ -83,8 +86,8 @@ describe("a nested transaction", () => {
   });
 
   it("that refuses before it writes may be caught", async () => {
-    const look = (tx) => tx.collection("counts").findOne({}).then(fail);
-    await run(addTwice("looked", () => run(look).catch(() => {})));
+    const readAndFail = (tx) => tx.collection("counts").findOne({}).then(fail);
+    await run(addTwice("looked", () => run(readAndFail).catch(() => {})));
     expect(await count("looked")).toBe(1);
   });
 
@@ -169,13 +172,13 @@ describe("a job", () => {
       .collection("jobs")
       .updateOne({ _id: "add/old" }, { $set: { dueAt: "2020-01-01T00:00:00.000Z" } });
     await schedule({ kind: "add", data: { id: "new" } });
-    expect([await counted("old"), await counted("new")]).toEqual([2, 2]);
+    expect([await waitForCount("old"), await waitForCount("new")]).toEqual([2, 2]);
   });
 
   it("ends although its retryAfter is async or wrong, and a misspelled kind is named", async () => {
     const warnings = await collectWarnings(async () => {
       await schedule({ kind: "async" }, { kind: "nan" }, { kind: "ad" });
-      expect([await counted("async"), await counted("nan")]).toEqual([1, 1]);
+      expect([await waitForCount("async"), await waitForCount("nan")]).toEqual([1, 1]);
     });
     expect(warnings).toMatch(/The job ad in.*\n.*job nan has failed/);
   });

@@ -1,4 +1,4 @@
-/** Starts and stops while a server is away. */
+/** Tests starting and stopping a broker while MongoDB or RabbitMQ is unavailable. */
 import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { describe, expect, it } from "@jest/globals";
@@ -14,8 +14,8 @@ import { libraryGround } from "./ground.ts";
 const ground = await setUp(libraryGround);
 const defer = deferPerTest();
 
-/** @returns when the broker has said for the first time that it waits */
-async function waitingWith(options) {
+/** Starts a broker, and returns once its start has ended or it has logged that it is retrying. */
+async function startUntilWaiting(options) {
   const log: string[] = [];
   const listener = { newLogEntry: (_, words) => log.push(words.join(" ")) };
   const middlewares = [backbone({ ...ground.options, ...options }), listener];
@@ -36,7 +36,7 @@ describe("a start", () => {
     const port = await claimPort(24_030);
     const real = new URL(ground.options.amqpUrl);
     const amqpUrl = Object.assign(new URL(real), { host: `127.0.0.1:${port}` }).href;
-    const { broker, start } = await waitingWith({ amqpUrl });
+    const { broker, start } = await startUntilWaiting({ amqpUrl });
     const server = createServer((client) => {
       const upstream = connect(Number(real.port || 5672), real.hostname);
       for (const socket of [client, upstream]) socket.on("error", () => {});
@@ -52,7 +52,7 @@ describe("a start", () => {
     const proxy = await TcpProxy.to(ground.options.mongoUrl, 27_017);
     defer(() => proxy.close());
     proxy.cut();
-    const { broker, start } = await waitingWith({
+    const { broker, start } = await startUntilWaiting({
       mongoUrl: `mongodb://127.0.0.1:${proxy.port}/?directConnection=true`,
     });
     await broker.stop();
@@ -64,7 +64,7 @@ describe("a start during which MongoDB refuses a command", () => {
   const STEPPED_DOWN = 189;
   const UNAUTHORIZED = 13;
 
-  async function startRefused(name, collection, mode, errorCode) {
+  async function startWithFailingIndex(name, collection, mode, errorCode) {
     const done: unknown[] = [];
     const run = async ({ data }) => void done.push(data);
     const broker = ground.create();
@@ -83,7 +83,7 @@ describe("a start during which MongoDB refuses a command", () => {
   }
 
   it.each(["outbox", "jobs"])("on %s goes on, and its jobs run", async (collection) => {
-    const { service, done } = await startRefused(
+    const { service, done } = await startWithFailingIndex(
       `after-${collection}`,
       collection,
       { times: 2 },
@@ -98,7 +98,7 @@ describe("a start during which MongoDB refuses a command", () => {
 
   it("ends at the first missing permission", async () => {
     await expect(
-      startRefused("forbidden", "jobs", { times: 1 }, UNAUTHORIZED),
+      startWithFailingIndex("forbidden", "jobs", { times: 1 }, UNAUTHORIZED),
     ).rejects.toMatchObject({ code: UNAUTHORIZED });
   });
 });

@@ -1,4 +1,4 @@
-/** The option `strict`, which runs every transaction's function twice. */
+/** Tests the option `strict`, which runs every transaction's function twice. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
@@ -39,18 +39,19 @@ const start = async (strict) => {
   const events = (await service.published()).map(({ payload }) => payload.name);
   return { mails, rows: rows.map(({ name }) => name), events };
 };
-const ALL = ["action", "group", "committing", "handler", "job"];
+const ENTRY_POINTS = ["action", "group", "committing", "handler", "job"];
 
 it("shows every effect beside tx twice, and commits once", async () => {
   const { mails, ...stored } = await start(true);
-  expect(stored).toEqual({ rows: ALL, events: ALL });
-  for (const name of ALL)
-    expect(mails.filter((one) => one === name).length).toBeGreaterThan(1);
+  expect(stored).toEqual({ rows: ENTRY_POINTS, events: ENTRY_POINTS });
+  for (const name of ENTRY_POINTS)
+    expect(mails.filter((mail) => mail === name).length).toBeGreaterThan(1);
 });
 
 it("is off by default", async () => {
   const { mails } = await start(undefined);
-  // That one takes the session after a deferred insert.
+  // "committing" is left out. It runs twice even without strict mode, because it uses the session after a deferred
+  // insert.
   expect(mails.filter((name) => name !== "committing")).toEqual([
     "action",
     "group",

@@ -1,4 +1,4 @@
-/** A time-out with `waitsFor` does not overtake its event, wherever that waits. */
+/** Tests that a timer with `waitsFor` does not run while the event that it waits for is still on its way. */
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it, jest } from "@jest/globals";
 import { Collection } from "mongodb";
@@ -12,7 +12,7 @@ import { libraryGround } from "./ground.ts";
 const defer = deferPerTest();
 const HOUR = 3_600_000;
 
-async function openShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = {}) {
+async function startShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = {}) {
   const ground = await libraryGround(defer);
   const clock = testClock();
   const release = { isBroken: false };
@@ -66,10 +66,13 @@ async function openShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = 
     async readAnHourLater() {
       clock.jump(HOUR);
       await runDueJobs(broker, "orders");
-      const all = await ground.all("orders", "orders");
-      return Object.fromEntries(all.map(({ _id, status }) => [_id, status]));
+      const orderDocs = await ground.all("orders", "orders");
+      return Object.fromEntries(orderDocs.map(({ _id, status }) => [_id, status]));
     },
-    /** As minutes later, when the sweep has passed the rows. */
+    /**
+     * Moves the sweep's position past the outbox rows, as would happen some minutes later. The sweep is the relay's
+     * periodic search for unpublished rows.
+     */
     async passRows() {
       const rows = await ground.all("bank", "outbox");
       await waitFor(
@@ -89,8 +92,11 @@ async function openShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = 
   };
 }
 
-/** Every search begins by reading the sweep's position. */
-function holdSearches(hold) {
+/**
+ * Delays each search for an awaited event until `hold` resolves. It intercepts the read of the sweep's position, with
+ * which every search begins.
+ */
+function delaySearches(hold) {
   const { findOne } = Collection.prototype;
   const spy = jest
     .spyOn(Collection.prototype, "findOne")
@@ -102,7 +108,7 @@ function holdSearches(hold) {
 }
 
 it("waits for an event in the queue of a paused consumer, without a failure, while other timers run", async () => {
-  const { ground, broker, pay, passRows, readAnHourLater } = await openShop();
+  const { ground, broker, pay, passRows, readAnHourLater } = await startShop();
   await whilePaused(broker, "orders", async () => {
     await pay("a");
     await passRows();
@@ -117,13 +123,13 @@ it("waits for an event in the queue of a paused consumer, without a failure, whi
 });
 
 it("waits for an event that no relay has published", async () => {
-  const { pay, readAnHourLater } = await openShop({ relay: false });
+  const { pay, readAnHourLater } = await startShop({ relay: false });
   await pay("b");
   expect(await readAnHourLater()).toEqual({ a: "expired", c: "expired" });
 });
 
 it("waits for a dead letter until it is replayed or discarded", async () => {
-  const { ground, broker, release, pay, passRows, readAnHourLater } = await openShop();
+  const { ground, broker, release, pay, passRows, readAnHourLater } = await startShop();
   release.isBroken = true;
   const eventIds = [await pay("a"), await pay("b")];
   await ground.settled();
@@ -148,7 +154,7 @@ it("waits for a dead letter until it is replayed or discarded", async () => {
 });
 
 it("does not wait for a dead letter that was compensated", async () => {
-  const { ground, release, pay, readAnHourLater } = await openShop({
+  const { ground, release, pay, readAnHourLater } = await startShop({
     onDeadLetter: async () => {},
   });
   release.isBroken = true;
@@ -162,10 +168,10 @@ it("does not count the search against the time limit, but its own function", asy
     data.id === "c"
       ? new Promise(() => {})
       : { eventType: "payment.succeeded", where: () => false };
-  const { ground, readAnHourLater } = await openShop({
+  const { ground, readAnHourLater } = await startShop({
     kind: { waitsFor, timeoutMs: 500, retryAfter: () => HOUR },
   });
-  holdSearches(() => delay(600));
+  delaySearches(() => delay(600));
   expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired" });
   expect(await ground.all("orders", "jobs")).toMatchObject([
     { lastError: { code: "JOB_TIMEOUT" } },
@@ -174,14 +180,14 @@ it("does not count the search against the time limit, but its own function", asy
 
 it("does not run if it was unscheduled during the search", async () => {
   const begun = [];
-  const { ground, broker, readAnHourLater } = await openShop({
+  const { ground, broker, readAnHourLater } = await startShop({
     kind: { run: async ({ data }) => void begun.push(data.id) },
     relay: false,
   });
   const [{ _id }] = await ground.all("orders", "jobs", { "data.id": "a" });
   const timer = { kind: "expire", key: _id.slice("expire/".length) };
   let unscheduling: unknown;
-  holdSearches(() => {
+  delaySearches(() => {
     unscheduling ??= waitFor(
       async () => (await ground.all("orders", "jobs", { _id }))[0].token,
       { message: "the claim" },
@@ -200,11 +206,11 @@ it("is put off by a throttle that begins during the search", async () => {
     if (waitsFor.mock.calls.length === 3) throttled.resolve(await throttle(HOUR));
     return { eventType: "payment.succeeded", where: () => false };
   });
-  const { readAnHourLater } = await openShop({
+  const { readAnHourLater } = await startShop({
     kind: { waitsFor, perSecond: 100 },
     relay: false,
   });
-  holdSearches(() => throttled.promise);
+  delaySearches(() => throttled.promise);
   expect(await readAnHourLater()).toEqual({});
 });
 
@@ -213,7 +219,7 @@ it.each([
   [{ eventType: "payment.*" }, "the exact name of an event"],
   [{ where: undefined }, "does not say which event"],
 ])("fails with a remedy if it gives %o", async (awaited, message) => {
-  const { ground, readAnHourLater } = await openShop({ awaited, relay: false });
+  const { ground, readAnHourLater } = await startShop({ awaited, relay: false });
   expect(await readAnHourLater()).toEqual({});
   const [{ lastError }] = await ground.all("orders", "jobs");
   expect(lastError.message).toContain(message);

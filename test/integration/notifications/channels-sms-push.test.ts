@@ -1,4 +1,4 @@
-/** The adapters for Twilio and Web Push against peers on loopback: what they send, and what each answer means. */
+/** Tests the Twilio and Web Push adapters against local mocks: what they send, and how they classify each response. */
 
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import webPush from "web-push";
@@ -29,14 +29,14 @@ const peer = await setUp(async (defer) => {
 });
 
 describe("text messages by Twilio", () => {
-  const settings = (more: Partial<TwilioSettings> = {}): TwilioSettings => ({
+  const settings = (overrides: Partial<TwilioSettings> = {}): TwilioSettings => ({
     url: peer.url,
     accountSid: ACCOUNT.sid,
     authToken: ACCOUNT.token,
     from: ACCOUNT.from,
     perSecond: 1,
     clock,
-    ...more,
+    ...overrides,
   });
   beforeEach(() => {
     peer.taken.length = 0;
@@ -69,11 +69,11 @@ describe("text messages by Twilio", () => {
     ["busy", "429", ThrottledError],
     ["down", "503", ChannelUnavailableError],
     ["cut", "no answer", ChannelUnavailableError],
-  ] as const)("%s (%s)", async (fate, _, verdict) => {
-    peer.plan("+4930100003", fate);
+  ] as const)("%s (%s)", async (response, _, errorClass) => {
+    peer.plan("+4930100003", response);
     await expect(
       twilioSender(settings()).send(message("+4930100003")),
-    ).rejects.toBeInstanceOf(verdict);
+    ).rejects.toBeInstanceOf(errorClass);
   });
 
   it("go out under a name, also if it begins like a messaging service", async () => {
@@ -144,22 +144,24 @@ const pushPeer = await setUp(async (defer) => {
 });
 
 describe("push to browsers", () => {
-  const sender = (more: object = {}) =>
+  const sender = (overrides: object = {}) =>
     webPushSender({
       ...vapid,
       subject: "mailto:admin@example.com",
       hosts: ["127.0.0.1"],
       perSecond: 50,
       clock,
-      ...more,
+      ...overrides,
     });
-  const to = ({ endpoint, keys }: Browser, more: Partial<Message> = {}) =>
-    message(endpoint, { address: { to: endpoint, keys }, ...more });
+  const buildPushMessage = (
+    { endpoint, keys }: Browser,
+    overrides: Partial<Message> = {},
+  ) => message(endpoint, { address: { to: endpoint, keys }, ...overrides });
 
   it("only the browser can read it; who sends, and how urgent it is, the service sees", async () => {
     const browser = pushPeer.subscribe();
     const subject = { type: "ticket", id: newId() };
-    const sent = to(browser, {
+    const sent = buildPushMessage(browser, {
       urgency: "critical",
       data: { template: "emergency", subject },
     });
@@ -183,9 +185,13 @@ describe("push to browsers", () => {
 
   it("a repeat has the topic of the first, so that it takes its place; another message has another", async () => {
     const browser = pushPeer.subscribe();
-    const sent = to(browser);
-    for (const one of [sent, { ...sent, repeated: true }, to(browser)])
-      await sender().send(one);
+    const sent = buildPushMessage(browser);
+    for (const pushMessage of [
+      sent,
+      { ...sent, repeated: true },
+      buildPushMessage(browser),
+    ])
+      await sender().send(pushMessage);
     const [first, again, other] = browser.received.map(({ topic }) => topic);
     expect([first === again, first === other]).toEqual([true, false]);
   });
@@ -197,17 +203,19 @@ describe("push to browsers", () => {
     [400, ChannelUnavailableError],
     [413, RefusedError],
     [500, ChannelUnavailableError],
-  ])("%s", async (status, verdict) => {
+  ])("%s", async (status, errorClass) => {
     const browser = pushPeer.subscribe();
     browser.statuses.push(status);
-    await expect(sender().send(to(browser))).rejects.toBeInstanceOf(verdict);
+    await expect(sender().send(buildPushMessage(browser))).rejects.toBeInstanceOf(
+      errorClass,
+    );
     expect(browser.received).toEqual([]);
   });
 
   it("the keys of another server are refused by the service", async () => {
     const browser = pushPeer.subscribe();
     await expect(
-      sender(webPush.generateVAPIDKeys()).send(to(browser)),
+      sender(webPush.generateVAPIDKeys()).send(buildPushMessage(browser)),
     ).rejects.toBeInstanceOf(ChannelUnavailableError);
     expect(browser.received).toEqual([]);
   });
@@ -215,14 +223,16 @@ describe("push to browsers", () => {
   it("a host that is no longer trusted is not called", async () => {
     const browser = pushPeer.subscribe();
     await expect(
-      sender({ hosts: ["fcm.googleapis.com"] }).send(to(browser)),
+      sender({ hosts: ["fcm.googleapis.com"] }).send(buildPushMessage(browser)),
     ).rejects.toBeInstanceOf(RefusedError);
     expect(browser.received).toEqual([]);
   });
 
   it("the longest text fits", async () => {
     const browser = pushPeer.subscribe();
-    await sender().send(to(browser, { subject: "Щ".repeat(500), text: "Щ".repeat(500) }));
+    await sender().send(
+      buildPushMessage(browser, { subject: "Щ".repeat(500), text: "Щ".repeat(500) }),
+    );
     expect(browser.received[0]?.data.body).toBe("Щ".repeat(500));
   });
 });

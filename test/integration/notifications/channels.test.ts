@@ -1,4 +1,7 @@
-/** The adapters that keep messages or send them by SMTP: what they send, and what each answer means. */
+/**
+ * Tests the embedded sender, which only stores messages, and the SMTP sender: what they send, and how they classify
+ * each response.
+ */
 
 import { describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
@@ -40,7 +43,9 @@ describe("what is only kept", () => {
       message(`${name}@example.com`),
     ) as Message[];
     await sender.send(first as Message);
-    await Promise.all([second, first, third].map((one) => sender.send(one as Message)));
+    await Promise.all(
+      [second, first, third].map((email) => sender.send(email as Message)),
+    );
     const addresses = (await deliveries(db).find().toArray()).map(({ to }) => to);
     expect(addresses.sort()).toEqual([
       "ann@example.com",
@@ -87,16 +92,16 @@ describe("e-mail by SMTP", () => {
   it("has an HTML part beside the text, in which nothing that people write is markup", async () => {
     const text =
       "Hello <b>Ned</b> & co\n\nhttps://evil.example/\nhttps://app.example.com/tickets/1";
-    const ours = ["https://app.example.com/"];
+    const ownUrls = ["https://app.example.com/"];
     await sender.send(
       message("hal@example.com", {
         text,
-        html: renderHtml("A <title>", text, "de", ours),
+        html: renderHtml("A <title>", text, "de", ownUrls),
       }),
     );
     const [{ raw }] = peer.to("hal@example.com") as [Mail];
     expect(raw).toMatch(/^Content-Type: multipart\/alternative/m);
-    const html = renderHtml("A <title>", text, "de", ours);
+    const html = renderHtml("A <title>", text, "de", ownUrls);
     expect(html).not.toContain('href="https://evil');
     expect(html).toContain("Hello &lt;b&gt;Ned&lt;/b&gt; &amp; co");
     expect(html).toContain('<a href="https://app.example.com/tickets/1">');
@@ -153,10 +158,10 @@ describe("e-mail by SMTP", () => {
     ["relayed", { code: 550, text: "relay not permitted" }, ChannelUnavailableError],
     ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelUnavailableError],
     ["fast", { code: 450, text: "4.7.28 Too many messages" }, ThrottledError],
-  ])("%s: %j", async (name, answer, verdict) => {
+  ])("%s: %j", async (name, answer, errorClass) => {
     peer.onRecipient = (to) => (to.startsWith(`${name}@`) ? answer : undefined);
     await expect(sender.send(message(`${name}@example.com`))).rejects.toBeInstanceOf(
-      verdict,
+      errorClass,
     );
   });
 
@@ -173,10 +178,10 @@ describe("e-mail by SMTP", () => {
   it("a server without TLS gets the login on this machine only", async () => {
     const sendAs = async (user: string, query: string): Promise<void> => {
       const url = `${peer.url.replace("//", `//${user}:secret@`)}${query}`;
-      const one = smtpSender({ url, from: "x@example.com", perSecond: 1 });
-      await one.send(message("tls@example.com")).finally(() => one.close?.());
+      const smtp = smtpSender({ url, from: "x@example.com", perSecond: 1 });
+      await smtp.send(message("tls@example.com")).finally(() => smtp.close?.());
     };
-    // The options that another machine would get, tried on the peer.
+    // Takes the URL options that a remote server would get, and uses them with the local mock, which has no TLS.
     const { search } = new URL(withLoginProtected("smtp://far:secret@mail.example.com"));
     await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelUnavailableError);
     await sendAs("near", "");
@@ -201,7 +206,9 @@ describe("e-mail by SMTP", () => {
     const limit = new AbortController();
     jest.spyOn(AbortSignal, "timeout").mockReturnValueOnce(limit.signal);
     peer.onRecipient = () => void limit.abort();
-    const error = await sender.send(message("early@example.com")).catch((one) => one);
+    const error = await sender
+      .send(message("early@example.com"))
+      .catch((sendError) => sendError);
     peer.onRecipient = () => undefined;
     jest.restoreAllMocks();
     await sender.send(message("next@example.com"));
@@ -211,7 +218,9 @@ describe("e-mail by SMTP", () => {
 
   it("an e-mail that the server gets whole and rejects for now is an outage, not unconfirmed", async () => {
     peer.onMessage = () => ({ code: 451, text: "greylisted" });
-    const error = await sender.send(message("grey@example.com")).catch((one) => one);
+    const error = await sender
+      .send(message("grey@example.com"))
+      .catch((sendError) => sendError);
     peer.onMessage = () => undefined;
     expect(error).toBeInstanceOf(ChannelUnavailableError);
   });
@@ -227,14 +236,14 @@ describe("e-mail by SMTP", () => {
   });
 
   it("a server that is away is away", async () => {
-    const gone = smtpSender({
+    const unreachableSender = smtpSender({
       url: "smtp://127.0.0.1:1",
       from: "x@example.com",
       perSecond: 1,
     });
-    await expect(gone.send(message("ann@example.com"))).rejects.toBeInstanceOf(
-      ChannelUnavailableError,
-    );
-    gone.close?.();
+    await expect(
+      unreachableSender.send(message("ann@example.com")),
+    ).rejects.toBeInstanceOf(ChannelUnavailableError);
+    unreachableSender.close?.();
   });
 });

@@ -1,4 +1,4 @@
-/** The whole way of text messages and push to the providers: dead addresses, requested waits, lost answers. */
+/** Tests SMS and push notifications from the event to the provider: invalid addresses, throttling and lost responses. */
 
 import { describe, expect, it } from "@jest/globals";
 import { JOBS, type JobDoc } from "#backbone/operations";
@@ -35,7 +35,7 @@ describe("delivery", () => {
       const posts = twilio.posts;
       await ends(await assign(person), "in_app");
       expect(twilio.posts).toBe(posts);
-      // A new number is a new chance.
+      // A changed phone number is used again, although the old one was disabled.
       const changed = {
         phone: `${phone.slice(0, -1)}${phone.endsWith("1") ? "2" : "1"}`,
       };
@@ -101,16 +101,16 @@ describe("delivery", () => {
 
     it("goes to all of them side by side", async () => {
       const { person, browsers } = await withBrowsers(3);
-      let asked = 0;
-      let letGo = () => {};
-      const all = new Promise<void>((resolve) => {
-        letGo = resolve;
+      let callCount = 0;
+      let release = () => {};
+      const allCalled = new Promise<void>((resolve) => {
+        release = resolve;
       });
       for (const browser of browsers)
         browser.hold = () => {
-          asked += 1;
-          if (asked === 3) letGo();
-          return all;
+          callCount += 1;
+          if (callCount === 3) release();
+          return allCalled;
         };
       expect((await ends(await assign(person), "push", 8_000)).status).toBe("sent");
       expect(browsers.map(({ received }) => received.length)).toEqual([1, 1, 1]);
@@ -167,7 +167,7 @@ describe("delivery", () => {
       expect(browsers.map(({ received }) => received.length)).toEqual([0, 1]);
       expect(
         (await ask(person, "listPushSubscriptions")).items.map(
-          (one: { endpoint: string }) => one.endpoint,
+          (subscription: { endpoint: string }) => subscription.endpoint,
         ),
       ).toEqual([browsers[1].endpoint]);
       expect((await inbox(person))[0]).toBe("address_dead");

@@ -1,4 +1,4 @@
-/** The whole way of an e-mail to the provider: dead addresses, quiet hours, outages, fair shares. */
+/** Tests e-mail notifications from the event to the mail server: bounces, quiet hours, outages and priorities. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -67,10 +67,10 @@ describe("delivery", () => {
       to === person.email ? { code: 451, text: "4.3.0 Try again later" } : undefined;
     const event = await assign(person);
     await waitFor(() => smtp.asked.includes(person.email), { message: "the first try" });
-    const at = (hours: number) =>
+    const timeInHours = (hours: number) =>
       new Date(Date.now() + hours * 3_600_000).toISOString().slice(11, 16);
-    const to = at(2);
-    await ask(person, "putPreferences", { quietHours: { from: at(-1), to } });
+    const to = timeInHours(2);
+    await ask(person, "putPreferences", { quietHours: { from: timeInHours(-1), to } });
     const doc = await told(event, "email");
     const job = await waitFor(
       () =>
@@ -120,8 +120,8 @@ describe("delivery", () => {
 
   it("an emergency's e-mails go out at the provider's rate, and let somebody's new password through", async () => {
     const buildingId = newId();
-    const house = await neighbours(broker, 150);
-    await moveAllIn(broker, house, buildingId);
+    const residents = await neighbours(broker, 150);
+    await moveAllIn(broker, residents, buildingId);
     const { id } = await broker.call<{ id: string }, object>("iam.register", {
       email: "forgetful@example.com",
       password: "four words in a row",
@@ -155,17 +155,17 @@ describe("delivery", () => {
     await waitFor(() => smtp.to("forgetful@example.com").length === 2, {
       message: "the new password",
     });
-    expect(mails().length).toBeLessThan(house.length);
-    await waitFor(() => mails().length === house.length, {
+    expect(mails().length).toBeLessThan(residents.length);
+    await waitFor(() => mails().length === residents.length, {
       deadlineMs: 60_000,
       message: "all e-mails",
     });
     expect(new Set(mails().map(({ to }) => to))).toEqual(
-      new Set(house.map(({ email }) => email)),
+      new Set(residents.map(({ email }) => email)),
     );
-    const at = mails().map((mail) => mail.at);
-    const seconds = (Math.max(...at) - Math.min(...at)) / 1000;
-    expect(house.length / seconds).toBeLessThan(PER_SECOND * 1.1);
+    const sendTimes = mails().map((mail) => mail.at);
+    const seconds = (Math.max(...sendTimes) - Math.min(...sendTimes)) / 1000;
+    expect(residents.length / seconds).toBeLessThan(PER_SECOND * 1.1);
     const collection = db().collection<NotificationDoc>("notifications");
     expect(
       await collection.countDocuments({
@@ -173,7 +173,7 @@ describe("delivery", () => {
         channel: "in_app",
         status: "sent",
       }),
-    ).toBe(house.length);
+    ).toBe(residents.length);
     expect(
       mails().every((mail) => headerOf(mail, "list-unsubscribe") === undefined),
     ).toBe(true);

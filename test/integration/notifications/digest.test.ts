@@ -1,4 +1,4 @@
-/** Notifications that arrive for a digest while it is being sent. */
+/** Tests notifications that are added to a digest while it is being sent. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -58,7 +58,7 @@ describe("the digest", () => {
       email: "ann@example.com",
       deleted: false,
     });
-    const tell = async (title: string) => {
+    const notifyOfPost = async (title: string) => {
       time.now = BEFORE;
       const news = { template: "post_created", variables: { title, text: "" } } as const;
       await backbone
@@ -69,17 +69,17 @@ describe("the digest", () => {
       time.now = AFTER;
     };
     const email = embeddedSender(db(), "email");
-    const late = ["A ladder"];
-    const slow: typeof email = {
+    const lateTitles = ["A ladder"];
+    const slowSender: typeof email = {
       ...email,
       async send(message) {
         await email.send(message);
-        for (const title of late.splice(0)) await tell(title);
+        for (const title of lateTitles.splice(0)) await notifyOfPost(title);
       },
     };
     const [sms, push] = [embeddedSender(db(), "sms"), embeddedSender(db(), "push")];
     const deps: NotificationDeps = {
-      senders: { email: slow, sms, push },
+      senders: { email: slowSender, sms, push },
       read: createBatchedReads(db()),
       clock: backbone.clock,
       secret: async () => Buffer.alloc(32),
@@ -98,7 +98,7 @@ describe("the digest", () => {
     });
     afterTest(() => runner.stop());
     runner.add(digest);
-    await tell("A drill");
+    await notifyOfPost("A drill");
     // Quiet hours set after planning still delay the digest, until they end or are removed.
     const quietHours = { from: "17:30", to: "18:30" };
     await userPreferences(db()).insertOne({
@@ -119,7 +119,7 @@ describe("the digest", () => {
     await findJobs(broker);
     const queued = () =>
       notifications(db()).countDocuments({ channel: "email", status: "queued" });
-    await waitFor(async () => late.length === 0 && (await queued()) === 0, {
+    await waitFor(async () => lateTitles.length === 0 && (await queued()) === 0, {
       message: "the end of both",
     });
     const texts = (await deliveries(db()).find().sort({ _id: 1 }).toArray()).map(

@@ -1,4 +1,6 @@
-/** A person who is deleted while others' transactions still write to them: nothing of it stays. */
+/**
+ * Tests that no data of a deleted person remains, even if other transactions were still writing notifications for them.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -25,11 +27,11 @@ const { world, broker } = await setUp(async (defer) => {
 
 describe("forgetting a person", () => {
   const db = () => broker.backbone.database("notifications");
-  const told = () => db().collection<NotificationDoc>("notifications");
+  const notificationCollection = () => db().collection<NotificationDoc>("notifications");
   const people = () => db().collection<{ _id: string; deleted: boolean }>("people");
   const jobs = () => db().collection<JobDoc>(JOBS);
 
-  async function deleted(): Promise<Neighbour> {
+  async function createDeletedPerson(): Promise<Neighbour> {
     const [person] = (await neighbours(broker, 1)) as [Neighbour];
     await world.whenSettled(() => people().findOne({ _id: person.id }), "the person");
     await publishEvents(broker, "iam", "user.deleted", [
@@ -43,7 +45,7 @@ describe("forgetting a person", () => {
   }
 
   it("takes away what was being sent in that moment", async () => {
-    const { id: userId } = await deleted();
+    const { id: userId } = await createDeletedPerson();
     const notificationId = newId();
     const sent = {
       _id: newId(),
@@ -91,12 +93,12 @@ describe("forgetting a person", () => {
   });
 
   it("looks once more, when no transaction is left that knew the person", async () => {
-    const { id: userId } = await deleted();
+    const { id: userId } = await createDeletedPerson();
     const job = await jobs().findOne({ kind: "forget", "data.userId": userId } as object);
     const inMs = (job?.dueAt.getTime() ?? 0) - Date.now();
-    // MongoDB lets a transaction live for 60 s.
+    // A MongoDB transaction can last 60 s, so the second cleanup must come later than that.
     expect(inMs).toBeGreaterThan(60_000);
-    const late = {
+    const lateNotification = {
       _id: newId(),
       key: newId(),
       userId,
@@ -104,15 +106,15 @@ describe("forgetting a person", () => {
       template: "ticket_assigned",
       status: "sent",
     };
-    await told().insertOne({
-      ...late,
+    await notificationCollection().insertOne({
+      ...lateNotification,
       causeEventId: newId(),
       createdAt: new Date(),
     } as never);
     await jobs().updateOne({ _id: job?._id ?? "" }, { $set: { dueAt: new Date(0) } });
     await findJobs(broker);
     await world.settled();
-    expect(await told().countDocuments({ userId })).toBe(0);
+    expect(await notificationCollection().countDocuments({ userId })).toBe(0);
     expect(await jobs().countDocuments({ _id: job?._id ?? "" })).toBe(0);
   });
 });

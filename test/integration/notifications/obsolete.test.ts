@@ -1,4 +1,7 @@
-/** Notifications that become obsolete before they are sent: their text was hidden, or their reader has moved out. */
+/**
+ * Tests notifications that become obsolete before they are sent, because their content was hidden or their recipient
+ * has moved out.
+ */
 
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -59,7 +62,7 @@ it("a hidden post loses its e-mails and its text in the inboxes, and its author 
     title: "Drill",
     to: "hidden",
   });
-  // This notification was being written while the post was hidden.
+  // Simulates a notification that a concurrent transaction was writing while the post was hidden.
   const late = {
     _id: newId(),
     key: newId(),
@@ -78,9 +81,15 @@ it("a hidden post loses its e-mails and its text in the inboxes, and its author 
     status: "sent",
     createdAt: new Date(),
   } as never);
-  const again = await jobs().findOne({ kind: "conceal", "data._id": postId } as object);
-  expect((again?.dueAt.getTime() ?? 0) - Date.now()).toBeGreaterThan(60_000);
-  await jobs().updateOne({ _id: again?._id ?? "" }, { $set: { dueAt: new Date(0) } });
+  const concealJob = await jobs().findOne({
+    kind: "conceal",
+    "data._id": postId,
+  } as object);
+  expect((concealJob?.dueAt.getTime() ?? 0) - Date.now()).toBeGreaterThan(60_000);
+  await jobs().updateOne(
+    { _id: concealJob?._id ?? "" },
+    { $set: { dueAt: new Date(0) } },
+  );
   await findJobs(broker);
   await world.whenSettled(
     () => told().findOne({ _id: late._id, "variables.text": "" } as object),
@@ -126,7 +135,8 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
   const decided = await commentBecomes(rude.commentId, postId, other.id);
   await world.settled();
   expect(await of(decided, "in_app")).toHaveLength(1);
-  const status = async (one: string) => (await of(one, "email")).map((doc) => doc.status);
+  const status = async (causeEventId: string) =>
+    (await of(causeEventId, "email")).map((doc) => doc.status);
   expect([await status(first), await status(second), await status(third)]).toEqual([
     ["dropped"],
     ["queued"],
@@ -156,7 +166,7 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
   expect((await of(sent, "in_app"))[0]?.variables).toMatchObject({
     text: "Rude words",
   });
-  const becomes = {
+  const statusChange = {
     ...step,
     ...ids,
     authorId: author.id,
@@ -165,7 +175,7 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
     version: 2,
   } as const;
   const [decided] = (await publishEvents(broker, "community", "message.status_changed", [
-    becomes,
+    statusChange,
   ])) as [string];
   await world.settled();
   expect(await of(decided, "in_app")).toHaveLength(1);
@@ -188,11 +198,14 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   const postId = newId();
   await handled(await postBecomes(postId, "hidden", 2, newId()));
   await handled(await postBecomes(postId, "visible", 3, newId()));
-  const [shown] = (await publishEvents(broker, "community", "comment.created", [
-    comment(newId(), postId, reader.id),
-  ])) as [string];
+  const [visibleCommentEvent] = (await publishEvents(
+    broker,
+    "community",
+    "comment.created",
+    [comment(newId(), postId, reader.id)],
+  )) as [string];
   await world.settled();
-  expect(await of(shown, "in_app")).toHaveLength(1);
+  expect(await of(visibleCommentEvent, "in_app")).toHaveLength(1);
 });
 
 it("a post that has expired while its e-mail waited is not mailed", async () => {
@@ -242,20 +255,20 @@ it("a resident who has moved out gets neither the digest nor the rest of a broad
     () => residents().findOne({ _id: residencyId, verified: false }),
     "the end",
   );
-  const ofThem = {
+  const digestJobFilter = {
     kind: "digest",
     "data.userId": { $in: [stays.id, leaves.id] },
   } as object;
-  await jobs().updateMany(ofThem, { $set: { dueAt: new Date(0) } });
+  await jobs().updateMany(digestJobFilter, { $set: { dueAt: new Date(0) } });
   await findJobs(broker);
   await world.whenSettled(
     async () => (await of(event, "email")).every(({ status }) => status !== "queued"),
     "the digests",
   );
-  const became = Object.fromEntries(
+  const statusByUser = Object.fromEntries(
     (await of(event, "email")).map(({ userId, status }) => [userId, status]),
   );
-  expect(became).toEqual({ [stays.id]: "sent", [leaves.id]: "dropped" });
+  expect(statusByUser).toEqual({ [stays.id]: "sent", [leaves.id]: "dropped" });
 
   const eventId = newId();
   const news = {

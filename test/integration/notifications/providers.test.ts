@@ -1,4 +1,7 @@
-/** Trouble that is not the recipient's, what becomes of a text message that Twilio has queued, and restoring addresses. */
+/**
+ * Tests provider failures that are not the recipient's fault, SMS that Twilio has queued, and restoring disabled
+ * addresses.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, HOUR_MS, MINUTE_MS, newId } from "#backbone/basics";
 import { testClock } from "../../../proof/world/clock.ts";
@@ -9,20 +12,21 @@ import type { Fate, Sms } from "../../support/peers/twilio.ts";
 const clock = testClock();
 const { smtp, twilio, broker, ask, someone, assign, told, factsOf } =
   await setUpDelivery(clock);
-const counted: unknown[] = [];
-broker.backbone.metrics.increment = (name, labels) => void counted.push([name, labels]);
+const countedMetrics: unknown[] = [];
+broker.backbone.metrics.increment = (name, labels) =>
+  void countedMetrics.push([name, labels]);
 
-/** The status after this time, with the reason of a failure. */
+/** Advances the clock by `ms`, and returns the notification's status, followed by the reason if it has failed. */
 async function statusAfter(ms: number, event: string, channel: string): Promise<string> {
   await clock.advance(ms);
   const doc = await told(event, channel);
   const reason = (await factsOf(doc?._id ?? ""))[0]?.[2];
   return [doc?.status, reason].filter(Boolean).join(" ");
 }
-const stateOf = async (person: Neighbour, channel: string): Promise<string> =>
+const loadAddressState = async (person: Neighbour, channel: string): Promise<string> =>
   (await ask(person, "getPreferences")).addresses[channel].state;
 const expectCounted = (channel: string, outcome: string): void =>
-  expect(counted).toContainEqual(["channel.attempts.total", { channel, outcome }]);
+  expect(countedMetrics).toContainEqual(["channel.attempts.total", { channel, outcome }]);
 
 describe("a mail server that does not relay for us", () => {
   const refuse = () => ({ code: 550, text: "relay not permitted" });
@@ -44,7 +48,7 @@ describe("a mail server that does not relay for us", () => {
     smtp.onRecipient = refuse;
     const event = await assign(person);
     expect(await statusAfter(DAY_MS, event, "email")).toBe("failed CHANNEL_AWAY");
-    expect(await stateOf(person, "email")).toBe("ok");
+    expect(await loadAddressState(person, "email")).toBe("ok");
     smtp.onRecipient = () => undefined;
   });
 });
@@ -70,7 +74,7 @@ describe("administrators", () => {
       items: [{ userId: late.id, address: late.email, reason: "ADDRESS_DEAD" }],
     });
     expect(await call("restore", { since })).toEqual({ restored: 1 });
-    expect(await stateOf(early, "email")).toBe("dead");
+    expect(await loadAddressState(early, "email")).toBe("dead");
     expect(await call("restore", { userId: late.id })).toEqual({ restored: 0 });
     expect(await call("restore", { userId: early.id })).toEqual({ restored: 1 });
     expect(await statusAfter(0, await assign(early), "email")).toBe("sent");
@@ -79,12 +83,12 @@ describe("administrators", () => {
 
 describe("a text message", () => {
   let numbers = 0;
-  async function text(...fates: Fate[]) {
+  async function assignWithSms(...responses: Fate[]) {
     const phone = `+4915100000${100 + numbers++}`;
     const person = await someone({ phone });
     const types = { tickets: { email: false, push: false, sms: true } };
     await ask(person, "putPreferences", { types });
-    twilio.plan(phone, ...fates);
+    twilio.plan(phone, ...responses);
     const event = await assign(person);
     return {
       person,
@@ -94,7 +98,7 @@ describe("a text message", () => {
   }
 
   it("is queued until Twilio has delivered it", async () => {
-    const sms = await text({ status: "queued" });
+    const sms = await assignWithSms({ status: "queued" });
     expect(await sms.statusAfter(2 * HOUR_MS)).toBe("queued");
     (sms.taken()[0] as Sms).status = "delivered";
     expect(await sms.statusAfter(5 * MINUTE_MS)).toBe("sent");
@@ -102,7 +106,7 @@ describe("a text message", () => {
   });
 
   it("counts as sent if the carrier has it and reports nothing for an hour", async () => {
-    const sms = await text({ status: "sent" });
+    const sms = await assignWithSms({ status: "sent" });
     expect(await sms.statusAfter(MINUTE_MS)).toBe("queued");
     expect(await sms.statusAfter(HOUR_MS)).toBe("sent");
   });
@@ -111,23 +115,23 @@ describe("a text message", () => {
     ["undelivered", 30003, "failed REFUSED", "ok"],
     ["failed", 21610, "failed ADDRESS_DEAD", "dead"],
   ])("has failed if it ends as %s with %s", async (status, error_code, end, state) => {
-    const sms = await text({ status, error_code });
+    const sms = await assignWithSms({ status, error_code });
     expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
-    expect(await stateOf(sms.person, "sms")).toBe(state);
+    expect(await loadAddressState(sms.person, "sms")).toBe(state);
   });
 
   it.each([
     ["undelivered", "which Twilio bills, twice", "failed CHANNEL_AWAY", 3],
     ["failed", "until it arrives", "sent", 5],
   ])("is sent again after %s, %s", async (status, _, end, count) => {
-    const sms = await text(...Array(4).fill({ status, error_code: 30008 }));
+    const sms = await assignWithSms(...Array(4).fill({ status, error_code: 30008 }));
     for (let step = 0; step < 10; step++) await clock.advance(HOUR_MS);
     expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
     expect(sms.taken()).toHaveLength(count);
   });
 
   it("is sent again after errors about our sender, at once or later", async () => {
-    const sms = await text("sender", { status: "failed", error_code: 21704 });
+    const sms = await assignWithSms("sender", { status: "failed", error_code: 21704 });
     for (let step = 0; step < 3; step++) await clock.advance(MINUTE_MS);
     expect(await sms.statusAfter(MINUTE_MS)).toBe("sent");
     expect(sms.taken().map(({ status }) => status)).toEqual(["failed", "delivered"]);
@@ -136,15 +140,15 @@ describe("a text message", () => {
 
   it.each([{ status: "queued" }, { status: "failed", error_code: 30002 }])(
     "is given up after a day of %j",
-    async (fate) => {
-      const sms = await text(...Array.from({ length: 20 }, () => fate));
+    async (response) => {
+      const sms = await assignWithSms(...Array.from({ length: 20 }, () => response));
       await sms.statusAfter(DAY_MS + MINUTE_MS);
       expect(await sms.statusAfter(MINUTE_MS)).toBe("failed CHANNEL_AWAY");
     },
   );
 
   it("is given up after a day in which Twilio does not know it", async () => {
-    const sms = await text({ status: "queued" });
+    const sms = await assignWithSms({ status: "queued" });
     await sms.statusAfter(0);
     twilio.taken.length = 0;
     expect(await sms.statusAfter(HOUR_MS)).toBe("queued");

@@ -1,4 +1,4 @@
-/** The operators' commands, typed into a real REPL. */
+/** Tests the operators' commands by typing them into a real REPL. */
 
 import { readFileSync } from "node:fs";
 import { userInfo } from "node:os";
@@ -7,7 +7,10 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { COLUMNS, setUpRepl, widest } from "../../support/fixtures/repl.ts";
 
 const { known, type, paste, tab, json } = await setUpRepl();
-/** Several ids are listed. They share their first digits only if they were made within the same minute. */
+/**
+ * Matches a complete id. Tab completion lists several ids, whose first digits are equal only if they were created
+ * within the same minute.
+ */
 const WHOLE_ID = /0[0-9a-f]{7}-[0-9a-f-]{27}/;
 
 describe("the REPL's commands", () => {
@@ -74,9 +77,9 @@ describe("the REPL's commands", () => {
     ["relay one two three", "too many arguments"],
     ["outbox republish --from", "argument missing"],
   ])("explain the mistake in `%s` without a stack trace", async (line, mistake) => {
-    const answer = await type(line);
-    expect(answer).toContain(mistake);
-    expect(answer).not.toMatch(/CommanderError|node_modules/);
+    const output = await type(line);
+    expect(output).toContain(mistake);
+    expect(output).not.toMatch(/CommanderError|node_modules/);
   });
 
   it("filter by options", async () => {
@@ -110,7 +113,7 @@ describe("the REPL's commands", () => {
       },
     );
     const { items } = await json(`dlq audit ${known.second}`);
-    const me = `operator:${userInfo().username}`;
+    const operator = `operator:${userInfo().username}`;
     expect(
       items.map(({ step, actorId }: { step: string; actorId: string }) => [
         step,
@@ -118,10 +121,10 @@ describe("the REPL's commands", () => {
       ]),
     ).toEqual([
       ["resolved", "system:lab"],
-      ["replayed", me],
-      ["edited", me],
-      ["restored", me],
-      ["discarded", me],
+      ["replayed", operator],
+      ["edited", operator],
+      ["restored", operator],
+      ["discarded", operator],
       ["archived", "system:lab"],
     ]);
   });
@@ -156,8 +159,8 @@ describe("the REPL's commands", () => {
     // The rows come from the replays of earlier tests.
     const text = await waitFor(
       async () => {
-        const shown = await type("outbox republish --from 1h --dry-run");
-        return /^lab +[1-9]\d* +0$/m.test(shown) ? shown : undefined;
+        const output = await type("outbox republish --from 1h --dry-run");
+        return /^lab +[1-9]\d* +0$/m.test(output) ? output : undefined;
       },
       { message: "a row that was published" },
     );
@@ -169,11 +172,11 @@ describe("the REPL's commands", () => {
   });
 
   it("tell an event's history", async () => {
-    // The replay of the test before is on its way.
+    // Waits, because the replay from an earlier test may still be in progress.
     const text = await waitFor(
       async () => {
-        const shown = await type(`event ${known.eventId}`);
-        return /lab +\w+ +\d{4}-/.test(shown) ? shown : undefined;
+        const output = await type(`event ${known.eventId}`);
+        return /lab +\w+ +\d{4}-/.test(output) ? output : undefined;
       },
       { message: "the lab's handling in the event history" },
     );
@@ -252,11 +255,11 @@ describe("the commands in docs/operators/operations.md", () => {
     new URL("../../../docs/operators/operations.md", import.meta.url),
     "utf8",
   );
-  const quoted = (pattern: RegExp) => [...new Set(runbook.match(pattern))];
-  /** What follows "REPL:" in a **Check** only reads. */
-  const checks = quoted(/(?<=(?<!the )REPL:\s+`)[^`]+/g);
+  const findInRunbook = (pattern: RegExp) => [...new Set(runbook.match(pattern))];
+  /** The commands that follow "REPL:" in the runbook's **Check** steps. They only read, so the test can run them. */
+  const checks = findInRunbook(/(?<=(?<!the )REPL:\s+`)[^`]+/g);
   const names = [...checks.map((line) => line.split(" ")[0]), "user"].join("|");
-  const lines = quoted(new RegExp(`(?<=\`)(${names})( [^\`]+)?(?=\`)`, "g"));
+  const lines = findInRunbook(new RegExp(`(?<=\`)(${names})( [^\`]+)?(?=\`)`, "g"));
 
   it.each(checks)("`%s` runs", async (line) => {
     expect(await type(line)).not.toMatch(/^$|(^|\n)\W*(error|unknown)/i);

@@ -1,4 +1,7 @@
-/** Run by repl.test.ts in a process of its own: the lab behind a real Moleculer REPL on stdin and stdout. */
+/**
+ * Starts the dead-letter test services with a real Moleculer REPL on stdin and stdout. repl.test.ts runs this file as a
+ * child process.
+ */
 import type { ServiceSchema } from "moleculer";
 import { openRepl } from "../../../repl/open.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";

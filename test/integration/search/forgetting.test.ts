@@ -1,4 +1,4 @@
-/** A document loses its author even if the author is deleted while a transaction still writes it. */
+/** Tests that a search document loses its author even if the author is deleted while a transaction is writing it. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
@@ -27,10 +27,10 @@ it("search looks once more, when no transaction is left that knew the person", a
     () => jobs.findOne({ _id: `forget/${userId}` }),
     "the second look",
   );
-  // MongoDB lets a transaction live for 60 s.
+  // A MongoDB transaction can last 60 s, so the second cleanup must come later than that.
   expect(job.dueAt.getTime() - Date.now()).toBeGreaterThan(60_000);
   const documents = documentCollection(db, 1);
-  const late = {
+  const lateDocument = {
     _id: `post/${newId()}`,
     type: "post",
     ownerId: userId,
@@ -38,9 +38,11 @@ it("search looks once more, when no transaction is left that knew the person", a
     words: ["lift"],
     at: new Date(),
   };
-  await documents.insertOne(late as unknown as SearchDoc);
+  await documents.insertOne(lateDocument as unknown as SearchDoc);
   await jobs.updateOne({ _id: job._id }, { $set: { dueAt: new Date(0) } });
   await world.settled();
   expect(await documents.countDocuments({ ownerId: userId })).toBe(0);
-  expect(await documents.countDocuments({ _id: late._id, ownerId: null })).toBe(1);
+  expect(await documents.countDocuments({ _id: lateDocument._id, ownerId: null })).toBe(
+    1,
+  );
 });

@@ -1,4 +1,4 @@
-/** How MongoDB carries out what is searched for: by an index, in the order of the hits, and beginning with the rarest word. */
+/** Tests MongoDB's query plans for searches: they use an index, need no sort, and start with the rarest word. */
 import { describe, expect, it } from "@jest/globals";
 import type { Actor } from "#shared/actor";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -16,8 +16,11 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 
 const BUILDINGS = Array.from({ length: 30 }, (_, n) => `b${n}`);
 const LANGUAGES = ["english"];
-/** These words share a prefix, and need more index ranges over all buildings than MongoDB merges. */
-const BEGUN = Array.from(
+/**
+ * 90 words with the prefix "heat". Across all buildings, they need more index ranges than MongoDB can merge in sorted
+ * order.
+ */
+const PREFIXED_WORDS = Array.from(
   { length: 90 },
   (_, n) => `heat${String.fromCharCode(97 + (n % 26))}${n}`,
 );
@@ -35,7 +38,7 @@ interface Profile {
 
 function document(n: number): SearchDoc {
   const buildingId = BUILDINGS[n % BUILDINGS.length] as string;
-  const title = `common usual ${BEGUN[n % BEGUN.length]}${n % RARE_EVERY === 0 ? " seldom" : ""}`;
+  const title = `common usual ${PREFIXED_WORDS[n % PREFIXED_WORDS.length]}${n % RARE_EVERY === 0 ? " seldom" : ""}`;
   const text = {
     ownerId: `owner${n % OWNERS}`,
     audience: "building",
@@ -61,7 +64,7 @@ const db = await setUp(async (defer) => {
   await documentCollection(db, 1).insertMany(
     Array.from({ length: DOCUMENTS }, (_, n) => document(n)),
   );
-  const words = ["common", "usual", "seldom", ...BEGUN];
+  const words = ["common", "usual", "seldom", ...PREFIXED_WORDS];
   for (const building of ["*", ...BUILDINGS])
     await vocabularyCollection(db, 1).insertMany(
       words.map((word) => wordDoc(building, word, LANGUAGES)),
@@ -76,14 +79,14 @@ describe("the plans of a search", () => {
     vocabularies: BUILDINGS,
   };
 
-  /** What was found, and how the documents were read. */
-  async function searched(
+  /** Runs a search, and returns its hits together with the profiler's entries for its reads. */
+  async function profileSearch(
     allowed: typeof everywhere | typeof manyShelves | SearchAccess,
     query: string,
   ) {
     await db.command({ profile: 0 });
     await db.dropCollection("system.profile");
-    // The profile needs room, because a query with a hundred ranges makes a long entry.
+    // The profile collection is enlarged, because a query with a hundred ranges makes a long entry.
     await db.createCollection("system.profile", { capped: true, size: 64 * 1024 * 1024 });
     await db.command({ profile: 2 });
     const found = await find(
@@ -107,7 +110,7 @@ describe("the plans of a search", () => {
   ])(
     "a beginning of ninety words is read in the order of the hits, %s",
     async (_, allowed) => {
-      const { found, reads } = await searched(allowed, "heat");
+      const { found, reads } = await profileSearch(allowed, "heat");
       expect(found.length).toBeGreaterThanOrEqual(500);
       expect(reads.length).toBeGreaterThan(0);
       for (const { planSummary, hasSortStage } of reads)
@@ -118,8 +121,8 @@ describe("the plans of a search", () => {
   it("somebody's own documents are found without reading the index of everybody's", async () => {
     const actor = { userId: "owner7", roles: [], memberships: [{ buildingId: "b7" }] };
     const { filters, vocabularies } = buildSearchAccess(actor as unknown as Actor, []);
-    const own = { filters: filters.slice(-1), vocabularies };
-    const { found, reads } = await searched(own, "common");
+    const ownAccess = { filters: filters.slice(-1), vocabularies };
+    const { found, reads } = await profileSearch(ownAccess, "common");
     expect(found).toHaveLength(10);
     expect(reads.map(({ hasSortStage }) => hasSortStage)).toEqual([undefined]);
     expect(reads[0]?.keysExamined).toBeLessThanOrEqual(DOCUMENTS / OWNERS + 1);
@@ -136,21 +139,21 @@ describe("the plans of a search", () => {
         { $set: { shelf } },
       );
     await shelve(null);
-    const shown = await loadHitTexts(search, hits).finally(() =>
+    const visibleHits = await loadHitTexts(search, hits).finally(() =>
       shelve(first?.doc.shelf),
     );
-    expect(shown).toEqual([second]);
+    expect(visibleHits).toEqual([second]);
   });
 
   it.each(["common seldom", "seldom common", "usual common seldom"])(
     "of %p the rarest word is looked up",
     async (query) => {
-      const { found, reads } = await searched(everywhere, query);
+      const { found, reads } = await profileSearch(everywhere, query);
       const rare = DOCUMENTS / RARE_EVERY;
       expect(found).toHaveLength(rare);
       expect(
         Math.max(
-          ...reads.filter(({ op }) => op === "command").map((one) => one.docsExamined),
+          ...reads.filter(({ op }) => op === "command").map((read) => read.docsExamined),
         ),
       ).toBe(rare);
     },

@@ -1,4 +1,7 @@
-/** Measures search and the built-in answers on the sets, and holds them to the figures in docs/contributors/measuring-rules.md. */
+/**
+ * Measures search and the rule-based answers on the evaluation sets, and checks the scores in
+ * docs/contributors/measuring-rules.md.
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -23,22 +26,26 @@ const page = readFileSync(
   join(ROOT, "docs/contributors/measuring-rules.md"),
   "utf8",
 ).split("\n");
-/** In the order of the page's columns. */
+/** The evaluation sets, in the order of the columns in the documentation's table. */
 const SETS = [
   { house: "known", searches: SEARCHES, questions: QUESTIONS },
   { house: "fresh", searches: FRESH_SEARCHES, questions: FRESH_QUESTIONS },
   { house: "documents", searches: [], questions: DOCUMENT_QUESTIONS },
 ];
 
-/** Prints a figure, and compares it with its cell in the page. */
-function hold(row: string, house: string, outcomes: readonly boolean[]): void {
+/** Prints a score, and checks that it is at least the one in the documentation's table. */
+function expectDocumentedScore(
+  row: string,
+  house: string,
+  outcomes: readonly boolean[],
+): void {
   const good = outcomes.filter(Boolean).length;
   process.stdout.write(`${row}, ${house}: ${good} of ${outcomes.length}\n`);
   const cells = page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
   const column = SETS.findIndex((set) => set.house === house) + 1;
-  const [least, all] = (cells[column]?.match(/\d+/g) ?? []).map(Number);
-  expect(outcomes).toHaveLength(all as number);
-  expect(good).toBeGreaterThanOrEqual(least as number);
+  const [minimum, total] = (cells[column]?.match(/\d+/g) ?? []).map(Number);
+  expect(outcomes).toHaveLength(total as number);
+  expect(good).toBeGreaterThanOrEqual(minimum as number);
 }
 
 it.each(SETS.filter(({ searches }) => searches.length > 0))(
@@ -51,8 +58,12 @@ it.each(SETS.filter(({ searches }) => searches.length > 0))(
       if (text === "-") empty.push(ids.length === 0);
       else found.push(ids.slice(0, 3).includes(`${house}/${text}`));
     }
-    hold("The first three search results include the right text", house, found);
-    hold("A search that no text matches shows nothing", house, empty);
+    expectDocumentedScore(
+      "The first three search results include the right text",
+      house,
+      found,
+    );
+    expectDocumentedScore("A search that no text matches shows nothing", house, empty);
   },
 );
 
@@ -67,7 +78,7 @@ it.each(SETS)(
     for (const { text, question, says } of questions) {
       const { answer } = await answerQuestion(asking, question);
       const source = answer?.sources[0];
-      // Every part of an answer stands in its source.
+      // Every part of an answer must be a literal quote from its source.
       for (const part of answer?.text.split(": ") ?? [])
         expect(`${source?.title} ${source?.text}`).toContain(part);
       if (text === "-") declined.push(answer === null);
@@ -83,9 +94,21 @@ it.each(SETS)(
         notMisled.push(!source || source.id === `${house}/${text}`);
       }
     }
-    hold("The rules quote the right fact from the right text", house, right);
-    hold("The rules quote no wrong text", house, notMisled);
-    hold("The rules give no answer, but a search finds the right text", house, listed);
-    hold("A question that no text answers gets no answer", house, declined);
+    expectDocumentedScore(
+      "The rules quote the right fact from the right text",
+      house,
+      right,
+    );
+    expectDocumentedScore("The rules quote no wrong text", house, notMisled);
+    expectDocumentedScore(
+      "The rules give no answer, but a search finds the right text",
+      house,
+      listed,
+    );
+    expectDocumentedScore(
+      "A question that no text answers gets no answer",
+      house,
+      declined,
+    );
   },
 );

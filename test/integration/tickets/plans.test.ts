@@ -1,4 +1,7 @@
-/** How MongoDB carries out what the desk asks: in the order of an index that knows every filter, reading what it shows. */
+/**
+ * Tests MongoDB's query plans for the staff's ticket list (the desk): an index covers every filter and sort order, and
+ * only the returned tickets are read.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
@@ -24,7 +27,7 @@ const PRIORITIES: Priority[] = ["low", "normal", "high", "urgent"];
 const CATEGORIES: Category[] = ["plumbing", "electrical", "heating", "noise", "other"];
 const NOW = new Date("2026-03-02T10:00:00Z");
 const calendar = { timeZone: "Europe/Berlin", hours: DEFAULT_HOURS };
-const nth = <T>(all: readonly T[], n: number): T => all[n % all.length] as T;
+const nth = <T>(items: readonly T[], n: number): T => items[n % items.length] as T;
 
 interface Profile {
   planSummary: string;
@@ -33,7 +36,7 @@ interface Profile {
 }
 
 function ticket(n: number) {
-  const asked = {
+  const fields = {
     unitId: nth(UNITS, n),
     category: nth(CATEGORIES, n),
     priority: nth(PRIORITIES, n >> 3),
@@ -47,15 +50,20 @@ function ticket(n: number) {
     reporterId: nth(PEOPLE, n),
     calendar,
   };
-  const made = newTicket(
+  const baseTicket = newTicket(
     newId(),
     n,
-    { ...asked, ...text },
+    { ...fields, ...text },
     place,
     new Date(NOW.getTime() + n * 60_000),
   );
-  const one = n % 2 === 0 ? made : { ...made, assigneeId: nth(PEOPLE, n >> 2) };
-  return { ...one, awaitsReply: n % 7 === 0, desk: buildDeskFields(one) };
+  const assignedTicket =
+    n % 2 === 0 ? baseTicket : { ...baseTicket, assigneeId: nth(PEOPLE, n >> 2) };
+  return {
+    ...assignedTicket,
+    awaitsReply: n % 7 === 0,
+    desk: buildDeskFields(assignedTicket),
+  };
 }
 
 const person = (roles: Actor["roles"]): Actor => ({
@@ -112,12 +120,12 @@ const db = await setUp(async (defer) => {
 describe("the plans of the desk", () => {
   const later = new Date(NOW.getTime() + 30 * 24 * 3_600_000);
 
-  async function profiled(ask: () => Promise<unknown>): Promise<Profile[]> {
+  async function profileReads(runQuery: () => Promise<unknown>): Promise<Profile[]> {
     await db.command({ profile: 0 });
     await db.dropCollection("system.profile");
     await db.createCollection("system.profile", { capped: true, size: 16 * 1024 * 1024 });
     await db.command({ profile: 2 });
-    await ask();
+    await runQuery();
     await db.command({ profile: 0 });
     const where = { ns: `${db.databaseName}.tickets` };
     return db.collection<Profile>("system.profile").find(where).toArray();
@@ -134,7 +142,7 @@ describe("the plans of the desk", () => {
     it.each(FILTERS)(
       "with %s every order is an index's, and only what is shown is read",
       async (_name, filter) => {
-        const reads = await profiled(async () => {
+        const reads = await profileReads(async () => {
           for (const sort of SORTS) {
             const first = await pageOfTickets(db, {
               ...question(filter),
@@ -150,12 +158,13 @@ describe("the plans of the desk", () => {
               });
           }
         });
-        // The caller's own tickets elsewhere are left out, because they are few and have their own index.
+        // Ignores the query for the caller's own tickets in other buildings, because they are few and have their own
+        // index.
         const desk = reads.filter(
           ({ planSummary }) => !planSummary.includes("reporterId"),
         );
         expect(desk.length).toBeGreaterThanOrEqual(SORTS.length);
-        // Whatever has to be sorted is read as a whole.
+        // An in-memory sort would read all matching tickets, so it would examine more documents than it returns.
         for (const { planSummary, docsExamined, nreturned } of desk)
           expect([planSummary.split(" ")[0], docsExamined]).toEqual([
             "IXSCAN",
@@ -165,7 +174,7 @@ describe("the plans of the desk", () => {
     );
 
     it("totals are counted without reading a ticket", async () => {
-      const reads = await profiled(() =>
+      const reads = await profileReads(() =>
         computeTotals(db, question({ priority: ["high"] }), later),
       );
       const desk = reads.filter(({ planSummary }) => !planSummary.includes("reporterId"));
@@ -174,7 +183,7 @@ describe("the plans of the desk", () => {
     });
 
     it("a word is looked up", async () => {
-      const reads = await profiled(() =>
+      const reads = await profileReads(() =>
         pageOfTickets(db, { ...question({ text: "seldom" }), sort: "due", limit: 5 }),
       );
       const [desk] = reads.filter(
@@ -184,8 +193,8 @@ describe("the plans of the desk", () => {
     });
 
     it("of several words the rarest is looked up; where all are common, few tickets are read", async () => {
-      const examined = async (text: string) => {
-        const reads = await profiled(() =>
+      const countExamined = async (text: string) => {
+        const reads = await profileReads(() =>
           pageOfTickets(db, { ...question({ text }), sort: "due", limit: 5 }),
         );
         const desk = reads.filter(
@@ -194,8 +203,10 @@ describe("the plans of the desk", () => {
         return desk.reduce((sum, { docsExamined }) => sum + docsExamined, 0);
       };
       // Estimating how common a word is reads up to 500 tickets.
-      expect(await examined("tap seldom")).toBeLessThanOrEqual(500 + (2 * TICKETS) / 100);
-      expect(await examined("tap")).toBeLessThanOrEqual(500 + 10);
+      expect(await countExamined("tap seldom")).toBeLessThanOrEqual(
+        500 + (2 * TICKETS) / 100,
+      );
+      expect(await countExamined("tap")).toBeLessThanOrEqual(500 + 10);
     });
   });
 });
