@@ -20,7 +20,7 @@ import { publishDanger, publishUpdated } from "./events.ts";
 import type { TicketDoc } from "./model.ts";
 import { loadActiveDuplicates, saveTicket, tickets } from "./repository.ts";
 import { ACTIVE_STATUSES } from "./states.ts";
-import { reactivateTicket } from "./steps.ts";
+import { reactivateTicket } from "./status-effects.ts";
 import { findOnDuty } from "./teams/team.ts";
 import { setTimers } from "./timers.ts";
 

@@ -7,7 +7,6 @@ import { ATTACHMENTS } from "./attachments.ts";
 import { tickets } from "./contract.ts";
 import { upgradeDesk } from "./desk/indexes.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
-import { ticketTimers, upgradeTickets } from "./due.ts";
 import { checkEarlierJobs, scheduleEarlierJobsCheck } from "./earlier-jobs.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
@@ -21,6 +20,7 @@ import { ensureIncidentIndexes } from "./incidents/incident.ts";
 import { ensureIndexes } from "./indexes.ts";
 import { TICKETS } from "./repository.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
+import { ticketTimers, upgradeTickets } from "./timer-jobs.ts";
 import { upgradeReplyMarks } from "./upgrade-reply-marks.ts";
 
 export default domain(tickets, {

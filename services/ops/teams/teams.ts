@@ -12,8 +12,8 @@ import {
 } from "#backbone/operations";
 import { messageOfError } from "#backbone/support";
 import { createTeamBackbone } from "./archive.ts";
-import { consumeTeamsQueue } from "./news.ts";
 import { listTeamQueues, TEAMS_QUEUE, type TeamDoc, teamCollection } from "./team.ts";
+import { consumeTeamsQueue } from "./teams-queue.ts";
 
 /** How often the list of teams is read again, so that a new team is noticed. */
 const REFRESH_INTERVAL_MS = 5_000;

@@ -14,7 +14,7 @@ import {
 import { loadNamesByTicketId } from "../names.ts";
 import { updateAwaitsReply } from "../reply-mark.ts";
 import { changeTicket, comments } from "../repository.ts";
-import { handleStatusChange } from "../steps.ts";
+import { handleStatusChange } from "../status-effects.ts";
 import { viewTicket } from "../views.ts";
 
 export const transition = implement("tickets.transition", async (context) => {

@@ -6,7 +6,7 @@ import type { Tx } from "#backbone";
 import { type Actor, isStaffOf, staffBuildingsOf } from "#shared/actor";
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
-import { buildDeskQuery } from "./ask.ts";
+import { buildDeskQuery } from "./query.ts";
 import type { DeskFilter, Sort } from "./schemas.ts";
 import { countTickets } from "./totals.ts";
 

@@ -1,7 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { applyJobStatus } from "../contractor.ts";
 import { saveTicket, tickets } from "../repository.ts";
-import { handleStatusChange } from "../steps.ts";
+import { handleStatusChange } from "../status-effects.ts";
 
 export const onJob = {
   /** Updates a ticket when its marketplace job changes status. A job that is cancelled before it was paid is ignored. */

@@ -5,9 +5,9 @@ import { attachments } from "../attachments.ts";
 import { UNASSIGNED } from "../desk/desk.ts";
 import { removeUserFromViews } from "../desk/views.ts";
 import { removeUserFromHistory } from "../history.ts";
-import { unassignTickets } from "../release.ts";
 import { comments, tickets } from "../repository.ts";
 import { removeFromTeams } from "../teams/team.ts";
+import { unassignTickets } from "../unassign.ts";
 
 export const onUserDeleted = {
   /**

@@ -9,7 +9,7 @@ import { revise } from "#shared/revise";
 import { IncidentResolvedError } from "../errors.ts";
 import { applyAutomaticChange } from "../model.ts";
 import { saveTicket, tickets } from "../repository.ts";
-import { handleStatusChange } from "../steps.ts";
+import { handleStatusChange } from "../status-effects.ts";
 import { type IncidentDoc, incidents } from "./incident.ts";
 
 interface IncidentChangeRequest {

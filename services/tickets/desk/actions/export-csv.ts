@@ -5,8 +5,8 @@ import { longSheetOf } from "#shared/text/spreadsheet";
 import type { TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
-import { buildDeskQuery } from "../ask.ts";
 import { MAX_ROWS, pageOfTickets } from "../page.ts";
+import { buildDeskQuery } from "../query.ts";
 import { includeDuplicates } from "../scope.ts";
 import { computeTotals } from "../totals.ts";
 

@@ -4,9 +4,9 @@ import { implement } from "#shared/domain/implement";
 import { loadDuplicates } from "../../merging/load-duplicates.ts";
 import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
-import { buildDeskQuery } from "../ask.ts";
 import { addCovers } from "../covers.ts";
 import { pageOfTickets } from "../page.ts";
+import { buildDeskQuery } from "../query.ts";
 
 export const list = implement("tickets.list", async (context) => {
   const { params, actor, store, now } = context;

@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { buildDeskQuery } from "../ask.ts";
+import { buildDeskQuery } from "../query.ts";
 import { computeTotals } from "../totals.ts";
 
 export const totals = implement("tickets.totals", ({ params, actor, store, now }) =>

@@ -15,7 +15,7 @@ import { hasDifferentVisit, type TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { saveTicket, tickets, tickets as ticketsIn } from "../../repository.ts";
 import { FINAL_STATUSES } from "../../states.ts";
-import { handleStatusChange } from "../../steps.ts";
+import { handleStatusChange } from "../../status-effects.ts";
 import { findStandIns } from "../../teams/team.ts";
 import { setTimers } from "../../timers.ts";
 import { viewTicket } from "../../views.ts";

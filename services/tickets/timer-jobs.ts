@@ -22,7 +22,7 @@ import {
 } from "./model.ts";
 import { saveTicket, tickets } from "./repository.ts";
 import { isRunning } from "./sla.ts";
-import { handleStatusChange } from "./steps.ts";
+import { handleStatusChange } from "./status-effects.ts";
 import type { SlaTimer, StatusTimer } from "./timers.ts";
 
 const SYSTEM_ACTOR_ID = "system:tickets";
