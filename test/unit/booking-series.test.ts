@@ -34,14 +34,14 @@ const now = new Date("2027-03-01T09:00:00Z");
 const ann: Booker = { userId: "ann", unitId: "A1", staff: false, approved: false };
 const span = (from: string, to: string) => ({ from: new Date(from), to: new Date(to) });
 
-describe("a series", () => {
+describe("recurring bookings", () => {
   const weekly = {
     from: "2027-03-21T19:00",
     to: "2027-03-21T21:00",
     every: "week" as const,
     count: 3,
   };
-  it("keeps to the clock when that is put forward or back", () => {
+  it("a series keeps its local time across a daylight saving change", () => {
     expect(listSeriesDates(weekly, "Europe/Berlin")).toEqual([
       { from: "2027-03-21T19:00", to: "2027-03-21T21:00" },
       { from: "2027-03-28T19:00", to: "2027-03-28T21:00" },
@@ -56,14 +56,14 @@ describe("a series", () => {
       "2027-04-04T17:00:00.000Z",
     ]);
   });
-  it("by an offset means the time that the building's clock shows then", () => {
+  it("converts a time with a UTC offset to the building's local time", () => {
     const [first] = listSeriesDates(
       { ...weekly, from: "2027-03-21T18:00Z", to: "2027-03-21T20:00Z" },
       "Europe/Berlin",
     );
     expect(first).toEqual({ from: "2027-03-21T19:00", to: "2027-03-21T21:00" });
   });
-  it("over midnight ends on the day after each date", () => {
+  it("each occurrence that passes midnight ends on the following day", () => {
     const nights = listSeriesDates(
       {
         from: "2027-03-26T22:00",
@@ -80,7 +80,7 @@ describe("a series", () => {
     ["put forward", "2027-03-20", "2027-03-28T01:00:00.000Z"],
     ["put back", "2027-10-23", "2027-10-31T00:00:00.000Z"],
   ])(
-    "until 2 at night ends with the opening hours when the clock is %s",
+    "an occurrence until 02:00 ends with the opening hours when the clock is %s",
     (_, day, end) => {
       const saturdays = [{ days: [6], from: "22:00", to: "02:00" }];
       const [, second] = listSeriesDates(
@@ -100,7 +100,7 @@ describe("a series", () => {
       expect(verdict).toMatchObject({ to: new Date(end), slots: 4 });
     },
   );
-  it("names each date that the rules refuse, with its own reason", () => {
+  it("gives each rejected date its own error code", () => {
     const resource = bookable({
       openingHours: ALWAYS_OPEN,
       daysAhead: 30,
@@ -128,7 +128,7 @@ describe("a series", () => {
   });
 });
 
-describe("a change of the hours", () => {
+describe("changed opening hours", () => {
   const before = bookable();
   const isAffected = (
     changes: Partial<RulesParams & { status: "inactive" }>,
@@ -143,7 +143,7 @@ describe("a change of the hours", () => {
   const hours = (from: string, to: string) => ({
     openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from, to }],
   });
-  it("shuts out what lies in time that is closed now, and nothing else", () => {
+  it("a change affects only bookings in a time that is now closed", () => {
     expect(isAffected(hours("08:00", "13:00"))).toBe(false);
     expect(isAffected(hours("08:00", "12:00"))).toBe(true);
     expect(isAffected(hours("12:00", "20:00"))).toBe(true);
@@ -152,7 +152,7 @@ describe("a change of the hours", () => {
     expect(isAffected({ slotMinutes: 90, capacity: 2 })).toBe(false);
     expect(isAffected({ status: "inactive" })).toBe(true);
   });
-  it("says nothing of what was closed before: that has been decided", () => {
+  it("a change does not affect a booking whose time was already closed before", () => {
     const night = span("2027-03-05T22:00:00Z", "2027-03-05T23:00:00Z");
     expect(
       isAffectedByChange(
@@ -172,7 +172,7 @@ describe("a change of the hours", () => {
   });
 });
 
-describe("a place on the waiting list", () => {
+describe("waiting list entries", () => {
   const entry = newWaiting(
     "w",
     bookable(),
@@ -181,7 +181,7 @@ describe("a place on the waiting list", () => {
     now,
   );
   const at = (hours: number) => new Date(now.getTime() + hours * HOUR);
-  it("is offered for two hours, and never into the time itself", () => {
+  it("an offer lasts two hours, or until the booked time starts", () => {
     expect(offer(entry, now)).toMatchObject({
       status: "offered",
       offeredUntil: at(2),
@@ -191,7 +191,7 @@ describe("a place on the waiting list", () => {
     const late = new Date(entry.from.getTime() - HOUR);
     expect(offer(entry, late).offeredUntil).toEqual(entry.from);
   });
-  it("ends when its time begins, or the offer has run out; then nobody accepts it", () => {
+  it("an entry expires at its start time or with its offer, and only a current offer can be accepted", () => {
     const offered = offer(entry, now);
     expect([
       getExpiryTime(entry),
@@ -211,7 +211,7 @@ describe("a place on the waiting list", () => {
   });
 });
 
-describe("a calendar to subscribe to", () => {
+describe("calendar feeds", () => {
   const booking: BookingDoc = newBooking(
     "b1",
     bookable(),
@@ -219,7 +219,7 @@ describe("a calendar to subscribe to", () => {
     { ...span("2027-03-27T22:00:00Z", "2027-03-28T02:00:00Z"), slots: 4 },
     now,
   );
-  it("tells times that no clock change moves, and asks to be read again each hour", () => {
+  it("gives times in UTC, and asks clients to refresh hourly", () => {
     const lines = renderFeed([booking], null).split("\r\n");
     for (const line of [
       "UID:b1",
@@ -229,12 +229,12 @@ describe("a calendar to subscribe to", () => {
     ])
       expect(lines).toContain(line);
   });
-  it("of a resource names the resource, and nobody", () => {
+  it("a resource's feed names the resource but not the booker", () => {
     const text = renderFeed([booking], bookable());
     expect(text).toContain("X-WR-CALNAME:Sauna");
     expect(text).not.toContain("ann");
   });
-  it("has an address that can't be guessed, of which only a digest is kept", () => {
+  it("builds the feed URLs from a 32-character token, which is hashed for storage", () => {
     const token = newToken();
     expect(token).toMatch(/^[\w-]{32}$/);
     expect(hashToken(token)).toMatch(/^[0-9a-f]{64}$/);

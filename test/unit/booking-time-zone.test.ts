@@ -13,21 +13,21 @@ const iso = ({ from, to }: { from: Date; to: Date }) => [
   to.toISOString(),
 ];
 
-describe("a corrected time zone", () => {
+describe("correcting a building's time zone", () => {
   it.each([
     // 19:00 in both zones. On 20 March only New York is on summer time, and on 29 March both are.
     ["2027-03-20T18:00:00Z", "America/New_York", "2027-03-20T23:00:00.000Z"],
     ["2027-03-29T17:00:00Z", "America/New_York", "2027-03-29T23:00:00.000Z"],
     // 02:30 does not exist in New York on that day, so the booking moves to 03:30.
     ["2027-03-14T01:30:00Z", "America/New_York", "2027-03-14T07:30:00.000Z"],
-  ])("moves %s in Berlin to the same clock in %s", (from, zone, expected) => {
+  ])("a booking at %s in Berlin keeps its local time in %s", (from, zone, expected) => {
     const hour = span(from, new Date(Date.parse(from) + 3_600_000).toISOString());
     const after = shiftToZone(hour, "Europe/Berlin", zone);
     expect(after.from.toISOString()).toBe(expected);
     expect(Number(after.to) - Number(after.from)).toBe(3_600_000);
   });
 
-  it("takes the check-in along, unless it would be over without anybody having had the chance", () => {
+  it("shifts the check-in window too, and drops it if it would already be over", () => {
     const now = new Date("2027-03-01T09:00:00Z");
     const sauna = bookable({
       openingHours: ALWAYS_OPEN,

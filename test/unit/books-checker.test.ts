@@ -53,8 +53,8 @@ const refunded = {
 };
 const expired = { bookings: [{ _id: "b", status: "expired" }] };
 
-describe("the checker of the books", () => {
-  it("has nothing to say of money that came, nor of money that went back", () => {
+describe("ledger checker of the fault suite", () => {
+  it("reports nothing for a correct payment or a correct refund", () => {
     expect(bookFaults(books)).toEqual([]);
     expect(bookFaults({ ...books, ...refunded, ...expired })).toEqual([]);
   });
@@ -91,7 +91,7 @@ describe("the checker of the books", () => {
       { payments: [{ ...payment, status: "cancelled" }], postings: [] },
       /not paid/,
     ],
-  ])("finds %s", (_, overrides, expectedMessage) => {
+  ])("reports %s", (_, overrides, expectedMessage) => {
     expect(bookFaults({ ...books, ...overrides }).join("\n")).toMatch(expectedMessage);
   });
 });

@@ -26,8 +26,8 @@ const decide = (
   progressAt = NOW,
 ) => decideSending(replayOptions(fields), counts, progressAt, NOW);
 
-describe("the gate of a careful replay", () => {
-  it("lets the canary go, then nothing until it is handled, then all", () => {
+describe("throttling of a bulk replay", () => {
+  it("sends the canary messages first, and the rest only after they have been handled", () => {
     expect(decide({ canary: 3 }, outcomes(0, 0, 0))).toEqual({ kind: "go", maxCount: 3 });
     expect(decide({ canary: 3 }, outcomes(0, 2, 1)).kind).toBe("wait");
     expect(decide({ canary: 3 }, outcomes(0, 0, 3))).toEqual({
@@ -36,7 +36,7 @@ describe("the gate of a careful replay", () => {
     });
   });
 
-  it("pauses at the first failure of a canary, and tries another one when that is forgiven", () => {
+  it("pauses when a canary message fails, and sends another one once the failure is excused", () => {
     expect(decide({ canary: 3 }, outcomes(1, 0, 2)).kind).toBe("pause");
     expect(decide({ canary: 3, forgiven: 1 }, outcomes(1, 0, 2))).toEqual({
       kind: "go",
@@ -44,7 +44,7 @@ describe("the gate of a careful replay", () => {
     });
   });
 
-  it("pauses at the limit of failures, not before", () => {
+  it("pauses exactly when the failure limit is reached", () => {
     expect(decide({ stopAfterFailures: 5 }, outcomes(4, 0, 0)).kind).toBe("go");
     expect(decide({ stopAfterFailures: 5 }, outcomes(5, 0, 0)).kind).toBe("pause");
     expect(decide({ stopAfterFailures: 5, forgiven: 5 }, outcomes(9, 0, 0)).kind).toBe(
@@ -52,7 +52,7 @@ describe("the gate of a careful replay", () => {
     );
   });
 
-  it("keeps 500 under way at most where failures count, and pauses when nothing comes of them for an hour", () => {
+  it("with a failure limit, keeps at most 500 replays in flight, and pauses after an hour without progress", () => {
     expect(decide({ stopAfterFailures: 5 }, outcomes(0, 460, 0))).toEqual({
       kind: "go",
       maxCount: 40,
@@ -64,7 +64,7 @@ describe("the gate of a careful replay", () => {
     );
   });
 
-  it("gives a second's worth at a time and waits as long as that takes", () => {
+  it("with a rate limit, sends one second's quota at a time and waits accordingly", () => {
     expect(decide({ rate: 7.5 }, outcomes(0, 0, 0))).toEqual({ kind: "go", maxCount: 7 });
     const { nextAt } = applyRateLimit(replayOptions({ rate: 0.1 }), 1, NOW);
     expect(nextAt).toEqual(new Date(NOW.getTime() + 10_000));

@@ -31,7 +31,7 @@ const irregular: Calendar = {
 };
 const utc = (text: string) => new Date(`${text}:00Z`);
 
-describe("open time", () => {
+describe("business hours", () => {
   it.each<[string, string, number, Calendar, string]>([
     ["within a day", "2026-03-02T08:00", 2, berlin, "2026-03-02T10:00"],
     ["from before the opening", "2026-03-02T03:00", 1, berlin, "2026-03-02T08:00"],
@@ -77,20 +77,20 @@ describe("open time", () => {
       "2026-12-25T08:00",
     ],
     ["no time at all, in the night", "2026-03-02T23:00", 0, berlin, "2026-03-02T23:00"],
-  ])("%s", (_, from, hours, calendar, to) => {
+  ])("adds and measures business hours: %s", (_, from, hours, calendar, to) => {
     expect(addOpenTime(utc(from), hours * HOUR, calendar).toISOString()).toBe(
       utc(to).toISOString(),
     );
     expect(openTimeBetween(utc(from), utc(to), calendar)).toBe(hours * HOUR);
   });
 
-  it("between two moments is none when the second is not later", () => {
+  it("returns 0 if the end is before the start", () => {
     expect(
       openTimeBetween(utc("2026-03-03T10:00"), utc("2026-03-02T10:00"), berlin),
     ).toBe(0);
   });
 
-  it("what is added is what lies between, and it adds up, wherever one begins", () => {
+  it("openTimeBetween is the inverse of addOpenTime from any start time", () => {
     const moment = fc.date({
       min: utc("2026-01-01T00:00"),
       max: utc("2027-01-01T00:00"),

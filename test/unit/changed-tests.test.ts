@@ -6,7 +6,7 @@ import { listTestFiles } from "../../scripts/testing/suites.ts";
 const allTestFiles = listTestFiles();
 const AUTHORIZATION_TEST = "test/e2e/authorization.test.ts";
 
-it("a domain concerns the tests that import it or call its routes, and its part of the matrix", async () => {
+it("a changed domain selects the tests that import or call it, and its part of the authorization matrix", async () => {
   const { files, services } = await findAffectedTests(
     ["services/booking/model.ts"],
     allTestFiles,
@@ -26,7 +26,7 @@ it("a domain concerns the tests that import it or call its routes, and its part 
 });
 
 it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"])(
-  "%s concerns every test of the whole product, and the whole matrix",
+  "a change to %s selects the other domains' end-to-end tests and the whole authorization matrix",
   async (file) => {
     const { files, services } = await findAffectedTests(
       [file, "services/ai/model.ts"],
@@ -44,19 +44,19 @@ it.each([
   ["test/support/fixtures/fee-house.ts", "test/e2e/fees-corrections.test.ts"],
   ["README.md", "test/integration/library/readme.test.ts"],
   ["docs/developers/tour.md", "test/e2e/readme.test.ts"],
-])("%s concerns %s, but not the matrix", async (file, test) => {
+])("a change to %s selects %s, but not the authorization matrix", async (file, test) => {
   const { files } = await findAffectedTests([file], allTestFiles);
   expect(files).toContain(test);
   expect(files).not.toContain(AUTHORIZATION_TEST);
 });
 
-it("new dependencies concern everything, and no change concerns nothing", async () => {
+it("changed dependencies select all tests, and no change selects none", async () => {
   expect((await findAffectedTests(["package-lock.json"], allTestFiles)).files).toEqual(
     allTestFiles,
   );
   expect((await findAffectedTests([], allTestFiles)).files).toEqual([]);
 });
 
-it("an unknown commit is refused", () => {
+it("rejects an unknown commit", () => {
   expect(() => listChangedFiles("no-such-commit")).toThrow("can't list the changes");
 });

@@ -75,8 +75,8 @@ const { metrics, registry, theirs } = await setUp(async (defer) => {
 const readMetricLines = async (name: string): Promise<string[]> =>
   (await registry.metrics()).split("\n").filter((line) => line.startsWith(`${name}{`));
 
-describe("the classic metrics", () => {
-  it("have every name of Moleculer's, except the clock and what identifies the machine", () => {
+describe("Moleculer-compatible metrics", () => {
+  it("serves every Moleculer metric except the date and details that identify the machine", () => {
     const missing = theirs().filter(({ name }) => !registry.getSingleMetric(name));
     const omittedNames = /^(process_arguments$|os_(hostname$|user_|network_|datetime_))/;
     expect(
@@ -101,7 +101,7 @@ describe("the classic metrics", () => {
     "moleculer_registry_nodes_online_total",
     "moleculer_registry_service_endpoints_total",
     "moleculer_registry_action_endpoints_total",
-  ])("count %s as Moleculer does, with its labels", async (name) => {
+  ])("%s has the same values and labels as in Moleculer", async (name) => {
     const { type, values } = theirs().find(
       (metric) => metric.name === name,
     ) as MoleculerMetric;
@@ -122,7 +122,7 @@ describe("the classic metrics", () => {
     expect(found.sort()).toEqual(expected.sort());
   });
 
-  it("show the histograms of seconds in milliseconds", async () => {
+  it("converts histograms from seconds to milliseconds", async () => {
     const labels = { consumer: "search" };
     metrics.observe("consumer.lag.seconds", 0.25, labels);
     metrics.observe("consumer.transaction.seconds", 0.25, labels);
@@ -144,7 +144,7 @@ describe("the classic metrics", () => {
     }
   });
 
-  it("take quantiles from the last minute, and buckets from all time", () => {
+  it("computes quantiles from the last minute, and buckets from all observations", () => {
     const durations = new DurationHistogram();
     durations.add(20_000, 0);
     for (let ms = 1; ms <= 100; ms++) durations.add(ms, 50_000);
@@ -157,7 +157,7 @@ describe("the classic metrics", () => {
     expect([5, 10_000, "+Inf"].map((le) => valueAt("le", le))).toEqual([5, 100, 101]);
   });
 
-  it("give the rate per minute since the previous read", async () => {
+  it("reports the rate per minute since the previous scrape", async () => {
     const state = { count: 0, now: 0 };
     const family = withRate(
       gauge("calls", "", () => state.count),

@@ -141,8 +141,8 @@ const toPerson = ({ userId, memberships, roles }: Actor): PersonDoc => {
   return granted.reduce(withRole, homes.reduce(withResidency, newPerson(userId)));
 };
 
-describe("who sees a post", () => {
-  it("is the same asked of one post and as the filter of the feed", () => {
+describe("visibility of posts", () => {
+  it("the feed's database filter and canSee agree for every user and post", () => {
     fc.assert(
       fc.property(
         actorArb,
@@ -162,7 +162,7 @@ describe("who sees a post", () => {
     );
   });
 
-  it("and may be mentioned in it: the directory says what the token says", () => {
+  it("the directory's audience check for mentions agrees with canSee", () => {
     fc.assert(
       fc.property(actorArb, postArb, moveInTimeArb, (user, doc, since) => {
         const homes = toHomes(user, since);
@@ -180,7 +180,7 @@ describe("who sees a post", () => {
     );
   });
 
-  it("what is hidden is seen by its author and managers only", () => {
+  it("only the author and managers see a hidden post", () => {
     const doc = post({ status: "hidden" });
     const getAccess = (user: Actor) => [
       canSee({ actor: user, unverifiedBuildingIds: ["lime"], homes: toHomes(user) }, doc),
@@ -194,7 +194,7 @@ describe("who sees a post", () => {
     ).toBe(false);
   });
 
-  it("an audience without anybody, an emergency for some, a public post are refused", () => {
+  it("rejects an empty audience, an emergency for only part of the building, and a public ordinary post", () => {
     expect(() => parseAudience({ type: "unit" }, "post")).toThrow(
       expect.objectContaining({ code: "AUDIENCE_UNNAMED" }),
     );
@@ -220,7 +220,7 @@ describe("who sees a post", () => {
     });
   });
 
-  it("who belongs to one building need not name it", () => {
+  it("the building id is optional only for a user who belongs to exactly one building", () => {
     expect(resolveBuildingId(resident("ann"), undefined)).toBe("lime");
     expect(resolveBuildingId(resident("ann"), "lime")).toBe("lime");
     expect(() => resolveBuildingId(resident("ann"), "oak")).toThrow(

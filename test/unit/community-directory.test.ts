@@ -16,7 +16,7 @@ import {
   withRole,
 } from "../../services/community/people/people.ts";
 
-describe("the directory", () => {
+describe("building directory", () => {
   const updates = [
     (person: PersonDoc) => withName(person, "Ann", 1),
     (person: PersonDoc) => withName(person, "Ann B.", 4),
@@ -36,7 +36,7 @@ describe("the directory", () => {
     ),
   ];
 
-  it("ends the same in whatever order, and however often, the news come", () => {
+  it("reaches the same state for any order and repetition of events", () => {
     const orders = fc.shuffledSubarray([...updates, ...updates], {
       minLength: updates.length * 2,
     });
@@ -53,7 +53,7 @@ describe("the directory", () => {
     );
   });
 
-  it("takes nothing about somebody who was deleted", () => {
+  it("ignores updates for a deleted user", () => {
     const deletedPerson = updates.reduce(
       (current, change) => change(current),
       buildTombstone("ann"),
@@ -62,7 +62,7 @@ describe("the directory", () => {
     expect(hasLeft(deletedPerson, "lime")).toBe(true);
   });
 
-  it("says that somebody has left only when it was told so", () => {
+  it("a person has left a building only after their residency and roles there have ended", () => {
     const personWithResidency = (state: "waiting" | "verified" | "ended") =>
       withResidency(newPerson("ann"), {
         residencyId: "r",
@@ -106,7 +106,7 @@ describe("the directory", () => {
     ).toBe(true);
   });
 
-  it("has administrators in every building, and who only watches over them in none", () => {
+  it("an administrator is a member of every building, but an observer is not", () => {
     const personWithRole = (role: Role) =>
       withRole(newPerson("otto"), { role, buildingId: null, granted: true, version: 1 });
     expect([
@@ -115,7 +115,7 @@ describe("the directory", () => {
     ]).toEqual([true, false]);
   });
 
-  it("shows nobody who has left, and who is not known yet without a name", () => {
+  it("shows an author who has left as a former resident, and an unknown author without a name", () => {
     const ended = {
       residencyId: "r",
       buildingId: "lime",

@@ -61,8 +61,8 @@ const post = (changes: Partial<PostDoc> = {}): PostDoc => ({
   ...changes,
 });
 
-describe("content", () => {
-  it("takes the steps of its table and no other", () => {
+describe("posts and comments", () => {
+  it("allows exactly the status transitions in the table", () => {
     for (const [from, legal] of Object.entries(contentStates.steps))
       for (const to of Object.keys(contentStates.steps) as PostDoc["status"][]) {
         const doc = post({ status: from as PostDoc["status"] });
@@ -75,7 +75,7 @@ describe("content", () => {
       }
   });
 
-  it("is edited by its author alone, removed by the author and managers, a message by its sender alone", () => {
+  it("only the author can edit content, and managers can also remove a post but not a message", () => {
     const doc = post();
     expect(editContent(doc, { body: "New." }, resident("ann"), now)).toMatchObject({
       revision: 2,
@@ -102,7 +102,7 @@ describe("content", () => {
       expect(attempt).toThrow(expect.objectContaining({ code: "CONTENT_REMOVED" }));
   });
 
-  it("that was removed shows nothing but that it was there", () => {
+  it("a removed post shows no text or author, and a hidden comment's text is shown only if permitted", () => {
     const removedPost = viewPost(
       post({ status: "removed", mentions: ["bob"] }),
       new Map(),
@@ -125,7 +125,7 @@ describe("content", () => {
     expect(viewComment(hiddenComment, new Map(), true)).toMatchObject({ body: "Grr." });
   });
 
-  it("of managers is announced, of others refused", () => {
+  it("a building's manager can post announcements and emergencies, but a resident can't", () => {
     expect(
       newPost("p", { ...postParams, kind: "emergency" }, "lime", manager, now),
     ).toMatchObject({ public: true });
@@ -142,7 +142,7 @@ describe("content", () => {
 describe("moderation", () => {
   const ordinaryReporter = { isStaff: false, upheld: 0, dismissed: 0 };
 
-  it("weighs a flag by its reason and its reporter", () => {
+  it("weights a flag by its reason and by the reporter's role and history", () => {
     expect(computeFlagWeight("spam", ordinaryReporter)).toBe(1);
     expect(computeFlagWeight("hate", ordinaryReporter)).toBe(3);
     expect(
@@ -154,7 +154,7 @@ describe("moderation", () => {
     ).toBe(3);
   });
 
-  it("hides posts of residents that no moderator has approved as they stand, and never a notice", () => {
+  it("automatically hides only residents' posts whose current revision is not approved", () => {
     expect(mayHideAutomatically(post())).toBe(true);
     expect(mayHideAutomatically(post({ approvedRevision: 1 }))).toBe(false);
     expect(mayHideAutomatically(post({ approvedRevision: 1, revision: 2 }))).toBe(true);
@@ -163,7 +163,7 @@ describe("moderation", () => {
       expect(mayHideAutomatically(post({ kind }))).toBe(false);
   });
 
-  it("decides a case once, each decision with its outcome, and more reasons make another version", () => {
+  it("new flags update an open case, and a case can be decided only once", () => {
     const subject = { contentType: "post" as const, contentId: "p" };
     const openedCase = newCase(
       "c",
@@ -214,7 +214,7 @@ describe("conversations", () => {
   const groupChat = newConversation("c", "lime", ["ann", "bob", "cleo"], undefined, now);
   const noBlocks = new Set<string>();
 
-  it("of two have a key, the same whoever begins", () => {
+  it("a conversation of two has the same key whoever starts it, and a group has none", () => {
     expect(newConversation("c", "lime", ["b", "a"], undefined, now).pair).toBe(
       buildPairKey("lime", "a", "b"),
     );
@@ -222,7 +222,7 @@ describe("conversations", () => {
     expect(groupChat).not.toHaveProperty("pair");
   });
 
-  it("reach everybody but the sender, those who have left, and those who are not on speaking terms", () => {
+  it("a message goes to all participants except the sender, those who left and blocked users", () => {
     expect(selectRecipients(groupChat, "ann", noBlocks)).toEqual(["bob", "cleo"]);
     expect(selectRecipients(groupChat, "ann", new Set(["bob"]))).toEqual(["cleo"]);
     const afterLeaving = removeParticipant(groupChat, "cleo", now);
@@ -235,7 +235,7 @@ describe("conversations", () => {
     ).toThrow(expect.objectContaining({ code: "NOBODY_LEFT" }));
   });
 
-  it("count what came since somebody has read", () => {
+  it("counts each participant's unread messages", () => {
     const unread = (conversation: typeof groupChat) =>
       conversation.participants.map((participant) => participant.unread);
     const afterTwoMessages = withMessage(
@@ -252,7 +252,7 @@ describe("conversations", () => {
     expect(unread(markRead(afterTwoMessages, "bob", 1, now))).toEqual([0, 1, 1]);
   });
 
-  it("show no one who has left", () => {
+  it("shows a forgotten participant as a former resident", () => {
     const afterLeaving = removeParticipant(groupChat, "bob", now, { forget: true });
     expect(afterLeaving.participants[1]).toEqual({ userId: null, left: true, unread: 0 });
     const ann = withName(newPerson("ann"), "Ann", 1);

@@ -38,8 +38,8 @@ const postParams: PostParams = {
 const post = (overrides: Partial<PostParams> = {}, by = manager): PostDoc =>
   newPost(newId(), { ...postParams, ...overrides }, "lime", by, now);
 
-describe("a post", () => {
-  it("that is scheduled is hidden until then, and new in the feed when it comes", () => {
+describe("post scheduling and pinning", () => {
+  it("a scheduled post is hidden until its time, and then sorts as the newest", () => {
     const scheduled = post({ publishAt: at(60).toISOString() });
     expect([scheduled.status, computeNextChange(scheduled)]).toEqual([
       "hidden",
@@ -59,7 +59,7 @@ describe("a post", () => {
     ]).toEqual([undefined, undefined, true]);
   });
 
-  it("that is pinned stands above newer ones, until its time or somebody takes it down", () => {
+  it("a pinned post sorts above newer posts until it is unpinned", () => {
     const pinned = pin(post(), at(60), now);
     const newer = post();
     expect([pinned.place > newer.place, SORT_KEY_PATTERN.test(pinned.place)]).toEqual([
@@ -77,7 +77,7 @@ describe("a post", () => {
     expect(computeNextChange(pin(post(), null, now))).toBeUndefined();
   });
 
-  it("expires once, off its pin, and is not pinned again", () => {
+  it("an expired post loses its pin, and expired or unpublished posts can't be pinned", () => {
     const times = {
       expiresAt: at(100).toISOString(),
       pinnedUntil: at(200).toISOString(),
@@ -95,7 +95,7 @@ describe("a post", () => {
     );
   });
 
-  it("has times that follow each other", () => {
+  it("rejects a publication or expiry time that is in the past or in the wrong order", () => {
     const getScheduleError = (times: object) => codeOf(() => parseSchedule(times, now));
     expect(getScheduleError({ publishAt: now.toISOString() })).toBe("TIME_ORDER");
     expect(
@@ -114,7 +114,7 @@ describe("a post", () => {
     ).toBe("");
   });
 
-  it("of a manager can be taken back for 15 seconds, by its author; an emergency can't", () => {
+  it("the author can undo an announcement for 15 seconds, but not an emergency", () => {
     const announcement = post();
     expect(computeUndoDeadline(announcement)).toEqual(at(15));
     expect(codeOf(() => checkUndo(announcement, manager, at(14)))).toBe("");
@@ -132,7 +132,7 @@ describe("a post", () => {
     ).toBe("");
   });
 
-  it("of a caretaker may be an emergency, and no announcement; nobody else pins", () => {
+  it("a caretaker can post an emergency but no announcement, and a resident can't pin", () => {
     const caretaker = person("carl", "staff");
     expect(post({ kind: "emergency" }, caretaker).public).toBe(true);
     expect(codeOf(() => post({}, caretaker))).toBe("MANAGERS_ONLY");
@@ -145,7 +145,7 @@ describe("a post", () => {
 });
 
 describe("floors and sections", () => {
-  it("both hold where both are named", () => {
+  it("a unit must match both the floor and the section if both are given", () => {
     const unit = { name: "B 2.01", floor: 2 };
     expect(matchesLocation({ floors: [2, 3] })(unit)).toBe(true);
     expect(matchesLocation({ sections: ["b"] })(unit)).toBe(true);

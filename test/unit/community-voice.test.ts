@@ -46,8 +46,8 @@ const submission = (
   text = "A text that nobody has written yet",
 ): SubmittedText => ({ type, text });
 
-describe("an account", () => {
-  it("of its first day writes three posts and ten comments, and is told when it may go on", () => {
+describe("writing limits", () => {
+  it("limits an account to three posts and ten comments on its first day, and says when to retry", () => {
     const newAccount = account(1);
     expect(
       codeOf(() =>
@@ -72,7 +72,7 @@ describe("an account", () => {
     ).toEqual([""]);
   });
 
-  it("writes ten posts an hour: the next one is possible when the first of them is an hour old", () => {
+  it("allows ten posts per hour, and the next one when the first is an hour old", () => {
     const busy = writeTexts(account(100), "post", 10);
     expect(codeOf(() => recordText(busy, submission("post"), at(0.5)))).toEqual([
       "WRITING_TOO_FAST",
@@ -82,7 +82,7 @@ describe("an account", () => {
     expect(codeOf(() => recordText(busy, submission("post"), at(1)))).toEqual([""]);
   });
 
-  it("does not write the same twice a day, however it spaces it; a short thanks is no copy", () => {
+  it("rejects the same text within a day, ignoring spacing and case, but allows repeated short texts", () => {
     const afterFirstPost = recordText(
       account(100),
       submission("post", "Cheap  loans\nfor everybody!"),
@@ -99,14 +99,14 @@ describe("an account", () => {
     ).toEqual([""]);
   });
 
-  it("sends the same message to a few people, not to the whole house", () => {
+  it("rejects the same message after it has been sent five times", () => {
     const invitation = submission("message", "We celebrate on Saturday, do come!");
     let log = account(100);
     for (let n = 0; n < 5; n++) log = recordText(log, invitation, now);
     expect(codeOf(() => recordText(log, invitation, now))).toEqual(["SAME_TEXT"]);
   });
 
-  it("keeps of what it wrote a digest and a day", () => {
+  it("the log keeps no plain text, and drops entries after a day", () => {
     const log = recordText(
       recordText(account(100), submission("post"), now),
       submission("post", "Another one of them"),
@@ -117,7 +117,7 @@ describe("an account", () => {
   });
 });
 
-it("a silence ends by itself", () => {
+it("a silenced user can write again when the silence ends", () => {
   const silence = {
     _id: "s",
     buildingId: "b",

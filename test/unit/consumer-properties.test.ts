@@ -23,7 +23,7 @@ import {
 import { groupByHandleAll } from "../../mixins/consumer/run-handlers.ts";
 import type { WorkItem } from "../../mixins/consumer/work-item.ts";
 
-describe("the consumer", () => {
+describe("batch scheduling", () => {
   const handleAll = async () => {};
   const limits = {
     maxBatchSize: 5,
@@ -103,7 +103,7 @@ describe("the consumer", () => {
       { numRuns: 500 },
     );
 
-  it("takes each message once, those of one aggregate in their order, singles for themselves, suspects last", () => {
+  it("schedules each message once, in order per aggregate, and never batches unbatchable or suspect ones", () => {
     forEveryPlan(({ items: chunk, kind }) => {
       expect(chunk.length).toBeGreaterThan(0);
       expect(chunk.length).toBeLessThanOrEqual(
@@ -117,7 +117,7 @@ describe("the consumer", () => {
     });
   });
 
-  it("never has two transactions of one aggregate, a suspect beside anything, or more than the limits", () => {
+  it("never runs one aggregate in two transactions, runs a suspect message alone, and respects the limits", () => {
     forEveryPlan((plan, runningPlans) => {
       expect(
         runningPlans
@@ -136,14 +136,14 @@ describe("the consumer", () => {
     });
   });
 
-  it("shares nothing beside a handler that takes all in one go", () => {
+  it("runs no other shared batch while a batch with a handleAll handler is running", () => {
     forEveryPlan((plan, runningPlans) => {
       const shared = [...runningPlans, plan].filter(({ kind }) => kind === "shared");
       if (shared.some(usesHandleAll)) expect(shared).toHaveLength(1);
     });
   });
 
-  it("lets nothing of an ordered aggregate overtake a message that waits or is suspect, and runs all others", () => {
+  it("in an ordered service, no message overtakes an earlier one of its aggregate, and the others still run", () => {
     const mayWait = fc
       .tuple(candidate, fc.nat(5))
       .map(([item, n]) => (n === 0 ? { ...item, dueAt: 2 } : item));
@@ -177,7 +177,7 @@ describe("the consumer", () => {
     { state: { deliveryCount: 0, waitedMs: 1_000 } },
     { state: { deliveryCount: 0, errorCode: "HANDLER_TIMEOUT" } },
   ])(
-    "runs quick events while those with %j take all places for slow ones",
+    "fast events still run while events with %j occupy all slots for slow events",
     (slowMarker) => {
       const quick = { state: { deliveryCount: 0 }, handler: {}, event: { meta: {} } };
       const slow = { ...quick, ...slowMarker };
@@ -186,7 +186,7 @@ describe("the consumer", () => {
     },
   );
 
-  it("begins a second shared transaction while the first one runs if enough is there", () => {
+  it("starts a second shared batch during the first only if enough events are waiting", () => {
     const buffer: Candidate[] = Array.from({ length: 8 }, (_, n) => ({
       state: { deliveryCount: 0 },
       handler: { batch: true },
@@ -222,7 +222,7 @@ describe("batching", () => {
   };
   const kind = fc.constantFrom(...(Object.keys(kinds) as (keyof typeof kinds)[]));
 
-  it("only adjacent events with the same handleAll share a call, in their order", () => {
+  it("groups only adjacent events that have the same handleAll, keeping their order", () => {
     fc.assert(
       fc.property(fc.array(kind, { maxLength: 30 }), (names) => {
         const workItems = names.map((name) => ({
@@ -241,7 +241,7 @@ describe("batching", () => {
     );
   });
 
-  it("events linger until the first deadline, an event that does not linger, or a full batch", () => {
+  it("waits for more events until the first deadline, an event without lingerMs, or a full batch", () => {
     const work = (lingerMs: number | undefined, receivedAt: number) =>
       ({ handler: lingerMs === undefined ? {} : { lingerMs }, receivedAt }) as Pick<
         WorkItem,
@@ -254,7 +254,7 @@ describe("batching", () => {
     expect(computeLingerMs([work(100, 0), work(100, 0)], 2, 0)).toBe(0);
   });
 
-  it("ignored events wait longest, and hold up no others", () => {
+  it("events without a handler wait longest, but don't delay other events", () => {
     const ignored = { handler: undefined, receivedAt: 0 };
     expect(computeLingerMs([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
     expect(computeLingerMs([ignored, { handler: {}, receivedAt: 50 }], 64, 60)).toBe(0);
@@ -269,7 +269,7 @@ describe("topic patterns", () => {
     maxLength: 5,
   });
 
-  it("match as the same pattern written as a regular expression", () => {
+  it("a pattern matches the same routing keys as the equivalent regular expression", () => {
     fc.assert(
       fc.property(pattern, key, (words, parts) => {
         // Every word is matched with its trailing dot, so "#" becomes any number of "word." groups.
@@ -287,7 +287,7 @@ describe("topic patterns", () => {
     );
   });
 
-  it("the handler by name goes before every pattern, and a longer literal before a shorter one", () => {
+  it("an exact event type wins over patterns, and a more specific pattern over a less specific one", () => {
     const handler = (): EventHandler => ({ batch: true, handle: async () => {} });
     const handlers: Handlers = {
       "#": handler(),
@@ -307,8 +307,8 @@ describe("topic patterns", () => {
   });
 });
 
-describe("a retry", () => {
-  it("comes at once, then after 1, 2, 4 and 8 s; after that the event is a dead letter", () => {
+describe("retry delays", () => {
+  it("retries immediately, then after 1, 2, 4 and 8 s, and then dead-letters the event", () => {
     const steps = Array.from({ length: MAX_ATTEMPTS + 2 }, (_, index) =>
       nextStep(index + 1),
     );
@@ -317,7 +317,7 @@ describe("a retry", () => {
     expect(steps).toEqual([{ kind: "again" }, ...delays, end, end, end]);
   });
 
-  it("waits for a service in the short retry queues, longer each time", () => {
+  it("during an outage, the delay grows with the time waited, using only the short retry queues", () => {
     expect([0, 1, 2, 4, 8, 3_600].map((s) => nextOutageDelay(s * 1000))).toEqual([
       1, 1, 2, 4, 8, 8,
     ]);
@@ -326,12 +326,12 @@ describe("a retry", () => {
     ]);
   });
 
-  it("ends the wait of an ordered service before RabbitMQ's delivery limit does", () => {
+  it("an ordered service stops waiting before RabbitMQ's delivery limit is reached", () => {
     const state = { waitedMs: 0, deliveryCount: 16 };
     expect([mayWait(state, false), mayWait(state, true)]).toEqual([true, false]);
   });
 
-  it("the pause while something is away grows to 10 s and no further", () => {
+  it("the backoff during an outage grows from 250 ms to at most 10 s", () => {
     fc.assert(
       fc.property(fc.nat(), (tries) => {
         expect(backOff(tries)).toBeLessThanOrEqual(10_000);

@@ -43,7 +43,7 @@ const findBreaks = (changedSchema: TObject) =>
   ).map(({ path, reason }) => `${path} ${reason}`);
 const { note: _note, ...withoutNote } = schema;
 
-describe("a breaking change within a version is named", () => {
+describe("breaking changes to an event", () => {
   it.each<[string, TObject, string]>([
     [
       "a required field is added",
@@ -107,11 +107,11 @@ describe("a breaking change within a version is named", () => {
       Type.Object(schema, { additionalProperties: false }),
       " additionalProperties changed from none to false",
     ],
-  ])("%s", (_, now, expected) => {
+  ])("reports the change: %s", (_, now, expected) => {
     expect(findBreaks(now)).toContain(expected);
   });
 
-  it("the event, or a version of it, is removed, or has another owner", () => {
+  it("reports a removed event, a removed version and a changed owner", () => {
     expect(findEventBreaks(previousRelease, [])).toEqual([
       {
         eventType: "ticket.created",
@@ -137,7 +137,7 @@ describe("a breaking change within a version is named", () => {
   });
 });
 
-describe("harmless", () => {
+describe("compatible changes to an event", () => {
   it.each<[string, TObject]>([
     ["nothing changes", Type.Object(schema)],
     [
@@ -170,11 +170,11 @@ describe("harmless", () => {
         priority: Type.Union([Type.Literal("high"), Type.Literal("low")]),
       }),
     ],
-  ])("%s", (_, now) => {
+  ])("reports nothing if %s", (_, now) => {
     expect(findBreaks(now)).toEqual([]);
   });
 
-  it("a breaking change comes as a new version", () => {
+  it("accepts an incompatible schema as a new version", () => {
     const now = release(
       versionedEvent([olderVersion(schema, (payload) => payload)], {
         dueOn: Type.String(),
@@ -191,11 +191,11 @@ describe("the product's contracts", () => {
     (name) => JSON.parse(readFileSync(new URL(name, folder), "utf8")) as ReleasedEvent,
   );
 
-  it("break nothing that was released: else make a new version with an upcaster", () => {
+  it("no released event has a breaking change (otherwise add a version with an upcaster)", () => {
     expect(findEventBreaks(released, toReleasedEvents(contracts))).toEqual([]);
   });
 
-  it("are on record, every version of every event: else run npm run contracts:release", () => {
+  it("every event version is recorded as released (otherwise run npm run contracts:release)", () => {
     expect(findUnreleasedVersions(released, toReleasedEvents(contracts))).toEqual([]);
   });
 });

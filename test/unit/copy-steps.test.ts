@@ -32,15 +32,15 @@ function run(...outcomes: Outcome[]) {
   return { copies, waits: takenSteps.length - copies.length, refusal: next.value };
 }
 
-describe("a copy", () => {
-  it("has neither the sender's user_id nor its expiration", () => {
+describe("copying a failed message", () => {
+  it("drops the sender's user_id and expiration, and keeps the login in a header", () => {
     const [copy] = run({ kind: "routed" }).copies;
     expect(copy).not.toHaveProperty("userId");
     expect(copy).not.toHaveProperty("expiration");
     expect(copy?.headers).toMatchObject({ "x-sender-login": "partner", odd: Number.NaN });
   });
 
-  it("that can't be sent is made again from simple values, and keeps the cause", () => {
+  it("if the copy can't be sent, retries with only simple headers and keeps the error code", () => {
     const { copies, refusal } = run(
       { kind: "failed", reason: "NaN" },
       { kind: "routed" },
@@ -59,17 +59,17 @@ describe("a copy", () => {
     });
   });
 
-  it("is given up if that fails too", () => {
+  it("fails if the simplified copy can't be sent either", () => {
     expect(run({ kind: "failed", reason: "too large" }).refusal).toBe("too large");
   });
 
-  it("that its queue refuses is tried with pauses, then given up", () => {
+  it("retries with pauses while the target queue rejects the copy, and then fails", () => {
     const { copies, waits, refusal } = run({ kind: "refused", routingKey: "search.dlq" });
     expect([copies.length, waits]).toEqual([MAX_REFUSALS, MAX_REFUSALS - 1]);
     expect(refusal).toContain("full");
   });
 
-  it("that a retry queue refuses goes to the dead letters with the handler's error", () => {
+  it("dead-letters the message with the handler's error if a retry queue rejects it", () => {
     const error = new Error("the real cause");
     const steps = deliverySteps({ attempts: 0, deliveryCount: 0 });
     steps.next();

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import type { ConsumeMessage } from "amqplib";
 import { buildCopy } from "../../mixins/amqp/delivery.ts";
 
-it("a copy keeps the sender's headers and properties, but none that RabbitMQ writes itself", () => {
+it("a message's copy keeps the sender's headers and properties, but drops RabbitMQ's own headers", () => {
   const message = {
     content: Buffer.from("{}"),
     properties: {

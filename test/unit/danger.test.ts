@@ -15,7 +15,7 @@ import { isDanger, readReports, train } from "../../scripts/training/triage/trai
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure } from "../support/sets/triage-and-moderation.ts";
 
-describe("wordings", () => {
+describe("phrase patterns", () => {
   it.each([
     ["smell/stink* .. gas", "It Stinks a lot of gas!", ["stinks a lot of gas"]],
     ["smell .. gas", "smell of one two three four gas", []],
@@ -24,7 +24,7 @@ describe("wordings", () => {
     ["*tür | *qualm*", "Haustuer verqualmt, Türen", ["haustuer", "verqualmt"]],
     ["dich um .", "dich um 8, dich um", ["dich um"]],
     ["вбю", "Вб’ю", ["вб’ю"]],
-  ])("%s in %s", (list, text, expected) => {
+  ])('finds the matches of the pattern "%s" in "%s"', (list, text, expected) => {
     const words = splitIntoWords(text);
     expect(
       createPhraseFinder(list)(words).map((span) => getOriginalText(words, span)),
@@ -32,7 +32,7 @@ describe("wordings", () => {
   });
 });
 
-describe("danger", () => {
+describe("danger detection", () => {
   it.each([
     ["Gas in the cellar!", "gas"],
     ["Sparks from the intercom", "electricity"],
@@ -66,7 +66,7 @@ describe("danger", () => {
     ["Das Vordach droht abzufallen", "falling"],
     ["Ein Baum ist auf die Garage gestürzt", "falling"],
     ["Mein Vater ist vom Balkon gestürzt", "medical"],
-  ])("is not talked away by other words: %s", (text, kind) =>
+  ])('detects the right kind of danger in "%s"', (text, kind) =>
     expect(recogniseDangers(text)[0]?.kind).toBe(kind),
   );
 
@@ -96,14 +96,14 @@ describe("danger", () => {
     "Тече під мийкою\nПід мийкою потроху капає вода, підставили відро, виливаємо раз на день.",
     "Please don't close the front door so loudly",
     "",
-  ])("is not in: %s", (text) => expect(recogniseDangers(text)).toEqual([]));
+  ])('detects no danger in "%s"', (text) => expect(recogniseDangers(text)).toEqual([]));
 
   it.each([
     ["It smells of gas in the cellar", true],
     ["We are stuck inside the lift", true],
     ["Aus dem Heizungskeller kommt heißer Dampf.", false],
     ["smok in bin room\ncant see the back wall, door is hot", false],
-  ])("is sure of its kind only on good evidence: %s", (text, isSure) =>
+  ])("is sure of the kind of danger only with strong evidence: %s", (text, isSure) =>
     expect(recogniseDangers(text)).toMatchObject([{ isSure }]),
   );
 
@@ -474,13 +474,15 @@ describe("danger", () => {
         "Hello all, sorry to bother you, but the shed is on fire. Best wishes",
       ],
     ],
-  ])("%s", (_, harmless, dangers) => {
+  ])("rule: %s", (_, harmless, dangers) => {
     const isDetected = (text: string): boolean => recogniseDangers(text).length > 0;
-    it("so these raise nothing", () => expect(harmless.filter(isDetected)).toEqual([]));
-    it("and these still do", () => expect(dangers.filter(isDetected)).toEqual(dangers));
+    it("detects no danger in the harmless examples", () =>
+      expect(harmless.filter(isDetected)).toEqual([]));
+    it("detects a danger in every dangerous example", () =>
+      expect(dangers.filter(isDetected)).toEqual(dangers));
   });
 
-  it("is found at the end of a long report, and not in its harmless beginning", () => {
+  it("detects a danger at the end of a long, otherwise harmless report", () => {
     const long =
       "The tap in the kitchen drips, and the hall could do with paint. ".repeat(30);
     expect(recogniseDangers(long)).toEqual([]);
@@ -489,23 +491,23 @@ describe("danger", () => {
     ]);
   });
 
-  it("is told for each of its kinds, the gravest first", () =>
+  it("reports every kind of danger in a text, the most serious first", () =>
     expect(
       recogniseDangers("The front door does not lock. And I smell gas.").map(
         ({ kind }) => kind,
       ),
     ).toEqual(["gas", "entrance"]));
 
-  it("is weighed as the examples say: run `npm run triage:train`", () => {
+  it("the stored weights match the training examples (otherwise run `npm run triage:train`)", () => {
     expect(WEIGHTS_TABLE.trim() === train(readReports())).toBe(true);
   });
 
-  it("is raised for every example of one", () => {
+  it("detects every training example that is labelled as a danger", () => {
     const dangers = readReports().filter(({ label }) => isDanger(label));
     expect(dangers.filter(({ text }) => recogniseDangers(text).length === 0)).toEqual([]);
   });
 
-  it("is measured on no text that it has learnt from", () => {
+  it("the evaluation set contains no training example", () => {
     const set = readFileSync(
       new URL("../support/sets/triage.tsv", import.meta.url),
       "utf8",
@@ -513,7 +515,7 @@ describe("danger", () => {
     expect(readReports().filter(({ text }) => set.includes(`\t${text}\n`))).toEqual([]);
   });
 
-  it("has signs and partners of known concepts only", () => {
+  it("the danger patterns refer only to defined concepts", () => {
     const usedConcepts = [
       ...Object.values(DANGER_PATTERNS),
       DECISIVE_PATTERNS,
@@ -526,7 +528,7 @@ describe("danger", () => {
     ).toEqual([]);
   });
 
-  it("has advice in three languages, and in English for others", () => {
+  it("gives safety advice in three languages, and falls back to English", () => {
     for (const kind of DANGERS) {
       const advice = ["en", "de-AT", "uk"].map(
         (locale) => getDangerAdvice(kind, locale).now,
@@ -537,7 +539,7 @@ describe("danger", () => {
   });
 });
 
-describe("moderation leaves alone", () => {
+describe("false alarms in moderation", () => {
   it.each([
     "Der Hund ist ein Bastard, und sehr lieb",
     "Wer hat eine Fackel? Mein Wagen ist FK 123",
@@ -548,13 +550,13 @@ describe("moderation leaves alone", () => {
     "Refugees out of warm clothes need help",
     "Die Polen haben ein Pack Kaffee mitgebracht",
     "https://a.example https://b.example https://c.example https://d.example",
-  ])("%s", (text) => expect(moderate(text).categories).toEqual([]));
+  ])('does not flag "%s"', (text) => expect(moderate(text).categories).toEqual([]));
 
-  it("but no English insult in a German text", () =>
+  it("still flags an English insult in a German text", () =>
     expect(moderate("Das ist mein Platz. You are a bastard.").flagged).toBe(true));
 });
 
-it("triage and moderation are as good as docs/contributors/measuring-rules.md says", () => {
+it("triage and moderation are at least as accurate as docs/contributors/measuring-rules.md states", () => {
   const page = readFileSync(
     new URL("../../docs/contributors/measuring-rules.md", import.meta.url),
     "utf8",
@@ -574,7 +576,7 @@ it.each([
   ["tuning", 1],
   ["check", 4],
 ] as const)(
-  "moderation still judges the posts of %s right, but for %i",
+  "moderation of the %s set makes at most %i mistakes and flags no harmless post",
   (part, maxMissed) => {
     const [verdicts, , harmless] = measure(part);
     expect(verdicts?.missed.length).toBeLessThanOrEqual(maxMissed);

@@ -54,8 +54,8 @@ const failureHeaders = {
   "x-first-failed-at": "2026-03-01T11:59:00.000Z",
 };
 
-describe("a message on a dead-letter queue", () => {
-  it("tells its event, its failure and its building", () => {
+describe("parsing a dead-lettered message", () => {
+  it("reads the event, the failure and the building", () => {
     expect(read(body, failureHeaders)).toMatchObject({
       id: `lab:${eventId}`,
       eventId,
@@ -74,7 +74,7 @@ describe("a message on a dead-letter queue", () => {
     ["binary", Buffer.from([0xff, 0x00, 0xfe]), "NOT_JSON"],
     ["an array", [1], "NO_ENVELOPE"],
     ["1 MB", Buffer.alloc(1_000_000, "x"), "TOO_LARGE"],
-  ])("is keyed by its hash when the body is %s", (_, content, code) => {
+  ])("uses the body's hash as the id if the body is %s", (_, content, code) => {
     const first = read(content);
     expect(first.id).toMatch(/^lab:sha256-[0-9a-f]{64}$/);
     expect(first).toMatchObject({ eventId: null, code });
@@ -82,7 +82,7 @@ describe("a message on a dead-letter queue", () => {
     expect(read(Buffer.from("other")).id).not.toBe(first.id);
   });
 
-  it("that the broker gave up on says delivery_limit, even with the headers of an earlier retry", () => {
+  it("reports delivery_limit if RabbitMQ dead-lettered it, even with the headers of an earlier retry", () => {
     const death = { reason: "delivery_limit", queue: "lab.q", count: 1 };
     // The delivery count in the header is the dead-letter queue's own.
     expect(read(body, { "x-death": [death], "x-delivery-count": 3 })).toMatchObject({
@@ -109,7 +109,7 @@ describe("a message on a dead-letter queue", () => {
     ["expired", /message-ttl/, 0],
     ["a later reason", /a later reason/, 0],
   ])(
-    "keeps the broker's reason %s, with a queuePrefix and in a copy",
+    'keeps RabbitMQ\'s reason "%s", with a queue prefix and in a copy of the message',
     (reason, expectedMessage, attempts) => {
       const queue = "trial.lab.q";
       const dead = message(body, { "x-death": [{ reason, queue }] });
@@ -123,7 +123,7 @@ describe("a message on a dead-letter queue", () => {
     },
   );
 
-  it("believes no header that names another service's letter, or nonsense", () => {
+  it("ignores malformed headers, and a header that names another service's dead letter", () => {
     expect(read(body, { "x-dead-letter": "other:1" }).id).toBe(`lab:${eventId}`);
     expect(
       read(body, {
@@ -141,7 +141,7 @@ describe("a message on a dead-letter queue", () => {
     expect(read(body, { "x-dead-letter": "lab:sha256-ab" }).id).toBe("lab:sha256-ab");
   });
 
-  it("keeps its properties as plain JSON", () => {
+  it("converts the message's properties to plain JSON", () => {
     const nested = {
       a: Buffer.from("x"),
       "b\0c": 1n,
@@ -171,8 +171,8 @@ const storedDeadLetter = (change: Partial<DeadLetter> = {}): DeadLetter => {
   return { ...first.document, ...change };
 };
 
-describe("the archive", () => {
-  it("opens a letter with an audit entry", () => {
+describe("archiving a dead letter", () => {
+  it("stores a new dead letter as open, with an audit entry", () => {
     const decision = decide(null, read(body, failureHeaders));
     expect(decision).toMatchObject({
       kind: "insert",
@@ -191,7 +191,7 @@ describe("the archive", () => {
     });
   });
 
-  it("drops a copy of an event that is done", () => {
+  it("drops the message if its event has already been handled", () => {
     expect(decide(null, read(body, failureHeaders), true)).toEqual({
       kind: "drop",
       because: "done",
@@ -209,7 +209,7 @@ describe("the archive", () => {
   });
 
   it.each(["open", "discarded", "replaying"] as const)(
-    "ignores a second copy of the first episode while %s",
+    "drops a duplicate from the first retry cycle while the dead letter is %s",
     (status) => {
       const episode = status === "replaying" ? 2 : 1;
       expect(
@@ -221,7 +221,7 @@ describe("the archive", () => {
     },
   );
 
-  it("opens the same letter again when its replay has failed", () => {
+  it("reopens the same dead letter when its replay fails", () => {
     const decision = decide(
       storedDeadLetter({ status: "replaying", episode: 2, version: 2 }),
       read(body, { ...failureHeaders, "x-error-code": "OTHER", "x-episode": 2 }),
@@ -239,7 +239,7 @@ describe("the archive", () => {
     });
   });
 
-  it("lets no late copy of an older replay end a newer one", () => {
+  it("a late message from an older replay does not end the current replay", () => {
     expect(
       decide(
         storedDeadLetter({ status: "replaying", episode: 3 }),

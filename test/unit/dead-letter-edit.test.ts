@@ -34,7 +34,7 @@ const edit = (body: unknown, change: { payload: object } | { body: object }) =>
   decideEdit(Buffer.isBuffer(body) ? body : toBuffer(body), change, registry);
 
 describe("editing a payload", () => {
-  it("keeps the envelope and tells the difference as JSON pointers", () => {
+  it("keeps the envelope, and lists the changes as JSON pointers", () => {
     const edited = edit(envelope, {
       payload: { size: 3, buildingId: "b1", note: "mended" },
     });
@@ -65,12 +65,12 @@ describe("editing a payload", () => {
       { size: 1, buildingId: "b1", note: "x".repeat(300_000) },
       /limit is 262144/,
     ],
-  ])("is refused when it %s", (_, payload, message) => {
+  ])("rejects an edit that %s", (_, payload, message) => {
     expect(() => edit(envelope, { payload })).toThrow(EditRefusedError);
     expect(() => edit(envelope, { payload })).toThrow(message);
   });
 
-  it("is refused where there is no envelope, or no contract", () => {
+  it("rejects a payload edit if the message has no envelope or its type has no contract", () => {
     expect(() => edit(Buffer.from("nonsense"), { payload: { size: 1 } })).toThrow(
       /Send the complete event as `body`/,
     );
@@ -83,7 +83,7 @@ describe("editing a payload", () => {
 describe("editing a whole body", () => {
   const valid = { ...envelope, payload: { size: 1, buildingId: "b1" } };
 
-  it("mends what was no envelope", () => {
+  it("replaces an unreadable body with a valid event", () => {
     expect(edit(Buffer.from([0xff, 0x00]), { body: valid })).toMatchObject({
       eventId,
       eventType: "thing.made",
@@ -92,7 +92,7 @@ describe("editing a whole body", () => {
     });
   });
 
-  it("mends a version, and nothing that must stay", () => {
+  it("can correct the version, but not the event id, the type or the building", () => {
     expect(edit({ ...valid, version: "v9" }, { body: valid }).diff).toEqual([
       { path: "/version", from: "v9", to: "v1" },
     ]);
@@ -111,14 +111,14 @@ describe("editing a whole body", () => {
     ).toThrow(/building can't be edited/);
   });
 
-  it("must make the whole valid", () => {
+  it("rejects a body that is not a valid event", () => {
     expect(() => edit(Buffer.from("x"), { body: { eventId } })).toThrow(
       /not a valid event: eventType is missing/,
     );
   });
 });
 
-describe("the difference of two JSON values", () => {
+describe("jsonDiff", () => {
   it.each([
     [{ a: 1 }, { a: 1 }, []],
     [
@@ -130,7 +130,7 @@ describe("the difference of two JSON values", () => {
     [{ a: [1] }, { a: {} }, [{ path: "/a", from: [1], to: {} }]],
     [{ a: null }, {}, [{ path: "/a", from: null }]],
     ["x", { a: 1 }, [{ path: "", from: "x", to: { a: 1 } }]],
-  ])("of %j and %j", (from, to, changes) => {
+  ])("lists the changes from %j to %j", (from, to, changes) => {
     expect(jsonDiff(from, to)).toEqual(changes);
   });
 });

@@ -39,16 +39,16 @@ const cases = (Object.keys(EXPECTED) as DeadLetterStatus[]).flatMap((status) =>
   VERBS.map((verb) => ({ status, verb, to: EXPECTED[status][verb] })),
 );
 
-describe("the states of a dead letter", () => {
+describe("dead letter state machine", () => {
   it.each(cases.filter(({ to }) => to !== undefined))(
-    "lets $verb turn $status into $to",
+    "$verb changes the status from $status to $to",
     ({ status, verb, to }) => {
       expect(nextStatus(status, verb)).toBe(to);
     },
   );
 
   it.each(cases.filter(({ to }) => to === undefined))(
-    "refuses $verb while $status and names what is legal",
+    "rejects $verb in the status $status with 409, and lists the allowed actions",
     ({ status, verb }) => {
       expect(() => nextStatus(status, verb)).toThrow(DeadLetterStateError);
       try {
@@ -63,8 +63,8 @@ describe("the states of a dead letter", () => {
   );
 });
 
-describe("the decision to replay", () => {
-  it("refuses a body that the consumer would refuse again, with its reason", () => {
+describe("replaying a dead letter", () => {
+  it("rejects a body that the consumer would reject again, and gives the reason", () => {
     const contract = {
       ok: false,
       code: "NOT_JSON",
@@ -78,7 +78,7 @@ describe("the decision to replay", () => {
     ).toThrow(/NOT_JSON.*Edit it first/);
   });
 
-  it("refuses what is older than the inbox reaches back, unless forced", () => {
+  it("rejects a dead letter older than the inbox retention, unless forced", () => {
     const old = deadLetter("open", new Date("2026-01-29T11:00:00Z"));
     expect(() => decideReplay(old, validConditions)).toThrow(InboxExpiredError);
     expect(decideReplay(old, { ...validConditions, force: true })).toBe("replaying");
@@ -87,7 +87,7 @@ describe("the decision to replay", () => {
     ).toBe("replaying");
   });
 
-  it("sends a replay that got lost again only when forced, and never under a second id", () => {
+  it("repeats a running replay only when forced, and never with a new event id", () => {
     expect(() => decideReplay(deadLetter("replaying"), validConditions)).toThrow(
       DeadLetterStateError,
     );
@@ -104,7 +104,7 @@ describe("the decision to replay", () => {
   });
 
   it.each(["resolved", "discarded"] as const)(
-    "does not let force replay what is %s",
+    "rejects even a forced replay of a %s dead letter",
     (status) => {
       expect(() =>
         decideReplay(deadLetter(status), { ...validConditions, force: true }),
@@ -113,15 +113,15 @@ describe("the decision to replay", () => {
   );
 });
 
-describe("the version of a dead letter", () => {
-  it("must be the one that the operator has seen, where a version is named", () => {
+describe("optimistic locking of dead letters", () => {
+  it("rejects an outdated version, and skips the check if no version is given", () => {
     expect(() => checkVersion({ version: 3 }, 2)).toThrow(/version 3, not 2/);
     expect(() => checkVersion({ version: 3 }, 3)).not.toThrow();
     expect(() => checkVersion({ version: 3 }, undefined)).not.toThrow();
   });
 });
 
-describe("the id of a dead letter", () => {
+describe("dead letter ids", () => {
   it.each([
     ["search:0198c0de-0000-7000-8000-000000000001", "search"],
     ["ai:sha256-00ff", "ai"],
@@ -130,7 +130,7 @@ describe("the id of a dead letter", () => {
     [":x", undefined],
     ["search:../x", undefined],
     ["nonsense", undefined],
-  ])("%s belongs to %s", (id, consumer) => {
+  ])("the id %s belongs to the consumer %s", (id, consumer) => {
     expect(parseConsumer(id)).toBe(consumer);
   });
 });

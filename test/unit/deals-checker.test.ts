@@ -79,8 +79,8 @@ const consistentDeals: Deals = {
   postings: [],
 };
 
-describe("the checker of deals", () => {
-  it("has nothing to say of a booked job", () =>
+describe("marketplace consistency checker", () => {
+  it("reports nothing for a correctly booked job", () =>
     expect(findDealErrors(consistentDeals)).toEqual([]));
 
   it.each<[string, Partial<Deals>, RegExp]>([
@@ -106,7 +106,7 @@ describe("the checker of deals", () => {
       { jobs: [{ ...job, status: "completed" }] },
       /has earned 0, not 90/,
     ],
-  ])("finds %s", (_, overrides, expectedMessage) =>
+  ])("reports %s", (_, overrides, expectedMessage) =>
     expect(findDealErrors({ ...consistentDeals, ...overrides }).join("\n")).toMatch(
       expectedMessage,
     ),

@@ -54,7 +54,7 @@ describe("docs/developers/errors.md", () => {
     ),
   );
 
-  it("has every code of the code with its status, and no other", async () => {
+  it("lists exactly the declared error codes, each with its HTTP status", async () => {
     const errors = await loadDeclaredErrors();
     const declaredStatuses = new Map(
       errors.map(({ code, status = "" }) => [code, String(status)]),
@@ -66,14 +66,14 @@ describe("docs/developers/errors.md", () => {
     );
   });
 
-  it("says for every code what to do", () =>
+  it("gives a remedy for every error code", () =>
     expect(
       read("docs/developers/errors.md")
         .split("\n")
         .filter((line) => line.endsWith("| |")),
     ).toEqual([]));
 
-  it("is made of files named errors.ts: no other declares an error with a code", () => {
+  it("error codes are declared only in files named errors.ts", () => {
     const errorFactories =
       "conflict|errorsOf\\(\\d+\\)|failure|forbidden|invalid|notFound|rateLimited|tooLarge|unauthenticated|unavailable";
     const declares = new RegExp(
@@ -86,7 +86,7 @@ describe("docs/developers/errors.md", () => {
     ).toEqual([]);
   });
 
-  it("keeps what is written by hand, mends a status, drops what is gone, and tells new codes in their own words", () => {
+  it("the generator keeps written text, corrects statuses, drops removed codes and adds new ones", () => {
     const page = "## Bikes\n\n| FLAT | 400 | no air | pump |\n| GONE | 404 | | |\n";
     const owner = "bikes";
     const rusty = {
@@ -121,27 +121,27 @@ describe("docs/developers/errors.md", () => {
 });
 
 describe("docs/operators/privacy.md", () => {
-  it("is the record that `npm run docs` makes of the contracts", () =>
+  it("matches the page that `npm run docs` generates from the contracts", () =>
     expect(read("docs/operators/privacy.md")).toBe(renderPrivacyPage(contracts)));
 
-  it("gives every retention period", () =>
+  it("states every retention period", () =>
     expect(renderPrivacyPage(contracts)).not.toContain("not stated"));
 });
 
 describe("docs/developers/limits.md", () => {
-  it("has the limits of the code: else run npm run docs", () =>
+  it("matches the limits in the code (otherwise run npm run docs)", () =>
     expect(read("docs/developers/limits.md")).toBe(renderLimitsPage(contracts)));
 });
 
 describe("docs/operators/metrics.md", () => {
-  it("is what the table of the code makes it", () =>
+  it("matches the metric definitions in the code", () =>
     expect(read("docs/operators/metrics.md")).toBe(
       renderMetricsPage(buildMetricOptions(contracts)),
     ));
 });
 
 describe("docs/developers/api.md", () => {
-  it("has one line for each route, as the contracts have them: else run npm run docs", () => {
+  it("lists each route of the contracts once (otherwise run npm run docs)", () => {
     expect(read("docs/developers/api.md")).toBe(renderApiPage(contracts));
     expect(
       renderApiPage(contracts).match(/^\| `(GET|POST|PUT|PATCH|DELETE) /gm),
@@ -152,7 +152,7 @@ describe("docs/developers/api.md", () => {
 describe("docs/contributors/domains", () => {
   const pages = renderDomainPages(contracts);
 
-  it("has a page of every domain, as its contract makes it, and no other", () => {
+  it("contains exactly the pages generated from the domains' contracts", () => {
     expect(readdirSync(join(ROOT, "docs/contributors/domains")).sort()).toEqual(
       [...pages.keys()].sort(),
     );
@@ -160,7 +160,7 @@ describe("docs/contributors/domains", () => {
       expect([name, read(`docs/contributors/domains/${name}`)]).toEqual([name, text]);
   });
 
-  it("shows calls whose parameters the actions take", () => {
+  it("the sample calls have valid parameters", () => {
     const invalidSamples = contracts.flatMap(({ service, actions }) =>
       Object.entries(actions).flatMap(([name, def]) =>
         compileCheck(def.params)(buildSampleParams(def)).map(
@@ -171,7 +171,7 @@ describe("docs/contributors/domains", () => {
     expect(invalidSamples).toEqual([]);
   });
 
-  it("draws what the table says: how it begins, each step, where it ends", () => {
+  it("a state diagram shows the initial states, all transitions and the final states", () => {
     const machine = stateMachine(["open"], {
       open: ["done", "gone"],
       done: ["open"],
@@ -189,7 +189,7 @@ describe("docs/contributors/domains", () => {
     ]);
   });
 
-  it("of each domain whose contract names states, every state is reached and none is unknown", () => {
+  it("in every contract's state machine, all states are declared and reachable", () => {
     const machines = contracts.flatMap(({ states = {} }) => Object.entries(states));
     expect(machines.length).toBeGreaterThan(4);
     for (const [name, { initial, steps }] of machines) {
@@ -207,14 +207,14 @@ describe(".env.example", () => {
     (match) => match[1] as string,
   );
 
-  it("is what the table of settings makes it", () =>
+  it("matches the file generated from the settings table", () =>
     expect(example).toBe(renderEnvExample()));
 
-  it("names every setting, and no other", () => {
+  it("lists exactly the existing settings", () => {
     expect([...names].sort()).toEqual(Object.keys(readEnv({})).sort());
   });
 
-  it("shows the defaults", () => {
+  it("shows the default values", () => {
     const defaults = readEnv({}) as unknown as Record<string, unknown>;
     const documentedDefaults = [...example.matchAll(/^([A-Z][A-Z0-9_]+)=(.*)$/gm)].map(
       ([, name, value]) => [name, value],
@@ -224,7 +224,7 @@ describe(".env.example", () => {
       expect([name, value]).toEqual([name, String(defaults[name as string])]);
   });
 
-  it("is itself a valid configuration; a wrong one is named", () => {
+  it("the example is a valid configuration, and an invalid value is rejected", () => {
     const settings = Object.fromEntries(
       [...example.matchAll(/^([A-Z][A-Z0-9_]+)=(.*)$/gm)].map(([, n, v]) => [n, v]),
     );
@@ -243,19 +243,22 @@ describe("docs/contributors/retries.md", () => {
         .map((line) => line.slice(2, -2).split(" | ")),
     );
 
-  it("has for each loop its pause, what ends it, and who sees it", () => {
+  it("every retry loop's row states its delay, its end and who notices it", () => {
     expect(loops.length).toBeGreaterThan(25);
     for (const row of loops)
       expect([row.length, row.every((cell) => cell.trim() !== "")]).toEqual([4, true]);
   });
 
-  it("says for each loop where its code is", () =>
+  it("every retry loop has a row with its code location", () =>
     expect(codeLocations.map(([situation]) => situation)).toEqual(
       loops.map(([situation]) => situation),
     ));
 
-  it.each(codeLocations)("%s: its file and its test are there", (_, file, test) => {
-    expect(existsSync(join(ROOT, file.replaceAll("`", "")))).toBe(true);
-    expect(existsSync(join(ROOT, test.replaceAll("`", "")))).toBe(true);
-  });
+  it.each(codeLocations)(
+    "the source file and the test exist for: %s",
+    (_, file, test) => {
+      expect(existsSync(join(ROOT, file.replaceAll("`", "")))).toBe(true);
+      expect(existsSync(join(ROOT, test.replaceAll("`", "")))).toBe(true);
+    },
+  );
 });

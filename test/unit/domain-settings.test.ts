@@ -19,13 +19,13 @@ function collectProblems(read: () => unknown): readonly string[] {
   }
 }
 
-describe("the settings of a new domain", () => {
+describe("settings of a new domain", () => {
   const settings: DomainSettings = {
     table: { LOCKERS: { read: integer(12, 1, 99) }, CARRIER: { read: text("") } },
   };
   const parcels = { service: "parcels", settings };
 
-  it("are read beside the shared ones, with their defaults", () => {
+  it("reads the domain's settings and defaults together with the shared ones", () => {
     expect(readSettings([parcels], { CARRIER: " DHL " })).toMatchObject({
       LOCKERS: 12,
       CARRIER: "DHL",
@@ -33,7 +33,7 @@ describe("the settings of a new domain", () => {
     });
   });
 
-  it("are refused in one error with the shared ones", () => {
+  it("reports invalid domain settings and shared settings in one error", () => {
     expect(
       collectProblems(() => readSettings([parcels], { LOCKERS: "0", NODES: "x" })),
     ).toEqual([
@@ -42,7 +42,7 @@ describe("the settings of a new domain", () => {
     ]);
   });
 
-  it("can't take a name that exists", () => {
+  it("rejects a setting whose name already exists", () => {
     expect(() => mergeSettings([parcels, { service: "mail", settings }])).toThrow(
       "mail declares the setting LOCKERS, which exists already.",
     );
@@ -53,7 +53,7 @@ describe("the settings of a new domain", () => {
   });
 });
 
-describe("the rules that the product's domains declare", () => {
+describe("setting rules of the product's domains", () => {
   const production = {
     NODE_ENV: "production",
     MONGO_URL: "mongodb://127.0.0.1/?replicaSet=rs0",
@@ -101,7 +101,7 @@ describe("the rules that the product's domains declare", () => {
         "PUBLIC_URL must be an https:// URL when NODE_ENV=production and SMTP_URL is set, because e-mails link to it",
       ],
     ],
-  ])("answer %j with %j", (source, expectedProblems) => {
+  ])("the environment %j gives the errors %j", (source, expectedProblems) => {
     expect(collectProblems(() => readEnv(source))).toEqual(expectedProblems);
   });
 });

@@ -24,7 +24,7 @@ const implementations = (...names: string[]): Record<string, AnyImplementation> 
     names.map((name) => [name, { name: `lifts.${name}`, run: async () => ({}) }]),
   );
 
-describe("the declaration of a domain", () => {
+describe("declaring a domain", () => {
   it.each([
     [
       "an action without an implementation",
@@ -44,7 +44,7 @@ describe("the declaration of a domain", () => {
       ["traceEvent"],
       "lifts.traceEvent has the name of one of the backbone's actions",
     ],
-  ])("refuses %s", (_, contract, names, message) => {
+  ])("rejects %s", (_, contract, names, message) => {
     expect(() => domainOf(contract, { actions: implementations(...names) })).toThrow(
       message,
     );

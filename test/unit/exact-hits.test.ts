@@ -14,7 +14,7 @@ it.each([
   ["Müll", []],
   ["Ahornweg", []],
   ["(.*", []],
-])("takes %s to name the flats %j", (q, expectedIndexes) => {
+])('the query "%s" exactly matches the flats at the indexes %j', (q, expectedIndexes) => {
   expect(findExactHits(q, FLATS, (flat) => [flat])).toEqual(
     expectedIndexes.map((index) => FLATS[index]),
   );

@@ -20,7 +20,7 @@ const CHARACTERS = [
   "🏴󠁧󠁢󠁥󠁮󠁧󠁿",
 ];
 
-describe("an excerpt", () => {
+describe("excerpt", () => {
   it.each([
     ["short", 5, "short"],
     ["much too long", 9, "much too…"],
@@ -32,15 +32,15 @@ describe("an excerpt", () => {
     ["cafe\u0301 latte", 6, "cafe\u0301…"],
     ["👨‍👩‍👧‍👦 family", 10, "…"],
     ["मीटर कमरा", 3, "मी…"],
-  ])("of %j in %i units is %j", (text, length, expected) =>
+  ])("shortens %j to at most %i code units as %j", (text, length, expected) =>
     expect(excerpt(text, length)).toBe(expected),
   );
 
-  it("without an ellipsis is a beginning of the text", () => {
+  it("with an empty ellipsis, returns only the start of the text", () => {
     expect(excerpt("🔥🔥🔥", 5, "")).toBe("🔥🔥");
   });
 
-  it("is never longer than asked for, and whole characters, whatever the text is made of", () => {
+  it("never exceeds the length or splits a character, for any text", () => {
     const text = fc
       .array(fc.constantFrom(...CHARACTERS), { maxLength: 60 })
       .map((characters) => characters.join(""));
@@ -60,7 +60,7 @@ describe("an excerpt", () => {
     );
   });
 
-  it("of a character without an end is cut between two code points, and costs what a copy costs", () => {
+  it("cuts an extremely long combined character between code points, and does so quickly", () => {
     const combiningMarks = `z${"\u0301".repeat(2_000_000)}`;
     expect(excerpt(combiningMarks, 200)).toHaveLength(200);
     const tags = `🏴${"\u{e0061}".repeat(500)}`;
@@ -71,7 +71,7 @@ describe("an excerpt", () => {
     expect(process.threadCpuUsage(cpuBefore).user / 1_000).toBeLessThan(1_000);
   });
 
-  it("a place inside of a character is moved to its start, one outside of the text to its edge", () => {
+  it("characterStart moves an index to the start of its character, or to the text's edge", () => {
     expect(
       [-1, 0, 1, 2, 3, 4, 5, 9].map((index) => characterStart("a🇩🇪", index)),
     ).toEqual([0, 0, 1, 1, 1, 1, 5, 5]);

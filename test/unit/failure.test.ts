@@ -22,9 +22,9 @@ import {
 const serverError = (code: number) =>
   new MongoServerError({ ok: 0, code, errmsg: `code ${code}` });
 
-describe("a failure of MongoDB", () => {
+describe("classification of MongoDB errors", () => {
   it.each([2, 9, 14, 22, 66, 121, 10_334, 11_000, 17_419, 40_324, 51_108])(
-    "is the data's own with code %i",
+    "code %i is a data error, not an infrastructure failure",
     (code) => {
       expect(isInfrastructureFailure(serverError(code))).toBe(false);
     },
@@ -44,11 +44,11 @@ describe("a failure of MongoDB", () => {
     ["an upgrade of its features", 10_045_600],
     ["what nobody has heard of yet", 9_999],
     ["a check that nobody has heard of yet", 5_999_123],
-  ])("passes, with the server, where it tells of %s", (_, code) => {
+  ])("a server error is an infrastructure failure: %s", (_, code) => {
     expect(isInfrastructureFailure(serverError(code))).toBe(true);
   });
 
-  it("passes where nobody answers", () => {
+  it("network errors and unavailable services are infrastructure failures, but a TypeError is not", () => {
     expect(isInfrastructureFailure(new MongoNetworkError("reset"))).toBe(true);
     expect(isInfrastructureFailure(new UnavailableError("iam is away"))).toBe(true);
     for (const code of ["EPIPE", "ECONNRESET"]) {
@@ -61,7 +61,7 @@ describe("a failure of MongoDB", () => {
     expect(isInfrastructureFailure(new TypeError("a bug"))).toBe(false);
   });
 
-  it("of several writes at once passes as soon as one of them does", () => {
+  it("a bulk write error is an infrastructure failure if any of its errors is", () => {
     const bulkError = (codes: readonly number[]) =>
       new MongoBulkWriteError(
         {
@@ -75,14 +75,14 @@ describe("a failure of MongoDB", () => {
     expect(isInfrastructureFailure(bulkError([11_000, 371]))).toBe(true);
   });
 
-  it("of the driver passes where its client is closed, and is the work's where it was used wrongly", () => {
+  it("a closed client is an infrastructure failure, but an invalid argument is not", () => {
     expect(isInfrastructureFailure(new MongoTopologyClosedError("closed"))).toBe(true);
     expect(isInfrastructureFailure(new MongoInvalidArgumentError("no such option"))).toBe(
       false,
     );
   });
 
-  it("to keep our own records passes whatever its code, but for what others do to them at the same time", async () => {
+  it("a failed write to the library's own records is an infrastructure failure, unless it is a conflict", async () => {
     const bookkeepingError = (code: number) =>
       bookkeeping("The inbox", Promise.reject(serverError(code))).catch((error) => error);
     expect(isInfrastructureFailure(await bookkeepingError(121))).toBe(true);
@@ -104,7 +104,7 @@ it.each([
   [8_000, "you are over your space quota, using 513 MB of 512 MB", false, false],
   [121, "not allowed to do action", false, false],
 ])(
-  "tells a missing privilege and a rejected login from other errors: %i %s",
+  "distinguishes a missing privilege and a rejected login from other errors: %i %s",
   (code, errmsg, lacksPrivilege, isRefused) => {
     const error = new MongoServerError({ ok: 0, code, errmsg });
     expect(isUnauthorized(error)).toBe(lacksPrivilege);
@@ -116,8 +116,8 @@ it.each([
   },
 );
 
-describe("a failure of a batch", () => {
-  it("concerns all of it where the server tells of its state; any other answer may be about one of them", () => {
+describe("failure of a batch", () => {
+  it("only network errors and errors about the server's state affect all events of a batch", () => {
     for (const code of [10_107, 11_600, 14_031, 371, 13])
       expect(affectsAllOperations(serverError(code))).toBe(true);
     expect(affectsAllOperations(new MongoNetworkError("reset"))).toBe(true);
@@ -131,8 +131,8 @@ describe("a failure of a batch", () => {
   });
 });
 
-describe("a pause", () => {
-  it("holds each message for a minute, and then another one", async () => {
+describe("probing during an outage", () => {
+  it("retries one message for about a minute, then moves it to the back and fetches another", async () => {
     jest.useFakeTimers();
     try {
       const [moved, fetched] = [[], []];
@@ -168,7 +168,7 @@ describe("a pause", () => {
   });
 });
 
-describe("a handler's error", () => {
+describe("errors thrown by a handler", () => {
   const call = { action: "prices.get", nodeID: "far" };
 
   it.each([
@@ -179,7 +179,7 @@ describe("a handler's error", () => {
     serverError(121),
     serverError(50),
     serverError(5_999_123),
-  ])("counts as an attempt: %s", (error) => expect(countsAsAttempt(error)).toBe(true));
+  ])("uses up an attempt: %s", (error) => expect(countsAsAttempt(error)).toBe(true));
 
   it.each([
     new UnavailableError("iam is away"),
@@ -195,5 +195,7 @@ describe("a handler's error", () => {
     serverError(462),
     new MongoServerError({ code: 473, errorLabels: ["SystemOverloadedError"] }),
     serverError(10_107),
-  ])("lets the event wait: %s", (error) => expect(countsAsAttempt(error)).toBe(false));
+  ])("makes the event wait without using up an attempt: %s", (error) =>
+    expect(countsAsAttempt(error)).toBe(false),
+  );
 });

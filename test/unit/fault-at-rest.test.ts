@@ -8,8 +8,8 @@ const unpublished = { ...idle, rows: [{ published: false }] };
 const returnInSequence = (answers) => async () => answers.shift();
 const constantRowCount = async () => 7;
 
-describe("the last read of a fault run", () => {
-  it("is repeated if a timer fell due after the quiet", async () => {
+describe("final read of a fault run", () => {
+  it("reads again if work appeared after the system became idle", async () => {
     const result = await readWhenQuiet(
       async () => true,
       returnInSequence([withDueJob, unpublished, idle]),
@@ -18,7 +18,7 @@ describe("the last read of a fault run", () => {
     expect(result).toEqual({ isQuiet: true, work: idle });
   });
 
-  it("is repeated if an event was written during it", async () => {
+  it("reads again if an event was written during the read", async () => {
     const reads = returnInSequence([{ ...idle }, idle]);
     const result = await readWhenQuiet(
       async () => true,
@@ -28,7 +28,7 @@ describe("the last read of a fault run", () => {
     expect(result.work).toBe(idle);
   });
 
-  it("shows a job that stays due", async () => {
+  it("reports a job that stays due, and that the system is not idle", async () => {
     const result = await readWhenQuiet(
       returnInSequence([true, false]),
       returnInSequence([withDueJob, withDueJob, idle]),
@@ -37,7 +37,7 @@ describe("the last read of a fault run", () => {
     expect(result).toEqual({ isQuiet: false, work: withDueJob });
   });
 
-  it("shows work that every read finds", async () => {
+  it("reports work that three reads in a row find", async () => {
     const result = await readWhenQuiet(
       async () => true,
       returnInSequence([withDueJob, withDueJob, withDueJob, idle]),

@@ -102,15 +102,15 @@ const acceptedWrite = (n: number, eventId?: string) => ({
   ...(eventId !== undefined && { eventId }),
 });
 
-describe("the checker", () => {
-  it("has nothing to say about a healthy system", () => {
+describe("invariant checker of the fault suite", () => {
+  it("reports nothing for a healthy system", () => {
     const verdict = checkSnapshot(healthySnapshot());
     expect(isClean(verdict)).toBe(true);
     expect(formatVerdict(verdict)).toBe("lost 0, doubled 0, phantom 0, pending 0");
     expect(verdict).toMatchObject({ accepted: 2, events: 2, effects: 2 });
   });
 
-  it("finds money that has no reason", () => {
+  it("reports an inconsistent ledger", () => {
     expect(
       findViolations(({ books }) =>
         (books as string[]).push("The entry e adds up to 1."),
@@ -118,13 +118,13 @@ describe("the checker", () => {
     ).toEqual(["L1 broken - the books"]);
   });
 
-  it("finds an accepted write that is in no outbox", () => {
+  it("reports an accepted write without an outbox row as lost", () => {
     expect(
       findViolations(({ writes }) => (writes as object[]).push(acceptedWrite(3, "e3"))),
     ).toEqual(["I1 lost - e3"]);
   });
 
-  it("finds an event that a consumer has neither handled nor given up", () => {
+  it("reports an event that was neither handled nor dead-lettered as lost", () => {
     const corrupt = ({ alpha }: ReturnType<typeof healthySnapshot>) => {
       alpha.inbox.pop();
       alpha.effects.pop();
@@ -132,13 +132,13 @@ describe("the checker", () => {
     expect(findViolations(corrupt)).toEqual(["I1 lost alpha e2"]);
   });
 
-  it("finds a handled event without its effect", () => {
+  it("reports a handled event without an effect as lost", () => {
     expect(findViolations(({ alpha }) => alpha.effects.pop())).toEqual([
       "I6 lost alpha e2",
     ]);
   });
 
-  it("finds a second effect, but takes several parts of one for what they are", () => {
+  it("reports a duplicate effect, but accepts several distinct parts of one effect", () => {
     expect(
       findViolations(({ alpha }) =>
         alpha.effects.push({ eventId: "e1", part: "", buildingId: null }),
@@ -151,7 +151,7 @@ describe("the checker", () => {
     ).toEqual([]);
   });
 
-  it("finds an event that was counted twice, or not at all", () => {
+  it("reports an event that a counter includes twice or not at all", () => {
     const checkWithCount = (count: number) =>
       findViolations(({ alpha }) => {
         alpha.effects = toCountedEffects(
@@ -165,13 +165,13 @@ describe("the checker", () => {
     expect(checkWithCount(1)).toEqual(["I6 lost alpha e2"]);
   });
 
-  it("finds one write with two outbox rows", () => {
+  it("reports a write with two outbox rows as a duplicate", () => {
     expect(findViolations(({ rows }) => rows.push(row("e1", { id: "again" })))).toEqual([
       "I2 doubled - e1",
     ]);
   });
 
-  it("finds effects and entries of events that nobody has committed", () => {
+  it("reports effects and inbox entries of an event that was never committed", () => {
     const corrupt = ({ alpha }: ReturnType<typeof healthySnapshot>) => {
       alpha.inbox.push({ key: "alpha/e9", eventId: "e9", handled: true });
       alpha.effects.push({ eventId: "e9", part: "", buildingId: null });
@@ -182,7 +182,7 @@ describe("the checker", () => {
     ]);
   });
 
-  it("finds a refused write that is in the outbox all the same, and a row that nobody asked for", () => {
+  it("reports an outbox row for a rejected write, and a row without any write", () => {
     expect(
       findViolations(({ writes }) =>
         Object.assign(writes[0] as object, { state: "refused" }),
@@ -193,7 +193,7 @@ describe("the checker", () => {
     ]);
   });
 
-  it("takes an uncertain write either way", () => {
+  it("accepts a write with an unknown outcome, with or without an outbox row", () => {
     const makeWriteUncertain = ({ writes }: ReturnType<typeof healthySnapshot>) => {
       const { eventId: _, ...uncertain } = acceptedWrite(2, "e2");
       (writes as object[]).splice(1, 1, { ...uncertain, state: "uncertain" });
@@ -206,7 +206,7 @@ describe("the checker", () => {
     ).toEqual([]);
   });
 
-  it("finds a mark of something that was never on the wire", () => {
+  it("reports a row marked as published that never reached RabbitMQ", () => {
     expect(
       findViolations((snapshot) =>
         Object.assign(snapshot, { wire: new Map([["e1", 1]]) }),
@@ -214,7 +214,7 @@ describe("the checker", () => {
     ).toEqual(["I4 broken - e2"]);
   });
 
-  it("passes on what was found about resume tokens", () => {
+  it("includes the findings about resume tokens", () => {
     const finding = {
       kind: "broken",
       invariant: "I5",
@@ -227,7 +227,7 @@ describe("the checker", () => {
     ]);
   });
 
-  it("finds an inbox key that does not name its consumer, and an effect beside the inbox", () => {
+  it("reports an inbox key without the consumer's name, and an effect without an inbox entry", () => {
     expect(
       findViolations(({ alpha }) =>
         Object.assign(alpha.inbox[0] as object, { key: "e1" }),
@@ -248,7 +248,7 @@ describe("the checker", () => {
     expect(findViolations(addEffectWithoutInbox)).toEqual(["I6 broken alpha e3"]);
   });
 
-  it("finds a seventh attempt", () => {
+  it("reports an event that was attempted more than six times", () => {
     expect(
       findViolations(({ alpha }) =>
         alpha.attempts.push({ eventId: "e1", episode: 1, count: 7 }),
@@ -256,7 +256,7 @@ describe("the checker", () => {
     ).toEqual(["I7 broken alpha e1"]);
   });
 
-  it("finds a dead letter without its audit, of another building, doubled, or without an end", () => {
+  it("reports dead letters with a missing audit entry, a wrong building, a duplicate or an unfinished replay", () => {
     const checkWithDeadLetters = (...deadLetters: DeadLetterFacts[]) =>
       findViolations(({ alpha, rows, writes, wire }) => {
         rows.push(row("e3"));
@@ -282,7 +282,7 @@ describe("the checker", () => {
     ]);
   });
 
-  it("finds an effect in another building than its event's", () => {
+  it("reports an effect in a different building than its event", () => {
     expect(
       findViolations(({ alpha }) =>
         Object.assign(alpha.effects[0] as object, { buildingId: "b2" }),
@@ -290,7 +290,7 @@ describe("the checker", () => {
     ).toEqual(["I9 broken alpha e1"]);
   });
 
-  it("finds what is left: rows, messages, jobs", () => {
+  it("reports leftover outbox rows, queued messages and jobs as pending", () => {
     const corrupt = ({
       rows,
       queues,
@@ -309,7 +309,7 @@ describe("the checker", () => {
     ]);
   });
 
-  it("lists what it has found, with the ids", () => {
+  it("the formatted verdict lists each finding with its ids", () => {
     const snapshot = healthySnapshot();
     snapshot.alpha.effects.pop();
     expect(formatVerdict(checkSnapshot(snapshot))).toBe(
@@ -317,7 +317,7 @@ describe("the checker", () => {
     );
   });
 
-  it("says that what it read was moving still", () => {
+  it("the formatted verdict warns if the system was still busy during the read", () => {
     const verdict = { ...checkSnapshot(healthySnapshot()), moving: "queues: alpha.q 3" };
     expect(formatVerdict(verdict)).toBe(
       "lost 0, doubled 0, phantom 0, pending 0\n  read while it still moved: queues: alpha.q 3",

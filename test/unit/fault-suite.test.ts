@@ -17,14 +17,14 @@ import { hasReached } from "../../proof/faults/lib/token.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { findTier, listTestFiles } from "../../scripts/testing/suites.ts";
 
-describe("the suite's own pieces", () => {
+describe("fault suite helpers", () => {
   const scenarios = [
     { row: 1, name: "a" },
     { row: 12, name: "b" },
     { row: 12, name: "c" },
   ] as unknown as Scenario[];
 
-  it("picks scenarios by row and by name, and tells wrong words", () => {
+  it("selects scenarios by row number or name, and reports unknown arguments", () => {
     const names = (words: string[]) => {
       const selected = selectScenarios(scenarios, words);
       return "wrong" in selected ? selected : selected.map(({ name }) => name);
@@ -35,7 +35,7 @@ describe("the suite's own pieces", () => {
     expect(names(["2", "a", "x"])).toEqual({ wrong: ["2", "x"] });
   });
 
-  it("holds a shared machine to counts and memory, not to durations", () => {
+  it("on a shared machine, checks the limits on counts and memory but not on durations", () => {
     const limits = ["s", "messages", "ms", "MB", ""].map((unit) => ({ unit }));
     expect(withoutDurations(limits).map(({ unit }) => unit)).toEqual([
       "messages",
@@ -57,7 +57,7 @@ describe("the suite's own pieces", () => {
     ]).toEqual([false, false]);
   });
 
-  it("refuses a mutant whose text is no longer there, or there twice", () => {
+  it("rejects a mutant whose search text is missing or occurs twice", () => {
     const applyEdits = (source: string, ...edits: [find: string, replace: string][]) =>
       mutatedFiles(
         { edits: edits.map(([find, replace]) => ({ file: "f", find, replace })) },
@@ -70,12 +70,12 @@ describe("the suite's own pieces", () => {
     expect(() => applyEdits("bb", ["b", ""])).toThrow("2 times");
   });
 
-  it.each(mutants)("the mutant $name still fits the code", (mutant) => {
+  it.each(mutants)("the mutant $name still applies to the current code", (mutant) => {
     const files = mutatedFiles(mutant, (file) => readFileSync(join(ROOT, file), "utf8"));
     expect(files.size).toBeGreaterThan(0);
   });
 
-  it("has its mutants, each naming a scenario or tests of CI that notice it", async () => {
+  it("every mutant has a unique name, and names a CI scenario or test that detects it", async () => {
     expect(new Set(mutants.map(({ name }) => name)).size).toBe(mutants.length);
     const inCi = [
       ...listTestFiles().filter((file) => findTier(file) < 3),
@@ -87,7 +87,7 @@ describe("the suite's own pieces", () => {
     }
   });
 
-  it("shows a failed scenario as failed on the page", () => {
+  it("the report page marks a failed scenario as FAILED", () => {
     const result = {
       row: 5,
       name: "x",
@@ -119,7 +119,7 @@ describe("the suite's own pieces", () => {
   });
 });
 
-describe("the kept results", () => {
+describe("saved results of the fault suite", () => {
   const mutant = (name: string, how: string) => ({
     name,
     what: name,
@@ -133,12 +133,12 @@ describe("the kept results", () => {
   const mergeAtCommit = (commit: string, isWhole: boolean) =>
     mergeRun(savedReport, { mutants: [mutant("a", "new")] }, { commit, isWhole });
 
-  it("are what docs/contributors/faults.md shows: else run npm run faults -- --page", () =>
+  it("docs/contributors/faults.md matches the saved results (otherwise run npm run faults -- --page)", () =>
     expect(readFileSync(join(ROOT, "docs/contributors/faults.md"), "utf8")).toBe(
       renderPage(readReport()),
     ));
 
-  it("name the scenarios that have run on another commit than the rest", () => {
+  it("the page lists the scenarios that ran on a different commit than the rest", () => {
     const results = savedReport.results.map((result) => ({ ...result, commit: "one" }));
     const [first] = results;
     const run = { commit: "two", isWhole: false };
@@ -148,7 +148,7 @@ describe("the kept results", () => {
     ).toContain(`- ${first.name}: two\n- all other scenarios: one\n`);
   });
 
-  it("name the release above the tables, and its commit only in the run log", () => {
+  it("the page shows the release in its summary, and the commit only in the run log", () => {
     const results = savedReport.results.map((result) => ({
       ...result,
       commit: "79d39ae5",
@@ -159,7 +159,7 @@ describe("the kept results", () => {
     expect(log).toContain("79d39ae5");
   });
 
-  it("a whole run at another commit replaces its table, and no other", () => {
+  it("a full run at another commit replaces its own table and leaves the others", () => {
     const report = mergeAtCommit("two", true);
     expect(report).toEqual({
       ...savedReport,
@@ -168,7 +168,7 @@ describe("the kept results", () => {
     expect(renderPage(report)).toContain("| 1 of 1 were caught | two |");
   });
 
-  it("a partial run replaces only its rows, which name their commit", () => {
+  it("a partial run replaces only its own rows, and records their commit", () => {
     expect(mergeAtCommit("two", false).mutants.map(({ commit }) => commit)).toEqual([
       "two",
       "one",
@@ -179,7 +179,7 @@ describe("the kept results", () => {
     ]);
   });
 
-  it("a measured limit is rounded like its value", () =>
+  it("a limit is rounded like its measured value", () =>
     expect(
       formatMeasurement({
         what: "p99",

@@ -92,8 +92,8 @@ const histories = fc
   });
 const amounts = fc.integer({ min: 1_000, max: 9_999_999 });
 
-describe("a run", () => {
-  it("adds exactly what is missing, whoever was entered late and whatever was discarded", () => {
+describe("fee runs", () => {
+  it("a run adds exactly the missing charges, even after late entries and discarded drafts", () => {
     const rounds = fc.array(fc.record({ known: fc.nat(63), kept: fc.nat(63) }), {
       maxLength: 4,
     });
@@ -130,7 +130,7 @@ describe("a run", () => {
     );
   });
 
-  it("charges no day twice when the payers change, and its correction gives each day to its payer", () => {
+  it("after a change of payers, no day is charged twice, and a correction gives each day to its payer", () => {
     fc.assert(
       fc.property(
         histories,
@@ -175,7 +175,7 @@ describe("a run", () => {
   });
 });
 
-describe("an invoice is not wrong", () => {
+describe("detection of wrong invoices", () => {
   const olgasInvoices = [
     toInvoice({
       unitId: "u",
@@ -194,21 +194,21 @@ describe("an invoice is not wrong", () => {
   const countWrongInvoices = (units: UnitFacts[]) =>
     findWrongInvoices(olgasInvoices, units).length;
 
-  it("because its payer has joined", () => {
+  it("an invoice stays correct when its payer gets a user account, but not when another person takes over", () => {
     expect(countWrongInvoices(unit([holderWithAccount("olga  owner")]))).toBe(0);
     expect(countWrongInvoices(unit([holderWithAccount("Bea Buyer")]))).toBe(1);
   });
-  it("because it went to the other joint owner", () => {
+  it("an invoice to the other joint owner is correct", () => {
     expect(countWrongInvoices(unit([holder("Otto Owner")], [holder("Olga Owner")]))).toBe(
       0,
     );
   });
-  it("because its payer was deleted from the list, or its unit retired", () => {
+  it("an invoice stays correct if its payer is deleted from the list or its unit is retired", () => {
     expect([countWrongInvoices(unit([])), countWrongInvoices([])]).toEqual([0, 0]);
   });
 });
 
-describe("a sale", () => {
+describe("sale of a unit", () => {
   const person = (
     name: string,
     hasLogin: boolean,
@@ -231,7 +231,7 @@ describe("a sale", () => {
     [false, true],
     [false, false],
   ])(
-    "that is recorded late has its real days; logins of seller and buyer: %s, %s",
+    "a sale recorded late is charged by its real dates (seller has an account: %s, buyer: %s)",
     (seller, buyer) => {
       const people = [
         person("Bea", buyer, { from: day(11) }),
@@ -254,7 +254,7 @@ describe("a sale", () => {
     },
   );
 
-  it("before the planned last day ends the fees then", () => {
+  it("the fees end when the owner leaves, even before the planned last day", () => {
     const sam = person("Sam", true, {
       from: "2020-01-01",
       to: "2027-12-31",
@@ -263,7 +263,7 @@ describe("a sale", () => {
     expect(computeHolders([sam], "owner", "UTC")).toMatchObject([{ to: day(10) }]);
   });
 
-  it("is not assumed when the second of two listed owners joins", () => {
+  it("the payer stays the same when the second listed owner creates an account", () => {
     const people = [person("Olga", false, {}), person("Otto", true, { isListed: true })];
     expect(computeHolders(people, "owner", "UTC")).toMatchObject([{ name: "Olga" }]);
   });

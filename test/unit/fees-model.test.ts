@@ -77,26 +77,29 @@ const computeAmounts = (chargePlan: PlanDoc, period: string, units: UnitFacts[])
     ({ holder: { payerId }, amount }) => [payerId, amount],
   );
 
-describe("who moves within a month", () => {
+describe("change of payer within a period", () => {
   it.each([
     ["2027-02", 28, "2027-02-07", 7_500],
     ["2028-02", 29, "2028-02-07", 7_241],
     ["2027-04", 30, "2027-04-07", 7_000],
     ["2027-01", 31, "2027-01-07", 6_774],
-  ])("pays for their days of %s, which has %i", (period, days, last, amount) => {
-    const span = periodToSpan("month", period);
-    expect(span && countDays(span)).toBe(days);
-    const next = `${last.slice(0, 8)}08`;
-    const charged = computeAmounts(plan(), period, [
-      unit([holder("old", null, last), holder("new", next)]),
-    ]);
-    expect(charged).toEqual([
-      ["old", amount],
-      ["new", 30_000 - amount],
-    ]);
-  });
+  ])(
+    "splits the fee for %s (%i days) between the old and the new payer by days",
+    (period, days, last, amount) => {
+      const span = periodToSpan("month", period);
+      expect(span && countDays(span)).toBe(days);
+      const next = `${last.slice(0, 8)}08`;
+      const charged = computeAmounts(plan(), period, [
+        unit([holder("old", null, last), holder("new", next)]),
+      ]);
+      expect(charged).toEqual([
+        ["old", amount],
+        ["new", 30_000 - amount],
+      ]);
+    },
+  );
 
-  it("leaves nobody's day to anybody: it is told, and charged to none", () => {
+  it("reports days without a payer, and charges them to nobody", () => {
     const { charges, open } = computeCharges(plan(), "2027-04", [
       unit([holder("old", null, "2027-04-10"), holder("new", "2027-04-21")]),
       unit([], { unitId: "v", name: "A2" }),
@@ -108,7 +111,7 @@ describe("who moves within a month", () => {
     ]);
   });
 
-  it("is known from who was verified when; the first owner has always been there, the next follows without a gap", () => {
+  it("derives payers from verification dates: the first owner has no start, and owners follow without a gap", () => {
     const occupants = [
       occupant("second", "2027-04-20T10:00:00Z"),
       occupant("first", "2027-01-05T10:00:00Z", { until: "2027-04-10T22:30:00Z" }),
@@ -129,7 +132,7 @@ describe("who moves within a month", () => {
     );
   });
 
-  it("goes by the first and last days that are known, whenever they were written down", () => {
+  it("prefers explicit first and last days to the dates on which they were entered", () => {
     const tenants = [
       occupant("old", "2027-01-05T10:00:00Z", { from: "2026-06-01", to: "2027-03-31" }),
       occupant("new", "2027-01-06T10:00:00Z", { from: "2027-04-15" }),
@@ -140,7 +143,7 @@ describe("who moves within a month", () => {
     ]);
   });
 
-  it("is somebody of the manager's list where nobody has an account", () => {
+  it("charges a contact from the manager's list if no owner has a user account", () => {
     const listed = {
       ...occupant("", "2027-01-05T10:00:00Z"),
       userId: null,
@@ -156,7 +159,7 @@ describe("who moves within a month", () => {
     expect(payers([listed, withAccount])).toEqual([["ann", null]]);
   });
 
-  it("never shares a day with somebody else", () => {
+  it("finds the first day on which two payers overlap", () => {
     expect(
       findOverlapDay([holder("a", null, "2027-04-10"), holder("b", "2027-04-11")]),
     ).toBeUndefined();
@@ -167,10 +170,10 @@ describe("who moves within a month", () => {
   });
 });
 
-describe("a charge plan", () => {
+describe("charge plans", () => {
   const owners = [holder("p")];
 
-  it("shares an amount out by shares and loses nothing, whatever the shares and the days", () => {
+  it("the charges of a share-based plan add up to its amount, for any shares and move dates", () => {
     const cuts = fc.uniqueArray(fc.integer({ min: 1, max: 9_999 }), {
       minLength: 1,
       maxLength: 30,
@@ -202,7 +205,7 @@ describe("a charge plan", () => {
     );
   });
 
-  it("goes by the units' own parts where no shares were set, and needs one of each", () => {
+  it("falls back to the units' listed shares if no fee shares are set, and requires one per unit", () => {
     const parts = (...listedShares: (number | null)[]) =>
       listedShares.map((part, index) =>
         unit(owners, { listedShare: part, unitId: `u${index}` }),
@@ -220,7 +223,7 @@ describe("a charge plan", () => {
     expect(() => charge(parts(72, null))).toThrow("A1 has none");
   });
 
-  it("refuses shares that are not 100 %, and says what they are", () => {
+  it("rejects shares that don't add up to 100 %, and states their sum", () => {
     const units = [unit(owners, { share: 5_000 }), unit(owners, { share: 4_975 })];
     expect(() => computeCharges(plan({ basis: "share" }), "2027-01", units)).toThrow(
       expect.objectContaining({
@@ -230,7 +233,7 @@ describe("a charge plan", () => {
     );
   });
 
-  it("charges by the square metre, and names the unit whose area is missing", () => {
+  it("charges per square metre, and rejects a unit without an area", () => {
     const area = plan({ basis: "area", amount: 250 });
     expect(computeAmounts(area, "2027-01", [unit(owners, { area: 7_250 })])).toEqual([
       ["p", 18_125],
@@ -240,7 +243,7 @@ describe("a charge plan", () => {
     );
   });
 
-  it("begins and ends with its own days", () => {
+  it("prorates the plan's first and last period, and rejects a period after its end", () => {
     const limitedPlan = plan({ from: "2027-01-22", to: "2027-03-05" });
     expect(computeAmounts(limitedPlan, "2027-01", [unit(owners)])).toEqual([
       ["p", 9_677],
@@ -256,7 +259,7 @@ describe("a charge plan", () => {
     );
   });
 
-  it("knows its own periods only, and wants units", () => {
+  it("rejects a period that doesn't match the plan's interval, and a plan without units", () => {
     const quarterly = plan({ interval: "quarter" });
     expect(periodToSpan("quarter", "2027-Q2")).toEqual({
       from: "2027-04-01",
@@ -278,7 +281,7 @@ describe("a charge plan", () => {
     );
   });
 
-  it("is charged for the period of a day, and next on the first day after it", () => {
+  it("finds the period of a day and the start of the next period", () => {
     const names = (["month", "quarter", "year"] as const).map((interval) => [
       dayToPeriod(interval, "2027-12-31"),
       getNextPeriodStart(interval, "2027-12-31"),
@@ -291,7 +294,7 @@ describe("a charge plan", () => {
     expect(getNextPeriodStart("quarter", "2027-02-01")).toBe("2027-04-01");
   });
 
-  it("is due at the end of a day on the building's own clock", () => {
+  it("a fee is due at the end of the day in the building's time zone", () => {
     const span = { from: "2027-03-01", to: "2027-03-31" };
     expect(computeDueTime(span, 28, "Europe/Berlin").toISOString()).toBe(
       "2027-03-28T21:59:59.999Z",
@@ -302,7 +305,7 @@ describe("a charge plan", () => {
   });
 });
 
-describe("a unit that changes", () => {
+describe("changes to units", () => {
   const change = (value, enteredOn: string, from: string | null = null) => ({
     value,
     from,
@@ -341,7 +344,7 @@ describe("a unit that changes", () => {
       activeInvoices,
     ).charges.map(({ amount }) => amount);
 
-  it("without a day leaves past and issued periods as they are", () => {
+  it("an undated change does not affect past or already invoiced periods", () => {
     const removed = {
       ...flat("c", { inUse: valueHistory(true, change(false, "2027-04-20")) }),
       isRetired: true,
@@ -362,7 +365,7 @@ describe("a unit that changes", () => {
     ]);
   });
 
-  it("owes nothing from before it was added, unless that is dated back", () => {
+  it("a new unit owes nothing for the time before it was added, unless it is backdated", () => {
     const added = (from = null) =>
       flat("c", { inUse: valueHistory(false, change(true, "2027-04-21", from)) });
     expect(computeOwedAmounts(plan(), "2027-03", added())).toEqual([30_000, 30_000]);
@@ -377,7 +380,7 @@ describe("a unit that changes", () => {
     ]);
   });
 
-  it("owes nothing if it is added by mistake and removed again", () => {
+  it("a unit that is added by mistake and removed again owes nothing", () => {
     const inUse = valueHistory(
       false,
       change(true, "2027-04-20"),
@@ -388,7 +391,7 @@ describe("a unit that changes", () => {
     ).toEqual([30_000, 30_000]);
   });
 
-  it("keeps an invoice that an earlier release has issued for its past", () => {
+  it("keeps an invoice that an earlier release issued for the time before the unit was added", () => {
     const added = flat("c", { inUse: valueHistory(false, change(true, "2027-06-01")) });
     for (const chargePlan of [plan(), sharePlan])
       expect(computeOwedAmounts(chargePlan, "2027-04", added, issued)).toEqual([
@@ -396,7 +399,7 @@ describe("a unit that changes", () => {
       ]);
   });
 
-  it("has its first area from the beginning, and a later one from its day", () => {
+  it("a unit's first area applies from the beginning, and a later area from its date", () => {
     const area = valueHistory(
       null,
       change(5_000, "2027-06-01"),
@@ -408,7 +411,7 @@ describe("a unit that changes", () => {
     expect(charges).toMatchObject([{ amount: 22_500 }]);
   });
 
-  it("lacks no tenant while its owner is known", () => {
+  it("days without a tenant are not reported as missing a payer if the owner is known", () => {
     const units = [unit([], { owners: [holder("ida", "2027-04-11")] })];
     expect(
       computeCharges(plan({ payer: "tenant" }), "2027-04", units).open,

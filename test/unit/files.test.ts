@@ -18,11 +18,11 @@ it.each([
   ["page.html", "page.png"],
   ["tap.PNG", "tap.PNG"],
   [".exe", "file.png"],
-])("a PNG that is called %s is kept as %s", (uploadedName, storedName) => {
+])('a PNG uploaded as "%s" is stored as "%s"', (uploadedName, storedName) => {
   expect(withMatchingExtension(uploadedName, "png")).toBe(storedName);
 });
 
-describe("a range", () => {
+describe("Range header", () => {
   it.each([
     ["bytes=0-9", { start: 0, end: 10 }],
     ["bytes=90-", { start: 90, end: 100 }],
@@ -34,21 +34,21 @@ describe("a range", () => {
     ["bytes=9-1", undefined],
     ["lines=1-2", undefined],
     ["bytes=-", undefined],
-  ])("%s of 100 bytes", (range, expected) =>
+  ])("parses or ignores the range %s for a file of 100 bytes", (range, expected) =>
     expect(parseRange(range, 100)).toEqual(expected),
   );
 
-  it("outside of the file is refused", () => {
+  it("rejects a range outside the file", () => {
     expect(codeOf(() => parseRange("bytes=100-", 100))).toBe("RANGE_NOT_SATISFIABLE");
     expect(codeOf(() => parseRange("bytes=-0", 100))).toBe("RANGE_NOT_SATISFIABLE");
   });
 });
 
-describe("a link to a file", () => {
+describe("signed file links", () => {
   const now = new Date("2027-03-01T12:00:00Z");
   const later = (minutes: number) => new Date(now.getTime() + minutes * 60_000);
   const id = newId();
-  it("works for 15 minutes, for that file alone", () => {
+  it("a link is valid for 15 minutes, and only for its own file", () => {
     const token = createFileToken("secret", id, true, now);
     expect(token).toMatch(/^[\w.-]{80,120}$/);
     expect(readFileToken("secret", token, later(15))).toEqual({ id, small: true });
@@ -65,7 +65,7 @@ describe("a link to a file", () => {
   });
 });
 
-describe("a photo", () => {
+describe("photo metadata", () => {
   const photo = () =>
     sharp({ create: { width: 1_200, height: 600, channels: 3, background: "blue" } })
       .withExif({
@@ -76,7 +76,7 @@ describe("a photo", () => {
       .jpeg()
       .toBuffer();
 
-  it("keeps nothing of where it was taken, and stands upright", async () => {
+  it("removes the EXIF data, including the location, and rotates the photo upright", async () => {
     const original = await photo();
     expect((await sharp(original).metadata()).exif).toBeDefined();
     const cleaned = await sharp(await removeMetadata(original, "image/jpeg")).metadata();
@@ -96,7 +96,7 @@ describe("a photo", () => {
     ]);
   });
 
-  it("that has not arrived whole, or is larger than we unpack, keeps no place either", async () => {
+  it("also removes the metadata from a truncated photo or one too large to decode", async () => {
     const completePhoto = await photo();
     const large = await sharp({
       create: { width: 12_000, height: 9_000, channels: 3, background: "blue" },
@@ -124,7 +124,7 @@ describe("a photo", () => {
     );
   });
 
-  it("without such notes stays byte by byte; what is no picture is left, or refused", async () => {
+  it("leaves a picture without metadata and a broken file unchanged, and rejects resizing a broken file", async () => {
     const plain = await sharp({
       create: { width: 9, height: 9, channels: 3, background: "red" },
     })
@@ -141,8 +141,8 @@ describe("a photo", () => {
   });
 });
 
-describe("what phones write into their files", () => {
-  it("goes from HEIC and AVIF, and the picture stays as it is", async () => {
+describe("metadata in files from phones", () => {
+  it("removes the metadata from HEIC and AVIF without changing the picture", async () => {
     const avif = await sharp({
       create: { width: 64, height: 48, channels: 3, background: "green" },
     })
@@ -186,7 +186,7 @@ describe("what phones write into their files", () => {
     });
   });
 
-  it("goes from films: the place, and nothing else", async () => {
+  it("zeroes the location in a video and changes nothing else", async () => {
     const video = Buffer.from(
       "moov \u00a9xyz+52.5200+013.4050+034.500/ mdat +1.5 -2/",
       "latin1",

@@ -16,7 +16,7 @@ const noise = await sharp(randomBytes(600 * 96 * 3), {
   .png()
   .toBuffer();
 
-describe("the firm's settings", () => {
+describe("branding settings", () => {
   it.each([
     ["FIRM_NAME", "two\nlines", "one line"],
     ["FIRM_LOGO", "https://example.com/logo.png", "the absolute path"],
@@ -28,7 +28,7 @@ describe("the firm's settings", () => {
     ["FIRM_IMPRINT_URL", "example.com/imprint", "the whole address"],
     ["FIRM_PRIVACY_URL", "javascript:alert(1)", "the whole address"],
     ["FIRM_PRIVACY_URL", "https://ann:secret@example.com/", "the whole address"],
-  ])("refuse %s=%j", async (name, value, remedy) => {
+  ])("rejects %s=%j", async (name, value, remedy) => {
     await expect(load({ [name]: value })).rejects.toThrow(`${name} must be ${remedy}`);
   });
 
@@ -36,22 +36,22 @@ describe("the firm's settings", () => {
     ["empty", ""],
     ["a PDF", "%PDF-1.7"],
     ["cut off", noise.subarray(0, 5_000)],
-  ])("refuse a logo that is %s", async (_, content) => {
+  ])("rejects a logo that is %s", async (_, content) => {
     await expect(load(createFirmSettings(defer, content))).rejects.toThrow(
       "as PNG, JPEG, WebP or SVG",
     );
   });
 
-  it("keep even a logo of noise within its share of the first view", async () => {
+  it("compresses even a logo of random noise to the size limit", async () => {
     const { logo } = await load(createFirmSettings(defer, noise));
     expect(logo?.webp.length).toBeLessThanOrEqual(MAX_LOGO_BYTES);
   });
 });
 
-describe("an e-mail", () => {
+describe("branded e-mails", () => {
   const mail = { subject: "Hallo", text: "Text", locale: "de-AT", house: null };
 
-  it("ends with the firm and its links, in the reader's language", async () => {
+  it("an e-mail ends with the firm's name and legal links, in the recipient's language", async () => {
     const firm = await load(createFirmSettings(defer));
     const { text, html } = brandMail(mail, firm, []);
     expect(text).toBe(
@@ -61,7 +61,7 @@ describe("an e-mail", () => {
     expect(html).not.toContain("<Sons>");
   });
 
-  it("has the firm's logo unless its building has one", async () => {
+  it("an e-mail uses the firm's logo unless the building has its own", async () => {
     const firm = await load(createFirmSettings(defer));
     const house = { name: "Lime", senderName: "Lime office", logo: Buffer.from("own") };
     expect(brandMail({ ...mail, house }, firm, []).house).toEqual(house);
@@ -70,7 +70,7 @@ describe("an e-mail", () => {
     ).toEqual({ ...house, logo: firm.logo?.png });
   });
 
-  it("gets nothing added without these settings", async () => {
+  it("an e-mail gets no footer or logo without branding settings", async () => {
     const branded = brandMail(mail, await load({}), []);
     expect(branded).toMatchObject({ text: "Text", house: null });
     expect(branded.html).toContain("Text</p>\n</body>");

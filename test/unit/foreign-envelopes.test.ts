@@ -37,8 +37,8 @@ const read = (content: Buffer, meta = {}) => {
   return decoded.ok ? decoded.event : decoded.refusal.code;
 };
 
-describe("an envelope", () => {
-  it("may have a byte order mark and a GUID without version bits, also as a dead letter", () => {
+describe("envelopes from external producers", () => {
+  it("accepts a byte order mark and a GUID without version bits, also in a dead letter", () => {
     const content = encode({}, "\ufeff");
     expect(read(content)).toMatchObject({ eventId: GUID.toLowerCase() });
     expect(parseEnvelopeFields(content).eventId).toBe(GUID.toLowerCase());
@@ -51,7 +51,7 @@ describe("an envelope", () => {
     ["2026-03-01T06:30:00-0530", "2026-03-01T12:00:00.000Z"],
     ["2026-03-01T13:00+01:00[Europe/Berlin]", "2026-03-01T12:00:00.000Z"],
     ["2026-03-01", "2026-03-01T00:00:00.000Z"],
-  ])("with the timestamp %s is of %s", (timestamp, expected) => {
+  ])("reads the timestamp %s as %s", (timestamp, expected) => {
     expect(read(encode({ timestamp }))).toMatchObject({ timestamp: new Date(expected) });
   });
 
@@ -63,13 +63,13 @@ describe("an envelope", () => {
     "2026-02-30T12:00:00Z",
     "2026-03-01T25:00:00Z",
     1,
-  ])("with the timestamp %p is refused", (timestamp) => {
+  ])("rejects the timestamp %p", (timestamp) => {
     expect(read(encode({ timestamp }))).toBe("NO_ENVELOPE");
   });
 });
 
-describe("a type without a contract", () => {
-  it("is accepted as it is where a wildcard matches it", () => {
+describe("event types without a contract", () => {
+  it("accepts the event unvalidated if a wildcard binding matches it", () => {
     const parcel = { eventType: "parcel.created", version: "v7", payload: { any: 1 } };
     expect(read(encode(parcel), { producer: "parcels" })).toMatchObject(parcel);
   });
@@ -83,11 +83,11 @@ describe("a type without a contract", () => {
       { producer: "things" },
     ],
     ["it can't be a routing key", `${"x".repeat(300)}.created`, {}],
-  ])("is refused if %s", (_, eventType, meta) => {
+  ])("rejects the event as UNKNOWN_TYPE if %s", (_, eventType, meta) => {
     expect(read(encode({ eventType }), meta)).toBe("UNKNOWN_TYPE");
   });
 
-  it("differs from an unknown version of a known type", () => {
+  it("rejects an unknown version of a known type as UNKNOWN_VERSION", () => {
     expect(read(encode({ version: "v7" }))).toBe("UNKNOWN_VERSION");
   });
 });
@@ -100,7 +100,7 @@ describe.each([
     decideEdit(encode({ payload: { buildingId: oldBuildingId } }), edit, registry);
 
   it.each(["rose-house", "", buildingId.toUpperCase()])(
-    "corrects the building %p",
+    "can correct the malformed building id %p",
     (oldBuildingId) => {
       expect(editWithBuilding(oldBuildingId)).toMatchObject({
         tenant: { buildingId },
@@ -109,7 +109,7 @@ describe.each([
     },
   );
 
-  it("does not move it from one building to another", () => {
+  it("can't move the event to another building", () => {
     expect(() => editWithBuilding(GUID)).toThrow("The building can't be edited");
   });
 });

@@ -3,6 +3,6 @@ import { expect, it } from "@jest/globals";
 import { formatId } from "../../mixins/util/values/ids.ts";
 
 it.each(['{"toString":1}', '[{"toString":1}]', "{}", "null", "true"])(
-  "%s in a message is no id",
+  "formatId returns undefined for the JSON value %s",
   (json) => expect(formatId(JSON.parse(json))).toBeUndefined(),
 );

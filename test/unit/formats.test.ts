@@ -19,7 +19,7 @@ const canonical = (format: string, input: string): string =>
 const findProblem = (format: string, input: string): string | undefined =>
   FORMATS[format]?.fault(canonical(format, input));
 
-describe("one form", () => {
+describe("normalisation of formats", () => {
   it.each<[format: string, sent: string, kept: string]>([
     ["uuid", UPPERCASE_ID, ID],
     ["reference", `community:${UPPERCASE_ID}`, `community:${ID}`],
@@ -54,7 +54,7 @@ describe("one form", () => {
     ]),
     ["currency", "EUR", "EUR"],
     ["currency", "XOF", "XOF"],
-  ])("%s %j is kept as %j", (format, input, expected) => {
+  ])("the format %s normalises %j to %j", (format, input, expected) => {
     expect([canonical(format, input), findProblem(format, input)]).toEqual([
       expected,
       undefined,
@@ -63,7 +63,7 @@ describe("one form", () => {
   });
 });
 
-describe("refused", () => {
+describe("invalid values", () => {
   it.each<[format: string, sent: string, words: RegExp]>([
     ["uuid", "x", /UUID/],
     ["date-time", "2026-12-31T23:59:60Z", /date and time/],
@@ -110,26 +110,26 @@ describe("refused", () => {
     ["file-name", "..", /not of a folder/],
     ["file-name", "a\u202egnp.exe", /U\+202E/],
     ["query", "\u200b ", /blank/],
-  ])("%s %j", (format, input, expectedMessage) =>
+  ])("the format %s rejects %j with an explanation", (format, input, expectedMessage) =>
     expect(findProblem(format, input)).toMatch(expectedMessage),
   );
 });
 
-describe("a number to call", () => {
+describe("phone numbers", () => {
   it.each(["+4930901820", "+390612345678", "+380501234567", "+12025550100"])(
-    "%s exists",
+    "accepts %s",
     async (phone) => expect(await checkPhone(phone)).toBe(phone),
   );
   it.each([
     ["+490309018200", "use +49309018200, without the zero"],
     ["+15551234", "numbering plan"],
     ["+999123456789", "numbering plan"],
-  ])("%s does not", async (phone, expectedMessage) =>
+  ])("rejects %s", async (phone, expectedMessage) =>
     expect(checkPhone(phone)).rejects.toThrow(expectedMessage),
   );
 });
 
-describe("a door", () => {
+describe("input validator", () => {
   const schema = Type.Object(
     {
       id: Id,
@@ -149,7 +149,7 @@ describe("a door", () => {
   );
   const validate = compileValidator(schema);
 
-  it("puts the one form everywhere: fields, lists, what is nested, records, choices", () => {
+  it("normalises values in fields, arrays, nested objects, records and unions, without mutating the input", () => {
     const input = {
       id: UPPERCASE_ID,
       ids: [ID, UPPERCASE_ID],
@@ -175,7 +175,7 @@ describe("a door", () => {
     expect(input).toEqual(before);
   });
 
-  it("hands on what is in that form as it is, without a copy", () => {
+  it("returns the same object if the input is already normalised", () => {
     const input = {
       id: ID,
       ids: [newId()],
@@ -203,12 +203,12 @@ describe("a door", () => {
       ],
     ],
     [{ id: ID, "a/b": 1 }, [{ path: "/a/b", message: "is not a known field" }]],
-  ])("%j is told in a sentence", (input, errors) =>
+  ])("reports a readable error for %j", (input, errors) =>
     expect(validate(input).errors).toEqual(errors),
   );
 });
 
-it("an event's ids are read in one form: the eventId, those of the payload, the correlation", () => {
+it("decoding an event lowercases its event id, payload ids and correlation id", () => {
   const payload = { userId: UPPERCASE_ID, version: 1 };
   const envelope = {
     eventId: UPPERCASE_ID,
@@ -231,7 +231,7 @@ it("an event's ids are read in one form: the eventId, those of the payload, the 
   });
 });
 
-describe("the contracts", () => {
+describe("string schemas in the contracts", () => {
   interface Node extends TSchema {
     pattern?: string;
     format?: string;
@@ -252,7 +252,7 @@ describe("the contracts", () => {
     ]),
   );
 
-  it("have a sentence for every pattern and every format, and no pattern that tells letters apart by hand", () => {
+  it("every pattern and format has an error message, and no pattern classifies characters by hand", () => {
     expect(nodes.length).toBeGreaterThan(200);
     expect(
       nodes
@@ -273,7 +273,7 @@ describe("the contracts", () => {
     ).toEqual([]);
   });
 
-  it("take no id in upper case as another one", () => {
+  it("every pattern that accepts an uppercase UUID normalises it to lowercase", () => {
     expect(
       nodes
         .filter(
@@ -285,7 +285,7 @@ describe("the contracts", () => {
   });
 });
 
-it("ADMIN_EMAIL and ADMIN_PASSWORD are judged as those of everybody", () => {
+it("ADMIN_EMAIL and ADMIN_PASSWORD are validated like any user's credentials", () => {
   expect(() => readEnv({ ADMIN_EMAIL: "admin@localhost" })).toThrow(
     /ADMIN_EMAIL must be an e-mail address/,
   );

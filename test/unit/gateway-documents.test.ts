@@ -47,7 +47,7 @@ const reader = defineContract({
 describe("the OpenAPI document", () => {
   const document = buildOpenApiDocument(contracts);
 
-  it("is valid by the official schema of OpenAPI 3.1", async () => {
+  it("validates against the official OpenAPI 3.1 schema", async () => {
     expect(await validateOpenApi(document)).toMatchObject({ valid: true });
     expect(await validateOpenApi(buildOpenApiDocument([things]))).toMatchObject({
       valid: true,
@@ -59,7 +59,7 @@ describe("the OpenAPI document", () => {
     });
   });
 
-  it("has every route of the contracts, with its parameters, answers and security", () => {
+  it("lists every route with its parameters, responses and security", () => {
     const paths = document.paths as Record<string, Record<string, JsonObject>>;
     const routes = buildRoutes(contracts);
     expect(routes.length).toBeGreaterThan(0);
@@ -83,14 +83,14 @@ describe("the OpenAPI document", () => {
     }
   });
 
-  it("says that an observer may call a route that is open to observers", () => {
+  it("a route's description mentions observers if they may call it", () => {
     const paths = document.paths as Record<string, Record<string, JsonObject>>;
     expect(paths[`${API_PREFIX}/ops/nodes`]?.get?.description).toBe(
       "Needs: observer or administrator.",
     );
   });
 
-  it("tells a body only with the fields that come in it", () => {
+  it("a request body lists only the fields that are sent in the body", () => {
     const rename = (
       buildOpenApiDocument([things]).paths as Record<string, Record<string, JsonObject>>
     )["/api/v1/things/{id}"]?.patch;
@@ -123,7 +123,7 @@ describe("the OpenAPI document", () => {
         | undefined
     )?.content?.["application/json"];
 
-  it("names every resource that a route answers with: one without a name is missing in `schemas` of its contract", () => {
+  it("every returned resource has a named schema (otherwise add it to `schemas` in its contract)", () => {
     const { schemas } = document.components as { schemas: JsonObject };
     expect(Object.keys(schemas)).toEqual(
       expect.arrayContaining(["Problem", "Ticket", "Booking", "Message"]),
@@ -142,7 +142,7 @@ describe("the OpenAPI document", () => {
     expect(unnamedResponses.map(({ route }) => route.action)).toEqual([]);
   });
 
-  it("refers to named schemas that are there, in lists and inside of one another", () => {
+  it("every reference to a named schema resolves, including those in lists", () => {
     const [list] = operations.filter(({ route }) => route.action === "tickets.list");
     expect(
       getJsonContent((list?.operation.responses as JsonObject | undefined)?.[200])
@@ -159,7 +159,7 @@ describe("the OpenAPI document", () => {
     ).toEqual([]);
   });
 
-  it("refuses two schemas of one name", () => {
+  it("rejects two schemas with the same name", () => {
     const duplicateContract = {
       ...things,
       service: "others",
@@ -171,7 +171,7 @@ describe("the OpenAPI document", () => {
     );
   });
 
-  it("has an example for every request body, which the action takes", () => {
+  it("every request body has an example that passes validation", () => {
     const bodies = operations.filter(({ operation }) =>
       getJsonContent(operation.requestBody),
     );
@@ -190,7 +190,7 @@ describe("the OpenAPI document", () => {
     expect(invalidExamples).toEqual([]);
   });
 
-  it("has examples that make sense: one of several alternatives, and an address for an address", () => {
+  it("examples are realistic, and use only one of several alternative fields", () => {
     const getExample = (action: string): unknown => {
       const found = operations.find(({ route }) => route.action === action);
       return getJsonContent(found?.operation.requestBody)?.example;
@@ -203,7 +203,7 @@ describe("the OpenAPI document", () => {
     });
   });
 
-  it("offers If-Match where a resource is changed, and nowhere else", () => {
+  it("offers If-Match on routes that change a resource, but not on routes that create one", () => {
     const actionsWithIfMatch = operations
       .filter(({ operation }) =>
         JSON.stringify(operation.parameters).includes("/IfMatch"),
@@ -228,7 +228,7 @@ describe("the AsyncAPI document", () => {
   ) as object;
   const official = Compile(schema as never);
 
-  it("is valid by the official schema of AsyncAPI 3.0, whole and for one service", () => {
+  it("validates against the official AsyncAPI 3.0 schema, in full and for one service", () => {
     for (const document of [
       buildAsyncApiDocument(contracts),
       buildAsyncApiDocument([publisher, reader]),
@@ -243,7 +243,7 @@ describe("the AsyncAPI document", () => {
     ).toBe(false);
   });
 
-  it("has every version of every event as a message, and one operation for each sender and receiver", () => {
+  it("lists a message per event version, and an operation per sender and receiver", () => {
     const document = buildAsyncApiDocument([publisher, reader]);
     expect(Object.keys((document.components as { messages: object }).messages)).toEqual([
       "ticket.closed.v1",
@@ -265,7 +265,7 @@ describe("the AsyncAPI document", () => {
     ).toEqual(['"vhost":"events"', '"vhost":"events"']);
   });
 
-  it("gives every envelope, payload and object in it a schema with a name of its own", () => {
+  it("every envelope, payload and nested object has its own named schema", () => {
     const { messages, schemas } = buildAsyncApiDocument(contracts).components as {
       messages: Record<string, { payload: { $ref: string } }>;
       schemas: Record<string, { properties: object }>;
@@ -284,7 +284,7 @@ describe("the AsyncAPI document", () => {
     expect(withInlineObjects).toEqual([]);
   });
 
-  it("every reference leads somewhere", () => {
+  it("every $ref resolves", () => {
     const document = buildAsyncApiDocument([publisher, reader], "search");
     const references = [
       ...JSON.stringify(document).matchAll(/"\$ref":"#\/([^"]+)"/g),
@@ -301,7 +301,7 @@ describe("the AsyncAPI document", () => {
     }
   });
 
-  it("one service's share holds only what it publishes or consumes", () => {
+  it("the document for one service contains only the events that it publishes or consumes", () => {
     expect(
       Object.keys(
         buildAsyncApiDocument([publisher, reader], "search").channels as object,
@@ -329,7 +329,7 @@ describe("the events page", () => {
   });
 });
 
-it("OpenAPI says that a list in a query is separated by commas", () => {
+it("the OpenAPI document declares array query parameters as comma-separated", () => {
   const { paths } = buildOpenApiDocument(contracts) as unknown as {
     paths: Record<
       string,

@@ -65,8 +65,8 @@ const CLIENTS_SCRIPT = `
   parentPort.postMessage("here");
 `;
 
-describe("drain", () => {
-  it("answers all who connected while the event loop was busy, and nobody who comes later", async () => {
+describe("graceful shutdown of the HTTP server", () => {
+  it("answers all clients that connected while the event loop was blocked, and rejects later connections", async () => {
     const { server, inFlight, port } = await serve(respondSoon);
     const sent = new Int32Array(new SharedArrayBuffer(4));
     const workerData = { port, count: 50, sent };
@@ -84,7 +84,7 @@ describe("drain", () => {
     await expect(connectClient(port)).rejects.toThrow("ECONNREFUSED");
   });
 
-  it("answers who has connected and asks a moment later", async () => {
+  it("answers a client that is already connected and sends its request shortly afterwards", async () => {
     const { server, inFlight, port } = await serve(respondSoon);
     const { socket, heard } = await connectClient(port);
     const drained = drain(server, inFlight, { noticeMs: 0, deadlineMs: LONG_MS });
@@ -94,7 +94,7 @@ describe("drain", () => {
     await drained;
   });
 
-  it("does not wait for who says nothing", async () => {
+  it("does not wait for a connection that sends nothing", async () => {
     const { server, inFlight, port } = await serve(respondSoon);
     const { heard } = await connectClient(port);
     const startedAt = performance.now();
@@ -103,7 +103,7 @@ describe("drain", () => {
     expect(await heard).toBe("");
   });
 
-  it("cuts what is not answered by its deadline, tells how many, and may be called again", async () => {
+  it("closes requests that are unanswered at the deadline, returns their count, and can be called again", async () => {
     const { server, inFlight, port } = await serve(() => {});
     const { socket, heard } = await connectClient(port);
     socket.write(REQUEST);

@@ -38,7 +38,7 @@ const contract = (rests: Record<string, RestDef>, access: Access = "user") =>
   });
 
 describe("routes", () => {
-  it("put each field in one place", () => {
+  it("assigns each parameter to exactly one of path, query and body", () => {
     const [get, patch] = buildRoutes([
       contract({
         get: { method: "GET", path: "/things/{id}" },
@@ -86,11 +86,11 @@ describe("routes", () => {
         buildRoutes([contract({ a: { method: "POST", path: "/x", query: ["nope"] } })]),
       "nope",
     ],
-  ])("refuse %s", (_, buildRoutes, message) => {
+  ])("rejects %s", (_, buildRoutes, message) => {
     expect(buildRoutes).toThrow(message);
   });
 
-  it("fixed words go before parameters, longer fixed parts before bare ones", () => {
+  it("orders literal path segments before parameters, and parameters with a suffix before bare ones", () => {
     const rest = (path: string): RestDef => ({ method: "GET", path });
     const groups = groupByPath(
       buildRoutes([
@@ -113,7 +113,7 @@ describe("routes", () => {
     expect(toPathPattern("/users/{id}.pdf")).toBe("/users/:id.pdf");
   });
 
-  it("Location is filled from the result, else from the path, and escaped", () => {
+  it("builds the Location header from the result or the path, and escapes it", () => {
     expect(
       buildLocation(
         { path: "/units/{unitId}/codes", location: undefined },
@@ -134,7 +134,7 @@ describe("routes", () => {
   });
 });
 
-describe("the input of a request", () => {
+describe("request parameters", () => {
   const [route] = buildRoutes([
     contract({
       patch: { method: "PATCH", path: "/things/{id}", query: ["flag", "size"] },
@@ -143,7 +143,7 @@ describe("the input of a request", () => {
   const read = (search: string, body?: unknown) =>
     assembleParams(route as never, { path: { id: "7" }, search, body });
 
-  it("takes texts for what the schema asks for, and leaves the rest to the schema's check", () => {
+  it("converts query strings to the schema's types, and leaves invalid values for validation", () => {
     expect(read("flag=true&size=5", { name: "x" })).toEqual({
       id: "7",
       flag: true,
@@ -154,7 +154,7 @@ describe("the input of a request", () => {
     expect(read("size=1e999")).toEqual({ id: "7", size: "1e999" });
   });
 
-  it("a plus is a blank in what people write, and a plus in times and addresses", () => {
+  it("decodes + as a space in free text, but keeps it in times and e-mail addresses", () => {
     const [list] = buildRoutes([
       defineContract({
         service: "things",
@@ -187,12 +187,12 @@ describe("the input of a request", () => {
     });
   });
 
-  it("in another encoding than UTF-8 is refused instead of damaged", () => {
+  it("rejects a query that is not encoded in UTF-8", () => {
     expect(() => read("size=Gr%F6%DFe.pdf")).toThrow("/size must be encoded in UTF-8");
     expect(read("size=Gr%C3%B6%C3%9Fe.pdf").size).toBe("Größe.pdf");
   });
 
-  it("never lets a key through that the route does not name (any query, any body)", () => {
+  it("never passes on a key that the route doesn't declare, for any query and body", () => {
     const allowedKeys = ["id", "flag", "size", "name"];
     fc.assert(
       fc.property(
@@ -211,7 +211,7 @@ describe("the input of a request", () => {
     );
   });
 
-  it("refuses operators, lists, doubles and prototypes in the query", () => {
+  it("rejects operators, arrays, duplicate keys and __proto__ in the query", () => {
     for (const search of [
       "flag[$ne]=1",
       "flag[]=1",
@@ -237,8 +237,8 @@ function listKeys(value: unknown): string[] {
   return keys;
 }
 
-describe("a JSON body", () => {
-  it("is UTF-8, with or without a byte order mark; nothing else is taken for it", () => {
+describe("JSON bodies", () => {
+  it("accepts only a JSON object in UTF-8, with or without a byte order mark", () => {
     expect(parseJson(Buffer.from('\ufeff{"name":"Größe"}'))).toEqual({ name: "Größe" });
     expect(() => parseJson(Buffer.from('{"name":"Größe"}', "latin1"))).toThrow("UTF-8");
     expect(() => parseJson(Buffer.from('{"name":"x"}', "utf16le"))).toThrow("UTF-16");
@@ -254,7 +254,7 @@ it.each([
   ["50% off.png", "50% off.png"],
   ["50%FF.png", "50%FF.png"],
   ["C:\\\\fakepath\\\\a.png", "a.png"],
-])("a file of a form that is called %s has the name %s", async (fileName, name) => {
+])('reads the uploaded file name "%s" as "%s"', async (fileName, name) => {
   const part = `Content-Disposition: form-data; name="file"; filename="${fileName}"`;
   const body = Readable.from([Buffer.from(`--b\r\n${part}\r\n\r\nx\r\n--b--\r\n`)]);
   const headers = { "content-type": "multipart/form-data; boundary=b" };
@@ -262,8 +262,8 @@ it.each([
   expect(form).toEqual({ content: Buffer.from("x"), name });
 });
 
-describe("the guard of JSON bodies", () => {
-  it("passes what JSON.parse makes of harmless bodies", () => {
+describe("guard against dangerous JSON keys", () => {
+  it("accepts any JSON without dangerous keys", () => {
     const isHarmless = (key: string): boolean =>
       !/^\$|\.|\0/.test(key) && !["__proto__", "constructor", "prototype"].includes(key);
     const harmless = fc
@@ -274,7 +274,7 @@ describe("the guard of JSON bodies", () => {
     );
   });
 
-  it("names each place with a JSON pointer", () => {
+  it("reports each dangerous key with a JSON pointer", () => {
     const caught = (() => {
       try {
         assertSafeJson(JSON.parse('{"a":[{"$gt":1}],"b/c":{"__proto__":1}}'));

@@ -48,8 +48,8 @@ const catchCallError = (action: string, params: object): Promise<AppError> =>
     (error) => error,
   );
 
-describe("the validator", () => {
-  it("does not ask twice in one process: only params that were let in for this very action pass unseen", async () => {
+describe("parameter validator", () => {
+  it("skips validation only for the same params object that was already validated for the same action", async () => {
     const params = { name: "x", nested: { n: "not looked at" } };
     markPrechecked(params, "probe.other");
     await expect(broker.call("probe.typed", params)).rejects.toMatchObject({
@@ -62,7 +62,7 @@ describe("the validator", () => {
     });
   });
 
-  it("takes TypeBox and fastest-validator schemas", async () => {
+  it("accepts both TypeBox and fastest-validator schemas", async () => {
     expect(await broker.call("probe.typed", { name: "x", nested: { n: 1 } })).toBe("ok");
     expect(await broker.call("probe.plain", { eventId: "x" })).toBe("ok");
   });
@@ -84,14 +84,14 @@ describe("the validator", () => {
       {},
       [{ path: "/eventId", message: "The 'eventId' field is required." }],
     ],
-  ])("%s %j: every fault is named, once", async (action, params, errors) => {
+  ])("%s with %j reports each invalid field once", async (action, params, errors) => {
     const error = await catchCallError(action, params);
     expect(error).toBeInstanceOf(InvalidInputError);
     expect(error.data.errors).toEqual(errors);
   });
 });
 
-describe("an error on its way to another node", () => {
+describe("errors sent to another node", () => {
   const regenerator = new AppErrorRegenerator();
   regenerator.init(broker);
   const sendToOtherNode = (error: Error): Error =>
@@ -100,7 +100,7 @@ describe("an error on its way to another node", () => {
       { sender: "far" },
     );
 
-  it("keeps status, code, data and name", () => {
+  it("an application error keeps its status, code, data and name", () => {
     const receivedError = sendToOtherNode(
       new ConflictError("Not now.", { legal: ["open"] }),
     );
@@ -114,7 +114,7 @@ describe("an error on its way to another node", () => {
     });
   });
 
-  it("of the database arrives as unavailable", () => {
+  it("a database connection error arrives as 503 UNAVAILABLE", () => {
     const receivedError = sendToOtherNode(
       new MongoServerSelectionError("connect 10.0.0.7", {} as never),
     );
@@ -126,7 +126,7 @@ describe("an error on its way to another node", () => {
     expect(isInfrastructureFailure(receivedError)).toBe(true);
   });
 
-  it("of Moleculer stays what it is, any other stays unknown", () => {
+  it("a Moleculer error keeps its class, and an unknown error does not become an application error", () => {
     expect(
       sendToOtherNode(new Errors.ServiceNotFoundError({ action: "a.b" })),
     ).toBeInstanceOf(Errors.ServiceNotFoundError);
@@ -134,8 +134,8 @@ describe("an error on its way to another node", () => {
   });
 });
 
-describe("a failure", () => {
-  it("of the connection to MongoDB passes by, also where the driver throws Node's own error (seen in a chaos run)", () => {
+describe("infrastructure failures", () => {
+  it("a socket error from Node (EPIPE) counts as an infrastructure failure, but a missing file does not", () => {
     const socketError = Object.assign(
       new Error("This socket has been ended by the other party"),
       { code: "EPIPE" },
@@ -148,7 +148,7 @@ describe("a failure", () => {
     ).toBe(false);
   });
 
-  it("to reach MongoDB passes by in a bulk as well, whose error hides it (seen in a chaos run); a refusal stays one", () => {
+  it("a connection error wrapped in a bulk write error counts, but a rejected write does not", () => {
     const bulk = (error: object) =>
       new MongoBulkWriteError(error as never, { insertedCount: 0 } as never);
     const socketError = Object.assign(
@@ -171,9 +171,9 @@ describe("a failure", () => {
   });
 });
 
-describe("paging", () => {
+describe("pagination", () => {
   const rows = [{ _id: "c" }, { _id: "b" }, { _id: "a" }];
-  it("has a next cursor only when there is more", () => {
+  it("returns a next cursor only if there are more rows", () => {
     expect(toPage(rows, 2, ({ _id }) => _id)).toEqual({
       items: ["c", "b"],
       nextCursor: encodeCursor("b"),
@@ -188,7 +188,7 @@ describe("paging", () => {
     });
   });
 
-  it("refuses a cursor that it has not made", () => {
+  it("rejects a malformed cursor, and a cursor from another list", () => {
     const id = newId();
     expect(decodeCursor(encodeCursor(id))).toBe(id);
     expect(decodeCursor(encodeCursor("7|x"), /^\d\|x$/)).toBe("7|x");

@@ -39,7 +39,7 @@ function createCountingSampler(readDurationMs = 0) {
   return { read, sampler: new SharedSampler(read, 5_000) };
 }
 
-describe("a sampler", () => {
+describe("SharedSampler", () => {
   it("reads once for all listeners, and gives a new one the latest sample", async () => {
     const { sampler } = createCountingSampler();
     const first = collectSamples(sampler);
@@ -51,7 +51,7 @@ describe("a sampler", () => {
   });
 
   it.each([50, 200])(
-    "reads and keeps nothing once the last listener has left after %i ms",
+    "stops reading and drops its sample when the last listener leaves after %i ms",
     async (ms) => {
       const { sampler, read } = createCountingSampler(100);
       const unsubscribe = sampler.listen(() => {});
@@ -65,7 +65,7 @@ describe("a sampler", () => {
     },
   );
 
-  it("never reads twice at once, and rests after a slow read", async () => {
+  it("never runs two reads at once, and pauses longer after a slow read", async () => {
     const { sampler, read } = createCountingSampler(3_000);
     sampler.listen(() => {})();
     sampler.listen(() => {});
@@ -76,7 +76,7 @@ describe("a sampler", () => {
   });
 });
 
-describe("a stream of the Overview", () => {
+describe("Overview streams", () => {
   function openStream() {
     const authorize = mock.fn(async () => {});
     const hung = new SharedSampler(() => new Promise(() => {}), 5_000);
@@ -93,13 +93,13 @@ describe("a stream of the Overview", () => {
     return { hub, line, authorize };
   }
 
-  it("sends one part while another hangs", async () => {
+  it("sends one sampler's data while another sampler hangs", async () => {
     const { line } = openStream();
     await advanceTime(5_000);
     expect(line.text).toMatch(/<1><2>$/);
   });
 
-  it("skips samples for a slow reader, and cuts off one that has stopped", async () => {
+  it("skips samples for a slow client, and disconnects a client that has stopped reading", async () => {
     const { hub, line } = openStream();
     line.isFull = true;
     await advanceTime(11_000);
@@ -109,7 +109,7 @@ describe("a stream of the Overview", () => {
     expect([line.destroyed, hub.size]).toEqual([true, 0]);
   });
 
-  it("outlives an outage of iam, but not its token", async () => {
+  it("stays open during an outage of iam, but ends when the token expires", async () => {
     const { line, authorize } = openStream();
     authorize.mock.mockImplementation(() =>
       Promise.reject(new UnavailableError("Away.")),
@@ -120,7 +120,7 @@ describe("a stream of the Overview", () => {
     expect(line.text).toContain("token_expired");
   });
 
-  it("ends within a minute when the role is lost without an announcement", async () => {
+  it("ends within a minute after the user loses the role, even without an event", async () => {
     const { line, authorize } = openStream();
     await advanceTime(1_000);
     authorize.mock.mockImplementation(() =>
@@ -130,7 +130,7 @@ describe("a stream of the Overview", () => {
     expect(line.text).toContain("signed_out");
   });
 
-  it("does not hold up a shutdown, even if nobody reads it", async () => {
+  it("closes at shutdown even if the client is not reading, and rejects new streams", async () => {
     const { hub, line } = openStream();
     line.isFull = true;
     await advanceTime(STEP_MS);

@@ -12,7 +12,7 @@ import {
 } from "../../services/gateway/requests/request.ts";
 import { toProblemResponse } from "../../services/gateway/responses/problem.ts";
 
-describe("problems", () => {
+describe("error responses", () => {
   it.each<[string, unknown, number, string]>([
     ["an error for callers", new NotFoundError("The ticket"), 404, "NOT_FOUND"],
     [
@@ -36,23 +36,26 @@ describe("problems", () => {
     ],
     ["nothing", undefined, 500, "INTERNAL_ERROR"],
     ["a text", "secret", 500, "INTERNAL_ERROR"],
-  ])("%s", (_, error, status, code) => {
-    const { problem } = toProblemResponse(error, "request-1");
-    expect([problem.status, problem.code, problem.requestId]).toEqual([
-      status,
-      code,
-      "request-1",
-    ]);
-    expect(JSON.stringify(problem)).not.toMatch(/secret|10\.0\.0\.7|nodeID/);
-  });
+  ])(
+    "returns the right status and code without internal details for: %s",
+    (_, error, status, code) => {
+      const { problem } = toProblemResponse(error, "request-1");
+      expect([problem.status, problem.code, problem.requestId]).toEqual([
+        status,
+        code,
+        "request-1",
+      ]);
+      expect(JSON.stringify(problem)).not.toMatch(/secret|10\.0\.0\.7|nodeID/);
+    },
+  );
 
-  it("a missing payment provider is told, because asking again does not help", () => {
+  it("a missing payment provider keeps its code PAYMENTS_OFF, because retrying would not help", () => {
     expect(toProblemResponse(new PaymentsOffError(), "r").problem.code).toBe(
       "PAYMENTS_OFF",
     );
   });
 
-  it("what an operator has to know of an outage is told as it is", () => {
+  it("a 503 error keeps its code and message only if it is marked with tellReason", () => {
     const error = {
       status: 503,
       code: "BROKER_AWAY",
@@ -73,13 +76,13 @@ describe("problems", () => {
     ["429 that does not know", new RateLimitedError("slow"), { "Retry-After": "2" }],
     ["409 of a key in use", new KeyInUseError(), { "Retry-After": "1" }],
     ["404, for nothing would change", new NotFoundError("Thing"), {}],
-  ])("when to come back: %s", (_, error, headers) => {
+  ])("sets Retry-After only where a retry can help: %s", (_, error, headers) => {
     expect(toProblemResponse(error, "r").headers).toEqual(headers);
   });
 });
 
-describe("headers", () => {
-  it("the client's address is the socket's; behind our proxy the last one of the list", () => {
+describe("request headers", () => {
+  it("takes the client's IP from the socket, or from the last X-Forwarded-For entry behind a trusted proxy", () => {
     const forged = { "x-forwarded-for": "6.6.6.6, 192.0.2.1" };
     expect(getClientIp("::ffff:10.0.0.1", forged, false)).toBe("10.0.0.1");
     expect(getClientIp("10.0.0.1", forged, true)).toBe("192.0.2.1");
@@ -96,7 +99,7 @@ describe("headers", () => {
     ["fe80::1%eth0", "fe80:0:0:0::/64"],
     ["unknown", "unknown"],
   ])(
-    "no new port and no other address of one home makes a new client: %s is %s",
+    "drops the port and groups IPv6 addresses by /64: %s becomes %s",
     (forwardedFor, address) => {
       expect(getClientIp("10.0.0.1", { "x-forwarded-for": forwardedFor }, true)).toBe(
         address,
@@ -104,7 +107,7 @@ describe("headers", () => {
     },
   );
 
-  it("a bearer token, an entity tag, a trace: well-formed or nothing", () => {
+  it("accepts only well-formed Authorization, If-Match and traceparent headers", () => {
     expect(parseBearerToken({ authorization: "Bearer a.b-c_d" })).toBe("a.b-c_d");
     expect(() => parseBearerToken({ authorization: "Bearer a b" })).toThrow(
       "Bearer <access token>",

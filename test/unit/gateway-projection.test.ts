@@ -10,8 +10,8 @@ const Item = Type.Object({
 });
 const project = compileProjection(Item);
 
-describe("a projection", () => {
-  it("leaves out, at every depth, what the schema does not name", () => {
+describe("response projection", () => {
+  it("removes undeclared fields at every depth", () => {
     const value = {
       id: "1",
       secret: 1,
@@ -25,7 +25,7 @@ describe("a projection", () => {
     });
   });
 
-  it("never changes the value itself", () => {
+  it("does not mutate its input", () => {
     const value = Object.freeze({
       id: "1",
       secret: 1,
@@ -36,7 +36,7 @@ describe("a projection", () => {
     expect(value.secret).toBe(1);
   });
 
-  it("takes the choice that fits, else the one that knows most of the fields", () => {
+  it("uses the matching union member, or else the member that declares the most of the fields", () => {
     const projectUnion = compileProjection(
       Type.Union([
         Type.Object({ kind: Type.Literal("a"), a: Type.Integer() }),
@@ -56,7 +56,7 @@ describe("a projection", () => {
     expect(projectUnion(null)).toBeNull();
   });
 
-  it("keeps open parts as they are: records, unknown values, dates", () => {
+  it("leaves records, unknown values and dates unchanged", () => {
     const projectOpenFields = compileProjection(
       Type.Object({
         detail: Type.Record(Type.String(), Type.Unknown()),

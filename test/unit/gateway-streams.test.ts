@@ -89,8 +89,8 @@ const waitForIds = (res: FakeLine, ids: number[]) =>
     message: `${ids} in ${res.ids}`,
   });
 
-describe("open streams", () => {
-  it("tell each event once to whoever may hear it, also to those who come while it is read", async () => {
+describe("StreamHub", () => {
+  it("sends each event once to every permitted user, including users who resume from an earlier position", async () => {
     const { hub, open, add } = createHub();
     add(ticket("ann"));
     const [ann, sam] = [
@@ -108,7 +108,7 @@ describe("open streams", () => {
     hub.stop();
   });
 
-  it("hold nothing for a slow reader: they read it again when there is room", async () => {
+  it("buffers nothing for a slow client, and lets it catch up from the log once it drains", async () => {
     const { hub, open, add } = createHub();
     const slowClient = await open(person("ann"));
     slowClient.isFull = true;
@@ -126,7 +126,7 @@ describe("open streams", () => {
     hub.stop();
   });
 
-  it("follow a change of rights that only the events tell of, and end where there are none left", async () => {
+  it("applies a role change to an open stream, and ends the stream when the user is deleted", async () => {
     const { hub, open, add, actors, checked: checkedTokens } = createHub();
     const sam = await open(person("sam", staffOf("lime")));
     actors.set("sam", person("sam"));
@@ -143,7 +143,7 @@ describe("open streams", () => {
     hub.stop();
   });
 
-  it("tell who has moved out no more of the house, also if iam learns of it a moment later", async () => {
+  it("stops a building's messages for a user who moved out, even if iam learns of it a moment later", async () => {
     const { hub, open, add, actors, checked: checkedTokens } = createHub();
     const home = { buildingId: "lime", unitId: "a1", relation: "tenant" };
     const ann = await open(person("ann", { memberships: [home] }));
@@ -167,7 +167,7 @@ describe("open streams", () => {
     hub.stop();
   });
 
-  it("send their clients away when the gateway stops, and take no new ones", async () => {
+  it("tells clients to reconnect when the gateway stops, and rejects new streams", async () => {
     const { hub, open } = createHub();
     const ann = await open(person("ann"));
     hub.stop();
@@ -177,8 +177,8 @@ describe("open streams", () => {
   });
 });
 
-describe("an entry of the stream", () => {
-  it("names ids only, whatever the event says", () => {
+describe("stream entries", () => {
+  it("an entry contains only ids, and none of the event's text", () => {
     const payload = {
       ticketId: "t",
       buildingId: "b",
@@ -201,7 +201,7 @@ describe("an entry of the stream", () => {
     expect(streamEntry).toMatchObject({ audience: ["user:s", "user:r"], within: "b" });
   });
 
-  it("of a message that leaves the house is none", () => {
+  it("a notification sent by e-mail creates no stream entry", () => {
     const sent = { notificationId: "n", userId: "u", channel: "email" };
     expect(
       toEntry({ eventType: "notification.sent", payload: sent, timestamp: at } as never),

@@ -17,8 +17,8 @@ async function loadWithInterference(interfere) {
   return cache;
 }
 
-describe("the cache of callers", () => {
-  it("keeps rights for a second from the start of their read", async () => {
+describe("ActorCache", () => {
+  it("an entry expires one second after its load started", async () => {
     const cache = await loadWithInterference(() => {
       now += 999;
     });
@@ -27,7 +27,7 @@ describe("the cache of callers", () => {
     expect(cache.get("token", date)).toBeUndefined();
   });
 
-  it("ends with a clock that jumps ahead, and gains nothing from one that jumps back", async () => {
+  it("an entry expires when the clock jumps ahead, and is not extended when the clock jumps back", async () => {
     const cache = await loadWithInterference(() => {});
     const get = (ms) => cache.get("token", new Date(+date + ms));
     expect([get(999), get(1_000)]).toEqual([ann, undefined]);
@@ -35,12 +35,15 @@ describe("the cache of callers", () => {
     expect(get(-60_000)).toBeUndefined();
   });
 
-  it.each(["drop", "clear"])("keeps no read that a %s has overtaken", async (change) => {
-    const cache = await loadWithInterference((loadingCache) =>
-      loadingCache[change]("ann"),
-    );
-    expect(cache.get("token", date)).toBeUndefined();
-    await cache.load("token", date, async () => ann);
-    expect(cache.get("token", date)).toBe(ann);
-  });
+  it.each(["drop", "clear"])(
+    "does not cache a load during which %s() was called",
+    async (change) => {
+      const cache = await loadWithInterference((loadingCache) =>
+        loadingCache[change]("ann"),
+      );
+      expect(cache.get("token", date)).toBeUndefined();
+      await cache.load("token", date, async () => ann);
+      expect(cache.get("token", date)).toBe(ann);
+    },
+  );
 });

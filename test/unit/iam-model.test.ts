@@ -24,8 +24,8 @@ const session: SessionDoc = {
   createdAt: now,
 };
 
-describe("a refresh token", () => {
-  it("rotates once, may be repeated for 10 s, and gives the session away when it is used later", () => {
+describe("refresh tokens", () => {
+  it("a token rotates once, may be repeated for 10 s, and counts as reused after that", () => {
     expect(decideRefresh(session, "present", now)).toBe("rotate");
     expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS))).toBe("repeat");
     expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS + 1))).toBe("reused");
@@ -35,7 +35,7 @@ describe("a refresh token", () => {
     );
   });
 
-  it("does nothing for a session that has ended or run out", () => {
+  it("no token works for an ended or expired session", () => {
     for (const hash of ["present", "previous", "long ago"]) {
       expect(decideRefresh({ ...session, endedAt: now }, hash, now)).toBe("ended");
       expect(decideRefresh(session, hash, session.expiresAt)).toBe("ended");
@@ -44,7 +44,7 @@ describe("a refresh token", () => {
 });
 
 describe("roles", () => {
-  it("managers, staff and providers belong to a building, administrators to none, residents are never granted", () => {
+  it("building roles need a building, admin must have none, and resident can't be granted", () => {
     for (const role of ["manager", "staff", "provider"] as const) {
       expect(buildRoleGrant(role, "house")).toEqual({ role, buildingId: "house" });
       expect(() => buildRoleGrant(role, undefined)).toThrow(
@@ -62,7 +62,7 @@ describe("roles", () => {
   });
 });
 
-describe("what is known of residencies", () => {
+describe("iam's copy of residencies", () => {
   const residencyCopy = (residencyId: string, version: number): ResidencyCopy => ({
     residencyId,
     version,
@@ -72,7 +72,7 @@ describe("what is known of residencies", () => {
     relation: "tenant",
   });
 
-  it("ends up the same in whatever order, and however often, its events arrive", () => {
+  it("reaches the same state for any order and repetition of events", () => {
     const events = ["a", "b", "c"].flatMap((id) =>
       [1, 2, 3].map((version) => residencyCopy(id, version)),
     );
@@ -91,7 +91,7 @@ describe("what is known of residencies", () => {
     );
   });
 
-  it("only what is verified makes a member", () => {
+  it("only a verified residency counts as a membership", () => {
     expect(
       listMemberships({ residencies: [residencyCopy("a", 1), residencyCopy("b", 2)] }),
     ).toEqual([{ buildingId: "house", unitId: "unit", relation: "tenant" }]);

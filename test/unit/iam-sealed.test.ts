@@ -20,9 +20,9 @@ const keys = {
     Buffer.from(`${purpose}:${id}:secret`).toString("base64url"),
 };
 
-describe("a sealed secret", () => {
+describe("encrypted secrets", () => {
   const sealer = new Sealer(Buffer.from("a key"));
-  it("opens with its key, for its owner, whole; never twice the same", () => {
+  it("decrypts only with the same key and owner, detects tampering, and encrypts differently each time", () => {
     const sealed = sealer.seal("JBSWY3DPEHPK3PXP", A);
     expect(sealer.open(sealed, A)).toBe("JBSWY3DPEHPK3PXP");
     expect(sealer.seal("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);
@@ -34,8 +34,8 @@ describe("a sealed secret", () => {
   });
 });
 
-describe("a mailed token", () => {
-  it("of an invitation is of no use for another one, or for a change of address", () => {
+describe("tokens in e-mailed links", () => {
+  it("an invitation token is valid only for its own invitation, and other tokens are rejected", () => {
     const token = buildInvitationToken(keys, A);
     expect(readInvitationToken(keys, token)).toBe(A);
     for (const invalidToken of [
@@ -52,7 +52,7 @@ describe("a mailed token", () => {
       );
   });
 
-  it("of a change of address speaks for one side of one change of one person", () => {
+  it("an address change token is bound to one user, one change, and either the old or the new address", () => {
     const token = buildEmailToken(keys, A, B, "old");
     expect(readEmailToken(keys, token)).toEqual({ userId: A, changeId: B, side: "old" });
     for (const invalidToken of [
@@ -67,7 +67,7 @@ describe("a mailed token", () => {
       );
   });
 
-  it("twice of one side is not both", () => {
+  it("confirming the new address twice does not count as confirming the old one", () => {
     const change = {
       id: B,
       email: "a@example.com",

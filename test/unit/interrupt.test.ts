@@ -56,15 +56,15 @@ async function runAndInterrupt(
   return { code, lines: text.trim().split("\n") };
 }
 
-describe("an interrupted command", () => {
-  it("clears away once, also when npm passes the terminal's signal on a second time", async () => {
+describe("interrupting a command", () => {
+  it("cleans up once, even if npm forwards the same SIGINT a second time", async () => {
     expect(await runAndInterrupt(300, 0, 50)).toEqual({
       code: 130,
       lines: ["ready", "clearing", "cleared"],
     });
   });
 
-  it("does not wait when it is interrupted again later", async () => {
+  it("exits without waiting for the cleanup if interrupted again later", async () => {
     expect(await runAndInterrupt(60_000, 0, 1_500)).toEqual({
       code: 130,
       lines: ["ready", "clearing"],
@@ -72,7 +72,7 @@ describe("an interrupted command", () => {
   });
 });
 
-it("a command clears away after an error that nobody catches, and shows that one", () => {
+it("a command cleans up after an uncaught error, and prints only that error", () => {
   const failing = `${program} void Promise.reject(new Error("No server."));`;
   const { status, stdout, stderr } = spawnSync(
     process.execPath,

@@ -19,14 +19,14 @@ const readPdfPages = async (invoice: InvoiceDoc): Promise<string[]> => {
   return (await extractText(new Uint8Array(pdf))).text;
 };
 
-describe("the PDF of an invoice", () => {
+describe("invoice PDF", () => {
   const expected: Record<Language, string[]> = {
     en: ["Invoice ROSE-2026-17", "18 Dec 2026", "EUR 123.45"],
     de: ["Rechnung ROSE-2026-17", "18. Dez. 2026", "123,45 EUR", "Umsatzsteuer 19 %"],
     uk: ["Рахунок ROSE-2026-17", "18 груд. 2026", "123,45 EUR"],
   };
   it.each(["en", "de", "uk"] as const)(
-    "can be read in %s, with Cyrillic names and umlauts",
+    "renders in the language %s, including Cyrillic names and umlauts",
     async (language) => {
       const [page] = await readPdfPages(issued([line(12_345)], { language }));
       const text = page?.replaceAll(/\s/g, " ");
@@ -41,14 +41,14 @@ describe("the PDF of an invoice", () => {
     },
   );
 
-  it("is the same to the last byte for the same invoice", async () => {
+  it("the same invoice always renders to identical bytes", async () => {
     const [firstPdf, secondPdf] = await Promise.all(
       [1, 2].map(() => renderPdf({ invoice: issued([line(100)]), timeZone })),
     );
     expect(firstPdf?.equals(secondPdf ?? Buffer.alloc(0))).toBe(true);
   });
 
-  it("goes on on further pages, each with its number", async () => {
+  it("a long invoice continues on numbered pages", async () => {
     const pages = await readPdfPages(issued(Array.from({ length: 60 }, () => line(100))));
     expect(pages.length).toBeGreaterThan(1);
     pages.forEach((page, index) => {
@@ -56,7 +56,7 @@ describe("the PDF of an invoice", () => {
     });
   });
 
-  it("asks nobody for money that has come", async () => {
+  it("a paid invoice shows the payment and no IBAN", async () => {
     const [page] = await readPdfPages(
       applyPayment(issued([line(1_000)], { paymentDays: null }), 1_000, NOW),
     );
@@ -64,7 +64,7 @@ describe("the PDF of an invoice", () => {
     expect(page).not.toContain("IBAN");
   });
 
-  it("shows yen without, and dinars with three digits behind the point", async () => {
+  it("shows yen without decimals, and dinars with three", async () => {
     expect(
       (await readPdfPages(issued([line(1_500)], { currency: "JPY", language: "en" })))[0],
     ).toMatch(/JPY\s1,500\b(?!\.)/);
@@ -74,7 +74,7 @@ describe("the PDF of an invoice", () => {
   });
 });
 
-describe("the XML of an invoice", () => {
+describe("invoice XML", () => {
   const invoices: Record<string, InvoiceDoc> = {
     "two rates and part of one": issued([
       line(10),
@@ -98,11 +98,11 @@ describe("the XML of an invoice", () => {
     }),
     yen: issued([line(1_000)], { currency: "JPY" }),
   };
-  it.each(Object.keys(invoices))("keeps all rules of EN 16931: %s", (name) => {
+  it.each(Object.keys(invoices))("satisfies all rules of EN 16931: %s", (name) => {
     expect(brokenRules(ublOf(invoices[name] as InvoiceDoc, timeZone))).toEqual([]);
   });
 
-  it("keeps them as a credit note, which names its invoice", () => {
+  it("a credit note satisfies the rules and refers to its invoice", () => {
     const invoice = issued([line(1_000), line(500, 700)]);
     const note = issue(
       newCreditNote(invoice, { id: "id", amount: 700, text: "Goodwill" }, NOW),
@@ -115,12 +115,12 @@ describe("the XML of an invoice", () => {
     expect(xml).toContain("<cbc:ID>ROSE-2026-17</cbc:ID>");
   });
 
-  it("would not keep them with a wrong sum: the rules are really asked", () => {
+  it("the rule checker detects a wrong total", () => {
     const xml = ublOf({ ...issued([line(1_000)]), total: 999 }, timeZone);
     expect(brokenRules(xml)).toContainEqual(expect.stringContaining("BR-CO-15"));
   });
 
-  it("is not made where the norm has no place for the invoice", () => {
+  it("no XML is offered for a currency with three decimals or a buyer without a country", () => {
     expect(isElectronic(issued([line(1)], { currency: "KWD" }))).toBe(false);
     const { buyer } = issued([line(1)]);
     expect(isElectronic(issued([line(1)], { buyer: { ...buyer, country: null } }))).toBe(

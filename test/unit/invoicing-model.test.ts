@@ -36,22 +36,22 @@ it.each([
   "DE89–3704‑0044-0532-0130-00",
   "IBAN: DE89 3704 0044 0532 0130 00",
   "ＤＥ８９370400440532013000",
-])("the account number %j is recognised, from wherever it is copied", (copied) => {
+])("recognises and normalises the pasted IBAN %j", (copied) => {
   expect([normalizeIban(copied), isIban(copied)]).toEqual([
     "DE89370400440532013000",
     true,
   ]);
 });
 
-describe("the sums of an invoice", () => {
-  it("round the tax of three lines of 0.10 with 19 % once, on their sum", () => {
+describe("invoice totals", () => {
+  it("rounds the tax once on the sum of the lines, not per line", () => {
     const { lines, taxes, net, tax, total } = draft([line(10), line(10), line(10)]);
     expect({ net, tax, total }).toEqual({ net: 25, tax: 5, total: 30 });
     expect(taxes).toEqual([{ category: "S", rate: 1900, gross: 30, net: 25, tax: 5 }]);
     expect(lines.map((invoiceLine) => invoiceLine.net)).toEqual([9, 8, 8]);
   });
 
-  it("always add up: lines to rates, rates to the total, net and tax to gross, whatever the currency", () => {
+  it("lines, taxes, net and total always add up, in any currency", () => {
     const lines = fc.array(
       fc.record({
         unitPrice: fc.integer({ min: 0, max: 90_000 }),
@@ -80,7 +80,7 @@ describe("the sums of an invoice", () => {
     );
   });
 
-  it("refuse nothing at all, too much, and a tax category that does not fit its rate", () => {
+  it("rejects a total of zero, too large a total, and a tax category that doesn't match its rate", () => {
     expect(() => draft([line(0)])).toThrow(
       expect.objectContaining({ code: "INVOICE_EMPTY", status: 422 }),
     );
@@ -100,8 +100,8 @@ describe("the sums of an invoice", () => {
   });
 });
 
-describe("an invoice", () => {
-  it("is not issued under reverse charge without the buyer's VAT id, and an older one can be credited", () => {
+describe("invoice lifecycle", () => {
+  it("reverse charge requires the buyer's VAT id, but an older invoice without one can still be credited", () => {
     const buyer = {
       name: "Bau GmbH",
       address: "Ring 2",
@@ -118,7 +118,7 @@ describe("an invoice", () => {
     expect(issue(note, "ROSE-CN-2026-1", NOW).total).toBe(200);
   });
 
-  it("is frozen by its issue, with a number, a reference and a day on which it is due", () => {
+  it("issuing sets the number, reference and due date, and an issued invoice can't be reissued or discarded", () => {
     const invoice = issued([line(1_000)]);
     expect(invoice).toMatchObject({
       status: "issued",
@@ -137,7 +137,7 @@ describe("an invoice", () => {
     );
   });
 
-  it("shows by its state what has come: a part, all, too much, nothing in time", () => {
+  it("the status follows payments and time: partly paid, overdue, and paid even if overpaid", () => {
     const invoice = issued([line(1_000)]);
     const partlyPaid = applyPayment(invoice, 400, NOW);
     expect([partlyPaid.status, computeOutstanding(partlyPaid)]).toEqual([
@@ -151,7 +151,7 @@ describe("an invoice", () => {
     expect(refreshStatus(overpaid, later(15)).status).toBe("paid");
   });
 
-  it("is never credited above its rest: 409, which tells the rest", () => {
+  it("rejects a credit above the remaining amount with 409, and states that amount", () => {
     const partlyCredited = applyCredit(issued([line(1_000)]), 700, NOW);
     expect([partlyCredited.status, computeOutstanding(partlyCredited)]).toEqual([
       "issued",
@@ -171,7 +171,7 @@ describe("an invoice", () => {
     );
   });
 
-  it("is shown to its payer once it is issued, to managers of its building, and to nobody else", () => {
+  it("visible to the building's managers, and once issued to the payer and the selling provider, but not to others", () => {
     const { payerId, buildingId } = draft([line(1)]);
     const actor = (
       userId: string,
@@ -193,8 +193,8 @@ describe("an invoice", () => {
   });
 });
 
-describe("the fee for a reminder", () => {
-  it("is what the building has set for it, not for who gets none, and never for a fee", () => {
+describe("reminder fees", () => {
+  it("charges the fee set for the level, but not to a payer without an account or on another fee", () => {
     const [rent, settings] = [issued([line(1_000)]), { reminderFees: [0, 250] }];
     expect([1, 2, 3].map((level) => getReminderFee(settings, rent, level))).toEqual([
       0, 250, 0,
@@ -206,7 +206,7 @@ describe("the fee for a reminder", () => {
 });
 
 describe("credit notes", () => {
-  it("take back of each rate what was in it, to the last minor unit, however many they are", () => {
+  it("any series of credit notes reverses exactly the amount of each tax rate", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 12 }),
@@ -233,15 +233,15 @@ describe("credit notes", () => {
   });
 });
 
-describe("references of bank transfers (ISO 11649)", () => {
-  it("have the check digits of the standard's example", () => {
+describe("payment references (ISO 11649)", () => {
+  it("computes and verifies the check digits of the standard's example", () => {
     expect(buildReference("539007547034")).toBe("RF18539007547034");
     expect(isReference("RF18 5390 0754 7034")).toBe(true);
     expect(isReference("RF18 5390 0754 7035")).toBe(false);
     expect(isReference("RF18")).toBe(false);
   });
 
-  it("are made of an invoice's number, and found in what a payer writes beside them", () => {
+  it("a reference built from an invoice number is found within a transfer's text", () => {
     const prefix = fc.stringMatching(/^[A-Z]{1,8}$/);
     fc.assert(
       fc.property(
@@ -271,7 +271,7 @@ describe("references of bank transfers (ISO 11649)", () => {
   });
 });
 
-it("an invoice takes exactly the steps that its table of states lists", () => {
+it("the status transitions of invoices are exactly those in the state table", () => {
   const observedTransitions = new Set(["draft issued", "draft void"]);
   const fresh = issued([line(300)]);
   for (const [then, now] of [

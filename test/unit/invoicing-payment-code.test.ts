@@ -51,10 +51,10 @@ const extractPages = async (pdf: Buffer): Promise<string[]> =>
     page.replaceAll(/\s/g, " "),
   );
 
-describe("the QR code of an invoice", () => {
+describe("payment QR code on an invoice", () => {
   const invoice = issued([line(12_345)]);
 
-  it("is a SEPA transfer of what is left to pay, with the reference", async () => {
+  it("encodes a SEPA transfer of the outstanding amount, with the reference", async () => {
     expect(await scan(applyPayment(invoice, 2_340, NOW))).toEqual([
       "BCD",
       "002",
@@ -70,7 +70,7 @@ describe("the QR code of an invoice", () => {
   });
 
   it.each(["Ґ", "🏠"])(
-    "stays within the standard's limits for a long name of %s",
+    "stays within the standard's length limits for a long seller name made of %s",
     async (letter) => {
       const seller = { ...invoice.seller, name: letter.repeat(100) };
       const fields = (await scan({ ...invoice, seller })) ?? [];
@@ -81,7 +81,7 @@ describe("the QR code of an invoice", () => {
     },
   );
 
-  it("is left out where no SEPA transfer is due", async () => {
+  it("omits the code if the invoice is paid, is not in euros, or has no SEPA account", async () => {
     const toAccount = (iban: string | null) => ({
       ...invoice,
       seller: { ...invoice.seller, iban },
@@ -96,7 +96,7 @@ describe("the QR code of an invoice", () => {
   });
 });
 
-it("prints the previous balance beside the invoice's own sum", async () => {
+it("prints the previous balance separately from the invoice's own amount", async () => {
   const renderText = async (overrides: Partial<Letter["invoice"]>) => {
     const invoice = { ...issued([line(10_000)], { language: "en" }), ...overrides };
     return (await extractPages(await renderPdf({ invoice, timeZone }))).join();
@@ -110,7 +110,7 @@ it("prints the previous balance beside the invoice's own sum", async () => {
   expect(await renderText({})).not.toContain("Previous balance");
 });
 
-it("prints several invoices in one document as each is printed alone", async () => {
+it("a combined PDF of several invoices has the same pages as their separate PDFs", async () => {
   const invoices = [1, 40, 2].map((count) =>
     issued(Array.from({ length: count }, () => line(100))),
   );

@@ -39,7 +39,7 @@ const job = {
 };
 const untaxed = [{ text: "Six windows", amount: 100, taxRate: 0 }];
 
-describe("the invoice of a job", () => {
+describe("invoice for a marketplace job", () => {
   const { lines, ...sale } = buildJobSale(job, "Olga", settings);
   const draftInvoice = newDraft(
     "id",
@@ -57,7 +57,7 @@ describe("the invoice of a job", () => {
     NOW,
   );
 
-  it("is the provider's, for who has ordered it, on the day of the work by the building's clock", () => {
+  it("the provider is the seller, the customer the buyer, and the work date is in the building's time zone", () => {
     expect(sale).toMatchObject({
       seller: { name: "Bright Windows", taxId: "DE987654321", iban: null },
       buyer: { name: "Olga", address: "Lime 1" },
@@ -72,13 +72,13 @@ describe("the invoice of a job", () => {
     });
   });
 
-  it("keeps the rules of EN 16931, asks for no transfer, and is no revenue of the building", () => {
+  it("satisfies EN 16931, has no payment reference, and posts nothing to the building's ledger", () => {
     expect(invoice).toMatchObject({ total: 10_000, status: "paid", reference: null });
     expect(brokenRules(ublOf(invoice, timeZone))).toEqual([]);
     expect(buildInvoiceEntry(invoice).lines).toEqual([]);
   });
 
-  it("is outside of the scope of tax for who has no tax id, and has no XML where tax is told without one", () => {
+  it("a seller without a tax id is outside the scope of tax, and gets no XML if tax is charged anyway", () => {
     const sellerWithoutTaxId = { ...seller, taxId: null };
     const categories = (overrides: object) =>
       buildJobSale({ ...job, ...overrides }, "Olga", settings).lines.map(
@@ -94,7 +94,7 @@ describe("the invoice of a job", () => {
     );
   });
 
-  it("is about what has not gone back, line by line, and says so of work that was cancelled", () => {
+  it("reduces each line in proportion after a refund, and labels cancelled work as a cancellation fee", () => {
     const cancelled = buildJobSale({ ...job, isCancelled: true }, "Olga", settings);
     expect(cancelled.lines[0]?.text).toBe("Cancellation fee: Six windows");
     const remainingAmounts = buildInvoiceLines({ lines }, 3_333).map(

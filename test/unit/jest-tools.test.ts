@@ -1,7 +1,7 @@
 /** Tests that Jest's usual tools work with the custom runtime in test/support/jest. */
 import { expect, jest, test } from "@jest/globals";
 
-test("jest.fn records its calls, and returns promises of this context", async () => {
+test("jest.fn records its calls and returns native promises", async () => {
   const send = jest.fn<(to: string) => Promise<number>>().mockResolvedValue(7);
   const sent = send("Ann");
   expect(sent).toBeInstanceOf(Promise);
@@ -9,7 +9,7 @@ test("jest.fn records its calls, and returns promises of this context", async ()
   expect(send).toHaveBeenCalledWith("Ann");
 });
 
-test("fake timers move the time that the code sees", () => {
+test("fake timers advance Date.now()", () => {
   jest.useFakeTimers({ now: 0 });
   try {
     const ring = jest.fn(() => Date.now());
@@ -21,6 +21,6 @@ test("fake timers move the time that the code sees", () => {
   }
 });
 
-test("a module mock is refused instead of ignored", () => {
+test("jest.mock throws instead of being silently ignored", () => {
   expect(() => jest.mock("node:fs")).toThrow("Pass a jest.fn() in");
 });

@@ -14,8 +14,8 @@ const takeTurns = (lanes: Lanes, count: number): string[] =>
     return lane;
   });
 
-describe("lanes", () => {
-  it("share the turns by weight, and none of them waits longer than one round", () => {
+describe("job lanes", () => {
+  it("distributes turns by weight, and serves every lane in each round", () => {
     const lanes = new Lanes({ a: 4, b: 2, c: 1 });
     for (const lane of lanes.names) lanes.open(lane);
     const round = takeTurns(lanes, 7);
@@ -23,7 +23,7 @@ describe("lanes", () => {
     expect(takeTurns(lanes, 7)).toEqual(round);
   });
 
-  it("one that was empty gets its next turn as if it had never been: it has saved none up", () => {
+  it("a lane that was empty does not accumulate extra turns", () => {
     const lanes = new Lanes({ bulk: 1, urgent: 1 });
     lanes.open("bulk");
     takeTurns(lanes, 50);
@@ -36,7 +36,7 @@ describe("lanes", () => {
     expect([lanes.take(), lanes.anyOpen]).toEqual([undefined, false]);
   });
 
-  it("jobs that are known get a turn each, and nobody looks for a further one", () => {
+  it("announced jobs get one turn each, without an extra search for more", () => {
     const lanes = new Lanes({ a: 1, b: 1 });
     lanes.add("a");
     lanes.add("a");
@@ -45,7 +45,7 @@ describe("lanes", () => {
     expect([...taken, lanes.take(), lanes.anyOpen]).toEqual(["a", "a", undefined, false]);
   });
 
-  it("a lane in which a look has found one may hold more; one that came meanwhile is not forgotten", () => {
+  it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
     const lanes = new Lanes({ a: 1 });
     for (const lane of lanes.names) lanes.open(lane);
     lanes.take();
@@ -56,14 +56,14 @@ describe("lanes", () => {
     expect([lanes.take(), lanes.take()]).toEqual(["a", undefined]);
   });
 
-  it("unknown lanes are not opened", () => {
+  it("ignores unknown lanes", () => {
     const lanes = new Lanes({ a: 1 });
     lanes.open("b");
     lanes.add("b");
     expect(lanes.take()).toBeUndefined();
   });
 
-  it("whatever the weights, a lane with work gets its share of any long row of turns", () => {
+  it("every busy lane gets its exact share of turns, for any weights", () => {
     fc.assert(
       fc.property(
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 }),

@@ -31,15 +31,15 @@ function startPool() {
   return { pool, due, asked, done };
 }
 
-describe("a pool of jobs", () => {
-  it("polls with one read for all its lanes, and claims nothing while it is idle", async () => {
+describe("JobPool", () => {
+  it("an idle pool only polls, and tries to claim no job", async () => {
     const { pool, asked } = startPool();
     await waitFor(() => asked.length >= 2, { message: "the second poll" });
     await pool.stop();
     expect(asked).not.toContain("claim");
   });
 
-  it("finds a timer in one lane while new jobs keep arriving in another", async () => {
+  it("runs a due timer in one lane while new jobs keep arriving in another", async () => {
     const { pool, due, asked, done } = startPool();
     await waitFor(() => asked.length > 0, { message: "the first poll" });
     await new Promise(setImmediate);

@@ -20,8 +20,8 @@ const spawnLongRunning = (): ChildProcess => spawnScript("setInterval(() => {}, 
 const afterTest = deferPerTest();
 afterEach(() => mock.restoreAll());
 
-describe("a process that is kept alive", () => {
-  it("is started again after its end, and after a start that fails", async () => {
+describe("SupervisedProcess", () => {
+  it("restarts the process after it exits and after a failed start", async () => {
     const logLines: string[] = [];
     mock.method(console, "log", (line: unknown) => void logLines.push(String(line)));
     const launches: (() => ChildProcess)[] = [
@@ -50,7 +50,7 @@ describe("a process that is kept alive", () => {
     expect(pids).toEqual([expect.any(Number), undefined, supervised.pid]);
   });
 
-  it("has its error among its last lines, instead of Node's own stack", () => {
+  it("the last log lines show the error instead of Node's internal stack", () => {
     const folder = mkdtempSync(join(tmpdir(), "residents-kept-"));
     afterTest(() => rmSync(folder, { recursive: true }));
     const log = join(folder, "log");
@@ -62,7 +62,7 @@ describe("a process that is kept alive", () => {
     expect(readLastLines(log)).toContain("SyntaxError");
   });
 
-  it("stays away when it is told to stop", async () => {
+  it("does not restart a process that was stopped on purpose", async () => {
     const supervised: SupervisedProcess = new SupervisedProcess({
       name: "it",
       launch: spawnLongRunning,
@@ -76,7 +76,7 @@ describe("a process that is kept alive", () => {
     await waitFor(() => supervised.pid === undefined, { message: "its end" });
   });
 
-  it("waits longer after each end in a row, and ten seconds at most", () => {
+  it("the restart delay grows with each consecutive exit, up to ten seconds", () => {
     expect([0, 1, 2, 3, 4, 50].map(getRestartDelay)).toEqual([
       500, 1_000, 2_000, 5_000, 10_000, 10_000,
     ]);

@@ -13,7 +13,7 @@ const contracts = [
 ];
 
 describe("asyncApiOf", () => {
-  it("needs nothing but the contracts", () => {
+  it("builds a document from the contracts alone, with default settings", () => {
     expect(asyncApiOf(contracts)).toMatchObject({
       info: { title: "Events", version: "1" },
       servers: { broker: { host: "localhost:5672", pathname: "/%2F" } },
@@ -25,7 +25,7 @@ describe("asyncApiOf", () => {
     });
   });
 
-  it("describes one service on the given exchange", () => {
+  it("describes a single service with the given exchange, vhost and host", () => {
     const options = {
       service: "shipping",
       exchange: "shop",

@@ -38,9 +38,12 @@ it.each([
   [{ ...urls, amqpUrl: false, relay: true }, "a relay needs amqpUrl"],
   [{ ...urls, contracts, ordered: ["mail"] }, "ordered must be of shipping"],
   [{ ...urls, tenantField: "status" }, "tenantField must be"],
-])("wrong options %#", (options, message) => {
-  expect(() => backbone(options)).toThrow(message);
-});
+])(
+  "backbone() rejects invalid options with an explanation (case %#)",
+  (options, message) => {
+    expect(() => backbone(options)).toThrow(message);
+  },
+);
 
 it.each([
   [{ mixins: [consumerMixin()] }, /consumes nothing\. Remedy: add consumes/],
@@ -61,13 +64,16 @@ it.each([
   [{ mixins: [idempotencyMixin()] }, "Remedy: add outboxMixin()"],
   [{ mixins: [DbService, outboxMixin()] }, "Remedy: set adapter: new OutboxAdapter()"],
   [{ name: "my shop", mixins: [outboxMixin()] }, "can't name a database and a queue"],
-])("wrong service %#", (schema, message) => {
-  expect(() =>
-    createBroker(backbone(urls)).createService({ name: "shipping", ...schema }),
-  ).toThrow(message);
-});
+])(
+  "createService rejects a misconfigured service with an explanation (case %#)",
+  (schema, message) => {
+    expect(() =>
+      createBroker(backbone(urls)).createService({ name: "shipping", ...schema }),
+    ).toThrow(message);
+  },
+);
 
-it("a mixin without the middleware, or the middleware twice", () => {
+it("rejects a mixin without the middleware, and a broker with the middleware twice", () => {
   expect(() =>
     createBroker().createService({ name: "orders", mixins: [outboxMixin()] }),
   ).toThrow(
@@ -78,7 +84,7 @@ it("a mixin without the middleware, or the middleware twice", () => {
   );
 });
 
-it("a handler that its contract does not bind, and two versions of a service on one queue", () => {
+it("rejects a handler that the contract does not bind, and two versions of a service on one queue", () => {
   const shipping = (consumes, version?) => ({
     name: "shipping",
     version,
@@ -103,11 +109,14 @@ it.each([
     "install one of them instead of 5.8.11",
   ],
   [{}, "pass it the default export"],
-])("wrong Mongoose %#", (mongoose, remedy) => {
-  expect(() => mongooseTransactions(mongoose)).toThrow(`Remedy: ${remedy}`);
-});
+])(
+  "mongooseTransactions rejects an unsupported Mongoose argument with a remedy (case %#)",
+  (mongoose, remedy) => {
+    expect(() => mongooseTransactions(mongoose)).toThrow(`Remedy: ${remedy}`);
+  },
+);
 
-it("the manual describes every option", () => {
+it("the manual documents exactly the options that backbone() accepts", () => {
   const page = readFileSync(
     new URL("../../mixins/docs/options.md", import.meta.url),
     "utf8",
@@ -119,7 +128,7 @@ it("the manual describes every option", () => {
   );
 });
 
-it("a service with the methods of @moleculer/database gets one warning with the remedy", () => {
+it("a service that uses @moleculer/database gets one warning with a remedy", () => {
   const broker = createBroker(backbone(urls));
   const warn = jest.fn();
   jest.spyOn(broker, "getLogger").mockReturnValue({ ...broker.logger, warn });

@@ -15,7 +15,7 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const defer = deferPerTest();
 const read = (path: string): string => readFileSync(join(ROOT, path), "utf8").trim();
 
-it("the product's notices cover its dependencies, with fonts, data and native libraries", () => {
+it("the licence notices cover the production dependencies, including fonts, data and native libraries", () => {
   const notices = renderProductLicences(ROOT);
   const { dependencies } = JSON.parse(read("package.json"));
   const expectedTexts = [
@@ -43,7 +43,7 @@ it("only known packages run a script when the product is installed", () => {
   expect(withScript).toEqual(["node_modules/es5-ext", "node_modules/node"]);
 });
 
-it("a bundled module belongs to the innermost package", () => {
+it("a bundled module is attributed to the innermost package in its path", () => {
   const modules = [
     "/a/node_modules/b/node_modules/@c/d/e/f.js",
     "/a/own.ts",

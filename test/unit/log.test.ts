@@ -9,15 +9,15 @@ const bindings = { nodeID: "node-1", ns: "app", mod: "relay" };
 const formatLine = (...args: unknown[]) =>
   JSON.parse(formatJsonLine("warn", args, bindings)[0] as string);
 
-describe("a line of the log", () => {
-  it("is one JSON object with level, node and text", () => {
+describe("log lines", () => {
+  it("a line is one JSON object with the level, node, time and message", () => {
     const line = formatLine("The lease", "is taken.", { by: "node-2" });
     expect(line).toMatchObject({ level: "warn", nodeID: "node-1", mod: "relay" });
     expect(line.message).toBe('The lease is taken. {"by":"node-2"}');
     expect(new Date(line.time).toISOString()).toBe(line.time);
   });
 
-  it("carries the ids of what is being done, also after waiting, and of nothing else", async () => {
+  it("includes the context's ids, even after an await, and none outside the context", async () => {
     const lineInContext = await withLogContext(
       { requestId: "r-1", eventId: "e-1" },
       async () => {
@@ -29,7 +29,7 @@ describe("a line of the log", () => {
     expect(formatLine("idle")).not.toHaveProperty("requestId");
   });
 
-  it("keeps the ids of the event or job that a call of its own request belongs to", () => {
+  it("a nested context keeps the outer job id only if it belongs to the same request", () => {
     const logInNestedContext = (inner: LogContext) =>
       withLogContext({ requestId: "r-1", jobId: "j-1" }, () =>
         withLogContext(inner, () => formatLine("called")),
@@ -46,7 +46,7 @@ describe("a line of the log", () => {
     });
   });
 
-  it("names the trace that it belongs to, as other logs do", () => {
+  it("logs the trace id as trace_id instead of the whole traceparent", () => {
     const traceparent = "00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01";
     const line = withLogContext({ requestId: "r-1", traceparent }, () =>
       formatLine("slow"),
@@ -55,7 +55,7 @@ describe("a line of the log", () => {
     expect(line).not.toHaveProperty("traceparent");
   });
 
-  it("names the ids for people", () => {
+  it("the readable format appends the request and job ids", () => {
     const [line] = withLogContext({ requestId: "r-1", jobId: "j-1" }, () =>
       formatReadableLine("info", ["sent"], bindings),
     );
@@ -76,11 +76,11 @@ describe("a line of the log", () => {
     ["a bearer token in an error", new Error("sent Bearer canary0canary0")],
     ["the password of a URL", "amqp://residents:canary@127.0.0.1:5672/events"],
     ["a code that opens a door", { code: "canary-1234" }],
-  ])("shows nothing of %s", (_, arg) => {
+  ])("redacts %s", (_, arg) => {
     expect(formatLine(arg).message).not.toContain("canary");
   });
 
-  it("leaves what is no secret: an error's code, a URL without a password", () => {
+  it("does not redact error codes or a URL without a password", () => {
     expect(redact({ code: "NOT_FOUND", other: { code: 11000 } })).toEqual({
       code: "NOT_FOUND",
       other: { code: 11000 },

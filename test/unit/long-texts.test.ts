@@ -25,7 +25,7 @@ const createRequest = (type: string): IncomingMessage =>
     headers: { "content-type": type, "content-length": "2" },
   }) as unknown as IncomingMessage;
 
-describe("a Content-Type", () => {
+describe("Content-Type with many parameters", () => {
   const padding = `;boundary=a${" ".repeat(9)}`.repeat(500);
   const readers = routes.flatMap(({ path, def: { rest } }) => {
     const body = rest?.textBody;
@@ -35,7 +35,7 @@ describe("a Content-Type", () => {
   });
 
   it.each(readers)(
-    "%s for %s is judged by its type and charset alone",
+    "the type %s on %s is checked only by its media type and charset",
     async (type, _, read, body) => {
       expect(await read(createRequest(`${type}${padding};x`), response)).toBe("{}");
       expect(
@@ -50,7 +50,7 @@ describe("a Content-Type", () => {
     },
   );
 
-  it("of JSON is recognised in any case and with any parameters", async () => {
+  it("recognises JSON in any letter case and with any parameters", async () => {
     const read = createJsonReader(100);
     for (const type of [`Application/JSON${padding};x`, "application/merge-patch+json"])
       expect(await read(createRequest(type), response)).toEqual({});
@@ -62,8 +62,8 @@ describe("a Content-Type", () => {
   });
 });
 
-describe("a very long text", () => {
-  it("in a query is left as it is unless it is an address that lost its plus", () => {
+describe("very long input", () => {
+  it("a plus sign in a query is kept only in an e-mail address", () => {
     const route = routes.find(({ path }) => path === "/ops/deliveries") as Route;
     const read = (to: string): unknown =>
       assembleParams(route, { path: {}, search: `to=${to}`, body: undefined }).to;
@@ -72,26 +72,26 @@ describe("a very long text", () => {
     expect(read("ann+home@example.com")).toBe("ann+home@example.com");
   });
 
-  it("as an ETag loses only the suffix of a proxy", () => {
+  it("only a proxy's suffix is removed from a long ETag", () => {
     const dashes = "-".repeat(LONG);
     expect(normalizeEtag(`"3${dashes}x--gzip"`)).toBe(`"3${dashes}x"`);
   });
 
-  it("in the log loses its secrets and nothing else", () => {
+  it("only the secrets are redacted in a long log message", () => {
     const text = "ey-".repeat(LONG);
     expect(
       redact(`${text} amqp://ann:secret@host x-eyJhbGciOiJ9.eyJzdWIiOiJ9.c2ln`),
     ).toBe(`${text} amqp://ann:[redacted]@host x-[redacted]`);
   });
 
-  it("for the AI provider loses its addresses and nothing else", () => {
+  it("only the e-mail address is masked in a long text for the AI provider", () => {
     const text = "x".repeat(LONG / 4);
     expect(createMask([], "0").hide(`${text} ann@example.com`)).toBe(
       `${text} [EMAIL_1_0]`,
     );
   });
 
-  it("of many commas is not a question", () => {
+  it("a long text of commas is not taken for a question", () => {
     expect(isQuestion(`When${" ,".repeat(LONG / 4)} call us`)).toBe(false);
   });
 });

@@ -44,7 +44,7 @@ it("the site gets a page for each source file and folder that the manual links t
   });
 });
 
-it("every page of the manual is in the sidebar that it shows", () => {
+it("every page of the manual appears in its section's sidebar", () => {
   const sources = collectSources(ROOT);
   const sidebars = Object.entries(buildNavigation(sources).sidebar);
   const isInSidebar = (link) =>
@@ -58,7 +58,7 @@ it("every page of the manual is in the sidebar that it shows", () => {
   expect(pages.filter((page) => !isInSidebar(`/${page}`))).toEqual([]);
 });
 
-it("a link in the built site is dead if its file or heading is missing, or lies outside the base path", () => {
+it("reports links to a missing file or heading, and links outside the base path", () => {
   const validLinks = [
     "/m/",
     "b.html#größe",

@@ -42,8 +42,8 @@ import {
 
 const nick = someone("nick", ["oak"]);
 
-describe("a provider", () => {
-  it("works where managers have admitted them, while verified", () => {
+describe("marketplace providers", () => {
+  it("a verified provider works in the buildings whose managers have admitted them", () => {
     expect(listWorkingBuildings(verified)).toEqual(["lime"]);
     const inTwoBuildings = admit(verified, "oak", nick, start);
     expect(listWorkingBuildings(inTwoBuildings)).toEqual(["lime", "oak"]);
@@ -56,7 +56,7 @@ describe("a provider", () => {
     expect(listWorkingBuildings({ ...inTwoBuildings, status: "suspended" })).toEqual([]);
   });
 
-  it("is suspended by a manager only in that manager's buildings, and never judges themselves", () => {
+  it("a manager suspends a provider only in their own buildings, and can't verify their own provider profile", () => {
     const inTwoBuildings = admit(verified, "oak", nick, start);
     expect(listWorkingBuildings(suspend(inTwoBuildings, mara, "No.", start))).toEqual([
       "oak",
@@ -72,8 +72,8 @@ describe("a provider", () => {
   });
 });
 
-describe("a request", () => {
-  it("has five places, one for each provider, until a quote is accepted", () => {
+describe("requests for quotes", () => {
+  it("a request allows up to five different providers, until a quote is accepted", () => {
     const competingQuotes = ["a", "b", "c", "d"].map((providerId, seat) => ({
       seat,
       providerId,
@@ -93,7 +93,7 @@ describe("a request", () => {
   });
 });
 
-describe("contact data in texts", () => {
+describe("masking contact details", () => {
   it.each([
     ["ann@example.com", CONTACT_PLACEHOLDER],
     ["ann (at) example (dot) com", CONTACT_PLACEHOLDER],
@@ -104,9 +104,9 @@ describe("contact data in texts", () => {
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
       "2030-01-02 10:00, 6 windows, 80.00 EUR, room 204",
     ],
-  ])("%s: %s", (text, expected) => expect(maskContacts(text)).toBe(expected));
+  ])('shows "%s" as "%s"', (text, expected) => expect(maskContacts(text)).toBe(expected));
 
-  it("are looked for in linear time", () => {
+  it("masks long worst-case texts quickly", () => {
     const before = process.threadCpuUsage();
     for (const piece of ["a.", "0 1", "+1 ", "(at)", "a@a."])
       maskContacts(piece.repeat(5_000 / piece.length));
@@ -114,19 +114,19 @@ describe("contact data in texts", () => {
   });
 });
 
-describe("a job", () => {
+describe("marketplace jobs", () => {
   const offered = makeOffer(quoteOf("q"), offerAt(start.getTime() + 2 * DAY), start);
   const { quote, offer, span } = accept(offered, { offerVersion: 1 }, "job", start);
   const pending = newJob("job", quote, offer, span, start);
   const booked = book(pending, "payment", start);
 
-  it("can still be booked by a payment that arrives five minutes after its start", () => {
+  it("a payment can still book a job up to five minutes after its start", () => {
     const isTooLate = (ms: number) =>
       isTooLateToBook(pending, new Date(span.from.getTime() + ms));
     expect([0, 300_000, 300_001].map(isTooLate)).toEqual([false, false, true]);
   });
 
-  it("of one minor unit has a commission of none or all of it, and never loses any", () => {
+  it("the commission is a whole amount between zero and the price, even for a price of one cent", () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 99_999_999 }),
@@ -144,7 +144,7 @@ describe("a job", () => {
     ]);
   });
 
-  it("gives all back when the provider cancels, by the policy when the customer does", () => {
+  it("refunds everything if the provider cancels, and by the policy if the customer cancels", () => {
     const hoursBefore = (hours: number) => new Date(span.from.getTime() - hours * HOUR);
     const refund = (by: "customer" | "provider", at: Date) =>
       computeRefund(booked, by, at).refundAmount;
@@ -155,7 +155,7 @@ describe("a job", () => {
     expect(computeRefund(pending, "provider", start).refundAmount).toBe(0);
   });
 
-  it("is moved once both sides have named the same hours, as long as the work has not begun", () => {
+  it("a booked job is moved once both sides propose the same time, until the work has begun", () => {
     const [customer, firm] = [someone("olga"), someone("pat")];
     const shiftedSpan = (hours: number) => ({
       from: new Date(span.from.getTime() + hours * HOUR),
@@ -188,7 +188,7 @@ describe("a job", () => {
     );
   });
 
-  it("takes the steps of its state machine only, each by who may take it", () => {
+  it("allows only transitions of the state machine, and none for another building's manager", () => {
     const statuses = Object.keys(jobStates.steps) as JobStatus[];
     const people = { olga: someone("olga"), pat: someone("pat"), mara, nick };
     for (const from of statuses)
@@ -202,7 +202,7 @@ describe("a job", () => {
         }
   });
 
-  it("can't be disputed once its money has gone to the provider", () => {
+  it("a job can't be disputed after the dispute period has ended", () => {
     const completedJob: JobDoc = { ...booked, status: "completed", completedAt: start };
     const dispute = (days: number) => () =>
       transition(

@@ -229,8 +229,8 @@ const isRefusal = (error: unknown): boolean =>
   (error as Error).message === "HOURS_TAKEN" ||
   (error as { status?: number }).status !== undefined;
 
-describe("whatever the two sides, billing and time do", () => {
-  it("no job is without a payment, no payment without a job or its way back, and no hour is given twice", () => {
+describe("marketplace invariants under random actions", () => {
+  it("every booked job is paid, every payment books one job or is rejected, and no hour is booked twice", () => {
     // Counts the outcomes over all runs, to check at the end that each occurred often enough for the test to be
     // meaningful.
     const outcomeCounts = { booked: 0, refused: 0, released: 0 };

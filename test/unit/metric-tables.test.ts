@@ -12,8 +12,8 @@ declare module "#backbone/support" {
   interface MetricTypes extends MetricsOf<typeof table> {}
 }
 
-describe("metrics with options", () => {
-  it("serve the backbone's and further tables under the prefix", async () => {
+describe("custom metrics", () => {
+  it("serves the library's and the application's metrics with the prefix", async () => {
     const metrics = new PrometheusMetrics("one", { prefix: "shop_", tables: [table] });
     metrics.increment("orders.total", { shop: "north" }, 2);
     metrics.set("outbox.pending", 3, { service: "orders" });
@@ -23,7 +23,7 @@ describe("metrics with options", () => {
     expect(page).not.toMatch(/residents|payments|http_/);
   });
 
-  it("give a reading without requests if the application names none", async () => {
+  it("a snapshot reports zero requests if the application has no request metric", async () => {
     const metrics = new PrometheusMetrics("one");
     metrics.set("relay.published", 5, {});
     expect(await takeSnapshot(metrics)).toMatchObject({
@@ -33,7 +33,7 @@ describe("metrics with options", () => {
     });
   });
 
-  it("refuse a name that is declared twice, and a prefix that Prometheus can't read", () => {
+  it("rejects a duplicate metric name, and a prefix that is invalid in Prometheus", () => {
     expect(() => new PrometheusMetrics(undefined, { tables: [table, table] })).toThrow(
       "The metric orders.total is declared twice.",
     );

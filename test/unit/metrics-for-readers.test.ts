@@ -27,7 +27,7 @@ function startMetrics(readersRefresh: boolean) {
   return { metrics, calls };
 }
 
-it("asks nothing while nobody reads, and once for readers that follow each other", async () => {
+it("on-demand samplers don't run without a reader, and run once for reads in quick succession", async () => {
   const { metrics, calls } = startMetrics(true);
   await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 0 });
@@ -39,13 +39,13 @@ it("asks nothing while nobody reads, and once for readers that follow each other
   expect(calls.forReaders).toBe(2);
 });
 
-it("asks every 5 s where readers do not announce themselves", async () => {
+it("on-demand samplers run every 5 s if readers don't trigger a refresh", async () => {
   const { calls } = startMetrics(false);
   await advanceSeconds(15);
   expect(calls).toEqual({ always: 3, forReaders: 3 });
 });
 
-it("does not keep a reader waiting for a server that hangs or fails", async () => {
+it("a refresh does not wait for a sampler that hangs or fails", async () => {
   const { metrics, calls } = startMetrics(true);
   metrics.sampleForReaders(() => new Promise(() => {}));
   metrics.sampleForReaders(() => Promise.reject(new Error("away")));

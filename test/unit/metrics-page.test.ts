@@ -11,7 +11,7 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();
 
-describe("the page of metrics", () => {
+describe("metrics server", () => {
   const startServer = (
     address: MetricsAddress,
     warn: (text: unknown) => void = () => {},
@@ -34,7 +34,7 @@ describe("the page of metrics", () => {
   const get = (port: number) =>
     fetch(`http://127.0.0.1:${port}/metrics`).then((response) => response.text());
 
-  it("waits for a port that another program has, and the node runs meanwhile", async () => {
+  it("warns if another program uses the port, and starts listening once it is free", async () => {
     const blockingServer = createServer().listen(0, "127.0.0.1");
     await once(blockingServer, "listening");
     const { port } = blockingServer.address() as AddressInfo;
@@ -55,13 +55,13 @@ describe("the page of metrics", () => {
     expect(text).toContain('node="node-2"');
   });
 
-  it("listens on loopback only, also on a port of the system's choice", async () => {
+  it("listens only on loopback, even on a port chosen by the system", async () => {
     const { server } = startServer({ host: "127.0.0.1", port: 0 });
     await waitFor(() => server.listening, { message: "a listening page" });
     expect((server.address() as AddressInfo).address).toBe("127.0.0.1");
   });
 
-  it("has a port of its own on every node, whatever other programs listen on", async () => {
+  it("every node gets its own metrics port, skipping ports that are in use", async () => {
     const preferredPort = await claimRandomPort();
     const blockingServer = createServer().listen(preferredPort + 1, "127.0.0.1");
     await once(blockingServer, "listening");

@@ -30,7 +30,7 @@ afterAll(() => {
 it.each([
   [206, "def"],
   [200, "abcdef"],
-])("continues a download if the hub answers %d", async (status, body) => {
+])("completes a partial download if the hub responds with %d", async (status, body) => {
   writeFileSync(path, "abc");
   let requestHeaders = {};
   handleRequest = ({ headers }, response) => {
@@ -50,13 +50,13 @@ it.each<[string, RequestListener, object]>([
   ["answered 404", (_, response) => response.writeHead(404).end(), {}],
   ["nothing came", () => {}, { HF_HUB_DOWNLOAD_TIMEOUT: "0.05" }],
   ["HF_HUB_OFFLINE is set", () => {}, { HF_HUB_OFFLINE: "1" }],
-])("keeps nothing and says: %s", async (reason, listener, env) => {
+])("a failed download leaves no file and reports: %s", async (reason, listener, env) => {
   handleRequest = listener;
   await expect(download(file, folder, { HF_ENDPOINT, ...env })).rejects.toThrow(reason);
   expect(readdirSync(folder)).toEqual([]);
 });
 
-it("refuses a folder without the published files", async () => {
+it("rejects installing from a folder that lacks the model's files", async () => {
   await expect(installModel(join(folder, "model"), folder)).rejects.toThrow(
     "tokenizer.json is missing",
   );

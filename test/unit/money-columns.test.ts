@@ -34,7 +34,7 @@ it.each([
   ["charges", "unit;Betrag;Amount (EUR)|1;1,00;25,00|2;2,00;30,00"],
   ["fees", "unit;total;amount|1;300;25|2;360;30"],
   ["balances", "unit;debt;meter|1;25;4711|2;30;5120"],
-])("takes the column with the field's own name: %s, %s", async (kind, csv) => {
+])("uses the column that has the field's exact name: %s, %s", async (kind, csv) => {
   expect(await read(kind, csv)).toEqual([2_500, 3_000]);
 });
 
@@ -49,13 +49,13 @@ it.each([
   ["charges", "unit;Betrag;Amount (VAT)|1;119,00;19,00"],
   ["charges", "unit;amount (total);share|1;12.000;3.600"],
 ])(
-  "doubts a synonym beside other amounts, whatever their heading: %s, %s",
+  "asks for a mapping if only a synonym matches and another column also has amounts: %s, %s",
   async (kind, csv) => {
     expect(await read(kind, csv)).toBe("COLUMN_UNDECIDED");
   },
 );
 
-it("advises to subtract what was paid from what was due", async () => {
+it("suggests a mapping that subtracts the paid column from the due column", async () => {
   const csv = "Wohnung;Soll;Ist lfd. Jahr\n1;3.720,00;3.410,00\n2;3.720,00;3.800,00";
   const { message } = await READERS.balances({ csv }).catch((error) => error);
   const [, advice] = /subtract it with columns=([\w:,]+)/.exec(message);
@@ -72,7 +72,7 @@ it.each([
   ["0815", "0420"],
   ["72 m²", "51,5 m²"],
   ["1.4.21", "2.5.22"],
-])("does not take %s and %s for amounts", async (first, second) => {
+])("does not mistake a column with %s and %s for amounts", async (first, second) => {
   const csv = `Einheit;Hausgeld;X|1;250,00;${first}|2;300,00;${second}`;
   expect(await read("fees", csv)).toEqual([25_000, 30_000]);
 });
@@ -92,15 +92,18 @@ it.each([
   ["balances", "unit;Guthaben;Vorzeichen|1;250;+|2;100;-", [-25_000, 10_000]],
   ["balances", "unit;Saldo;KZ|1;250;S|2;100;H", "SIGNS_UNDECIDED"],
   ["fees", "unit;amount;S/H|1;250;H", "AMOUNT_NEGATIVE"],
-])("honours a column of signs, or asks: %s, %s", async (kind, csv, expected) => {
-  expect(await read(kind, csv)).toEqual(expected);
-});
+])(
+  "applies a column of signs, or reports why it can't: %s, %s",
+  async (kind, csv, expected) => {
+    expect(await read(kind, csv)).toEqual(expected);
+  },
+);
 
 it.each([
   ["+", "-", [-25_000, 10_000]],
   ["S", "H", [25_000, -10_000]],
 ])(
-  "reads %s and %s where a positive balance is credit",
+  "reads the signs %s and %s in a table where a positive balance means credit",
   async (firstSign, secondSign, expected) => {
     const csv = `unit;Saldo;Vorzeichen\n1;250;${firstSign}\n2;100;${secondSign}`;
     const { rows } = await readBalances({ csv }, house, "credit");
@@ -108,7 +111,7 @@ it.each([
   },
 );
 
-it("takes either answer about a column of signs", async () => {
+it("an ambiguous sign column can be mapped as the direction or ignored", async () => {
   const csv = "unit;amount;Art|1;250;Nachzahlung|2;100;Guthaben";
   expect(await read("charges", csv, "direction:C")).toEqual([25_000, -10_000]);
   expect(await read("charges", csv, "ignore:C")).toEqual([25_000, 10_000]);
@@ -140,7 +143,7 @@ it.each([
   ["balances", "unit;amount;x|1;150;-|2;40;G|2;10;", "-", "G"],
   ["charges", "unit;amount;x|1;150;N|2;40;G|2;10;", "N", "G"],
 ])(
-  "warns of two values in any words, and takes the answer: %s, %s",
+  "warns that a column with two values may hold signs, and applies the user's mapping: %s, %s",
   async (kind, csv, debtWord, creditWord) => {
     expect(await readWarnings(kind, csv)).toEqual([[debtWord, creditWord]]);
     const { rows, faults, warnings } = await READERS[kind]({
@@ -159,7 +162,7 @@ it.each([
 );
 
 it.each(["", "-", "n/a"])(
-  "warns of two words beside a cell with '%s', and then refuses that balance",
+  "warns about a sign column despite a cell with '%s', and rejects that row once it is mapped",
   async (blank) => {
     const csv = `unit;amount;x\n1;150;N\n2;40;G\n2;10;${blank}`;
     expect(await readWarnings("balances", csv)).toEqual([["N", "G"]]);
@@ -178,7 +181,7 @@ it.each([
   ["credit has its own column", "unit;debt;credit;x|1;150;;N|2;;40;G"],
   ["another one has the signs", "unit;amount;x;S/H|1;150;N;S|2;40;G;H"],
   ["it is ignored", "unit;amount;x|1;150;N|2;40;G", { columns: "ignore:C" }],
-])("does not warn of a column if %s", async (_, csv, options = {}) => {
+])("does not warn about a possible sign column if %s", async (_, csv, options = {}) => {
   expect(await readWarnings("balances", csv, options)).toEqual([]);
 });
 
@@ -189,6 +192,9 @@ it.each(["€(30.00)", "(30.00) €", "(€30.00)", "EUR (30,00)"])(
   },
 );
 
-it.each(["-€(30.00)", "€(30.00", "30 (2)", "$(30.00)"])("refuses %s", async (amount) => {
-  expect(await read("balances", `unit;amount|1;${amount}`)).toBe("AMOUNT_INVALID");
-});
+it.each(["-€(30.00)", "€(30.00", "30 (2)", "$(30.00)"])(
+  "rejects the amount %s",
+  async (amount) => {
+    expect(await read("balances", `unit;amount|1;${amount}`)).toBe("AMOUNT_INVALID");
+  },
+);

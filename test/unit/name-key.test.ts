@@ -32,9 +32,12 @@ const EQUIVALENT_NAMES: [what: string, a: string, b: string][] = [
   ["an accent that stands for an apostrophe", "O'Brien", "O´Brien"],
 ];
 
-it.each(EQUIVALENT_NAMES)("two names that differ by %s are one", (_what, a, b) => {
-  expect(nameKey(b)).toBe(nameKey(a));
-});
+it.each(EQUIVALENT_NAMES)(
+  "two names that differ only by %s have the same key",
+  (_what, a, b) => {
+    expect(nameKey(b)).toBe(nameKey(a));
+  },
+);
 
 it.each([
   ["A 1", "A1"],
@@ -43,7 +46,9 @@ it.each([
   ["Haus 1", "Haus 11"],
   ["й", "и"],
   ["л", "l"],
-])("%s and %s are two names", (a, b) => expect(nameKey(a)).not.toBe(nameKey(b)));
+])('"%s" and "%s" have different keys', (a, b) =>
+  expect(nameKey(a)).not.toBe(nameKey(b)),
+);
 
 it.each([
   ["1 a", "1A", true],
@@ -52,16 +57,16 @@ it.each([
   ["1 1", "11", false],
   ["A B", "AB", false],
   ["01A", "1A", false],
-])("the flats %s and %s are the same: %s", (a, b, same) =>
+])('the flat names "%s" and "%s" are the same flat: %s', (a, b, same) =>
   expect(unitKey(a) === unitKey(b)).toBe(same),
 );
 
 it.each(["", " ", "\u200b", "\u3164", "\u115f", "\u2800", "\u00ad", "\u034f"])(
-  "of nothing visible the key is empty",
+  "a name with only invisible characters has an empty key",
   (text) => expect(nameKey(text)).toBe(""),
 );
 
-it("a key's key is the key, and no form of a name has another one", () => {
+it("nameKey is idempotent, and gives the same key for all Unicode normal forms", () => {
   const text = fc.string({ unit: "binary" });
   fc.assert(
     fc.property(text, (name) => {
@@ -74,7 +79,7 @@ it("a key's key is the key, and no form of a name has another one", () => {
   );
 });
 
-describe("a name that is looked for", () => {
+describe("searching for a person", () => {
   const matchesName = (typed: string, name: string): boolean =>
     buildSpellingPatterns(typed).every((word) => new RegExp(word, "iu").test(name));
 
@@ -104,7 +109,7 @@ describe("a name that is looked for", () => {
     ["+49 (0)30 23125100", "493023125100"],
     ["12", undefined],
     ["INV-2026-100", undefined],
-  ])("%s is the phone number %s", (typed, digits) =>
+  ])('parses the query "%s" as the phone digits %s', (typed, digits) =>
     expect(parsePhoneDigits(typed)).toBe(digits),
   );
 });

@@ -21,7 +21,7 @@ function createNextDue(read: () => Promise<Date | undefined>) {
   return { next, state, poll };
 }
 
-it("reads once for all pools, and not again until a job is due", async () => {
+it("concurrent polls share one read, and don't read again before the job is due", async () => {
   const { state, poll } = createNextDue(async () => at(5_000));
   expect(await Promise.all([poll(0), poll(0), poll(0)])).toEqual([false, false, false]);
   expect(await poll(4_000)).toBe(false);
@@ -29,7 +29,7 @@ it("reads once for all pools, and not again until a job is due", async () => {
   expect(await poll(5_000)).toBe(true);
 });
 
-it("finds the job of another node by reading again", async () => {
+it("finds a job created by another node once the cache has expired", async () => {
   const stored: Date[] = [];
   const { poll } = createNextDue(async () => stored[0]);
   await poll(0);
@@ -40,7 +40,7 @@ it("finds the job of another node by reading again", async () => {
   ]);
 });
 
-it("knows a job of this node at once, even if a running read misses it", async () => {
+it("knows a job created by this node immediately, even if a running read misses it", async () => {
   const answers = [deferred<Date | undefined>()];
   const { next, poll } = createNextDue(async () => answers.pop()?.promise ?? at(2_000));
   const [first] = answers;
@@ -54,7 +54,7 @@ it("knows a job of this node at once, even if a running read misses it", async (
   ]);
 });
 
-it("rests again when the job has gone", async () => {
+it("stops reading again after the expected job turns out to be gone", async () => {
   const { next, state, poll } = createNextDue(async () => undefined);
   await poll(0);
   next.expect(at(500));
@@ -62,7 +62,7 @@ it("rests again when the job has gone", async () => {
   expect(state.reads).toBe(2);
 });
 
-it("reads again at the next poll after a failure", async () => {
+it("reads again at the next poll after a failed read", async () => {
   const failures = [new Error("away")];
   const { poll } = createNextDue(async () => {
     const failure = failures.pop();

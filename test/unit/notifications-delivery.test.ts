@@ -31,8 +31,8 @@ const now = new Date("2030-03-01T12:00:00Z");
 
 const userId = newId();
 
-describe("one try at a message", () => {
-  it("is over well before its job's lease, with the wait for its turn", async () => {
+describe("a delivery attempt", () => {
+  it("an attempt times out well before its job's lease expires", async () => {
     expect(SEND_DEADLINE_MS + MAX_SLOT_WAIT_MS).toBeLessThan(LEASE_MS * 0.75);
     await expect(within(5, new Promise(() => {}))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
@@ -43,7 +43,7 @@ describe("one try at a message", () => {
     await within(5_000, Promise.resolve());
   });
 
-  it("waits for the end of quiet hours for free, however old the message is", () => {
+  it("waiting for the end of quiet hours costs no attempt, however old the message is", () => {
     const until = new Date(now.getTime() + 3_600_000);
     const since = new Date(now.getTime() - 2 * MAX_AGE_MS);
     expect(retryAfter(3, new QuietHoursError(until), since, now)).toEqual({
@@ -53,7 +53,7 @@ describe("one try at a message", () => {
   });
 });
 
-describe("what a mail server's answer means", () => {
+describe("classification of SMTP errors", () => {
   it.each([
     [
       { responseCode: 550, command: "RCPT TO", response: "550 5.1.1 No such user" },
@@ -120,14 +120,14 @@ describe("what a mail server's answer means", () => {
       RefusedError,
     ],
     [{}, ChannelUnavailableError],
-  ])("%j", (failure, expectedError) =>
+  ])("maps the SMTP response %j to the right error class", (failure, expectedError) =>
     expect(verdictOf(failure)).toBeInstanceOf(expectedError),
   );
 });
 
-describe("tries", () => {
+describe("delivery retries", () => {
   const unavailableError = new ChannelUnavailableError("away");
-  it("go on with back-off until a day has passed", () => {
+  it("retries with backoff for up to a day", () => {
     expect(
       [1, 2, 3, 4, 5, 6, 7, 20].map((attempt) =>
         retryAfter(attempt, unavailableError, now, now),
@@ -138,7 +138,7 @@ describe("tries", () => {
     ).toBeNull();
   });
 
-  it("end at once where they are of no use, and cost nothing where the provider asks to wait", () => {
+  it("does not retry a permanent failure, and throttling costs no attempt", () => {
     expect(retryAfter(1, new RefusedError("no"), now, now)).toBeNull();
     expect(retryAfter(1, new AddressDeadError("gone"), now, now)).toBeNull();
     expect(retryAfter(1, new ThrottledError(7_000), now, now)).toEqual({
@@ -154,7 +154,9 @@ describe("tries", () => {
     ["999999", 3_600_000],
     ["soon", 30_000],
     [null, 30_000],
-  ])("Retry-After: %s", (header, ms) => expect(retryAfterMs(header, now)).toBe(ms));
+  ])("converts the Retry-After header %s to a bounded delay", (header, ms) =>
+    expect(retryAfterMs(header, now)).toBe(ms),
+  );
 });
 
 describe("push subscriptions", () => {
@@ -172,9 +174,11 @@ describe("push subscriptions", () => {
     ["https://localhost/", false],
     ["ftp://127.0.0.1/", false],
     ["nonsense", false],
-  ])("%s: %s", (endpoint, trusted) => expect(isTrusted(endpoint, hosts)).toBe(trusted));
+  ])("the endpoint %s is trusted: %s", (endpoint, trusted) =>
+    expect(isTrusted(endpoint, hosts)).toBe(trusted),
+  );
 
-  it("the keys have to be a point of the curve and sixteen bytes", () => {
+  it("rejects invalid encryption keys, and an endpoint outside the permitted push services", () => {
     const p256dh =
       "BNcRdreALRFXTkOOUHK1EtK2wtaz5Ry4YfYCA_0QTpQtUbVlUls0VJXg7A8u-Ts1XbjhazAkj7I99e8QcYP7DkM";
     const auth = "tBHItJI5svbpez7KI4CCXg";
@@ -194,7 +198,7 @@ describe("push subscriptions", () => {
 describe("unsubscribe tokens", () => {
   const secret = Buffer.alloc(32, 1);
   const token = createUnsubscribeToken(secret, userId, "tickets");
-  it("name a person and a topic, and nothing else", () => {
+  it("a token contains only the user and the topic", () => {
     expect(parseUnsubscribeToken(secret, token)).toEqual({ userId, topic: "tickets" });
   });
 
@@ -209,7 +213,7 @@ describe("unsubscribe tokens", () => {
     ["with more after it", `${token}.x`],
     ["cut short", token.slice(0, -5)],
     ["empty", ""],
-  ])("%s: refused", (_, invalidToken) =>
+  ])("rejects an invalid token: %s", (_, invalidToken) =>
     expect(() => parseUnsubscribeToken(secret, invalidToken)).toThrow("link is invalid"),
   );
 });

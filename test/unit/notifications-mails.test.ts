@@ -40,8 +40,8 @@ const LEGACY_VARIABLES: [Template, object][] = [
   ["ticket_status_changed", { number: 7, to: "resolved", reason: null }],
 ];
 
-describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
-  it("greet once, at their beginning, and have no gaps", () => {
+describe.each(LANGUAGE_CODES)("e-mails in the language %s", (locale) => {
+  it("every e-mail starts with one greeting, and has no missing or unformatted values", () => {
     const greeting = /^(Hello|Guten Tag|Вітаємо)[ ,!]/;
     for (const template of TEMPLATE_NAMES) {
       const mail = renderPreviews(template, locale).texts.find(({ channels }) =>
@@ -58,7 +58,7 @@ describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
   });
 
   it.each(LEGACY_VARIABLES)(
-    "%s of an earlier release is whole, with and without details",
+    "%s renders completely from an earlier release's variables, with and without details",
     (template, variables) => {
       for (const details of [{}, sampleDetails(template)]) {
         const { body } = render(
@@ -76,7 +76,7 @@ describe.each(LANGUAGE_CODES)("e-mails in %s", (locale) => {
   );
 });
 
-it("an invoice without a bank account asks for no transfer", () => {
+it("an invoice e-mail without a bank account does not ask for a transfer", () => {
   const { invoice } = sampleDetails("invoice_issued");
   const details = invoice && { invoice: { ...invoice, iban: null } };
   const { body } = render(
@@ -91,7 +91,7 @@ it("an invoice without a bank account asks for no transfer", () => {
   expect(body).not.toMatch(/IBAN|Reference|transfer/);
 });
 
-it("a deadline is on the reader's clock, or else on the building's", () => {
+it("shows a deadline in the reader's time zone, or in the building's if the reader has not set one", () => {
   const details = sampleDetails("ticket_assigned");
   const renderInZone = (zone: string) =>
     render("ticket_assigned", "email", { number: 7 }, "en", zone, details).body;
@@ -99,14 +99,14 @@ it("a deadline is on the reader's clock, or else on the building's", () => {
   expect(renderInZone("Europe/Kyiv")).toContain("4 Mar 2030, 14:00");
 });
 
-it("what somebody wrote is set apart in HTML, without markup or links", () => {
+it("user-written text is quoted in HTML, with markup escaped and without links", () => {
   const app = "https://app.example.com/";
   const html = renderHtml("A tap", `> <b>It drips</b>\n> ${app}pay`, "en", [app]);
   expect(html).toMatch(/<blockquote[^>]*>&lt;b&gt;It drips/);
   expect(html).not.toContain("<a ");
 });
 
-it("an invoice that is partly settled asks for the rest only", () => {
+it("the e-mail for a partly settled invoice asks only for the remaining amount", () => {
   const { invoice } = sampleDetails("invoice_issued");
   const variables = {
     ...SAMPLES.invoice_issued,

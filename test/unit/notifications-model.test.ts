@@ -51,8 +51,8 @@ const listPlannedChannels = (
   changes: Partial<Recipient> = {},
 ) => planChannels(recipient(changes), template, now).map(({ channel }) => channel);
 
-describe("who is told by what", () => {
-  it("by the topic's own channels, unless the person says otherwise", () => {
+describe("planning notifications", () => {
+  it("uses the topic's default channels unless the user has changed them", () => {
     expect(listPlannedChannels("ticket_created")).toEqual(["in_app", "email", "push"]);
     const types = { tickets: { email: false, sms: true } };
     expect(
@@ -65,7 +65,7 @@ describe("who is told by what", () => {
     ).not.toContain("in_app");
   });
 
-  it("emergencies and security go everywhere, at once, whatever is preferred and however late it is", () => {
+  it("emergencies and security messages ignore preferences and quiet hours", () => {
     const allChannelsOff = { in_app: false, email: false, sms: false, push: false };
     const types = Object.fromEntries(
       OPTIONAL_TOPICS.map((topic) => [topic, allChannelsOff]),
@@ -94,7 +94,7 @@ describe("who is told by what", () => {
     ).toEqual([]);
   });
 
-  it("only where there is an address that works", () => {
+  it("uses only channels with a working address", () => {
     expect(
       listPlannedChannels("emergency", {
         push: false,
@@ -114,13 +114,13 @@ describe("who is told by what", () => {
     ).toEqual([]);
   });
 
-  it("somebody whose registration is still on its way gets the e-mail when it has come", () => {
+  it("plans the verification e-mail even if the user's record has not arrived yet", () => {
     expect(
       listPlannedChannels("verify_email", { person: undefined, push: false }),
     ).toEqual(["email"]);
   });
 
-  it("quiet hours defer what leaves the house, not what lies in the app", () => {
+  it("quiet hours delay e-mail and push, but not in-app notifications", () => {
     const night = new Date("2030-03-01T22:30:00Z");
     const quietPreferences = preferences({ quietHours: { from: "22:00", to: "07:00" } });
     const planned = planChannels(
@@ -135,7 +135,7 @@ describe("who is told by what", () => {
     ]);
   });
 
-  it("e-mails of low urgency wait for the digest, unless the person wants them one by one", () => {
+  it("low-priority e-mails wait for the digest, unless the user has turned it off", () => {
     const [, email] = planChannels(recipient(), "post_created", now);
     expect(email).toEqual({
       channel: "email",
@@ -157,7 +157,7 @@ describe("who is told by what", () => {
     ).toEqual(new Date("2030-03-02T06:00:00Z"));
   });
 
-  it("what one person waits for has another lane than what everybody gets", () => {
+  it("urgent, emergency, bulk and normal notifications use separate lanes", () => {
     expect([chooseLane("verify_email", false), chooseLane("emergency", true)]).toEqual([
       "urgent",
       "emergency",
@@ -168,7 +168,7 @@ describe("who is told by what", () => {
     ]).toEqual(["bulk", "normal"]);
   });
 
-  it("every choice is shown, and each is what is done", () => {
+  it("the displayed preferences cover every optional topic and match the effective ones", () => {
     const userPreferences = preferences({ types: { posts: { push: true } } });
     const choices = resolveChoices(userPreferences);
     expect(Object.keys(choices).sort()).toEqual([...OPTIONAL_TOPICS].sort());

@@ -29,7 +29,7 @@ const person: PersonDoc = {
   deleted: false,
 };
 
-describe("who manages a building", () => {
+describe("managers of a building", () => {
   const building = { _id: newId(), managerId: "named" };
   const role = (holderId: string, held: boolean, name = "manager"): RoleDoc => ({
     _id: `${holderId}/${building._id}/${name}`,
@@ -40,7 +40,7 @@ describe("who manages a building", () => {
     version: 1,
   });
 
-  it("is who was named when it was made, until the role is taken away, and who has the role", () => {
+  it("includes the initial manager until their role is revoked, and everyone who holds the role", () => {
     expect(listManagerIds(building, [])).toEqual(["named"]);
     expect(listManagerIds(building, [role("named", true), role("other", true)])).toEqual([
       "named",
@@ -58,7 +58,7 @@ describe("who manages a building", () => {
   });
 });
 
-describe("what is known of a person", () => {
+describe("copy of a person's data", () => {
   const created = {
     email: "ann@example.com",
     displayName: "Ann",
@@ -77,7 +77,7 @@ describe("what is known of a person", () => {
       return applyNewerFields(current, userId, fields, version) ?? current;
     }, null);
 
-  it("is the same in whatever order, and however often, it is told", () => {
+  it("reaches the same state for any order and repetition of events", () => {
     const { fieldVersions: _, ...expected } = applyChanges([0, 1, 2, 3]) as PersonDoc;
     expect(expected).toMatchObject({
       email: "ann@example.com",
@@ -96,13 +96,13 @@ describe("what is known of a person", () => {
     );
   });
 
-  it("nothing brings a deleted one back", () => {
+  it("a later update does not restore a deleted person", () => {
     expect(
       applyNewerFields(createTombstone(userId, 5), userId, created, 9),
     ).toBeUndefined();
   });
 
-  it("a document of a release before takes only what is newer than itself", () => {
+  it("a document from an earlier release accepts only updates with a higher version", () => {
     const legacyPerson = { ...person, version: 3 };
     expect(applyNewerFields(legacyPerson, userId, { locale: "de" }, 3)).toBeUndefined();
     expect(applyNewerFields(legacyPerson, userId, { locale: "de" }, 4)).toMatchObject({
@@ -111,7 +111,7 @@ describe("what is known of a person", () => {
     });
   });
 
-  it("a new address is a new chance, another field is not", () => {
+  it("changing a dead address reactivates its channel, but changing another field does not", () => {
     const dead = {
       email: { reason: "ADDRESS_DEAD", at: now },
       sms: { reason: "ADDRESS_DEAD", at: now },

@@ -33,9 +33,9 @@ const renderText = (
   return `${title}\n${body}`;
 };
 
-describe("templates", () => {
+describe("notification templates", () => {
   it.each(templateLocalePairs)(
-    "%s reads well in %s, in every channel, with all of its variables",
+    "%s renders in %s on every channel without missing values",
     (template, locale) => {
       for (const channel of TEMPLATES[template].channels) {
         const text = renderText(template, channel, locale);
@@ -45,56 +45,59 @@ describe("templates", () => {
     },
   );
 
-  it.each(LANGUAGE_CODES)("%s uses each variable that a template declares", (locale) => {
-    // These variables don't appear verbatim, so they are skipped: enum values are translated, times are formatted, and
-    // booleans select a wording. The snapshot of the previews covers them.
-    const translated = [
-      "to",
-      "status",
-      "reason",
-      "priority",
-      "channel",
-      "contentType",
-      "source",
-      "clock",
-      "role",
-      "from",
-      "change",
-      "code",
-      "accountId",
-    ];
-    const times = [
-      "startsAt",
-      "endsAt",
-      "expiresAt",
-      "dueAt",
-      "lastAt",
-      "until",
-      "payBy",
-      "acceptBy",
-      "timeZone",
-    ];
-    for (const template of TEMPLATE_NAMES) {
-      const texts = CHANNELS.map((channel) => renderText(template, channel, locale)).join(
-        "\n",
-      );
-      for (const [name, value] of Object.entries(SAMPLES[template])) {
-        if (
-          translated.includes(name) ||
-          times.includes(name) ||
-          /object|boolean/.test(typeof value)
-        )
-          continue;
-        expect([template, name, texts.includes(String(value))]).toEqual([
-          template,
-          name,
-          true,
-        ]);
+  it.each(LANGUAGE_CODES)(
+    "the %s texts use every variable that a template declares",
+    (locale) => {
+      // These variables don't appear verbatim, so they are skipped: enum values are translated, times are formatted, and
+      // booleans select a wording. The snapshot of the previews covers them.
+      const translated = [
+        "to",
+        "status",
+        "reason",
+        "priority",
+        "channel",
+        "contentType",
+        "source",
+        "clock",
+        "role",
+        "from",
+        "change",
+        "code",
+        "accountId",
+      ];
+      const times = [
+        "startsAt",
+        "endsAt",
+        "expiresAt",
+        "dueAt",
+        "lastAt",
+        "until",
+        "payBy",
+        "acceptBy",
+        "timeZone",
+      ];
+      for (const template of TEMPLATE_NAMES) {
+        const texts = CHANNELS.map((channel) =>
+          renderText(template, channel, locale),
+        ).join("\n");
+        for (const [name, value] of Object.entries(SAMPLES[template])) {
+          if (
+            translated.includes(name) ||
+            times.includes(name) ||
+            /object|boolean/.test(typeof value)
+          )
+            continue;
+          expect([template, name, texts.includes(String(value))]).toEqual([
+            template,
+            name,
+            true,
+          ]);
+        }
       }
-    }
-  });
+    },
+  );
 
-  it("every channel that a preference can switch on says something", () => {
+  it("every optional template supports all channels that a user can switch on", () => {
     const incompleteTemplates = TEMPLATE_NAMES.filter((template) => {
       const { topic, channels } = TEMPLATES[template];
       return (
@@ -106,7 +109,7 @@ describe("templates", () => {
     expect(incompleteTemplates.map((template) => `${template} ${remedy}`)).toEqual([]);
   });
 
-  it("no language is another one's copy", () => {
+  it("every template's e-mail differs between the languages", () => {
     for (const template of TEMPLATE_NAMES)
       expect(
         new Set(LANGUAGE_CODES.map((locale) => renderText(template, "email", locale)))
@@ -120,11 +123,11 @@ describe("templates", () => {
     ["en-GB", "en"],
     ["fr", "en"],
     ["", "en"],
-  ])("who reads %s reads %s", (requested, expected) =>
+  ])('the locale "%s" gets the language %s', (requested, expected) =>
     expect(resolveLanguage(requested)).toBe(expected),
   );
 
-  it("without a name it is a former resident; without a building, one's own", () => {
+  it('a missing sender name or building does not render as "null"', () => {
     for (const locale of LANGUAGE_CODES) {
       expect(
         renderText("message_sent", "in_app", locale, { name: null, text: "Hello." }),
@@ -138,14 +141,14 @@ describe("templates", () => {
     }
   });
 
-  it("a word of a newer contract is shown as it is", () => {
+  it("an unknown status from a newer contract is shown untranslated", () => {
     const variables = { number: 7, to: "frozen", reason: null };
     expect(renderText("ticket_status_changed", "in_app", "de", variables)).toContain(
       "frozen",
     );
   });
 
-  it("a booking's time is the building's, with the second day where there is one", () => {
+  it("shows a booking in the building's time zone, with both dates if it passes midnight", () => {
     const slot = {
       resource: "Sauna",
       startsAt: "2030-07-01T20:00:00Z",
@@ -163,7 +166,7 @@ describe("templates", () => {
     ).toContain("1. Juli 2030, 23:00 – 23:45");
   });
 
-  it("a reader elsewhere is told their own time as well, and when something is due on their clock", () => {
+  it("a reader in another time zone also sees their own time, and deadlines in their zone", () => {
     const renderInZone = (
       template: "booking_to_approve" | "ticket_overdue",
       zone: string,
@@ -179,7 +182,7 @@ describe("templates", () => {
     expect(renderInZone("ticket_overdue", "UTC")).toContain("13:00");
   });
 
-  it("money has its currency's digits", () => {
+  it("formats money with its currency's decimal places", () => {
     const cancelled = (refund: object) =>
       renderText("booking_cancelled", "in_app", "en", {
         ...SAMPLES.booking_cancelled,
@@ -189,7 +192,7 @@ describe("templates", () => {
     expect(cancelled({ amount: 1250, currency: "JPY" })).toContain("¥1,250");
   });
 
-  it("a text message stays short, whole letters, with an ellipsis", () => {
+  it("truncates an SMS with an ellipsis, without splitting a character", () => {
     const { body } = render(
       "emergency",
       "sms",
@@ -200,7 +203,7 @@ describe("templates", () => {
     expect(body.endsWith("🔥…")).toBe(true);
   });
 
-  it("every topic has a name on the page of the unsubscription", () => {
+  it("every topic has a name on the unsubscribe page", () => {
     for (const locale of LANGUAGE_CODES)
       expect(Object.keys(getCatalogue(locale).page.topics).sort()).toEqual(
         [...TOPIC_NAMES].sort(),
@@ -208,9 +211,9 @@ describe("templates", () => {
   });
 });
 
-describe("the snapshot", () => {
+describe("snapshot of the previews", () => {
   it.each(PREVIEW_LOCALES)(
-    "%s.md is what the templates make it: else run npm run docs",
+    "%s.md matches the templates (otherwise run npm run docs)",
     (locale) => {
       const file = new URL(`snapshots/notifications/${locale}.md`, import.meta.url);
       expect(readFileSync(file, "utf8")).toBe(renderPreviewMarkdown(locale));

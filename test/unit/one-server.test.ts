@@ -36,7 +36,7 @@ function captureOutput(): () => string {
   return () => log.mock.calls.join("\n");
 }
 
-describe("init", () => {
+describe("init command", () => {
   const requiredArgs = [
     "--url=https://München.example/",
     "--admin=ann@example.com",
@@ -67,16 +67,16 @@ describe("init", () => {
     ["--port=443", "behind the proxy"],
     ["--keep=0", "1 to 30"],
     ["--key=a.key", "belong together"],
-  ])("refuses %s", (option, expectedMessage) =>
+  ])("rejects %s", (option, expectedMessage) =>
     expect(create(option)).rejects.toThrow(expectedMessage),
   );
 
-  it("refuses a certificate that is not there", () =>
+  it("rejects a certificate file that does not exist", () =>
     expect(create("--certificate=a.pem", "--key=a.key")).rejects.toThrow(
       "There is no file a.pem",
     ));
 
-  it("asks again after a wrong answer", async () => {
+  it("asks again after an invalid answer", async () => {
     const output = captureOutput();
     const answers = ["", "ann", "ann@example.com"];
     expect(
@@ -86,7 +86,7 @@ describe("init", () => {
   });
 });
 
-describe("a command", () => {
+describe("checks and hints shared by all commands", () => {
   function prepareInstallation(uid: number, files = [".env", SERVICE_UNIT]): string {
     const getuid = jest
       .spyOn(process as { getuid(): number }, "getuid")
@@ -98,14 +98,14 @@ describe("a command", () => {
     return home;
   }
 
-  it("refuses root only where init has run", () => {
+  it("refuses to run as root only in an installation set up by init", () => {
     expect(() => checkUserAndFolder(prepareInstallation(0))).toThrow(
       "sudo -iu residents",
     );
     expect(() => checkUserAndFolder(prepareInstallation(0, [".env"]))).not.toThrow();
   });
 
-  it("refuses a subfolder of the installation, unless that has its own settings", () => {
+  it("refuses to run in a subfolder of the installation, unless it has its own .env", () => {
     const home = prepareInstallation(1_000);
     const subfolder = join(home, "etc/systemd");
     expect(() => checkUserAndFolder(home)).not.toThrow();
@@ -114,7 +114,7 @@ describe("a command", () => {
     expect(() => checkUserAndFolder(subfolder)).not.toThrow();
   });
 
-  it("names systemctl only where init has run", () => {
+  it("suggests systemctl only in an installation set up by init", () => {
     expect(serviceCommand("stop", prepareInstallation(1_000))).toBe(
       "sudo systemctl stop residents",
     );
@@ -123,7 +123,7 @@ describe("a command", () => {
     );
   });
 
-  it("names the units' installation on a server that lacks them", () => {
+  it("suggests installing the systemd units if the server lacks them", () => {
     const home = prepareInstallation(1_000);
     expect(serviceCommand("start", home, newFolder(defer))).toMatch(
       /^sudo cp .+ enable --now residents residents-backup.timer$/,
@@ -133,14 +133,14 @@ describe("a command", () => {
     );
   });
 
-  it("has a remedy for a file of another user", () => {
+  it("suggests chown for a permission error", () => {
     const error = Object.assign(new Error("denied"), { code: "EACCES", path: "/a/.env" });
     expect(describeFailure(error)).toMatch(/no access to \/a\/.env; remedy: .+chown/);
   });
 });
 
-describe("doctor", () => {
-  it("warns of a disk that is nearly full", () => {
+describe("doctor command", () => {
+  it("warns about a nearly full disk, and fails if almost no space is left", () => {
     const check = (bavail: number) => () =>
       checkDisk("/data", { bavail, blocks: 1_000, bsize: 1e8 });
     expect(check(100)()).toBe("10.0 GB (10 %) are free in /data");
@@ -149,7 +149,7 @@ describe("doctor", () => {
     expect(check(9)).not.toThrow(Advice);
   });
 
-  it("gives a new installation one night for its first backup", () => {
+  it("a new installation without a backup gets only a warning for its first night", () => {
     const now = new Date();
     const check = (hours: number) => () =>
       checkBackup({ _id: "latest", at: earlier(now, hours * HOUR_MS), place: null }, now);
@@ -158,7 +158,7 @@ describe("doctor", () => {
     expect(check(27)).not.toThrow(Advice);
   });
 
-  it("names a failed backup before the latest one is old", () => {
+  it("reports a failed backup even if the latest one is still recent", () => {
     const at = new Date();
     const failure = { at, reason: "No room" };
     expect(() => checkBackup({ _id: "latest", at, place: null, failure }, at)).toThrow(
@@ -166,7 +166,7 @@ describe("doctor", () => {
     );
   });
 
-  it("names a server that is behind, if it knows its series", () => {
+  it("reports an outdated patch version of a known server series", () => {
     const check =
       (version: string, updates = []) =>
       () =>
@@ -178,9 +178,9 @@ describe("doctor", () => {
   });
 });
 
-describe("logs", () => {
+describe("log files", () => {
   it.each([formatJsonLine, formatReadableLine])(
-    "show their warnings in the format of %p",
+    "recognises warnings and errors in the format of %p",
     (format) => {
       const warningLevels = ["debug", "info", "warn", "error", "fatal"].filter((level) =>
         format(level, ["text"], { nodeID: "a", ns: "app", mod: "iam" }).some(isWarning),
@@ -189,7 +189,7 @@ describe("logs", () => {
     },
   );
 
-  it("are rotated under a writer that keeps them open, and five copies remain", async () => {
+  it("rotates a log that a writer keeps open, and keeps five copies", async () => {
     const folder = newFolder(defer);
     const file = join(folder, "a.log");
     const handle = openSync(file, "a");
@@ -204,7 +204,7 @@ describe("logs", () => {
     expect(contents).toEqual(["o", "mn", "kl", "ij", "gh", "ef"]);
   });
 
-  it("keep no line for more than four weeks, however little is logged", async () => {
+  it("deletes log lines within four weeks, however little is logged", async () => {
     const folder = newFolder(defer);
     const file = join(folder, "a.log");
     appendLog(file, "Olga");
@@ -218,7 +218,7 @@ describe("logs", () => {
     expect(await readAfter(22)).toEqual([""]);
   });
 
-  it("that can't be written cause a warning, and continue once they can", () => {
+  it("warns if the log can't be written, and resumes once it can", () => {
     const output = captureOutput();
     const folder = join(newFolder(defer), "logs");
     const file = join(folder, "a.log");
@@ -244,7 +244,7 @@ describe("demo logins", () => {
       },
     );
 
-  it("are offered to a browser on this machine", () =>
+  it("offers demo logins to a browser on the same machine", () =>
     expect(listOfferedLogins({})).toHaveLength(1));
 
   it.each([
@@ -254,5 +254,7 @@ describe("demo logins", () => {
     { headers: { host: "example.com" } },
     { headers: { "x-forwarded-for": "127.0.0.1" } },
     { headers: { connection: "close" } },
-  ])("are withheld with %j", (request) => expect(listOfferedLogins(request)).toEqual([]));
+  ])("offers no demo logins with %j", (request) =>
+    expect(listOfferedLogins(request)).toEqual([]),
+  );
 });

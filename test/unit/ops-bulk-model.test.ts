@@ -36,8 +36,8 @@ const refused = (id: string, code: string, message: string) => ({
   message,
 });
 
-describe("what comes next in a bulk operation", () => {
-  it("is the selection of every service that answers, then its chunks", () => {
+describe("next action of a bulk operation", () => {
+  it("first selects the dead letters of each service, then processes the chunks", () => {
     const [lab, annex] = [share("lab", { selecting: true }), share("annex")];
     expect(decideNextAction({ status: "selecting", shares: [lab, annex] }, now)).toEqual({
       kind: "select",
@@ -52,7 +52,7 @@ describe("what comes next in a bulk operation", () => {
     });
   });
 
-  it("passes by a service that is away, and asks it again in a moment", () => {
+  it("skips an unavailable service, and retries it shortly afterwards", () => {
     const unavailable = markUnavailable(
       share("lab", { selecting: true }),
       "no answer",
@@ -79,7 +79,7 @@ describe("what comes next in a bulk operation", () => {
     });
   });
 
-  it("is the end, with the reason, once a service has been away for an hour", () => {
+  it("stops with a reason once a service has been unavailable for an hour", () => {
     const firstFailure = markUnavailable(share("lab"), "no answer", now);
     const secondFailure = markUnavailable(firstFailure, "still none", later(1_000));
     expect(secondFailure.away?.since).toEqual(now);
@@ -95,7 +95,7 @@ describe("what comes next in a bulk operation", () => {
     });
   });
 
-  it("after a stop is only what has begun", () => {
+  it("after a stop request, finishes only the chunks that have begun", () => {
     const shares = [share("lab", { selecting: true })];
     expect(decideNextAction({ status: "stopping", shares }, now)).toEqual({
       kind: "step",
@@ -108,7 +108,7 @@ describe("what comes next in a bulk operation", () => {
     });
   });
 
-  it("is the end when nothing is left", () => {
+  it("ends as done when nothing is left", () => {
     const operation = { status: "running" as const, shares: [share("lab")] };
     expect(decideWaitOrEnd(operation, 0, now)).toMatchObject({
       kind: "end",
@@ -117,8 +117,8 @@ describe("what comes next in a bulk operation", () => {
   });
 });
 
-describe("reasons of refusals", () => {
-  it("are counted by code, the most frequent first, with a few messages that differ", () => {
+describe("summary of rejections", () => {
+  it("counts rejections by code, most frequent first, with a few distinct example messages", () => {
     const initialReasons = addRefusals(
       [],
       [refused("lab:1", "A", "one"), refused("lab:2", "B", "two")],
@@ -145,7 +145,7 @@ describe("reasons of refusals", () => {
     ]);
   });
 
-  it("do not grow without end, and lose no letter", () => {
+  it("limits the number of codes, while still counting every rejection", () => {
     const reasons = addRefusals(
       [],
       Array.from({ length: 1_000 }, (_, n) => refused(`lab:${n}`, `CODE_${n}`, "no")),
@@ -156,14 +156,14 @@ describe("reasons of refusals", () => {
   });
 });
 
-describe("a selection", () => {
+describe("selection of dead letters", () => {
   it.each([
     [{}, "/filter"],
     [{ filter: { status: "open" as const } }, "/filter"],
     [{ ids: ["lab:1"], filter: { consumer: "lab" } }, "/filter"],
     [{ ids: ["lab:1"], limit: 3 }, "/limit"],
     [{ filter: { consumer: "lab" }, until: "2026-12-01T12:00:00.001Z" }, "/until"],
-  ])("%j is refused at %s", (selection, path) => {
+  ])("rejects the selection %j with an error at %s", (selection, path) => {
     expect(() => checkSelection(selection, now)).toThrow(
       expect.objectContaining({
         code: "SELECTION_INVALID",
@@ -172,7 +172,7 @@ describe("a selection", () => {
     );
   });
 
-  it("lies in chunks of at most 100 letters, numbered on from those before", () => {
+  it("splits a selection into chunks of at most 100, continuing the numbering", () => {
     const deadLetters = Array.from({ length: 250 }, (_, n) => ({
       id: `lab:${n}`,
       episode: 1,
@@ -188,12 +188,12 @@ describe("a selection", () => {
   });
 });
 
-describe("a stop", () => {
+describe("stopping a bulk operation", () => {
   it.each([
     ["done", /already ended at 2026-12-01T12:00:00.000Z/],
     ["stopped", /already stopped by zoe/],
     ["stopping", /already being stopped by zoe/],
-  ] as const)("of what is %s says so", (status, message) => {
+  ] as const)("rejects stopping an operation that is already %s", (status, message) => {
     expect(() => checkStop({ status, stoppedBy: "zoe", endedAt: now })).toThrow(message);
   });
 });

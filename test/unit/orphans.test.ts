@@ -15,7 +15,7 @@ const idleSession = (id, client) => ({
 });
 
 describe("selectOrphanedSessions", () => {
-  it("finds the transactions of clients without a connection, and no others, however long they wait", () => {
+  it("selects only transactions whose client has no connection, however long the others are idle", () => {
     const operations = [
       { type: "op", ...clientInfo("b") },
       idleSession("living", clientInfo("b")),
@@ -24,28 +24,28 @@ describe("selectOrphanedSessions", () => {
     expect(selectOrphanedSessions(operations)).toEqual([{ id: "dead" }]);
   });
 
-  it("leaves the transactions of other code alone", () => {
+  it("ignores transactions of other applications", () => {
     expect(
       selectOrphanedSessions([idleSession("theirs", clientInfo("a", "nodejs"))]),
     ).toEqual([]);
   });
 
-  it("leaves sessions without a transaction, and running operations, alone", () => {
+  it("ignores sessions without a transaction, and running operations", () => {
     const session = { ...idleSession("a", clientInfo("a")), transaction: undefined };
     const running = { ...idleSession("b", clientInfo("a")), type: "op", active: true };
     expect(selectOrphanedSessions([session, running])).toEqual([]);
   });
 });
 
-describe("the backbone's client", () => {
+describe("createMongoClient", () => {
   const create = (query = "") =>
     createMongoClient(`mongodb://db/${query}`, "node-1").options;
 
-  it("differs from an earlier one of the same node", () => {
+  it("each client gets a unique identity, even on the same node", () => {
     expect(create().driverInfo.version).not.toBe(create().driverInfo.version);
   });
 
-  it("takes its pool and its time limits from the URL, if that has them", () => {
+  it("the URL can override the pool size and timeouts, but not the write concern", () => {
     expect(create()).toMatchObject({ maxPoolSize: 50, socketTimeoutMS: 60_000 });
     expect(create("?maxpoolsize=5&socketTimeoutMS=7&w=1")).toMatchObject({
       maxPoolSize: 5,

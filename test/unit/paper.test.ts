@@ -28,16 +28,16 @@ describe("text on a PDF", () => {
     ["Arabic", "محمد العلي"],
     ["Hebrew", "דוד כהן"],
     ["emoji", "Anna 🎉 😀"],
-  ])("is printed in %s", async (_, name) => {
+  ])("prints %s characters in regular and bold", async (_, name) => {
     expect(await printAndReadBack(name)).toBe(name);
     expect(await printAndReadBack(name, "bold")).toBe(name);
   });
 
-  it("has Latin letters where no font has the script", async () => {
+  it("transliterates to Latin letters if no font covers the script", async () => {
     expect(await printAndReadBack("Flat 3, রহিম")).toBe("Flat 3, rhim");
   });
 
-  it("reads a limited number of fonts for a line of rare characters", () => {
+  it("loads a limited number of fonts for a line of rare characters", () => {
     const rare = Array.from({ length: 100 }, (_, n) =>
       String.fromCodePoint(0x4e00 + 200 * n),
     );
@@ -56,14 +56,14 @@ describe("a postal address", () => {
     ["вул. Шевченка, 12-А, Київ, 01001", ["вул. Шевченка, 12-А", "Київ", "01001"]],
     ["1 Elm Street, 10969 Berlin, A 3.02", ["A 3.02", "1 Elm Street", "10969 Berlin"]],
     ["1 Elm Street, 10969 Berlin, 7", ["Flat 7", "1 Elm Street", "10969 Berlin"]],
-  ])("has lines: %j", (address, lines) =>
+  ])("splits the address %j into lines", (address, lines) =>
     expect(splitAddress(address, "1 Elm Street, 10969 Berlin")).toEqual(lines),
   );
 
   it.each([
     [["Ida Test", "Weg 1", "10115 Berlin"]],
     [["Erbengemeinschaft ".repeat(10), ...Array(9).fill("Lindenstraße 12, Hinterhaus")]],
-  ])("lies in the window of an envelope (%#)", async (lines) => {
+  ])("fits the address into an envelope's window (case %#)", async (lines) => {
     const pdf = await drawPdf({ title: "Letter", language: "de" }, (paper) => {
       drawAddressWindow(
         paper.addPage(),

@@ -22,7 +22,7 @@ import { AccountBook, type Debt } from "../../services/billing/payers/book.ts";
 import { findOrOpenAccount } from "../../services/billing/payers/find.ts";
 import { newItem } from "../../services/billing/payers/item.ts";
 
-describe("a book", () => {
+describe("AccountBook", () => {
   const step = fc.record({
     what: fc.constantFrom(
       "invoice",
@@ -40,7 +40,7 @@ describe("a book", () => {
   });
   const sample = issued([line(1)]);
 
-  it("never makes or loses money, and keeps it within an account and a currency", () => {
+  it("random operations never create or lose money, or move it between accounts or currencies", () => {
     const history = fc.property(
       fc.array(step, { maxLength: 40, size: "max" }),
       (steps) => {
@@ -119,7 +119,7 @@ describe("a book", () => {
   });
 });
 
-describe("a payer without a login", () => {
+describe("a payer without a user account", () => {
   const ida: Payer = {
     payerId: null,
     ledger: null,
@@ -137,7 +137,7 @@ describe("a payer without a login", () => {
     ["as a namesake in another flat", { unitId: "2", address: "Elm, 2" }, false],
     ["as the flat's buyer", { name: "Bea" }, false],
     ["as a login that calls itself so", { payerId: "u", ledger: "u" }, false],
-  ])("%s", (_, overrides, isSame) => {
+  ])("decides whether it is the same payer account: %s", (_, overrides, isSame) => {
     const book = new AccountBook(NOW);
     const { _id } = findOrOpenAccount(book, "b", ida);
     expect(findOrOpenAccount(book, "b", { ...ida, ...overrides })._id === _id).toBe(
@@ -146,7 +146,7 @@ describe("a payer without a login", () => {
   });
 });
 
-describe("a transfer", () => {
+describe("matching bank transfers", () => {
   const debt = (id: string, open: number, accountId = "ann"): Debt => ({
     target: { type: "invoice", id },
     accountId,
@@ -170,13 +170,13 @@ describe("a transfer", () => {
       ...overrides,
     }) as TransferDoc;
 
-  it("belongs to the payer of the invoice that it names, whatever it comes to and whoever sends it", () => {
+  it("a transfer goes to the payer of the invoice it names, whatever its amount or sender", () => {
     expect(
       splitTransfer(700, { namedInvoices: [smallDebt], accountIds: ["bob"], debts: [] }),
     ).toEqual([{ accountId: "ann", amount: 700, invoiceIds: ["one"] }]);
   });
 
-  it("of a known payer prefers the one invoice that it fits; of an unknown one it waits", () => {
+  it("prefers a known payer's only invoice of that amount, and leaves an unknown payer's transfer unmatched", () => {
     const findPreferredInvoices = (amount: number, debts: Debt[], accountIds = ["ann"]) =>
       splitTransfer(amount, { namedInvoices: [], accountIds, debts })?.[0]?.invoiceIds;
     expect(findPreferredInvoices(2_000, [smallDebt, largeDebt])).toEqual(["two"]);
@@ -186,7 +186,7 @@ describe("a transfer", () => {
     expect(findPreferredInvoices(1_000, [smallDebt], ["ann", "bob"])).toBeUndefined();
   });
 
-  it("names numbers as people type them", () => {
+  it("recognises invoice numbers in the forms that people type", () => {
     expect(
       parseInvoiceNumbers(
         "Re. lime-2026-17, LIME 2026/18 und LIME2026-19; Hausgeld 03/2026",
@@ -194,7 +194,7 @@ describe("a transfer", () => {
     ).toEqual(["LIME-2026-17", "LIME-2026-18", "LIME-2026-19"]);
   });
 
-  it("does not name an invoice whose reference or number is the beginning of the one it quotes", () => {
+  it("does not match an invoice whose reference is only a prefix of the quoted one", () => {
     const createInvoice = (count: number) => {
       const number = `LIME-2026-${count}`;
       return {
@@ -225,7 +225,7 @@ describe("a transfer", () => {
     expect(mismatches).toEqual([]);
   });
 
-  it("is taken back by a reversal that resembles it, unless two payers' do so equally", () => {
+  it("matches a reversal to the latest similar earlier credit, unless two payers match equally", () => {
     const creditFrom = (accountId: string, overrides: Partial<TransferDoc>) =>
       transfer({ parts: [{ accountId, amount: 100 }], text: "Fee", ...overrides });
     const [january, march] = [

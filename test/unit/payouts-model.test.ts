@@ -37,8 +37,8 @@ const applyEvents = (...steps: Partial<JobEvent>[]): EarningDoc | null =>
     null,
   );
 
-describe("what a provider earns", () => {
-  it("is held until the job is completed, then payable after the time for disputes", () => {
+describe("provider earnings", () => {
+  it("an earning is held until the job is completed, and is due after the dispute period", () => {
     expect(applyEvents({})?.status).toBe("held");
     const completed = applyEvents({}, { from: "delivered", to: "completed", version: 5 });
     expect(completed).toMatchObject({
@@ -51,7 +51,7 @@ describe("what a provider earns", () => {
     );
   });
 
-  it("is nothing for a job that was never paid, and is not changed by late news", () => {
+  it("an unpaid job earns nothing, and an outdated event changes nothing", () => {
     expect(applyEvents({ to: "cancelled", refundAmount: 0 })).toBeNull();
     expect(
       applyEvents({ from: "delivered", to: "completed", version: 5 }, { version: 2 })
@@ -59,7 +59,7 @@ describe("what a provider earns", () => {
     ).toBe("payable");
   });
 
-  it("is what the customer does not get back, with its part of the commission", () => {
+  it("a cancelled job earns the unrefunded part, with a proportional commission", () => {
     expect(
       computeAmountsAfterRefund({ amount: 999, commission: 100, refundAmount: 500 }),
     ).toEqual({
@@ -72,7 +72,7 @@ describe("what a provider earns", () => {
     expect(cancel(1_000)).toMatchObject({ status: "returned", amount: 0, commission: 0 });
   });
 
-  it("gives its part of a refund, with the commission on it, and ends with the last of it", () => {
+  it("a refund reduces the earning and commission proportionally, and a full refund marks it as returned", () => {
     const completed = applyEvents({}, { from: "delivered", to: "completed", version: 5 });
     const afterRefund = (refundedAmount: number) =>
       deductRefunds(completed as EarningDoc, { amount: 1_000, refundedAmount }, now);
@@ -89,7 +89,7 @@ describe("what a provider earns", () => {
     });
   });
 
-  it("is stopped by a dispute", () => {
+  it("a dispute stops the earning", () => {
     const disputed = { from: "completed", to: "disputed", version: 6 } as const;
     expect(
       applyEvents({}, { from: "delivered", to: "completed", version: 5 }, disputed)
@@ -120,7 +120,7 @@ describe("a payout run", () => {
   };
   const jobs = [earning({}), earning({ _id: "other-job", amount: 500, commission: 50 })];
 
-  it("pays each provider once for all jobs, and leaves out who has no account", () => {
+  it("pays each provider once for all jobs, and skips providers without a bank account", () => {
     const earningWithoutAccount = earning({
       _id: "third",
       providerId: "rob",
@@ -139,7 +139,7 @@ describe("a payout run", () => {
     ).toBe("HOUSE_ACCOUNT_MISSING");
   });
 
-  it("is a file of credit transfers with escaped names, for euros only", () => {
+  it("creates a SEPA transfer file with escaped names, for euros only", () => {
     const run = newRun(
       "0197b5c4-0000-7000-8000-000000000001",
       house,

@@ -30,7 +30,7 @@ const earning = (changes: Partial<EarningDoc> = {}): EarningDoc => ({
 });
 
 describe("a provider's statement", () => {
-  it("adds up what was earned, each currency by itself, and nothing that went back", () => {
+  it("totals the earnings per currency, excluding returned ones", () => {
     const earnings = [
       earning(),
       earning({ status: "returned" }),
@@ -46,7 +46,7 @@ describe("a provider's statement", () => {
     ["en", "Statement of earnings", "paid out", "EUR 72.00"],
     ["de", "Abrechnung der Einnahmen", "ausgezahlt", "72,00 EUR"],
     ["uk", "Звіт про заробіток", "виплачено", "72,00 EUR"],
-  ] as const)("is printed in %s", async (language, title, state, net) => {
+  ] as const)("renders in the language %s", async (language, title, state, net) => {
     const pdf = await renderStatement({
       earnings: [earning()],
       from: null,
@@ -58,7 +58,7 @@ describe("a provider's statement", () => {
       expect(text).toContain(expected);
   });
 
-  it("goes on over many pages, and says so where there is nothing", async () => {
+  it("lists all earnings over several pages, and says so if there are none", async () => {
     const manyEarnings = Array.from({ length: 200 }, () => earning());
     const longPdf = await renderStatement({
       earnings: manyEarnings,

@@ -3,21 +3,24 @@ import { describe, expect, it } from "@jest/globals";
 import { parsePeriod, toInstants } from "../../portal/language/period.ts";
 import { listMonths, listRun, listWeeks, rateDay } from "../../portal/rooms/days.ts";
 
-describe("the months of a page", () => {
+describe("month view", () => {
   it.each([
     ["2026-12-31", "2026-12-31", ["2026-12-31", "2027-01-01"]],
     ["2027-01-31", "2026-12-31", ["2026-12-31", "2027-01-01"]],
     ["2027-02-01", "2026-12-31", ["2027-02-01"]],
     ["2026-12-31", "2026-12-20", ["2026-12-01"]],
-  ])("with %s, on %s", (date, today, months) => {
-    expect(listMonths(date, today)).toEqual(months);
-  });
+  ])(
+    "picks the months to show for the date %s when today is %s",
+    (date, today, months) => {
+      expect(listMonths(date, today)).toEqual(months);
+    },
+  );
 
   it.each([
     ["2027-01-01", 5, "2026-12-28", "2027-01-31"],
     ["2027-02-01", 4, "2027-02-01", "2027-02-28"],
     ["2027-05-01", 6, "2027-04-26", "2027-06-06"],
-  ])("have whole weeks from %s", (from, count, first, last) => {
+  ])("shows whole weeks for the month starting on %s", (from, count, first, last) => {
     const days = listWeeks(from).flat();
     expect([days.length / 7, days[0], days.at(-1)]).toEqual([count, first, last]);
   });
@@ -57,12 +60,12 @@ it.each([
     ],
   ],
   ["none", []],
-])("a day is %s with the slots %j", (occupancy, slotRows) => {
+])('rates a day as "%s" with the slots %j', (occupancy, slotRows) => {
   const slots = slotRows.map(([reason, free]) => ({ reason, free }));
   expect(rateDay({ slots }, { capacity: 2 })).toBe(occupancy);
 });
 
-describe("the slots that a booking can cover", () => {
+describe("possible ends of a booking", () => {
   const day = (date, ...slots) => ({
     date,
     slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
@@ -75,7 +78,7 @@ describe("the slots that a booking can cover", () => {
       ({ from }) => from === ownBookingStart,
     ).map(({ to }) => to);
 
-  it("go past midnight, and end at a break, a buffer, an own booking or the longest booking", () => {
+  it("a booking can pass midnight, and ends at a gap, a buffer, the user's own booking or the maximum length", () => {
     const days = [
       day("2026-12-31", ["a", "b"], ["c", "d"], ["d", "e"]),
       day("2027-01-01", ["e", "f", "taken"], ["f", "g"], ["g", "h", "buffer"]),
@@ -89,7 +92,7 @@ describe("the slots that a booking can cover", () => {
     expect(listEnds(days, "b", { unit })).toEqual([]);
   });
 
-  it("go through the night for whole days, but not over a closed one", () => {
+  it("a booking of whole days spans nights, but not a closed day", () => {
     const days = [
       day("2026-12-31", ["a", "b"]),
       day("2027-01-01", ["c", "d"]),
@@ -100,8 +103,8 @@ describe("the slots that a booking can cover", () => {
   });
 });
 
-describe("a period in an address", () => {
-  it("has the building's days, also when the clocks change", () => {
+describe("date range in a URL", () => {
+  it("converts the days to instants in the building's time zone, across a daylight saving change", () => {
     expect(toInstants(parsePeriod("2027-03-22/2027-03-28"), "Europe/Berlin")).toEqual({
       from: "2027-03-21T23:00:00.000Z",
       to: "2027-03-28T22:00:00.000Z",
@@ -109,7 +112,7 @@ describe("a period in an address", () => {
   });
 
   it.each(["", "2027-03-22", "2027-02-30/2027-03-01", "soon/later"])(
-    "is ignored if it is %j",
+    "ignores the invalid range %j",
     (text) => expect(parsePeriod(text)).toBeUndefined(),
   );
 });

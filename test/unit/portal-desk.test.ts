@@ -8,9 +8,9 @@ import {
   withoutBuilding,
 } from "../../portal/shell/address.ts";
 
-describe("the building in an address", () => {
+describe("building id in a portal URL", () => {
   it.each(["/app/", "/app/money/bank", "/app/desk?text=/app/b/x/", "/app/bookings#top"])(
-    "is added to %s and taken out again",
+    "adds the building to %s and removes it again",
     (plain) => {
       const address = inBuilding("a-1", plain);
       expect(parseBuilding(plain)).toBeUndefined();
@@ -24,11 +24,13 @@ describe("the building in an address", () => {
     "/apple",
     "#content",
     "https://example.com/app/",
-  ])("leaves %s alone", (address) => expect(inBuilding("a-1", address)).toBe(address));
+  ])("leaves %s unchanged", (address) =>
+    expect(inBuilding("a-1", address)).toBe(address),
+  );
 });
 
-describe("the export of a table", () => {
-  it("keeps texts whole, and makes no formula of them", () => {
+describe("CSV export of a table", () => {
+  it("quotes texts correctly, and escapes texts that would become formulas", () => {
     const texts = [
       'Ann "A", Lee; Kyiv',
       "two\nlines",
@@ -42,7 +44,7 @@ describe("the export of a table", () => {
     ]);
   });
 
-  it("writes numbers as the reader's spreadsheet program reads them", () => {
+  it("uses the separator and decimal mark of the user's locale", () => {
     expect(formatCsv([["A1", -1250.5]], "de")).toBe("\uFEFFA1;-1250,5\r\n");
     expect(formatCsv([["A1", -1250.5]], "en-GB")).toBe("\uFEFFA1,-1250.5\r\n");
   });

@@ -9,6 +9,6 @@ it.each([
   ["el", "Manuel", true],
   ["strasse", "Hauptstraße 1", true],
   ["ida meier", "Ida Müller", false],
-])("a table's filter %s, on %s: %s", (filter, text, isMatch) => {
+])('the filter "%s" matches the text "%s": %s', (filter, text, isMatch) => {
   expect(toMatcher(filter)(text)).toBe(isMatch);
 });

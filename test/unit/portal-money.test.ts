@@ -9,7 +9,7 @@ it.each([
   ["2027-01-01", "2027-03-31", "Januar–März 2027"],
   ["2028-02-01", "2028-02-28", "01.–28.02.2028"],
   ["2026-12-16", "2026-12-31", "16.–31.12.2026"],
-])("the period from %s to %s is named %s", (from, to, name) =>
+])('formats the period from %s to %s as "%s"', (from, to, name) =>
   expect(formatPeriod({ from, to }, "de")).toBe(name),
 );
 

@@ -7,7 +7,7 @@ it.each([
   ["Stiege 1/1, Stiege 1/2, Stiege 10/1, Stiege 10/2", ["Stiege 1", "Stiege 10"]],
   ["W 1, W 2", []],
   ["1, 2, 3", []],
-])("finds the staircases among the flats %s", (names, sections) => {
+])('derives the staircases from the flat names "%s"', (names, sections) => {
   const flats = names.split(", ").map((unitName) => ({ unitName }));
   expect(findSections(flats).map(([name]) => name)).toEqual(sections);
 });

@@ -10,7 +10,7 @@ it.each([
   ["030 901820 9-17 Uhr", "030901820"],
   ["Mon–Fri 08:00–16:30, (555) 123-4567", "5551234567"],
   ["office@example.com, 10115 Berlin, 8.00 - 16.00", undefined],
-])("finds in the contact line “%s” the phone number %s", (contact, number) => {
+])("the contact line “%s” gives the phone number %s", (contact, number) => {
   expect(findPhoneNumber(contact)).toBe(number);
 });
 
@@ -38,7 +38,7 @@ const change = (minute: number, reason: string | null, fields: object) => ({
   changes: Object.entries(fields).map(([field, to]) => ({ field, from: null, to })),
 });
 
-it("puts a photo into its sender's nearest message, or else into an entry of its own", () => {
+it("attaches a photo to its uploader's nearest message, or shows it as a separate entry", () => {
   const comments = [
     { id: "c", ticketId: "t", createdAt: at(10), authorId: "ann", body: "Look." },
   ];

@@ -13,7 +13,7 @@ it.each([
   ".card:not(.modal,.show){top:0}",
   "[data-bs-theme=dark]{--bs-a:0.5rem}",
   "@keyframes spin{50.5%{top:0}to{top:1px}}",
-])("keeps %s", (rule) => {
+])("keeps the rule %s", (rule) => {
   expect(trim(rule)).toBe(rule);
 });
 

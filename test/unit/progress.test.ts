@@ -42,7 +42,7 @@ function observe(stateAt, tracker = new SymptomTracker()) {
 
 const workingNodes = (seconds) => [{ holdsForMs: 1, results: seconds }];
 
-describe("a queue", () => {
+describe("queue health", () => {
   it.each([
     ["is empty, and has no consumer", () => ({ consumers: 0, nodes: [] })],
     [
@@ -71,7 +71,7 @@ describe("a queue", () => {
       "has postponed events for a short time",
       () => ({ nodes: [{ postponed: { code: "AWAY", forMs: 30_000 } }] }),
     ],
-  ])("that %s has no problem", (_, stateAt) => {
+  ])("reports no problem for a queue that %s", (_, stateAt) => {
     expect(observe(stateAt).changes).toEqual([]);
   });
 
@@ -79,14 +79,14 @@ describe("a queue", () => {
     ["no node runs shop", []],
     ["its database takes no writes", [{ isPaused: true }]],
     ["shop is not subscribed, or the queue has no leader", [{}]],
-  ])("has no consumer, because %s", (cause, nodes) => {
+  ])("reports no_consumer with the cause: %s", (cause, nodes) => {
     expect(observe((s) => ({ messages: s + 1, consumers: 0, nodes }))).toEqual({
       changes: ["40 no_consumer"],
       message: `shop.q holds 301 events and has no consumer, because ${cause}`,
     });
   });
 
-  it("is stalled once a handler's time is up, even if another node works", () => {
+  it("reports a stalled consumer once its handler exceeds the time limit, even if another node works", () => {
     const { changes, message } = observe((s) => ({
       nodes: [
         ...workingNodes(s),
@@ -97,18 +97,18 @@ describe("a queue", () => {
     expect(message).toMatch(/shop on node-1 holds events/);
   });
 
-  it("is stalled if its nodes get nothing", () => {
+  it("reports a stalled consumer if messages wait but no node receives any", () => {
     expect(observe(() => ({ messages: 5 })).changes).toEqual(["40 consumer_stalled"]);
   });
 
-  it("grows, also unevenly, until it gets shorter", () => {
+  it("reports a growing queue, even if it grows unevenly, until it shrinks", () => {
     const sizeAt = (s) => (s <= 200 ? 100 + s - (s % 20) * 2 : 500 - s);
     expect(
       observe((s) => ({ messages: sizeAt(s), nodes: workingNodes(s) })).changes,
     ).toEqual(["100 queue_growing", "230 ended"]);
   });
 
-  it("keeps its problem when another relay takes over", () => {
+  it("keeps a reported problem when another relay takes over the monitoring", () => {
     const tracker = new SymptomTracker([{ code: "no_consumer", subject: "shop.q" }]);
     const { changes } = observe(
       (s) => ({ messages: +(s !== 100), consumers: +(s === 100), fails: s === 0 }),
@@ -120,19 +120,19 @@ describe("a queue", () => {
   it.each([
     ["a look fails", (s) => ({ fails: s % 30 === 0 })],
     ["it has no leader, and so seems empty", (s) => (s > 60 ? { messages: 0 } : {})],
-  ])("keeps its problem while %s", (_, changeAt) => {
+  ])("keeps reporting no_consumer while %s", (_, changeAt) => {
     const stateAt = (s) => ({ messages: 1, consumers: 0, nodes: [], ...changeAt(s) });
     expect(observe(stateAt).changes).toEqual([
       expect.stringMatching(/^[45]0 no_consumer/),
     ]);
   });
 
-  it("has a problem if it seems empty and unconsumed while its service runs", () => {
+  it("reports no_consumer for a seemingly empty queue without consumers while its service runs", () => {
     expect(observe(() => ({ consumers: 0 })).changes).toEqual(["80 no_consumer"]);
   });
 });
 
-it("the relay is stalled from 15 s after the broker's last answer until its next one", () => {
+it("the relay counts as stalled from 15 s after RabbitMQ's last response until the next one", () => {
   const tracker = new SymptomTracker();
   const isStalled = (isEmpty, outcomeCount, now) =>
     tracker.update(
@@ -145,7 +145,7 @@ it("the relay is stalled from 15 s after the broker's last answer until its next
   expect(isStalled(true, 8, 50)).toBe(false);
 });
 
-it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", () => {
+it("reports a node that writes no heartbeat to MongoDB or can't reach RabbitMQ", () => {
   const reports = [
     { node: "a", isRunning: true, lacksRabbitmq: false },
     { node: "b", isRunning: false, lacksRabbitmq: false },
@@ -157,7 +157,7 @@ it("a node is cut off if it writes no report, or says that it lacks RabbitMQ", (
   ]);
 });
 
-it("a consumer is within its limits for the time of a handler, and while an event waits on purpose", () => {
+it("a consumer is within its limits until the handler timeout, and while an event waits for a retry", () => {
   const work = { receivedAt: 0, delivery: { message: { fields: {} } } };
   const running = [{ items: [work] }];
   const isWithinLimitsAt = (now, buffer = []) =>
@@ -171,7 +171,7 @@ it("a consumer is within its limits for the time of a handler, and while an even
   expect(isWithinLimitsAt(62_000, [{ ...work, dueAt: 600_000 }])).toBe(true);
 });
 
-describe("replicas", () => {
+describe("queue replicas", () => {
   const find = (brokers, members, online = members) =>
     findReplicaSymptoms(
       {
@@ -184,11 +184,11 @@ describe("replicas", () => {
       ["shop.q"],
     ).map(({ message, remedy }) => `${message}; ${remedy}`);
 
-  it("are enough with three of five", () => {
+  it("three replicas on five brokers cause no warning", () => {
     expect(find("abcde", "abc")).toEqual([]);
   });
 
-  it("are too few after brokers have joined, been replaced, or stopped", () => {
+  it("warns of too few replicas after brokers have joined, been replaced or stopped", () => {
     expect(find("abc", "a")).toEqual([
       expect.stringMatching(/only 1.*; for each broker/),
     ]);
@@ -197,7 +197,7 @@ describe("replicas", () => {
   });
 });
 
-describe("the members of MongoDB", () => {
+describe("MongoDB replica set members", () => {
   const primary = { isWritablePrimary: true, hosts: ["a:1", "B:1"], passives: ["c:1"] };
   /**
    * Emits the heartbeats and returns the start of each warning. A heartbeat is `[address, reply]`, without a reply if
@@ -215,7 +215,7 @@ describe("the members of MongoDB", () => {
     return members.findSymptoms().map(({ message = "unknown" }) => message.slice(0, 7));
   }
 
-  it("are missed while they are down or recovering", () => {
+  it("warns while a member is down or recovering", () => {
     expect(find(["a:1", primary], ["b:1"])).toEqual(["1 of 3 "]);
     expect(find(["c:1", { secondary: false }], ["a:1", primary])).toEqual(["1 of 3 "]);
     expect(find(["b:1"])).toEqual(["unknown"]);
@@ -227,12 +227,12 @@ describe("the members of MongoDB", () => {
     ["is not polled, as with directConnection", ["a:1", primary]],
     ["is the only one", ["a:1", { ismaster: true, hosts: ["a:1"] }], ["a:1"]],
     ["is a mongos", ["a:1", { isWritablePrimary: true }], ["b:1"]],
-  ])("cause no warning if one %s", (_, ...heartbeats) =>
+  ])("does not warn if a member %s", (_, ...heartbeats) =>
     expect(find(...heartbeats)).toEqual([]),
   );
 });
 
-it("an outage is named by its first cause", () => {
+it("reports an outage's root cause instead of its consequences", () => {
   const find = (mongodb, rabbitmq, relay, services = {}, found = []) =>
     listProblems(
       {

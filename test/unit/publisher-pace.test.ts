@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { PublishPacer } from "../../mixins/amqp/pace.ts";
 
-describe("the pace of a publisher", () => {
-  it("takes any confirm for progress", () => {
+describe("PublishPacer", () => {
+  it("any confirm restarts the timeout", () => {
     const pacer = new PublishPacer(5_000);
     pacer.restartTimeout(0);
     for (let now = 4_000; now < 100_000; now += 4_000) {
@@ -13,7 +13,7 @@ describe("the pace of a publisher", () => {
     expect(pacer.isOverdue(103_000)).toBe(true);
   });
 
-  it("waits twice as long after each channel that brought nothing, a minute at most, and carries a quarter of it", () => {
+  it("each timeout doubles the next timeout, up to a minute, and cuts the limit to a quarter", () => {
     const pacer = new PublishPacer(5_000);
     const history = [1_200, 300, 75, 18, 4, 1].map((sent) => {
       pacer.onTimeout(sent);
@@ -29,7 +29,7 @@ describe("the pace of a publisher", () => {
     ]);
   });
 
-  it("is back at its first patience with the first confirm, and at full speed within a few rounds", () => {
+  it("confirms restore the original timeout and raise the limit again within a few rounds", () => {
     const pacer = new PublishPacer(5_000);
     pacer.onTimeout(1_000);
     for (let round = 0; round < 3; round++)

@@ -17,8 +17,8 @@ const channel = () => ({
 const fakeConnection = (createChannel: () => Promise<unknown>, connected = true) =>
   ({ connected, createChannel }) as object as Connection;
 
-describe("the depth of queues", () => {
-  it("tells each of them, also after one that does not exist, and closes its channel", async () => {
+describe("queueDepths", () => {
+  it("reports every queue, and continues on a new channel after a missing queue", async () => {
     const channels = [channel(), channel()];
     const depths = await queueDepths(
       fakeConnection(async () => channels.shift()),
@@ -32,7 +32,7 @@ describe("the depth of queues", () => {
     expect(channels).toEqual([]);
   });
 
-  it("says so at once while RabbitMQ is not connected, and asks for no channel that would wait", async () => {
+  it("fails immediately with 503 while RabbitMQ is disconnected, without opening a channel", async () => {
     const createChannel = mock.fn(async () => channel());
     await expect(
       queueDepths(fakeConnection(createChannel, false), ["a.q"]),
@@ -43,7 +43,7 @@ describe("the depth of queues", () => {
     expect(createChannel.mock.callCount()).toBe(0);
   });
 
-  it("says so after 3 s when RabbitMQ hangs, and closes a channel that comes later", async () => {
+  it("fails after 3 s if RabbitMQ hangs, and closes a channel that opens later", async () => {
     mock.timers.enable({ apis: ["setTimeout"] });
     try {
       const lateChannel = channel();

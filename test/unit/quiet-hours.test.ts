@@ -17,11 +17,13 @@ describe("quiet hours", () => {
     ["in the evening", "2030-01-10T22:15:30.000Z", "2030-01-11T06:00:00.000Z"],
     ["after midnight", "2030-01-11T02:00:00.000Z", "2030-01-11T06:00:00.000Z"],
     ["as they end", "2030-01-11T06:00:00.000Z", "2030-01-11T06:00:00.000Z"],
-  ])("over midnight, %s", (_, now, expected) =>
-    expect(quietUntil(now, "22:00", "07:00", "Europe/Berlin")).toBe(expected),
+  ])(
+    "with quiet hours from 22:00 to 07:00, computes the send time %s",
+    (_, now, expected) =>
+      expect(quietUntil(now, "22:00", "07:00", "Europe/Berlin")).toBe(expected),
   );
 
-  it("within a day, and none at all", () => {
+  it("handles quiet hours within one day, and does not delay if they are empty or not set", () => {
     expect(quietUntil("2030-01-10T12:30:00Z", "13:00", "15:00", "Europe/Berlin")).toBe(
       "2030-01-10T14:00:00.000Z",
     );
@@ -33,7 +35,7 @@ describe("quiet hours", () => {
     ).toBe("2030-01-10T12:30:00.000Z");
   });
 
-  it("a night of 23 hours ends by the clock on the wall", () => {
+  it("quiet hours end by the local clock in the night when an hour is skipped", () => {
     expect(quietUntil("2030-03-30T22:00:00Z", "22:00", "07:00", "Europe/Berlin")).toBe(
       "2030-03-31T05:00:00.000Z",
     );
@@ -43,7 +45,7 @@ describe("quiet hours", () => {
     );
   });
 
-  it("a night of 25 hours too; in the hour that comes twice they end at its first 02:30, and begin again at 02:00", () => {
+  it("quiet hours end by the local clock in the night when an hour repeats, at both occurrences of 02:30", () => {
     expect(quietUntil("2030-10-26T21:00:00Z", "22:00", "07:00", "Europe/Berlin")).toBe(
       "2030-10-27T06:00:00.000Z",
     );
@@ -55,13 +57,13 @@ describe("quiet hours", () => {
     );
   });
 
-  it("zones with quarters of an hour", () => {
+  it("handles time zones with a 45-minute offset", () => {
     expect(quietUntil("2030-01-10T17:00:00Z", "22:00", "06:10", "Asia/Kathmandu")).toBe(
       "2030-01-11T00:25:00.000Z",
     );
   });
 
-  it("whatever the time, zone and hours: what comes out is not quiet, not earlier, and less than two days off", () => {
+  it("for any time and zone, the send time is outside quiet hours, not in the past, and within two days", () => {
     const clock = fc.tuple(
       fc.integer({ min: 0, max: 23 }),
       fc.integer({ min: 0, max: 59 }),
@@ -100,7 +102,7 @@ describe("quiet hours", () => {
   });
 });
 
-describe("the next digest", () => {
+describe("time of the next digest", () => {
   it.each([
     ["today", "2030-01-10T12:00:00Z", "2030-01-10T17:00:00.000Z"],
     [
@@ -113,13 +115,13 @@ describe("the next digest", () => {
       "2030-03-30T20:00:00Z",
       "2030-03-31T16:00:00.000Z",
     ],
-  ])("%s", (_, now, expected) =>
+  ])("schedules the digest %s", (_, now, expected) =>
     expect(nextLocalTime(new Date(now), "18:00", "Europe/Berlin").toISOString()).toBe(
       expected,
     ),
   );
 
-  it("a time that the clock skips is an hour later that day", () => {
+  it("a time skipped by daylight saving moves one hour later that day", () => {
     expect(
       nextLocalTime(
         new Date("2030-03-30T23:30:00Z"),

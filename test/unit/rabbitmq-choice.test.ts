@@ -44,7 +44,7 @@ async function choose(machine: Machine, requirements: Partial<RabbitRequirements
 
 const writtenBy = (series?: string) => ({ data: { folder: "/data/rabbitmq", series } });
 
-describe("the RabbitMQ of a start", () => {
+describe("choice of the RabbitMQ installation", () => {
   it.each<[Machine, string]>([
     [{ path: "?", system: "3.10", conda: true }, "path ?"],
     [{ path: "3.13", system: "4.0", conda: true }, "path 3.13"],
@@ -53,7 +53,7 @@ describe("the RabbitMQ of a start", () => {
     [{ system: "3.10" }, "system 3.10"],
     [{ unpacked: "3.10", apt: "3.10" }, "unpacked 3.10"],
     [{ apt: "3.10" }, "apt 3.10"],
-  ])("on %o is: %s", async (machine, expected) => {
+  ])("on the machine %o, chooses %s", async (machine, expected) => {
     expect(await choose(machine)).toBe(expected);
   });
 
@@ -63,11 +63,14 @@ describe("the RabbitMQ of a start", () => {
     ["4.2", { path: "?" }, "path ?"],
     [undefined, { path: "4.2", system: "3.10", conda: true }, "system 3.10"],
     [undefined, { apt: "3.10", conda: true }, "apt 3.10"],
-  ])("for data of %s on %o is: %s", async (series, machine, expected) => {
-    expect(await choose(machine, { ...writtenBy(series), version: "4.1" })).toBe(
-      expected,
-    );
-  });
+  ])(
+    "for data written by %s on the machine %o, chooses %s",
+    async (series, machine, expected) => {
+      expect(await choose(machine, { ...writtenBy(series), version: "4.1" })).toBe(
+        expected,
+      );
+    },
+  );
 
   it("follows RABBITMQ_VERSION", async () => {
     const machine: Machine = { apt: "3.10", conda: true };
@@ -78,20 +81,20 @@ describe("the RabbitMQ of a start", () => {
     );
   });
 
-  it("is never another version than the one that wrote the data", async () => {
+  it("fails rather than use a different series than the one that wrote the data", async () => {
     await expect(choose({ system: "3.10" }, writtenBy("4.2"))).rejects.toThrow(
       "RabbitMQ 4.2, which wrote /data/rabbitmq, was not found; remedy",
     );
   });
 
-  it("comes with the system's remedy if there is none", async () => {
+  it("suggests the platform's install command if no RabbitMQ is found", async () => {
     await expect(choose({})).rejects.toThrow("remedy: install rabbitmq-server");
     await expect(choose({}, { platform: "darwin" })).rejects.toThrow(
       "remedy: brew install rabbitmq",
     );
   });
 
-  it("tells its version by its files", () => {
+  it("detects an installation's series from its plugin folder", () => {
     const home = mkdtempSync(join(tmpdir(), "residents-rabbit-"));
     const server = join(home, "sbin/rabbitmq-server");
     try {

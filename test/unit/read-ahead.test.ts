@@ -11,8 +11,8 @@ const isSettled = async (promise: Promise<void>): Promise<boolean> => {
   return settled;
 };
 
-describe("what is read ahead of the publisher", () => {
-  it("comes out in order, and only once", () => {
+describe("ReadAheadBuffer", () => {
+  it("returns each item once, in order", () => {
     const buffer = new ReadAheadBuffer<string>({ items: 10, bytes: 100 });
     buffer.push("a", 1);
     buffer.push("b", 1);
@@ -24,7 +24,7 @@ describe("what is read ahead of the publisher", () => {
     ["items", { items: 1, bytes: 100 }, 1],
     ["bytes", { items: 10, bytes: 5 }, 5],
   ])(
-    "makes the reader wait at its limit of %s, until something is taken",
+    "the producer waits at the limit of %s until an item is taken",
     async (_, limits, bytes) => {
       const buffer = new ReadAheadBuffer<string>(limits);
       expect(buffer.hasCapacity).toBe(true);
@@ -37,7 +37,7 @@ describe("what is read ahead of the publisher", () => {
     },
   );
 
-  it("makes the taker wait while it is empty", async () => {
+  it("the consumer waits while the buffer is empty", async () => {
     const buffer = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
     const arrival = buffer.waitForItem();
     expect(await isSettled(arrival)).toBe(false);
@@ -45,7 +45,7 @@ describe("what is read ahead of the publisher", () => {
     expect(await isSettled(arrival)).toBe(true);
   });
 
-  it("lets everybody go when it is closed", async () => {
+  it("closing the buffer releases all waiters", async () => {
     const full = new ReadAheadBuffer<string>({ items: 0, bytes: 0 });
     const empty = new ReadAheadBuffer<string>({ items: 1, bytes: 1 });
     const waits = [full.waitForCapacity(), empty.waitForItem()];

@@ -17,7 +17,7 @@ it.each([
   expect(translateReason(stored, "de-AT")).toBe(expected),
 );
 
-it.each(["de", "uk"])("has every reason in %s", (locale) => {
+it.each(["de", "uk"])("every reason has a translation in %s", (locale) => {
   const reasons = Object.values(REASONS).map((reason) => fillReason(reason, 7));
   expect(reasons.filter((reason) => translateReason(reason, locale) === reason)).toEqual(
     [],
@@ -29,7 +29,7 @@ it.each([
   ["booking_cancelled", "in_app"],
   ["job_status_changed", "email"],
   ["job_status_changed", "push"],
-])("translates the reason in %s by %s", (template, channel) => {
+])("the notification %s translates its reason on the channel %s", (template, channel) => {
   const variables = { ...SAMPLES[template], reason: REASONS.notPaidInTime };
   expect(render(template, channel, variables, "de").body).toContain(
     "Es wurde nicht rechtzeitig bezahlt.",

@@ -9,9 +9,9 @@ import { StreamPosition } from "../../mixins/relay/stream-position.ts";
 
 const error = (code: number) => new MongoServerError({ ok: 0, code, errmsg: "no" });
 
-describe("the position of a change stream", () => {
+describe("change stream position", () => {
   it.each([10_334, 8, 43, 136, 11_600, 13_388, 9_999])(
-    "is lost when it fails there a second time with %i",
+    "abandons the position after a second failure there with code %i",
     (code) => {
       const position = new StreamPosition<string>();
       expect(position.onFailure(error(code), "a")).toBe("open again");
@@ -19,7 +19,7 @@ describe("the position of a change stream", () => {
     },
   );
 
-  it("is not lost when the stream has got on in between, or fails elsewhere", () => {
+  it("keeps the position if the stream made progress or failed at another position in between", () => {
     const position = new StreamPosition<string>();
     expect(position.onFailure(error(8), "a")).toBe("open again");
     expect(position.onFailure(error(8), "b")).toBe("open again");
@@ -27,24 +27,24 @@ describe("the position of a change stream", () => {
     expect(position.onFailure(error(8), "b")).toBe("open again");
   });
 
-  it("is lost also where the stream has never got anywhere", () => {
+  it("abandons the position after two failures even without a resume token", () => {
     const position = new StreamPosition<string>();
     expect(position.onFailure(error(8), undefined)).toBe("open again");
     expect(position.onFailure(error(8), undefined)).toBe("lost");
   });
 
-  it("is lost at once where MongoDB says that it does not know the token any more", () => {
+  it("abandons the position immediately if MongoDB reports the resume token as lost", () => {
     for (const code of [286, 280, 260])
       expect(new StreamPosition<string>().onFailure(error(code), "a")).toBe("lost");
   });
 
-  it("stays where the server can't be reached, however often", () => {
+  it("keeps the position after any number of network errors", () => {
     const position = new StreamPosition<string>();
     for (let n = 0; n < 10; n++)
       expect(position.onFailure(new MongoNetworkError("reset"), "a")).toBe("open again");
   });
 
-  it("is tried again later and later, and at once after progress", () => {
+  it("the pause before reopening doubles up to 15 s, and resets after progress", () => {
     const position = new StreamPosition<string>();
     const pauses = Array.from({ length: 8 }, () => {
       position.onFailure(error(8), "a");
@@ -57,8 +57,8 @@ describe("the position of a change stream", () => {
   });
 });
 
-describe("what the change stream asks for", () => {
-  it("splits events that are too large where the server can", () => {
+describe("change stream pipeline", () => {
+  it("splits large events on servers that support it", () => {
     expect(buildStreamPipeline("6.0.5")).toHaveLength(1);
     expect(buildStreamPipeline("7.0.32").at(-1)).toEqual({
       $changeStreamSplitLargeEvent: {},
@@ -66,7 +66,7 @@ describe("what the change stream asks for", () => {
     expect(buildStreamPipeline("8.0.21")).toHaveLength(2);
   });
 
-  it("takes no part of a split event for a row", () => {
+  it("does not treat a fragment of a split event as an outbox row", () => {
     expect(isOutboxInsert(["x_tickets"], {})).toBe(false);
     expect(
       isOutboxInsert(["x_tickets"], { ns: { db: "x_tickets", coll: "outbox" } }),

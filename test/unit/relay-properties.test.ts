@@ -5,8 +5,8 @@ import fc from "fast-check";
 import { PublishPipeline } from "../../mixins/relay/publish-pipeline.ts";
 import { Watermark, type WatermarkEntry } from "../../mixins/relay/watermark.ts";
 
-describe("the watermark", () => {
-  it("is the last event of the finished prefix, whatever the order of the confirms", () => {
+describe("Watermark", () => {
+  it("the token is the last event before the first unconfirmed one, for any order of confirms", () => {
     fc.assert(
       fc.property(
         fc.array(fc.boolean(), { maxLength: 4_000 }),
@@ -35,7 +35,7 @@ describe("the watermark", () => {
     );
   });
 
-  it("keeps little of what is done behind an event that stays open", () => {
+  it("does not retain the confirmed entries behind an unconfirmed event", () => {
     const watermark = new Watermark<number>();
     const open = watermark.add(0);
     for (let n = 1; n <= 10_000; n++) watermark.done(watermark.add(n));
@@ -63,8 +63,8 @@ describe("the watermark", () => {
   });
 });
 
-describe("a row that the change stream leaves to the sweep", () => {
-  it("keeps the checkpoint back until a sweep that began later has ended", () => {
+describe("rows deferred to the sweep (the periodic search for unpublished rows)", () => {
+  it("a deferred row holds back the checkpoint until a sweep that started later has ended", () => {
     const pipeline = new PublishPipeline<number>();
     pipeline.skipEvent(1);
     const earlySweep = pipeline.onSweepStart();
@@ -80,7 +80,7 @@ describe("a row that the change stream leaves to the sweep", () => {
     expect(pipeline.safeToken(2)).toBe(2);
   });
 
-  it("is no gap of its own, however many there are", () => {
+  it("many deferred rows are tracked as a single gap", () => {
     const pipeline = new PublishPipeline<number>();
     for (let n = 0; n < 1_000; n++) {
       pipeline.deferToSweep();

@@ -42,22 +42,22 @@ function runSweep(capacity: number, now: number) {
   return { copies, left: next.value.refusedKeys };
 }
 
-describe("refused rows", () => {
-  it("wait twice as long after each refusal, five minutes at most", () => {
+describe("outbox rows rejected by a full queue", () => {
+  it("the retry delay doubles after each rejection, up to five minutes", () => {
     expect([1, 2, 3, 1_000].map((count) => computeWaitMs(refusedRow(count), 0))).toEqual([
       1_000, 2_000, 4_000, 300_000,
     ]);
   });
 
-  it("do not wait for an attempt that another clock has dated in the future", () => {
+  it("does not wait if clock skew has dated the last attempt in the future", () => {
     expect(computeWaitMs(refusedRow(9), -3_600_000)).toBe(0);
   });
 
-  it("are not sent before the first one is due", () => {
+  it("sends nothing before the first row's retry is due", () => {
     expect(runSweep(0, 400)).toEqual({ copies: 0, left: [{ routingKey, waitMs: 600 }] });
   });
 
-  it("cost one copy while the queue is full", () => {
+  it("sends only one probe message while the queue is full", () => {
     expect(runSweep(0, 1_000)).toEqual({
       copies: 1,
       left: [{ routingKey, waitMs: 2_000 }],
@@ -65,7 +65,7 @@ describe("refused rows", () => {
   });
 
   it.each([1, 5, 300])(
-    "cost few needless copies if the queue has room for %i",
+    "sends few surplus messages if the queue has room for %i",
     (capacity) => {
       const { copies, left } = runSweep(capacity, 1_000);
       expect(copies - capacity).toBeLessThanOrEqual(Math.min(capacity, 64));
@@ -73,20 +73,20 @@ describe("refused rows", () => {
     },
   );
 
-  it("are all sent once the queue has room", () => {
+  it("sends all rows once the queue has room", () => {
     expect(runSweep(1_000, 1_000)).toEqual({ copies: 1_000, left: [] });
   });
 });
 
-describe("the sweep for refused rows", () => {
-  it("is not brought forward by more rows of the same routing key", () => {
+describe("scheduling the retry of rejected rows", () => {
+  it("more rejections for the same routing key don't bring the retry forward", () => {
     const refusals = new RefusalBackoff();
     refusals.onSweepEnd([{ routingKey, waitMs: 8_000 }], 0);
     refusals.add(routingKey, 10);
     expect([refusals.isDue(7_999), refusals.isDue(8_000)]).toEqual([false, true]);
   });
 
-  it("runs again for a row that was marked behind it, and then no more", () => {
+  it("a row rejected during a sweep causes one more sweep", () => {
     const refusals = new RefusalBackoff();
     refusals.onSweepStart();
     refusals.add(routingKey, 0);

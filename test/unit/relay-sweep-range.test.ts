@@ -11,7 +11,7 @@ import {
 const finishedRow = (arrived: bigint) => ({ arrived, isFinished: true });
 const unfinishedRow = (arrived: bigint) => ({ arrived, isFinished: false });
 
-describe("the time up to which an outbox is settled", () => {
+describe("computeFinishedUpTo", () => {
   it.each([
     ["stays where nothing has arrived", [], 3n],
     ["is that of the last row", [finishedRow(4n), finishedRow(6n)], 6n],
@@ -25,13 +25,13 @@ describe("the time up to which an outbox is settled", () => {
       [finishedRow(4n), finishedRow(5n), unfinishedRow(5n)],
       4n,
     ],
-  ])("%s", (_, rows, expected) => {
+  ])("the time up to which all outbox rows are finished %s", (_, rows, expected) => {
     expect(computeFinishedUpTo(3n, rows)).toBe(expected);
   });
 });
 
-describe("the horizon", () => {
-  it("follows the cluster's time by the longest transaction", () => {
+describe("CommitHorizon", () => {
+  it("trails the cluster time by the maximum transaction duration", () => {
     const horizon = new CommitHorizon();
     expect(horizon.advance(0, 100n)).toBeUndefined();
     expect(horizon.advance(LONGEST_TRANSACTION_MS - 1, 200n)).toBeUndefined();
@@ -39,7 +39,7 @@ describe("the horizon", () => {
     expect(horizon.advance(2 * LONGEST_TRANSACTION_MS, 400n)).toBe(300n);
   });
 
-  it("is not moved by a server's clock that jumps forward", () => {
+  it("does not advance early when the server's clock jumps forward", () => {
     const horizon = new CommitHorizon();
     horizon.advance(0, 100n);
     horizon.advance(1_000, 3_600_000n);
@@ -47,10 +47,10 @@ describe("the horizon", () => {
   });
 });
 
-describe("the sweep's position", () => {
+describe("start position of a sweep", () => {
   const createRange = () => new SweepRange(new CommitHorizon(), () => 0, true);
 
-  it("is where the last sweep has stopped, until everything has to be read again", () => {
+  it("a sweep continues where the last one stopped, unless a full rescan is requested", () => {
     const sweepRange = createRange();
     expect(sweepRange.begin("a", 5n, 1n).after).toBe(5n);
     sweepRange.startOver();
@@ -60,7 +60,7 @@ describe("the sweep's position", () => {
     expect(sweepRange.begin("a", 5n, 1n).after).toBe(5n);
   });
 
-  it("does not count a reading during which the change stream has lost its position", () => {
+  it("a sweep during which the change stream lost its position does not count as the full rescan", () => {
     const sweepRange = createRange();
     const { done } = sweepRange.begin("a", 5n, 1n);
     sweepRange.startOver();
@@ -71,7 +71,7 @@ describe("the sweep's position", () => {
   it.each([
     ["goes on there", 100n, 30n],
     ["begins anew if the position is in the future: it was another cluster's", 10n, 0n],
-  ])("%s", (_, time, after) => {
+  ])("given a stored position, the sweep %s", (_, time, after) => {
     const steps = sweep({
       databases: ["a"],
       range: createRange(),

@@ -18,18 +18,18 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const defer = deferPerTest();
 const libraries = readFrozenLibraries();
 
-it("keeps what the library of each release offered", async () => {
+it("the library has no breaking change against any release", async () => {
   expect(await findLibraryBreaks(libraries)).toEqual([]);
 });
 
-it("the next release would freeze the types that the entries pass on from compat/", async () => {
+it("the type checks for the next release include the types re-exported from compat/", async () => {
   const { declarations, entries } = await readLibrary();
   expect(toTypeChecks(declarations, entries)["names.check.ts"]).toContain(
     "checks onTogether",
   );
 });
 
-it("reports planted breaks, and no additions", async () => {
+it("the check reports injected breaking changes, but not additions", async () => {
   const real = join(ROOT, "mixins");
   const modifiedLibrary = makeScratch();
   defer(() => rmSync(modifiedLibrary, { recursive: true }));
@@ -79,7 +79,7 @@ it("reports planted breaks, and no additions", async () => {
   ]);
 });
 
-it("lists every export in the manual, unless it is released and deprecated", () => {
+it("every export is listed in the manual, unless it is a deprecated export of release 1.0.0", () => {
   const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
   const released = new Map(libraries).get("1.0.0").declarations;
   for (const entry of readEntries(join(ROOT, "mixins"))) {

@@ -66,14 +66,17 @@ it.each<[string, TSchema, TSchema, string[]]>([
     recordOf(emptyObject),
     ["takes", "gives"],
   ],
-])("%s", (_, oldSchema, newSchema, expectedDirections) => {
-  const brokenDirections = (["takes", "gives"] as const).filter(
-    (direction) =>
-      findSchemaBreaks(
-        direction,
-        stripDocumentation(oldSchema),
-        stripDocumentation(newSchema),
-      ).length > 0,
-  );
-  expect(brokenDirections).toEqual(expectedDirections);
-});
+])(
+  "reports whether input or output breaks for: %s",
+  (_, oldSchema, newSchema, expectedDirections) => {
+    const brokenDirections = (["takes", "gives"] as const).filter(
+      (direction) =>
+        findSchemaBreaks(
+          direction,
+          stripDocumentation(oldSchema),
+          stripDocumentation(newSchema),
+        ).length > 0,
+    );
+    expect(brokenDirections).toEqual(expectedDirections);
+  },
+);

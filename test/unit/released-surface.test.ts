@@ -54,12 +54,12 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 const currentSurface = await loadCurrentSurface();
 const defer = deferPerTest();
 
-describe("today's code", () => {
-  it("is compared with the first frozen release", () => {
+describe("compatibility of the current code", () => {
+  it("the first frozen release is among the compared releases", () => {
     expect(listReleases()).toContain("304b9017");
   });
 
-  it.each(listReleases())("offers all that release %s did", (release) => {
+  it.each(listReleases())("has no breaking change against release %s", (release) => {
     expect(findSurfaceBreaks(readFrozenSurface(release), currentSurface)).toEqual([]);
   });
 });
@@ -89,14 +89,14 @@ const withField = (schema: object, field: Type.TSchema): TObject =>
 const withoutTitle = Type.Omit(get.result, ["title"]);
 const optionalString = Type.Optional(Type.String());
 
-describe("a route", () => {
+describe("compatibility check for routes", () => {
   const breaks = createBreakFinder<Contract>(
     (part) => buildOpenApiSurface(buildOpenApiDocument([part])),
     tickets,
   );
   const route = "route GET /api/v1/tickets/{id}";
 
-  it("keeps its path, the fields of its answer, and needs nothing new", async () => {
+  it("reports a changed path, a removed response field and a new required parameter", async () => {
     expect(
       await breaks(withGet({ rest: { method: "GET", path: "/issues/{id}" } })),
     ).toEqual([`${route}: it was removed`]);
@@ -108,7 +108,7 @@ describe("a route", () => {
     ).toEqual([`${route}: takes /query colour: it is required`]);
   });
 
-  it("may gain an optional parameter and a field", async () => {
+  it("accepts a new optional parameter and a new response field", async () => {
     const params = withField(get.params, optionalString);
     expect(
       await breaks(withGet({ params, result: withField(get.result, Type.String()) })),
@@ -116,7 +116,7 @@ describe("a route", () => {
   });
 });
 
-describe("an event", () => {
+describe("compatibility check for events", () => {
   const publishing = (events: Contract["events"]): Contract => ({ ...tickets, events });
   const title = Type.String();
   const breaks = createBreakFinder<Contract>(
@@ -124,7 +124,7 @@ describe("an event", () => {
     publishing({ "ticket.named": event({ title }) }),
   );
 
-  it("keeps its name and its fields", async () => {
+  it("reports a renamed event and a removed field", async () => {
     expect(await breaks(publishing({ "ticket.titled": event({ title }) }))).toEqual([
       "event ticket.named v1: it was removed",
     ]);
@@ -133,7 +133,7 @@ describe("an event", () => {
     ]);
   });
 
-  it("may gain an optional field", async () => {
+  it("accepts a new optional field", async () => {
     expect(
       await breaks(
         publishing({ "ticket.named": event({ title, colour: optionalString }) }),
@@ -142,7 +142,7 @@ describe("an event", () => {
   });
 });
 
-describe("an action", () => {
+describe("compatibility check for actions", () => {
   const service = services.find(({ name }) => name === "tickets") as ServiceLike;
   const contractBreaks = createBreakFinder<Contract>(
     (part) => buildActionSurface([service], [part]),
@@ -153,7 +153,7 @@ describe("an action", () => {
     service,
   );
 
-  it("keeps its parameters, its result and its callers", async () => {
+  it("reports a removed parameter, a removed result field and narrowed access", async () => {
     expect(await contractBreaks(withGet({ params: Type.Object({}) }))).toEqual([
       "action tickets.get: takes /id: it was removed",
     ]);
@@ -165,14 +165,14 @@ describe("an action", () => {
     );
   });
 
-  it("keeps its name, also outside the contract", async () => {
+  it("reports a removed action, even if it is not in the contract", async () => {
     const actions = without(service.actions ?? {}, "retained");
     expect(await serviceBreaks({ ...service, actions })).toEqual([
       "action tickets.retained: it was removed",
     ]);
   });
 
-  it("may be added, or opened to more callers", async () => {
+  it("accepts a new action and wider access", async () => {
     expect(
       await serviceBreaks({ ...service, actions: { ...service.actions, count: {} } }),
     ).toEqual([]);
@@ -180,10 +180,10 @@ describe("an action", () => {
   });
 });
 
-describe("a setting", () => {
+describe("compatibility check for settings", () => {
   const breaks = createBreakFinder(buildSettingSurface, SETTINGS);
 
-  it("keeps its name, its default and the values it accepts", async () => {
+  it("reports a removed setting, a changed default and narrowed values", async () => {
     expect(
       await breaks({
         ...without(SETTINGS, "HOST"),
@@ -198,7 +198,7 @@ describe("a setting", () => {
     ]);
   });
 
-  it("may be added, or accept more", async () => {
+  it("accepts a new setting and a wider range", async () => {
     const extendedSettings = {
       COLOUR: { read: oneOf(["red"]) },
       PORT: { read: integer(3000, -1, 70_000) },
@@ -207,7 +207,7 @@ describe("a setting", () => {
   });
 });
 
-describe("a metric", () => {
+describe("compatibility check for metrics", () => {
   const breaks = createBreakFinder(buildMetricSurface, newRegistry());
   const depth = "residents_queue_messages";
   const replacedBy = (name: string, labelNames: string[]) => {
@@ -217,7 +217,7 @@ describe("a metric", () => {
     return registry;
   };
 
-  it("keeps its name and its labels", async () => {
+  it("reports a renamed metric and a removed label", async () => {
     expect(await breaks(replacedBy("residents_queue_depth", ["queue"]))).toEqual([
       `metric ${depth}: it was removed`,
     ]);
@@ -226,7 +226,7 @@ describe("a metric", () => {
     ]);
   });
 
-  it("keeps the label that all metrics have", async () => {
+  it("reports the removal of the default label `node`", async () => {
     const registry = newRegistry();
     registry.setDefaultLabels({ host: "one" });
     expect(await breaks(registry)).toContain(
@@ -234,12 +234,12 @@ describe("a metric", () => {
     );
   });
 
-  it("may gain a label", async () => {
+  it("accepts a new label", async () => {
     expect(await breaks(replacedBy(depth, ["queue", "vhost"]))).toEqual([]);
   });
 });
 
-describe("a command of the REPL", () => {
+describe("compatibility check for REPL commands", () => {
   const breaks = createBreakFinder<ReplCommand>((part) => buildReplSurface([part]), dlq);
   const verbs = currentSurface["repl dlq"]?.has?.verbs ?? [];
   const withVerbs = (words: readonly string[]): ReplCommand => ({
@@ -247,7 +247,7 @@ describe("a command of the REPL", () => {
     completable: { ...dlq.completable, words: () => words },
   });
 
-  it("keeps its verbs and options, and needs no further argument", async () => {
+  it("reports a removed verb or option, and a new required argument", async () => {
     expect(
       await breaks({
         ...withVerbs(verbs.filter((verb) => verb !== "groups")),
@@ -261,7 +261,7 @@ describe("a command of the REPL", () => {
     ]);
   });
 
-  it("may gain a verb and an option", async () => {
+  it("accepts a new verb and a new option", async () => {
     const options = [...dlq.options, { option: "--quiet", description: "" }];
     expect(await breaks({ ...withVerbs([...verbs, "forget"]), options })).toEqual([]);
   });
@@ -270,7 +270,7 @@ describe("a command of the REPL", () => {
 const editSources = (before: string | RegExp, after: string): Sources =>
   new Map([...sources].map(([file, text]) => [file, text.replace(before, after)]));
 
-describe("an npm command", () => {
+describe("compatibility check for npm commands", () => {
   const scriptBreaks = createBreakFinder(
     (lines) => buildNpmSurface(lines, sources),
     scripts,
@@ -280,7 +280,7 @@ describe("an npm command", () => {
     sources,
   );
 
-  it("keeps its name and its options", async () => {
+  it("reports a removed command and a removed option", async () => {
     expect(await scriptBreaks(without(scripts, "backup"))).toEqual([
       "npm backup: it was removed",
     ]);
@@ -291,18 +291,18 @@ describe("an npm command", () => {
     ).toEqual(["npm restore: --replace is no longer among its options"]);
   });
 
-  it("may be added", async () => {
+  it("accepts a new command", async () => {
     expect(await scriptBreaks({ ...scripts, lint: "biome lint" })).toEqual([]);
   });
 });
 
-describe("a table", () => {
+describe("compatibility check for exported tables", () => {
   const breaks = createBreakFinder(
     (texts) => buildTableSurface([tickets], texts),
     sources,
   );
 
-  it("keeps the order of its columns", async () => {
+  it("reports reordered columns", async () => {
     expect(
       await breaks(editSources('"number",\n  "status",', '"status",\n  "number",')),
     ).toEqual([
@@ -311,7 +311,7 @@ describe("a table", () => {
     ]);
   });
 
-  it("may gain a column at the end", async () => {
+  it("accepts a new column at the end", async () => {
     const longer = editSources(/const COLUMNS = \[[^\]]*/, '$&"colour",');
     expect(
       buildTableSurface([tickets], longer)["table /tickets/export"]?.columns,
@@ -319,7 +319,7 @@ describe("a table", () => {
     expect(await breaks(longer)).toEqual([]);
   });
 
-  it("whose columns can't be found is not overlooked", () => {
+  it("fails if a table's columns can't be found in the source", () => {
     expect(() =>
       buildTableSurface([tickets], editSources("longSheetOf(items", "csvOf(items")),
     ).toThrow("tickets.exportCsv must pass sheetOf");
@@ -333,7 +333,7 @@ it("a change that is listed as harmless is not reported, but the others are", ()
   ]);
 });
 
-describe("freezing", () => {
+describe("freezing a release's interface", () => {
   const domain = { "contract.ts": "export {};\n" };
   const makeParts = async () => ({ domain });
   async function freezeFirstRelease(surface: Surface): Promise<string> {
@@ -343,7 +343,7 @@ describe("freezing", () => {
     return folder;
   }
 
-  it("loses nothing, and leaves earlier releases as they are", async () => {
+  it("stores the interface completely, and leaves earlier releases unchanged", async () => {
     const first = { "npm start": currentSurface["npm start"] ?? {} };
     const folder = await freezeFirstRelease(first);
     await freeze("1.1", currentSurface, makeParts, folder);
@@ -358,7 +358,7 @@ describe("freezing", () => {
     ["1.1", "1.0 npm start: it was removed"],
     ["1.0", "is no name for a new release"],
     ["--help", "is no name for a new release"],
-  ])("refuses %s, and writes nothing: %s", async (release, reason) => {
+  ])("rejects the release %s and writes nothing: %s", async (release, reason) => {
     const folder = await freezeFirstRelease({ "npm start": {} });
     await expect(freeze(release, {}, makeParts, folder)).rejects.toThrow(reason);
     expect(listReleases(folder)).toEqual(["1.0"]);

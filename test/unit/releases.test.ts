@@ -19,24 +19,24 @@ const release = (since: number, fields: Partial<Release>): Release => ({
   ...fields,
 });
 
-describe("the bindings of a service", () => {
+describe("bindings of a service", () => {
   const stopped = [1, 95, 100].map((time) =>
     release(time, { consumes: [`at.${time}`], isRunning: false }),
   );
 
-  it("are those of its running releases", () => {
+  it("uses only the running releases' bindings while any release runs", () => {
     const running = release(101, { consumes: ["new"] });
     expect(mergeReleases([...stopped, running], 10)).toMatchObject([
       { consumes: ["new"] },
     ]);
   });
 
-  it("are those of its last releases while it is down", () => {
+  it("uses the most recent releases' bindings while the service is down", () => {
     expect(mergeReleases(stopped, 10)).toMatchObject([{ consumes: ["at.95", "at.100"] }]);
   });
 });
 
-describe("an event is wanted", () => {
+describe("time from which a service handles an event", () => {
   const handling = release(9, { consumes: ["a"], handles: ["a"] });
   it.each<[string, Partial<Release>, number]>([
     ["since a node with the new contract has bound it", { consumes: ["a"] }, 1],
@@ -47,7 +47,7 @@ describe("an event is wanted", () => {
       9,
     ],
     ["since its handler, if a wildcard has brought it", { consumes: ["#"] }, 9],
-  ])("%s", (_, earlierRelease, since) => {
+  ])("the event counts as handled %s", (_, earlierRelease, since) => {
     expect(findHandledPatterns([release(1, earlierRelease), handling], "mail")).toEqual(
       new Map([["a", new Date(since)]]),
     );

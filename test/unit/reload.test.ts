@@ -21,11 +21,11 @@ it.each([
   ["mixins/README.md", undefined],
   ["services/tickets/.contract.ts.swp", undefined],
   [".data", undefined],
-])("%s belongs to: %s", (path, part) => {
+])("a change to %s reloads: %s", (path, part) => {
   expect(findPart(path)).toBe(part);
 });
 
-it("notices each save in a new folder, also by an editor that replaces the file", async () => {
+it("detects every save in a newly created folder, even if the editor replaces the file", async () => {
   const root = mkdtempSync(join(tmpdir(), "residents-watch-"));
   defer(() => rmSync(root, { recursive: true }));
   const changedPaths: string[] = [];

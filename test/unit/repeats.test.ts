@@ -7,7 +7,7 @@ import { DeduplicatingLogger } from "#shared/node/logger";
 
 const MINUTE_MS = 60_000;
 
-describe("what comes again and again in the log", () => {
+describe("deduplication of log lines", () => {
   const lines: string[] = [];
 
   const createLog = (level: string) => {
@@ -34,7 +34,7 @@ describe("what comes again and again in the log", () => {
     mock.restoreAll();
   });
 
-  it("is said once, and then once a minute with the count, as long as it comes", () => {
+  it("logs a repeated warning once, and then once a minute with its count", () => {
     const log = createLog("info");
     for (let second = 0; second < 150; second++) {
       log("mongo", "MongoDB is not ready (connect ECONNREFUSED); trying again.");
@@ -47,7 +47,7 @@ describe("what comes again and again in the log", () => {
     ]);
   });
 
-  it("is said at once when it comes anew after a quiet minute", () => {
+  it("logs the warning immediately if it recurs after a quiet minute", () => {
     const log = createLog("info");
     log("mongo", "MongoDB is not ready.");
     mock.timers.tick(2 * MINUTE_MS);
@@ -55,7 +55,7 @@ describe("what comes again and again in the log", () => {
     expect(lines).toHaveLength(2);
   });
 
-  it("is one thing when every service says it, in its own name and with its own numbers", () => {
+  it("treats warnings that differ only in the service name or numbers as the same", () => {
     const log = createLog("info");
     for (const [index, service] of ["tickets", "booking", "iam"].entries()) {
       log(service, "jobs: can't be read (MongoServerSelectionError); trying again");
@@ -68,7 +68,7 @@ describe("what comes again and again in the log", () => {
     expect(lines).toHaveLength(3);
   });
 
-  it("never swallows what is about another event, request or job, nor what is no warning", () => {
+  it("never suppresses lines about another event, attempt or request, or info lines", () => {
     const log = createLog("info");
     const [firstId, secondId] = [
       "01a231fb-1e93-76f7-a751-2847a6c64058",
@@ -83,13 +83,13 @@ describe("what comes again and again in the log", () => {
     expect(lines).toHaveLength(7);
   });
 
-  it("is said each time to whoever debugs", () => {
+  it("logs every repetition at the debug level", () => {
     const log = createLog("debug");
     for (let times = 0; times < 3; times++) log("mongo", "MongoDB is not ready.");
     expect(lines).toHaveLength(3);
   });
 
-  it("is the same whatever its numbers, unless it names one thing", () => {
+  it("the message key ignores numbers and queue names, but keeps ids", () => {
     expect(toMessageKey("ai.q: 3 left after 1.5 s")).toBe(
       toMessageKey("tickets.q: 12 left after 2 s"),
     );

@@ -30,8 +30,8 @@ async function runHealthCommand(): Promise<string> {
   }
 }
 
-describe("health", () => {
-  it("tells what it knows while one line hangs, and of that one what was known last", async () => {
+describe("REPL health command", () => {
+  it("prints the other checks while one hangs, and the last known value of that check", async () => {
     expect(await runHealthCommand()).toMatch(/queues +ok +3 messages/);
     mock.timers.enable({ apis: ["setTimeout", "Date"], now: Date.now() });
     try {
@@ -48,7 +48,7 @@ describe("health", () => {
     }
   });
 
-  it("misses no consumer where there is to be none, and tells where there is to be one", async () => {
+  it("reports a missing consumer only for queues that should have one", async () => {
     const idle = { messages: 0, consumers: 0 };
     actionResults["ops.queues"] = async () => ({
       items: [queue, { name: "parked.dlq", ...idle }, { name: "lab.retry.1s", ...idle }],
@@ -62,7 +62,7 @@ describe("health", () => {
     );
   });
 
-  it("misses no consumer of a queue that is paused", async () => {
+  it("reports a paused queue as paused instead of as missing a consumer", async () => {
     actionResults["ops.queues"] = async () => ({ items: [{ ...queue, consumers: 0 }] });
     expect(await runHealthCommand()).toMatch(/queues +look/);
     actionResults["ops.problems"] = async () => ({
@@ -72,7 +72,7 @@ describe("health", () => {
     actionResults["ops.problems"] = async () => ({ items: [] });
   });
 
-  it("gives each problem a line with its remedy", async () => {
+  it("prints each problem on its own line with its remedy", async () => {
     expect(await runHealthCommand()).toMatch(/progress +ok +all work moves/);
     const items = ["a.q", "b.q"].map((name) => ({
       message: `${name} stands`,
@@ -84,7 +84,7 @@ describe("health", () => {
     );
   });
 
-  it("says when the relay does not get on", async () => {
+  it("reports a stalled relay", async () => {
     actionResults["ops.queues"] = async () => ({ items: [queue] });
     expect(await runHealthCommand()).toMatch(
       /relay +look +holder, lease held by node-1; rows are waiting, but nothing is published/,

@@ -6,7 +6,7 @@ import type { Actor } from "#shared/actor";
 import { createAsk, makeReadOnly } from "../../repl/command.ts";
 import { stopOnce } from "../../repl/open.ts";
 
-it("`quit` at the end of the input stops the broker once: both wait for the same stop", async () => {
+it("concurrent stop calls, as from `quit` at the end of the input, stop the broker only once", async () => {
   let stops = 0;
   const broker = { stop: async () => void stops++ } as unknown as ServiceBroker;
   stopOnce(broker);
@@ -14,7 +14,7 @@ it("`quit` at the end of the input stops the broker once: both wait for the same
   expect(stops).toBe(1);
 });
 
-it("a shell that only watches may look at everything, and change nothing", async () => {
+it("a read-only REPL has observer rights, but not admin rights", async () => {
   const actors: Actor[] = [];
   const call = async (_action: string, _params: object, options: object) =>
     void actors.push((options as { meta: { actor: Actor } }).meta.actor);

@@ -17,7 +17,7 @@ describe("shares with decimal places", () => {
     unit("b", "2", { share: 915 }),
   ]);
 
-  it("keep their proportions", () => {
+  it("scales decimal shares to whole numbers, keeping their proportions", () => {
     expect(plan(twoUnits, integerShares)).toMatchObject({
       shareFactor: 100,
       units: { changed: [{ share: 8532 }, { share: 91400 }] },
@@ -25,13 +25,13 @@ describe("shares with decimal places", () => {
     expect(plan(twoUnits, scaled).units.unchanged).toBe(2);
   });
 
-  it("of some units get the scale of the others", () => {
+  it("scales a new unit's decimal share like the existing shares", () => {
     expect(plan([{ unit: "3", share: "1.5" }], scaled).units.added).toMatchObject([
       { share: 150 },
     ]);
   });
 
-  it("are asked about if the scale of the others may differ", () => {
+  it("asks for shareFactor if the existing shares may have a different scale", () => {
     expect(() => plan(twoUnits.slice(0, 1), integerShares)).toThrow(
       /shareFactor=100 if they fit/,
     );
@@ -51,14 +51,14 @@ describe("shares with decimal places", () => {
   });
 });
 
-describe("a couple with one address", () => {
+describe("two people with one e-mail address", () => {
   const rows = ["Anna", "Bernd"].map((name) => ({
     unit: "1",
     name,
     email: "roth@example.com",
   }));
 
-  it("stays two people, in whatever order they are imported again", () => {
+  it("imports them as two people, and a reimport in any order changes nothing", () => {
     const { units, people, leftOut } = plan(rows);
     expect(people.added).toMatchObject([
       { name: "Anna", email: "roth@example.com" },
@@ -73,14 +73,14 @@ describe("a couple with one address", () => {
       });
   });
 
-  it("is told if nothing tells the two apart", () => {
+  it("reports the second row as a duplicate if the names are the same too", () => {
     expect(plan(rows.map((row) => ({ ...row, name: "Roth" }))).leftOut).toMatchObject([
       { path: "line 3", reason: expect.stringContaining("same person as line 2") },
     ]);
   });
 });
 
-describe("the row of somebody who has joined", () => {
+describe("a row for a resident who has an account", () => {
   const email = "ann@example.com";
   const ann: JoinedResident = {
     ...newClaim("r", "ann", { _id: "u", buildingId: "house" }, "tenant", now),
@@ -94,7 +94,7 @@ describe("the row of somebody who has joined", () => {
       joined: [ann],
     });
 
-  it("changes the residency", () => {
+  it("the row updates their residency", () => {
     expect(planRow({ relation: "owner", to: "2026-06-30" }).stays).toEqual([
       { residencyId: "r", changes: { relation: "owner" } },
     ]);
@@ -104,11 +104,14 @@ describe("the row of somebody who has joined", () => {
     ["undo a later change", "to", "2027-12-31", { to: "2027-12-31" }],
     ["move the person out", "to", "2026-02-28", {}],
     ["put off a stay that has begun", "from", "2026-03-02", {}],
-  ])("does not %s, and says so", (_, column, value, listed) => {
-    expect(planRow({ [column]: value }, listed)).toMatchObject({
-      stays: [],
-      faults: [],
-      leftOut: [{ path: `line 2, column ${column}` }],
-    });
-  });
+  ])(
+    "the row does not %s, and the skipped cell is reported",
+    (_, column, value, listed) => {
+      expect(planRow({ [column]: value }, listed)).toMatchObject({
+        stays: [],
+        faults: [],
+        leftOut: [{ path: `line 2, column ${column}` }],
+      });
+    },
+  );
 });

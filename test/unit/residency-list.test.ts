@@ -7,8 +7,8 @@ import type { ImportRow } from "../../services/residency/spreadsheets/list-rows.
 import { readList } from "../../services/residency/spreadsheets/list-table.ts";
 import { contact, house, plan, unit } from "../support/fixtures/residency-list.ts";
 
-describe("a list", () => {
-  it("makes a unit once, however its name is written, and puts its people there", () => {
+describe("importing a resident list", () => {
+  it("creates each unit once, however its name is spelled, and adds its people", () => {
     const { units, people, faults } = plan([
       {
         unit: "A 1",
@@ -46,7 +46,7 @@ describe("a list", () => {
     ]);
   });
 
-  it("changes what it says otherwise, and nothing that it leaves blank", () => {
+  it("updates values that differ, and keeps values that the list leaves blank", () => {
     const existing = house(
       [unit("1", "A1", { floor: 1, share: 50 })],
       [contact("1", { email: "ann@example.com", name: "Ann", phone: "+4930901820" })],
@@ -71,7 +71,7 @@ describe("a list", () => {
     ]);
   });
 
-  it("knows a person again whose address has become known", () => {
+  it("recognises an existing person when the list adds their e-mail address", () => {
     const existing = house(
       [unit("1", "A1")],
       [contact("1", { email: null, name: "Ann" })],
@@ -160,7 +160,7 @@ describe("a list", () => {
       "is required without an e-mail address",
     ],
   ])(
-    "tells %s by its column, and takes nothing of the row",
+    "reports %s with its column, and imports nothing from that row",
     (_, row, column, message) => {
       const { faults, units, people } = plan([row], house([unit("1", "007")]));
       expect(faults).toMatchObject([
@@ -170,7 +170,7 @@ describe("a list", () => {
     },
   );
 
-  it("does not guess which of two rows is right about a unit", () => {
+  it("reports a row that contradicts an earlier row about the same unit", () => {
     const { faults, units } = plan([
       { unit: "A1", floor: "1" },
       { unit: "A1", floor: "2" },
@@ -182,7 +182,7 @@ describe("a list", () => {
     expect(units.added).toMatchObject([{ floor: 1 }]);
   });
 
-  it("of units that were told apart once, names the one that is written so", () => {
+  it("among units with equivalent names, picks the exact spelling or reports the ambiguity", () => {
     const units = [unit("1", "Straße 1"), unit("2", "Gasse 2"), unit("3", "GASSE 2")];
     const resolveUnit = (name: string) => {
       const { people, faults } = plan(
@@ -201,7 +201,7 @@ describe("a list", () => {
     expect(resolveUnit("Gasse 3")).toBe("is not a unit of this building");
   });
 
-  it("done twice changes nothing the second time, whatever is in it", () => {
+  it("importing any list a second time adds nothing", () => {
     const text = fc.constantFrom(
       "",
       "A1",
@@ -247,7 +247,7 @@ describe("a file with an owner and a tenant in one row", () => {
     "Wohnung;Eigentümer;E-Mail Eigentümer;Mieter;Mieter E-Mail;Wohnfläche;Aufgang;Hausgeld",
     "Wohnung;Eigentümer;E-Mail;Mieter;E-Mail;Fläche (m²);Treppenhaus;Hausgeld",
   ])(
-    "brings both addresses, area and staircase, and names what it leaves out: %s",
+    "imports both e-mail addresses, the area and the staircase, and reports the skipped column: %s",
     async (header) => {
       const { rows, leftOut } = await read(
         `${header}\n1;Ida;ida@example.com;Tom;tom@example.com;72,505;A;250,00`,
@@ -276,18 +276,24 @@ it.each([
   ["Größe", ["72 m²", "3 Zi.", "0"], ["72", undefined, undefined]],
   ["Größe;Fläche", ["3 Zi.;72"], ["72"]],
   ["Nutzfläche;Fläche", ["9;72"], [undefined]],
-])("reads square metres of %s %j, and refuses nothing", async (head, cells, areas) => {
-  const csv = [`Wohnung;${head}`, ...cells.map((cell, index) => `${index + 1};${cell}`)];
-  const { rows } = await readList(csv.join("\n"), {
-    required: ["unit"],
-    now: new Date(),
-  });
-  expect(rows.map(({ row, faults }) => [row.area, faults])).toEqual(
-    areas.map((area) => [area, {}]),
-  );
-});
+])(
+  'reads the column "%s" with %j as square metres or skips it, without an error',
+  async (head, cells, areas) => {
+    const csv = [
+      `Wohnung;${head}`,
+      ...cells.map((cell, index) => `${index + 1};${cell}`),
+    ];
+    const { rows } = await readList(csv.join("\n"), {
+      required: ["unit"],
+      now: new Date(),
+    });
+    expect(rows.map(({ row, faults }) => [row.area, faults])).toEqual(
+      areas.map((area) => [area, {}]),
+    );
+  },
+);
 
-describe("a sale in a list", () => {
+describe("sale of a unit in an imported list", () => {
   const sam = {
     name: "Sam",
     email: "sam@example.com",
@@ -318,7 +324,7 @@ describe("a sale in a list", () => {
   });
 
   it.each([listed, joined("verified")])(
-    "is warned of if the file omits the present owner, who stays",
+    "warns if the list names a new owner and omits the current one, and keeps the current owner",
     (existing) => {
       const { warnings, people, stays } = plan([bea], existing);
       expect(warnings).toMatchObject([
@@ -351,7 +357,7 @@ describe("a sale in a list", () => {
       [bea],
       buildingWith(contact("1", sam), contact("1", { name: "Bea", email: null })),
     ],
-  ])("is not suspected if %s", (_, rows, existing) => {
+  ])("does not warn of a sale if %s", (_, rows, existing) => {
     expect(plan(rows, existing).warnings).toEqual([]);
   });
 
@@ -362,7 +368,7 @@ describe("a sale in a list", () => {
     ["", null, 1],
     [sam.phone, sam.phone, 2],
   ])(
-    "gives the buyer only what her row has, and warns of the seller's details: %j",
+    "the buyer gets only her own row's details, with a warning for each that was the seller's: %j",
     (cell, phone, count) => {
       const { people, warnings } = sell({ phone: cell });
       expect(people.changed).toMatchObject([
@@ -374,7 +380,7 @@ describe("a sale in a list", () => {
     },
   );
 
-  it("can be respelled and undone by another import", () => {
+  it("another import can correct the buyer's name or undo the sale", () => {
     const sold = buildingWith(...sell({}).people.changed);
     expect(sell({ name: "Bee" }, sold).people).toMatchObject({
       added: [],
@@ -386,7 +392,7 @@ describe("a sale in a list", () => {
     });
   });
 
-  it("stores the number that a joint owner shares", () => {
+  it("a joint owner may have the same phone number as the existing owner", () => {
     expect(plan([{ ...bea, phone: sam.phone }], listed).people.added[0].phone).toBe(
       sam.phone,
     );
@@ -406,7 +412,7 @@ describe("a sale in a list", () => {
     });
   });
 
-  it("keeps the buyer's own number, and both details of somebody whose name is corrected", () => {
+  it("a buyer keeps her own phone number, and a name correction keeps the person's contact details", () => {
     const row = { ...bea, email: sam.email };
     const sold = plan([{ ...row, phone: "+4930901821" }], listed, true, {
       isSamePerson: false,

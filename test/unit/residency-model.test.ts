@@ -27,7 +27,7 @@ const ALL_STATUSES = [
   "revoked",
 ] as const;
 
-describe("a residency", () => {
+describe("residency state machine", () => {
   it.each([
     ["pending", ["verified", "upcoming", "rejected", "ended"]],
     ["upcoming", ["verified", "ended", "revoked"]],
@@ -35,7 +35,7 @@ describe("a residency", () => {
     ["rejected", []],
     ["ended", []],
     ["revoked", []],
-  ] as const)("from %s it can become %j, and nothing else", (from, legal) => {
+  ] as const)("the status %s can change only to %j", (from, legal) => {
     expect(listNextStatuses(from)).toEqual(legal);
     for (const to of ALL_STATUSES) {
       const applyTransition = () =>
@@ -49,7 +49,7 @@ describe("a residency", () => {
     }
   });
 
-  it("keeps the person's place in the unit until it is over, and frees it then", () => {
+  it("a residency holds its unique user-and-unit key until it is ended, revoked or rejected", () => {
     const by = { actorId: "manager" };
     expect(claim().live).toBe(buildLiveKey("user", "unit"));
     const verified = changeStatus(claim(), "verified", { ...by, method: "code" }, now);
@@ -68,7 +68,7 @@ describe("a residency", () => {
   });
 });
 
-describe("a code", () => {
+describe("verification codes", () => {
   const code = (changes = {}) => ({
     _id: "c",
     unitId: "unit",
@@ -81,7 +81,7 @@ describe("a code", () => {
     ...changes,
   });
 
-  it("is refused when there is none, revoked, expired or used up, each with a code of its own", () => {
+  it("rejects an unknown, revoked, expired or used-up code with the matching error", () => {
     const checkResult = (doc: Parameters<typeof checkCode>[0]): string => {
       try {
         checkCode(doc, now);
@@ -98,7 +98,7 @@ describe("a code", () => {
     expect(checkResult(code({ uses: 2 }))).toBe("CODE_USED_UP");
   });
 
-  it("has ten letters and digits that nobody mixes up, and is found however it is typed", () => {
+  it("a code has ten unambiguous characters, and is recognised in any case and with lookalike characters", () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 10, maxLength: 16 }), (bytes) => {
         const generatedCode = encodeCode(bytes);

@@ -8,7 +8,7 @@ const units = ["A 1", "A 10", "12", "1-12", "11-2", "EG links", "C-3", "C 3"].ma
   }),
 );
 
-describe("the flat named by a newcomer", () => {
+describe("matching a typed flat name", () => {
   it.each([
     ["a1", "A 1"],
     ["A-10", "A 10"],
@@ -19,11 +19,12 @@ describe("the flat named by a newcomer", () => {
     ["Apartment 1 - 12", "1-12"],
     ["eg  LINKS", "EG links"],
     ["c3", "C 3"],
-  ])("%s is %s", (written, name) =>
+  ])('"%s" matches the unit "%s"', (written, name) =>
     expect(matchUnitByName(units, written)?.name).toBe(name),
   );
 
-  it.each(["112", "1", "A", "links"])("%s is none, or not clear", (written) =>
-    expect(matchUnitByName(units, written)).toBeUndefined(),
+  it.each(["112", "1", "A", "links"])(
+    '"%s" matches no unit, because it is unknown or ambiguous',
+    (written) => expect(matchUnitByName(units, written)).toBeUndefined(),
   );
 });

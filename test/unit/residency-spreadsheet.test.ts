@@ -11,7 +11,7 @@ import { contact, house, now, plan, unit } from "../support/fixtures/residency-l
 const readRows = async (csv: string) =>
   (await readList(csv, { required: ["unit"], now }, { country: "DE" })).rows;
 
-describe("the columns of a CSV", () => {
+describe("reading a resident list from CSV", () => {
   it.each([
     [
       "Wohnung;Etage;Anteil;Name;E-Mail;Telefon;Einzug;Auszug",
@@ -19,7 +19,7 @@ describe("the columns of a CSV", () => {
     ],
     ["name,floor,share,relation,name,phone,from,to", "A1,1,2,owner,Ann,+49,1.4.21,y"],
     ["Квартира\tПоверх\tЧастка\tІм’я\tТелефон\tЗаселення", "A1\t1\t2\tAnn\t+49\t1.4.21"],
-  ])("%s", async (header, line) => {
+  ])('recognises the headings "%s"', async (header, line) => {
     const [row] = await readRows(`${header}\n${line}\n`);
     expect(row).toMatchObject({
       place: "line 2",
@@ -36,17 +36,17 @@ describe("the columns of a CSV", () => {
     ["3\nPenthouse\n\nТОВ Липа", ["3", "Penthouse"]],
     ["\nLaden links\nCarport 1", ["Laden links", "Carport 1"]],
     ["Bäckerei Korn GmbH;Carl", ["Bäckerei Korn GmbH"]],
-  ])("tells a footer from the last flats: %j", async (end, units) => {
+  ])("distinguishes a footer from the last flats: %j", async (end, units) => {
     const rows = await readRows(`Wohnung;Name\n1;Ann\n2;Bob\n${end}`);
     expect(rows.map(({ row }) => row.unit)).toEqual(["1", "2", ...units]);
   });
 
-  it("reads a line break or a no-break space in a name as a blank", async () => {
+  it("reads a line break or no-break space in a name as a space", async () => {
     const [first] = await readRows('unit,name\nWE\u00a01,"Ann \r\nvan\u202fLee"');
     expect(first?.row).toEqual({ unit: "WE 1", name: "Ann van Lee" });
   });
 
-  it("takes the first value of columns that mean the same", async () => {
+  it("takes the first non-empty value among equivalent columns", async () => {
     const rows = await readRows(
       "Wohnung;Telefon;Handy\nA1;030 901821;\nA2;;0170 1234562\nA3;030 901823;0170 1234563",
     );
@@ -57,7 +57,7 @@ describe("the columns of a CSV", () => {
     ]);
   });
 
-  it("refuses lines in which an unquoted separator has moved the cells", async () => {
+  it("rejects a line in which an unquoted separator has shifted the cells", async () => {
     await expect(readRows("unit,name\nA1,Ann,,\nA2,Smith, John\n")).rejects.toThrow(
       /^Line 3 has more cells than the first line; .* in quotes\.$/,
     );
@@ -89,13 +89,13 @@ describe("the columns of a CSV", () => {
       "unit,email,owner,status,Email (agent)\n1,a@b.de,yes,active,c@d.de",
       [{ email: "a@b.de" }],
     ],
-  ])("finds the people in %j", async (csv, people) => {
+  ])("reads the people from %j", async (csv, people) => {
     expect((await readRows(csv)).map(({ row }) => row)).toEqual(
       people.map((person) => ({ unit: "1", ...person })),
     );
   });
 
-  it("asks whose address it is if a row has an owner and a tenant", async () => {
+  it("reports an ambiguous e-mail address in a row with both an owner and a tenant", async () => {
     const [row] = await readRows("Wohnung;Eigentümer;Mieter;E-Mail\n1;Anna;Otto;a@b.de");
     expect(row?.faults).toMatchObject({
       email: { code: "PERSON_AMBIGUOUS" },
@@ -103,14 +103,14 @@ describe("the columns of a CSV", () => {
   });
 });
 
-describe("a house as a spreadsheet", () => {
+describe("exporting a resident list", () => {
   const units = [unit("u10", "A 10"), unit("u2", "A 2", { floor: 1, share: 80 })];
   const listed = [
     contact("u2", { email: "ann@example.com", name: "Ann", phone: "+4930901820" }),
     contact("u2", { email: null, name: "Bob", relation: "family", to: "2030-01-31" }),
   ];
 
-  it("names who has joined and who is on the list, each once, and units that nobody lives in", () => {
+  it("lists each resident and contact once, and includes empty units", () => {
     const joined = { status: "verified", relation: "owner", from: "2026-01-01" } as const;
     const residents = ["ann", "cleo"].map((userId) => ({
       ...newClaim(userId, userId, { _id: "u2", buildingId: "house" }, "tenant", now),
@@ -130,28 +130,31 @@ describe("a house as a spreadsheet", () => {
     expect(rows[0]).toMatchObject({ relation: "owner", from: "2026-01-01", share: 80 });
   });
 
-  it.each(["de", "en"])("(%s) is imported again without a change", async (language) => {
-    const rows = buildExportRows({ units, listed, residents: [], accounts: new Map() });
-    const importedRows = await readRows(sheetOf(rows, COLUMNS, language));
-    const {
-      units: unitChanges,
-      people,
-      faults,
-    } = plan(
-      importedRows.map(({ row }) => row),
-      house(units, listed),
-    );
-    expect(faults).toEqual([]);
-    expect([
-      unitChanges.added,
-      unitChanges.changed,
-      people.added,
-      people.changed,
-    ]).toEqual([[], [], [], []]);
-  });
+  it.each(["de", "en"])(
+    "reimporting an export in the language %s changes nothing",
+    async (language) => {
+      const rows = buildExportRows({ units, listed, residents: [], accounts: new Map() });
+      const importedRows = await readRows(sheetOf(rows, COLUMNS, language));
+      const {
+        units: unitChanges,
+        people,
+        faults,
+      } = plan(
+        importedRows.map(({ row }) => row),
+        house(units, listed),
+      );
+      expect(faults).toEqual([]);
+      expect([
+        unitChanges.added,
+        unitChanges.changed,
+        people.added,
+        people.changed,
+      ]).toEqual([[], [], [], []]);
+    },
+  );
 });
 
-describe("subheadings in the column of the units", () => {
+describe("subheadings in the unit column", () => {
   const read = (lines: string) =>
     readList(`Wohnung;Name\n${lines.replaceAll(" | ", "\n")}`, {
       required: ["unit"],
@@ -165,7 +168,7 @@ describe("subheadings in the column of the units", () => {
     ["Ground floor | G1 | 2nd floor | 21", "G1,21"],
     ["1-й під’їзд | 1;Оля | Під'їзд 2 | 2;Іван", "1,2"],
     ["Gewerbe: | Laden;Ann", "Laden"],
-  ])("are left out: %s", async (lines, units) =>
+  ])('skips the subheadings in "%s"', async (lines, units) =>
     expect(await readUnitNames(lines)).toBe(units),
   );
 
@@ -174,11 +177,11 @@ describe("subheadings in the column of the units", () => {
     "EG links | EG rechts | Laden;Bob",
     "Haus 1 | Haus 2 | Haus 3",
     "1;Ann | Keller | Garage",
-  ])("are not confused with vacant units: %s", async (lines) =>
+  ])('does not mistake vacant units for subheadings in "%s"', async (lines) =>
     expect((await read(lines)).rows).toHaveLength(lines.split(" | ").length),
   );
 
-  it("are reported, and do not let two flats of one name become one", async () => {
+  it("reports skipped subheadings, and rejects the same flat name under another subheading", async () => {
     const { rows, leftOut } = await read("Haus A | 1;Ann | 1;Al | Haus B | 1;Bob");
     expect(leftOut.map(({ path }) => path)).toEqual(["line 2", "line 5"]);
     expect(rows.map(({ faults }) => faults?.unit?.message)).toEqual([

@@ -36,7 +36,7 @@ const IMPORTS =
   `./a.js ./b.js ./b.js?again ./c.cjs ./link.js ./linked/b.js ./linked/names.mjs ./inner/a.js ./inner/b.js
   #own dep ./missing.js missing ./inner ./fails.ts`.split(/\s+/);
 
-it("for links, nested packages, both kinds of module, missing files and stack traces", () => {
+it("resolves symlinks, nested packages, ESM, CommonJS and missing files as Node does, with the same stack traces", () => {
   for (const [file, text] of Object.entries(FILES)) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);

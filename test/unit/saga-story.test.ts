@@ -56,7 +56,7 @@ const bookingEvents = [
 ];
 
 describe("a booking's saga", () => {
-  it("waits for the payment until the hold ends, and is stuck when nobody has ended it long after", () => {
+  it("waits for the payment until the hold expires, and counts as stuck ten minutes later", () => {
     const story = buildStory(`booking/${BOOKING}`, bookingEvents, at(5));
     expect(story).toMatchObject({
       kind: "booking",
@@ -71,7 +71,7 @@ describe("a booking's saga", () => {
     expect(buildStory(`booking/${BOOKING}`, bookingEvents, at(26)).state).toBe("stuck");
   });
 
-  it("has ended once it is paid and confirmed, or not paid in time", () => {
+  it("a paid and confirmed booking is done, and an unpaid one shows a failed and a compensated step", () => {
     const paid = loggedEvent(2, "payment.succeeded", bookingPayment);
     const statusChange = (to: "confirmed" | "expired") =>
       loggedEvent(3, "booking.status_changed", {
@@ -133,7 +133,7 @@ describe("a job's saga", () => {
     statusChange(3, "payment_pending", "booked"),
   ];
 
-  it("names who has to do what next, whoever's requests it was made by", () => {
+  it("names who has to act next, and by when", () => {
     expect(buildStory(`job/${QUOTE}`, jobEvents, at(4)).waitsFor).toEqual({
       for: "the work",
       by: "provider",
@@ -147,7 +147,7 @@ describe("a job's saga", () => {
     expect(delivered.waitsFor).toMatchObject({ by: "customer" });
   });
 
-  it("a cancelled job has ended, whether its refund comes earlier, later or never", () => {
+  it("a cancelled job is done, whether its refund comes earlier, later or never", () => {
     const cancelled = statusChange(5, "booked", "cancelled", 500);
     const refunded = (minute: number) =>
       loggedEvent(minute, "refund.issued", quotePayment);
@@ -158,7 +158,7 @@ describe("a job's saga", () => {
       });
   });
 
-  it("is kept as its newest step has left it, whatever the order of the news", () => {
+  it("the stored state follows the newest step, whatever the order of the events", () => {
     const [, accepted, , step3] = jobEvents as [EventDoc, EventDoc, EventDoc, EventDoc];
     const expected = [{ _id: `job/${QUOTE}`, until: at(600 + 14 * 24 * 60), at: at(3) }];
     expect(computeSagaStates([accepted, step3])).toMatchObject(expected);
@@ -166,7 +166,7 @@ describe("a job's saga", () => {
   });
 });
 
-it("events of others belong to no saga", () => {
+it("an unrelated event belongs to no saga", () => {
   const { def } = registry.event("user.deleted") ?? {};
   if (!def) throw new Error("user.deleted is no event.");
   const envelope = { eventId: ID, version: "v1" as const, timestamp: at(0), meta: {} };
@@ -179,7 +179,7 @@ it("events of others belong to no saga", () => {
   ).toBeNull();
 });
 
-it("a payment without a job does not make its saga wait for the refund", () => {
+it("the saga of a payment without a job is done without waiting for the refund", () => {
   const rejected = loggedEvent(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
   expect(buildStory(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

@@ -9,13 +9,13 @@ const messages = (schema: TSchema): string[] =>
   toFieldErrors(schema, "odd", Errors(schema, "odd")).map(({ message }) => message);
 
 describe("a wrong enum value", () => {
-  it("is answered with the legal ones", () => {
+  it("the error lists the allowed values", () => {
     const priority = oneOf("low", "high");
     expect(messages(priority)).toEqual(["must be one of low, high"]);
     expect(messages(nullable(priority))).toEqual(["must be one of low, high"]);
   });
 
-  it("is answered with the beginning of a long list", () => {
+  it("the error truncates a long list of allowed values", () => {
     expect(messages(Type.Enum([..."abcdefghijklmnopqrstuvwxyz"]))).toEqual([
       expect.stringMatching(/^must be one of a, b, .*, t and 6 more$/),
     ]);

@@ -22,8 +22,8 @@ function listedAfter(eventType: string, pieces: string[], formerPieces: number) 
   );
 }
 
-describe("the search pieces of a document", () => {
-  it("are no longer listed where the text has become shorter", () => {
+describe("search chunks of a document", () => {
+  it("unlists the surplus chunks when the text gets shorter", () => {
     expect(listedAfter("document.updated", ["a"], 3)).toEqual([true, false, false]);
     expect(listedAfter("document.updated", ["a", "b"], 1)).toEqual([true, true]);
   });
@@ -32,7 +32,10 @@ describe("the search pieces of a document", () => {
     ["document.updated", 1, 1_000_000],
     ["document.deleted", 0, 1_000_000],
     ["document.updated", 50_000, 0],
-  ])("are at most 100 after %s with %d pieces and %d before", (type, now, before) => {
-    expect(listedAfter(type, Array(now).fill(""), before)).toHaveLength(100);
-  });
+  ])(
+    "changes at most 100 chunks for %s with %d chunks now and %d before",
+    (type, now, before) => {
+      expect(listedAfter(type, Array(now).fill(""), before)).toHaveLength(100);
+    },
+  );
 });

@@ -13,7 +13,7 @@ import {
 } from "../../services/search/model.ts";
 import { computeShelf } from "../../services/search/shelves.ts";
 
-describe("changes of a document", () => {
+describe("updating a search document", () => {
   const at = new Date("2030-01-01T00:00:00Z");
   const identity = { type: "post", refId: "p1", buildingId: "b1" } as const;
   const text = (version: number, body: string): Change => ({
@@ -39,7 +39,7 @@ describe("changes of a document", () => {
       null,
     );
 
-  it("in any order and any number of times, come to the same document", () => {
+  it("reaches the same document for any order and repetition of changes", () => {
     const changes = [
       text(1, "one"),
       status(2, "hidden"),
@@ -65,7 +65,7 @@ describe("changes of a document", () => {
     );
   });
 
-  it("what is hidden is found by nobody, and by everybody again when it is shown", () => {
+  it("a hidden document can't be found until it is made visible again", () => {
     expect(applyAll(text(1, "one"), status(2, "hidden"))).toMatchObject({
       shelf: null,
       body: "one",
@@ -76,7 +76,7 @@ describe("changes of a document", () => {
     ).toMatchObject({ shelf: "home:b1" });
   });
 
-  it("what is removed leaves a tombstone, which no late text brings back to life", () => {
+  it("a removed document leaves a tombstone that a late text update does not restore", () => {
     const tombstone = applyAll(text(1, "secret"), status(3, "removed"));
     expect(tombstone).toMatchObject({
       shelf: null,
@@ -94,7 +94,7 @@ describe("changes of a document", () => {
       });
   });
 
-  it("of two generations' states each part is taken from the newer one", () => {
+  it("merging two index generations takes the newer text and the newer status", () => {
     const [older, newer] = [
       applyAll(text(1, "one"), status(4, "hidden")),
       applyAll(text(3, "three")),
@@ -105,7 +105,7 @@ describe("changes of a document", () => {
   });
 });
 
-describe("who finds what", () => {
+describe("search permissions", () => {
   const actor = (roles: RoleGrant[], homes: [string, string][] = []): Actor => ({
     userId: "me",
     sessionId: "s",
@@ -186,14 +186,17 @@ describe("who finds what", () => {
     [["role:staff"], "staff manager admin"],
     [["role:resident"], "resident manager admin"],
     [["role:provider", "role:staff"], "provider staff manager admin"],
-  ] as [SearchDoc["audience"], string][])("%j: %s", (audience, expected) => {
-    const found = Object.entries(people).filter(([, user]) =>
-      canFind(user, doc(audience)),
-    );
-    expect(found.map(([name]) => name).join(" ")).toBe(expected);
-  });
+  ] as [SearchDoc["audience"], string][])(
+    "a document for the audience %j is found by: %s",
+    (audience, expected) => {
+      const found = Object.entries(people).filter(([, user]) =>
+        canFind(user, doc(audience)),
+      );
+      expect(found.map(([name]) => name).join(" ")).toBe(expected);
+    },
+  );
 
-  it("what was addressed to a unit is not found by who moved in later, also in an older index", () => {
+  it("a resident can't find posts addressed to their unit before they moved in, even in an older index", () => {
     const earlier = new Date(movedIn.getTime() - 1);
     const notice = doc(["unit:u1"]);
     const older = { ...notice, publishedAt: undefined };
@@ -203,14 +206,14 @@ describe("who finds what", () => {
     expect(canFind(resident, older)).toBe(true);
   });
 
-  it("who waits for the verification finds public notices, of that building only, and nothing else", () => {
+  it("an unverified resident finds only the public notices of that building", () => {
     expect(canFind(nobody, doc("public"), ["a"])).toBe(true);
     expect(canFind(nobody, doc("public", "b"), ["a"])).toBe(false);
     for (const audience of ["building", "staff", ["role:resident"]] as const)
       expect(canFind(nobody, doc(audience), ["a"])).toBe(false);
   });
 
-  it("own tickets are found for ever, own posts as long as one belongs there, and nothing that is hidden", () => {
+  it("users always find their own tickets, but not their posts after leaving, and nobody finds hidden ones", () => {
     const ownDoc = (type: string) => ({ ...doc("staff", "a", "me"), type });
     expect([
       canFind(resident, ownDoc("ticket")),
@@ -221,7 +224,7 @@ describe("who finds what", () => {
     expect(canFind(admin, { ...ownDoc("ticket"), shelf: null })).toBe(false);
   });
 
-  it("a question about one building is answered from that one only", () => {
+  it("a search limited to one building returns results only from that building", () => {
     const inTwoBuildings = actor([{ role: "manager", buildingId: "b" }], [["a", "u1"]]);
     for (const user of [inTwoBuildings, admin]) {
       expect(canFind(user, doc("building", "a"), [], "a")).toBe(true);

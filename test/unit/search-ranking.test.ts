@@ -28,7 +28,7 @@ describe("ranking", () => {
     };
   };
 
-  it("the word itself counts more than its other forms, these more than beginnings, these more than typing errors, these more than parts", () => {
+  it("ranks an exact word above an inflection, a prefix match, a typo and a compound part, in that order", () => {
     const candidates = ["lake", "leek", "rainleak", "roof"];
     const query = [
       addTypoTerms(
@@ -56,20 +56,23 @@ describe("ranking", () => {
     ["wi fi", "Wi-Fi"],
     ["o brien", "O’Brien"],
     ["OBrien", "O'Brien"],
-  ])("%s asks for %s, and the word itself comes before", (query, text) => {
-    const candidates = extractWords(text);
-    const widened = parseQueryWords(query).map((queryTerm) =>
-      addTypoTerms(buildCloseTerms(queryTerm, [], []), [
-        ...candidates,
-        ...listLetterSwaps(queryTerm.word),
-      ]),
-    );
-    const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
-    expect(scores[1]).toBeGreaterThan(0);
-    expect(scores[0]).toBeGreaterThanOrEqual(scores[1] as number);
-  });
+  ])(
+    'the query "%s" finds "%s", and ranks an exact match at least as high',
+    (query, text) => {
+      const candidates = extractWords(text);
+      const widened = parseQueryWords(query).map((queryTerm) =>
+        addTypoTerms(buildCloseTerms(queryTerm, [], []), [
+          ...candidates,
+          ...listLetterSwaps(queryTerm.word),
+        ]),
+      );
+      const scores = [query, text].map((title) => rank(doc(title, ""), widened).score);
+      expect(scores[1]).toBeGreaterThan(0);
+      expect(scores[0]).toBeGreaterThanOrEqual(scores[1] as number);
+    },
+  );
 
-  it("half of a run without spaces is no match, more than half is", () => {
+  it("in scripts without spaces, a match needs more than half of the query", () => {
     const matches = (query: string, text: string) => {
       const terms = parseQueryWords(query).map((queryTerm) =>
         buildCloseTerms(queryTerm, [], []),
@@ -81,7 +84,7 @@ describe("ranking", () => {
     expect(matches("lift cellar", "lift")).toBe(true);
   });
 
-  it("a ticket is found by its number, before what only names it", () => {
+  it("a ticket's own number ranks above a text that only mentions the number", () => {
     const about = { type: "ticket", refId: "t61", buildingId: "b", version: 1 } as const;
     const text = {
       ownerId: null,
@@ -112,7 +115,7 @@ describe("ranking", () => {
     }
   });
 
-  it("the order is total and the same at any time, so that a cursor names a place in it", () => {
+  it("the sort order is total and deterministic, so a cursor identifies a position", () => {
     const query = [buildCloseTerms(queryWord("tap"), [], [])];
     const docs = Array.from({ length: 20 }, (_, n) =>
       doc(n % 3 === 0 ? "tap" : "", "tap", new Date(n % 4)),
@@ -136,8 +139,8 @@ describe("ranking", () => {
   });
 });
 
-describe("a snippet", () => {
-  it("is inert HTML whatever the text and the words are, and marks what was found", () => {
+describe("snippets", () => {
+  it("escapes HTML for any text and query, and marks the matches", () => {
     const hostileText = fc.string({
       unit: fc.constantFrom(..."<>&\"' leakmrscipt/=()*+[]\\é😀".split("")),
       maxLength: 300,
@@ -161,7 +164,7 @@ describe("a snippet", () => {
   });
 
   it.each(["💧", "🇩🇪", "e\u0301", "👨‍👩‍👧‍👦"])(
-    "tears no %s at its edges",
+    "does not split the character %s at a snippet's edge",
     (character) => {
       for (let n = 100; n < 162; n++) {
         const text = `${"x".repeat(n)}${character} leak ${"x".repeat(n)}${character} tail`;
@@ -172,7 +175,7 @@ describe("a snippet", () => {
     },
   );
 
-  it("marks words as they are written, and what pairs of characters have in common once", () => {
+  it("marks words in their original spelling, and merges overlapping matches", () => {
     const highlight = (text: string, query: string) =>
       buildSnippet(
         text,
@@ -190,7 +193,7 @@ describe("a snippet", () => {
     expect(highlight("電".repeat(300), "電電")).toBe(`<mark>${"電".repeat(160)}</mark>…`);
   });
 
-  it("is around the first match of a long text", () => {
+  it("shows the part of a long text around the first match", () => {
     const text = `${"words before it ".repeat(30)}the leak and ${"words after it ".repeat(30)}`;
     expect(buildSnippet(text, ["leak"])).toMatch(/^….{20,60}<mark>leak<\/mark>.*…$/);
   });

@@ -20,7 +20,7 @@ function matchesByMeaning(query: string, text: string, groups: string[][] = []):
 }
 
 describe("the thesaurus", () => {
-  it("has each concept in all three languages, in words as the index spells them", () => {
+  it("every concept has words in all three languages, spelled as in the index", () => {
     expect(CONCEPTS.length).toBeGreaterThan(250);
     for (const { words, phrases } of CONCEPTS) {
       const entries = [...words, ...phrases.flat()];
@@ -45,7 +45,9 @@ describe("the thesaurus", () => {
     ["washing machines", "Waschküche"],
     ["Wi-Fi", "Glasfaser"],
     ["can anyone fix the tap", "Reparatur am Wasserhahn"],
-  ])("%s means %s", (query, text) => expect(matchesByMeaning(query, text)).toBe(true));
+  ])('the query "%s" matches "%s" by meaning', (query, text) =>
+    expect(matchesByMeaning(query, text)).toBe(true),
+  );
 
   it.each([
     ["Auto", "caring"],
@@ -53,11 +55,11 @@ describe("the thesaurus", () => {
     ["rent", "Mieter"],
     ["Kellerschlüssel", "basement"],
     ["smoke alarm", "cigarette siren"],
-  ])("%s does not mean %s", (query, text) =>
+  ])('the query "%s" does not match "%s"', (query, text) =>
     expect(matchesByMeaning(query, text)).toBe(false),
   );
 
-  it("a building's own word brings along the synonyms of its group's built-in words, in both directions", () => {
+  it("a building's own synonym also matches the built-in synonyms of its group, in both directions", () => {
     const groups = [
       ["Dungeon", "cellar"],
       ["B-12", "Пентхаус"],
@@ -74,7 +76,7 @@ describe("the thesaurus", () => {
       ]).toEqual([query, false, true]);
   });
 
-  it("a synonym in a title counts less than a form of the word itself in a text", () => {
+  it("a synonym in the title ranks below an inflection of the query word in the body", () => {
     const terms = buildCloseTerms({ word: "elevator", also: [] }, ["elevators"], []);
     const query = [
       addSynonymTerms(terms, {

@@ -26,7 +26,7 @@ function newDir(): string {
   return dir;
 }
 
-describe("a start on a data directory", () => {
+describe("claiming the data directory", () => {
   /**
    * Starts an idle process with these words on its command line. Waits for its first output, because /proc shows the
    * words only once the process runs.
@@ -42,7 +42,7 @@ describe("a start on a data directory", () => {
     return child.pid as number;
   };
 
-  it("is refused while another supervisor has not even got its servers", async () => {
+  it("fails while another supervisor is still starting", async () => {
     const dir = newDir();
     writeFileSync(
       join(dir, "supervisor.pid"),
@@ -54,7 +54,7 @@ describe("a start on a data directory", () => {
   });
 
   itOnLinux(
-    "goes on where the pid of a killed one is another program's, or our own by now",
+    "succeeds if the recorded pid now belongs to another program or to this process",
     async () => {
       const dir = newDir();
       const pids = {
@@ -74,7 +74,7 @@ describe("a start on a data directory", () => {
   );
 
   itOnLinux(
-    "goes on where the pid is now a thread's, or that of a start of a later boot",
+    "succeeds if the recorded pid now belongs to a thread, or to a supervisor from another boot",
     async () => {
       const pid = await spawnIdleProcess("scripts/start.ts");
       const thread = readdirSync(`/proc/${pid}/task`).find((id) => id !== String(pid));
@@ -94,7 +94,7 @@ describe("a start on a data directory", () => {
     },
   );
 
-  itOnLinux("stops a backup that came first, but never a restore", async () => {
+  itOnLinux("can stop a running backup, but never a restore", async () => {
     const dir = newDir();
     const restore = await spawnIdleProcess("cli/commands/restore.ts");
     writeFileSync(join(dir, "supervisor.pid"), String(restore));

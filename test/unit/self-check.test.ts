@@ -39,8 +39,8 @@ function listMails(timeline: string, code = "disk_low"): string[] {
 
 const quiet = (minutes: number): string => "-".repeat(minutes);
 
-describe("the administrators", () => {
-  it("are reminded of a pause after an hour, and not before", () => {
+describe("e-mails to administrators", () => {
+  it("reports a paused consumer only after an hour", () => {
     const problems = [{ code: "paused", subject: "ai.q" }];
     expect(findProgressFaults({ problems, dependencies: { relay: {} } })).toEqual(
       problems,
@@ -49,18 +49,18 @@ describe("the administrators", () => {
     expect(listMails("x".repeat(90), "paused")).toEqual(["60 begun"]);
   });
 
-  it("hear once of a fault, however its figures change, and once of its end", () =>
+  it("reports a fault once, even if its figures change, and reports its end once", () =>
     expect(listMails(`-xxx${quiet(30)}`)).toEqual(["1 begun", "14 ended"]));
 
-  it("hear of no end while the check can't tell", () =>
+  it("does not report a fault's end while the check has no result", () =>
     expect(listMails(`x${"?".repeat(30)}`)).toEqual(["0 begun"]));
 
-  it("hear nothing of a restart, but of a service that stays down", () => {
+  it("does not report a short restart, but reports a service that stays down", () => {
     expect(listMails(`xx${quiet(30)}`, "not_ready")).toEqual([]);
     expect(listMails("xxxx", "not_ready")).toEqual(["2 begun"]);
   });
 
-  it("get four mails of a fault that comes and goes all day", () =>
+  it("sends only four e-mails for a fault that comes and goes all day", () =>
     expect(listMails(`x${quiet(14)}`.repeat(96) + quiet(1_500))).toEqual([
       "0 begun",
       "11 ended",
@@ -68,12 +68,12 @@ describe("the administrators", () => {
       "2866 ended",
     ]));
 
-  it("hear of short outages that add up, unless they are hours apart", () => {
+  it("reports repeated short outages, unless they are more than an hour apart", () => {
     expect(listMails("x--x--x--", "not_ready")).toEqual(["6 begun"]);
     expect(listMails(`x${quiet(90)}`.repeat(5), "not_ready")).toEqual([]);
   });
 
-  it("hear of a long outage after two short ones", () =>
+  it("reports a long outage that follows two short ones", () =>
     expect(listMails(`x${quiet(59)}`.repeat(2) + "x".repeat(600))).toEqual([
       "0 begun",
       "11 ended",
@@ -81,13 +81,13 @@ describe("the administrators", () => {
       "135 begun",
     ]));
 
-  it("hear of a fault as a new one when it returns after days", () =>
+  it("reports a fault as new when it returns more than a day later", () =>
     expect(listMails(`x${quiet(1_999)}x${quiet(20)}`).slice(2)).toEqual([
       "2000 begun",
       "2011 ended",
     ]));
 
-  it("read it in their language, with the cause as it is", () => {
+  it("writes the e-mail in the administrator's language, and includes the cause verbatim", () => {
     const fault = { code: "disk_low", subject: "/srv", amount: 0.8, detail: "{a} <b>" };
     const ended = { code: "dead_letters", subject: "billing", amount: 1 };
     const changes = { newFaults: [{ fault }], endedFaults: [{ fault: ended }] };
@@ -99,8 +99,8 @@ describe("the administrators", () => {
   });
 });
 
-describe("a fault", () => {
-  it("is a backup that has failed, or is older than 26 hours", () => {
+describe("fault detection", () => {
+  it("reports a backup that has failed or is older than 26 hours", () => {
     const codes = (hours: number, overrides = {}) =>
       findBackupFaults({ at: new Date(0), ...overrides }, hours * HOUR_MS).map(
         ({ code }) => code,
@@ -110,7 +110,7 @@ describe("a fault", () => {
     expect(codes(1, { failure: { reason: "No room" } })).toEqual(["backup_failed"]);
   });
 
-  it("is each problem of the health check, which is not told a second time as a service that is not ready", () => {
+  it("reports each health problem once, and not again as a service that is not ready", () => {
     const problem = {
       code: "no_consumer",
       subject: "ai.q",

@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
 import { KeyedQueue } from "#shared/flow/serial";
 
-it("works of one key run in turn, those of others beside them, and a failure stops nobody", async () => {
+it("tasks with the same key run in order, other keys run concurrently, and a failure blocks no later task", async () => {
   const queue = new KeyedQueue();
   const log: string[] = [];
   const work =

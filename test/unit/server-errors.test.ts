@@ -19,7 +19,7 @@ function endTest(): string {
   return test.errors.join();
 }
 
-it("allows only the named status, and only in that test", async () => {
+it("allowServerErrors permits only the given status, and only in the current test", async () => {
   allowServerErrors(503);
   for (const path of ["/api/v1/404", "/api/v1/503", "/a-provider/502", "/api/v1/500"])
     await fetch(url + path);
@@ -28,7 +28,7 @@ it("allows only the named status, and only in that test", async () => {
   expect(endTest()).toContain("answered 503");
 });
 
-it("sees the answers to other clients than fetch", async () => {
+it("also detects a 5xx response to node:http clients", async () => {
   const [response] = await once(get(`${url}/api/v1/500`), "response");
   await once(response.resume(), "end");
   expect(endTest()).toContain("answered 500");

@@ -113,7 +113,7 @@ function createDataFolder(version?: string): string {
   return dbPath;
 }
 
-describe("the mongod of a start", () => {
+describe("choosing mongod", () => {
   it.each([
     ["new data", null, "6.0.5", "6.0.5"],
     ["data of 8.0", "8.0.1", "6.0.5", "8.0.9"],
@@ -123,7 +123,7 @@ describe("the mongod of a start", () => {
     ["data of 7.0", "7.0.1", "7.0.2", "7.0.2"],
     ["data without a record", undefined, "8.2.1", "8.0.9"],
   ])(
-    "for %s (%s), with %s in PATH and 8.0.9 downloaded, is %s",
+    "for %s (%s), with %s in PATH and 8.0.9 downloaded, chooses %s",
     async (_, dataVersion, inPath, chosen) => {
       downloadedMongod("8.0.9");
       mongod("path/mongod", inPath);
@@ -133,7 +133,7 @@ describe("the mongod of a start", () => {
     },
   );
 
-  it("is of another series than the data only if MONGODB_VERSION says so", async () => {
+  it("uses a different series than the data's only if MONGODB_VERSION asks for it", async () => {
     const inPath = mongod("path/mongod", "8.0.9");
     await expect(findMongod(bin, createDataFolder("7.0.1"))).rejects.toThrow(
       /MongoDB 7.0, which wrote .+, was not found, .+; remedy/,
@@ -145,13 +145,16 @@ describe("the mongod of a start", () => {
   it.each([
     [403, /has no build for this system and processor \(mongodb-.+\); remedy/],
     [503, /site answers 503; remedy/],
-  ])("is missing with the true reason if the site answers %d", async (status, reason) => {
-    site.status = status;
-    await expect(findMongod(bin)).rejects.toThrow(reason);
-    expect(readdirSync(bin)).toEqual([]);
-  });
+  ])(
+    "reports the real reason if the download site responds with %d",
+    async (status, reason) => {
+      site.status = status;
+      await expect(findMongod(bin)).rejects.toThrow(reason);
+      expect(readdirSync(bin)).toEqual([]);
+    },
+  );
 
-  it("is looked for through the environment's proxy, except where that is excluded", async () => {
+  it("downloads through the environment's proxy, except for hosts in no_proxy", async () => {
     site.status = 503;
     const closedPortUrl = "http://127.0.0.1:1";
     setEnv({
@@ -169,7 +172,7 @@ describe("the mongod of a start", () => {
   });
 });
 
-describe("a download from MongoDB's site", () => {
+describe("downloading MongoDB", () => {
   function newCertificate(): { key: string; cert: string; ca: string } {
     makeCertificates(home, ["site"]);
     const read = (name: string): string => readFileSync(join(home, name), "utf8");
@@ -196,38 +199,38 @@ describe("a download from MongoDB's site", () => {
     return server;
   }
 
-  it("needs no micromamba, and brings mongos only for those who ask for it", async () => {
+  it("works without micromamba, and installs mongos only on request", async () => {
     await openSite();
     expect(await readMongodVersion(await findMongod(bin))).toBe(MONGODB);
     expect(readdirSync(bin)).toEqual(["mongod", "mongod.a"]);
     expect(String(execFileSync(await findMongos(bin)))).toBe("the router\n");
   });
 
-  it("is refused if the archive comes with an unknown certificate", async () => {
+  it("rejects an archive served with an untrusted certificate", async () => {
     const server = await openSite();
     server.once("request", () => server.setSecureContext(newCertificate()));
     await expect(findMongod(bin)).rejects.toThrow(/certificate/);
   });
 });
 
-describe("a program that does not run here", () => {
+describe("binaries that can't run on this machine", () => {
   it.each([
     ["ulimit -c 0; kill -ILL $$", /SIGILL.+processor with (AVX|ARM)/],
     ["echo libcurl.so.4 is missing >&2; exit 127", /does not run here \(libcurl.so.4/],
-  ])("is named with its cause: %s", async (text, cause) => {
+  ])("reports why mongod fails: %s", async (text, cause) => {
     const broken = writeScript("path/mongod", text);
     await expect(readMongodVersion(broken)).rejects.toThrow(cause);
     await expect(findMongod(bin, createDataFolder("8.0.1"))).rejects.toThrow(cause);
   });
 
-  it("may be RabbitMQ's Erlang", async () => {
+  it("reports why RabbitMQ's Erlang fails", async () => {
     writeScript("sbin/rabbitmqctl", "echo escript: not found; exit 127");
     const rabbit = describeRabbit(writeScript("sbin/rabbitmq-server"));
     await expect(readRabbitVersion(rabbit)).rejects.toThrow("(escript: not found)");
   });
 });
 
-itOnLinux("a trial of RabbitMQ leaves no daemon behind", async () => {
+itOnLinux("checking RabbitMQ's version leaves no daemon running", async () => {
   writeScript(
     "sbin/rabbitmqctl",
     `sleep 60 >/dev/null 2>&1 & echo $! > ${home}/pid; echo 4.2.1`,
@@ -238,7 +241,7 @@ itOnLinux("a trial of RabbitMQ leaves no daemon behind", async () => {
   expect(isAlive(Number(readFileSync(join(home, "pid"), "utf8")))).toBe(false);
 });
 
-describe("an update", () => {
+describe("updating the binaries", () => {
   const listFindings = async (urls = {}) =>
     (await findUpdates(bin, urls)).map(({ finding }) => finding);
 
@@ -254,7 +257,7 @@ describe("an update", () => {
     expect(await listFindings()).toEqual([]);
   });
 
-  it("that fails or does not run leaves the present program", async () => {
+  it("keeps the current binary if the update fails or the new binary does not run", async () => {
     downloadedMongod("8.0.9");
     await updatePrograms(bin, {});
     installFakeMicromamba();
@@ -265,12 +268,12 @@ describe("an update", () => {
     expect(readdirSync(bin)).toEqual(["conda", "mongod"]);
   });
 
-  it("leaves a mongod alone that somebody else has linked", async () => {
+  it("ignores a mongod that the user has linked", async () => {
     symlinkSync(mongod("opt/mongod", "8.0.9"), join(bin, "mongod"));
     expect(await listFindings()).toEqual([]);
   });
 
-  it("replaces RabbitMQ and Erlang, first in the folder of 1.1.0 and then behind the link", async () => {
+  it("replaces RabbitMQ and Erlang, both in the folder layout of 1.1.0 and in the current one", async () => {
     condaRabbit("bin/rabbitmq-4.2", "4.2.0", "26.2");
     installFakeMicromamba();
     condaRabbit("offer", RABBITMQ, "26.2");
@@ -284,7 +287,7 @@ describe("an update", () => {
     expect(existsSync(join(bin, "rabbitmq-4.2/.complete"))).toBe(true);
   });
 
-  it("of Debian's packages is due when apt offers others, but never changes the series", async () => {
+  it("offers an update of Debian's packages when apt has a newer build, but never to another series", async () => {
     const home = "bin/rabbitmq/usr/lib/rabbitmq/lib/rabbitmq_server-3.10.8";
     writeScript(`${home}/sbin/rabbitmq-server`);
     writeScript(`${home}/plugins/rabbit_common-3.10.8`);

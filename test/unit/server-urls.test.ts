@@ -29,7 +29,7 @@ function findSettingErrors(settings: Record<string, string>): readonly string[] 
   }
 }
 
-describe("the hosts of a RabbitMQ cluster", () => {
+describe("AMQP URLs", () => {
   it.each([
     ["amqp://a/v", ["amqp://a/v"]],
     [
@@ -40,11 +40,11 @@ describe("the hosts of a RabbitMQ cluster", () => {
     ["amqp://u:p@a/v,amqps://q:r@b/w", ["amqp://u:p@a/v", "amqps://q:r@b/w"]],
     ["amqp://u:p@a/v; amqp://u:p@b/v", ["amqp://u:p@a/v", "amqp://u:p@b/v"]],
     ["amqp://u:p,q@a,b/v", ["amqp://u:p,q@a/v", "amqp://u:p,q@b/v"]],
-  ])("%s are tried in this order", (text, urls) =>
+  ])("splits %s into one URL per host, in order", (text, urls) =>
     expect(parseAmqpUrls(text)).toEqual(urls),
   );
 
-  it("are what amqplib connects to, one after the other", () => {
+  it("converts a URL to amqplib's connect options, with defaults for credentials and heartbeat", () => {
     expect(toConnectOptions("amqps://u%40x:p%2Fq@[::1]:5673/a%2Fb")).toEqual({
       protocol: "amqps",
       hostname: "::1",
@@ -64,7 +64,7 @@ describe("the hosts of a RabbitMQ cluster", () => {
   });
 });
 
-describe("an address that is none", () => {
+describe("validation of addresses", () => {
   it.each([
     ["AMQP_URL", "   ", /AMQP_URL must be a URL, or not set: it contains only spaces/],
     ["TRANSPORTER_URL", "\t", /TRANSPORTER_URL must be a URL, or not set/],
@@ -108,7 +108,7 @@ describe("an address that is none", () => {
     ["CORS_ORIGINS", "*", /CORS_ORIGINS must be origins/],
     ["PUSH_HOSTS", "https://fcm.googleapis.com", /PUSH_HOSTS must be host names/],
   ])(
-    "in %s (%j) is told by its name, with the reason",
+    "rejects %s=%j with the setting's name and the reason",
     (name, value, expectedMessage) => {
       expect(findSettingErrors({ [name]: value })).toEqual([
         expect.stringMatching(expectedMessage),
@@ -116,7 +116,7 @@ describe("an address that is none", () => {
     },
   );
 
-  it("may be written as people copy it", () => {
+  it("normalises pasted origins and host names", () => {
     const { CORS_ORIGINS, PUSH_HOSTS } = readEnv({
       CORS_ORIGINS: "https://App.example.com:443/, capacitor://localhost",
       PUSH_HOSTS: "FCM.googleapis.com,*.push.apple.com",
@@ -125,13 +125,13 @@ describe("an address that is none", () => {
     expect(PUSH_HOSTS).toEqual(["fcm.googleapis.com", "*.push.apple.com"]);
   });
 
-  it("of MongoDB can't make reads outdated, or writes unsafe", () => {
+  it("MONGO_URL can't override the read preference or the write concern", () => {
     const url = "mongodb://a/?replicaSet=rs0&readPreference=secondary&w=1";
     const { readPreference, writeConcern } = createMongoClient(url, "test").options;
     expect([readPreference.mode, writeConcern.w]).toEqual(["primary", "majority"]);
   });
 
-  it("is not what a left out or empty setting is", () => {
+  it("accepts empty optional addresses and valid hosts, but production requires AMQP_URL", () => {
     expect(findSettingErrors({ AMQP_URL: "", MONGO_URL: "", METRICS_HOST: "" })).toEqual(
       [],
     );
@@ -152,7 +152,7 @@ describe("an address that is none", () => {
     ).toContain("AMQP_URL must be set when NODE_ENV=production");
   });
 
-  it("never shows what may be secret", () => {
+  it("an error message never contains the URL's password", () => {
     expect(
       findSettingErrors({
         AMQP_URL: "amqp://u:canary@a:b/v",
@@ -162,14 +162,14 @@ describe("an address that is none", () => {
   });
 });
 
-describe("a key that is none, or another one", () => {
+describe("validation of keys", () => {
   const pem = (key: KeyObject) =>
     Buffer.from(key.export({ format: "pem", type: "pkcs8" })).toString("base64");
   const createVapidPair = (): Record<string, string> => {
     const { publicKey, privateKey } = webPush.generateVAPIDKeys();
     return { VAPID_PUBLIC_KEY: publicKey, VAPID_PRIVATE_KEY: privateKey };
   };
-  it("is told at the start, and not at its first use", () => {
+  it("rejects an invalid JWT key, VAPID pair or Stripe webhook secret at startup", () => {
     const { privateKey: rsa } = generateKeyPairSync("rsa", { modulusLength: 2_048 });
     const { privateKey } = generateKeyPairSync("ed25519");
     const expectedMessage = [expect.stringMatching(/JWT_PRIVATE_KEY must be an Ed25519/)];
@@ -187,8 +187,8 @@ describe("a key that is none, or another one", () => {
   });
 });
 
-describe("the files of TLS", () => {
-  it("are those that RabbitMQ's own names in the URL name", () => {
+describe("TLS files", () => {
+  it("loads the CA file named by the URL's cacertfile parameter", () => {
     const file = join(mkdtempSync(join(tmpdir(), "tls-")), "ca.pem");
     writeFileSync(file, "PEM");
     expect(loadAmqpTlsFiles(`amqps://a/v?cacertfile=${file}`)).toEqual({
@@ -198,7 +198,7 @@ describe("the files of TLS", () => {
   });
 });
 
-describe("a fault of TLS", () => {
+describe("TLS errors", () => {
   const errorWithCode = (code: string) => Object.assign(new Error("x"), { code });
 
   it.each([
@@ -219,7 +219,7 @@ describe("a fault of TLS", () => {
       /may require a client certificate/,
       /certfile/,
     ],
-  ])("%s has its reason and its remedy", (code, reason, remedy) => {
+  ])("explains %s with a reason and a remedy", (code, reason, remedy) => {
     const explanation = explainTlsError(errorWithCode(code), "AMQP_URL", AMQP_TLS);
     expect(explanation).toEqual({
       reason: expect.stringMatching(reason),
@@ -227,7 +227,7 @@ describe("a fault of TLS", () => {
     });
   });
 
-  it("is found behind MongoDB's error of no server", () => {
+  it("finds a TLS error inside MongoDB's server selection error", () => {
     const servers = new Map([
       [
         "a:27017",
@@ -240,7 +240,7 @@ describe("a fault of TLS", () => {
     );
   });
 
-  it("is guessed where a server ends connections without a word", () => {
+  it("suggests a TLS setting if the server closes the connection without an error", () => {
     const hint = (url: string) =>
       buildTlsHint("connection 1 to a closed", url, MONGO_TLS);
     expect(hint("mongodb://a/")).toMatch(/requires TLS: tls=true$/);
@@ -250,7 +250,7 @@ describe("a fault of TLS", () => {
     expect(buildTlsHint("connect ECONNREFUSED", "amqp://a", AMQP_TLS)).toBe("");
   });
 
-  it("is none where a server is only away", () => {
+  it("does not report a TLS error when the server is only unreachable", () => {
     expect(
       explainTlsError(errorWithCode("ECONNREFUSED"), "AMQP_URL", AMQP_TLS),
     ).toBeUndefined();

@@ -27,8 +27,8 @@ function findSettingErrors(settings: Record<string, string>): readonly string[] 
   }
 }
 
-describe("a setting that NAME_FILE names", () => {
-  it("is read from the file, without the line's end", () => {
+describe("settings from NAME_FILE", () => {
+  it("reads the value from the file, without the trailing newline", () => {
     const password = writeSettingFile("password", "correct horse battery\n");
     const days = writeSettingFile("days", "3");
     expect(
@@ -39,7 +39,7 @@ describe("a setting that NAME_FILE names", () => {
     });
   });
 
-  it("counts as set: production asks for no other, and the transporter's URL stays its own", () => {
+  it("a value from a file counts as set, both for production's requirements and for TRANSPORTER_URL", () => {
     const env = readEnv({
       NODE_ENV: "production",
       ADMIN_PASSWORD_FILE: writeSettingFile("admin", "correct horse battery"),
@@ -56,11 +56,11 @@ describe("a setting that NAME_FILE names", () => {
     ]);
   });
 
-  it("is left out when the file is empty", () => {
+  it("an empty file leaves the setting unset", () => {
     expect(readEnv({ SMTP_URL_FILE: writeSettingFile("smtp", "\n") }).SMTP_URL).toBe("");
   });
 
-  it("is checked as any other, and its content is never shown", () => {
+  it("validates the file's value without showing it in the error", () => {
     const [fault, ...otherErrors] = findSettingErrors({
       ADMIN_PASSWORD_FILE: writeSettingFile("bad", "canary"),
     });
@@ -90,21 +90,21 @@ describe("a setting that NAME_FILE names", () => {
       "ADMIN_PASSWORD_FILE must be an absolute path, such as /run/secrets/ADMIN_PASSWORD",
     ],
   ])(
-    "%s stops the start with its name and the reason",
+    "a setting %s fails at startup with its name and the reason",
     (_, settings, expectedMessage) => {
       expect(findSettingErrors(settings)).toEqual([expectedMessage]);
     },
   );
 });
 
-describe("the file .env", () => {
+describe("the .env file", () => {
   const knownSettings = ["ADMIN_PASSWORD", "MONGO_URL", "PORT"];
   const read = (content: string | Buffer) => {
     const path = join(folder, ".env");
     writeFileSync(path, content);
     return readEnvFile(path, knownSettings);
   };
-  it("is read as Windows writes it, with quotes and comments", () => {
+  it("reads a file with a byte order mark, CRLF, quotes and comments", () => {
     const text = `\ufeffPORT=3001 # not 3000\r\nMONGO_URL=\r\nADMIN_PASSWORD= "correct#horse"\r\nTZ=UTC\r\n`;
     expect(read(text)).toEqual({
       PORT: "3001",
@@ -119,12 +119,15 @@ describe("the file .env", () => {
     ["PORT=1\nADMIN_PASSWORD=correct horse#battery", "ADMIN_PASSWORD must be in quotes"],
     ["MONGO_URI=mongodb://a", "MONGO_URI in .env must be spelt MONGO_URL"],
     ["ADMIN_PASWORD_FILE=/run/x", "must be spelt ADMIN_PASSWORD_FILE"],
-  ])("does not ignore in silence what is in it (%j)", (content, expectedMessage) => {
-    expect(() => read(content)).toThrow(expectedMessage);
-  });
+  ])(
+    "rejects a likely mistake instead of ignoring it: %j",
+    (content, expectedMessage) => {
+      expect(() => read(content)).toThrow(expectedMessage);
+    },
+  );
 });
 
-describe("production without TLS", () => {
+describe("TLS requirement in production", () => {
   const localSettings = {
     NODE_ENV: "production",
     ADMIN_PASSWORD: "correct horse battery",
@@ -132,7 +135,7 @@ describe("production without TLS", () => {
     AMQP_URL: "amqp://u:p@localhost,127.0.0.1:5673,[::1]:5674/events",
   };
 
-  it("is taken on this machine, and off it with TLS", () => {
+  it("accepts plain connections to localhost, and TLS connections to other hosts", () => {
     expect(findSettingErrors(localSettings)).toEqual([]);
     expect(
       findSettingErrors({
@@ -154,16 +157,19 @@ describe("production without TLS", () => {
     ["MONGO_URL", "mongodb+srv://u:p@db.example.com/?tls=false", "tls=true"],
     ["AMQP_URL", "amqp://u:p@localhost,rabbit/events", "amqps://"],
     ["TRANSPORTER_URL", "amqps://u:p@a/t,amqp://u:p@10.0.0.7/t", "amqps://"],
-  ])("is refused in %s for %s, with the remedy", (name, url, remedy) => {
-    const settings = { ...localSettings, [name]: url };
-    expect(findSettingErrors(settings)).toEqual([
-      `${name} must use TLS (${remedy}) when NODE_ENV=production and the server is another machine. Set ALLOW_PLAIN_CONNECTIONS=true only in a private network`,
-    ]);
-    expect(findSettingErrors({ ...settings, ALLOW_PLAIN_CONNECTIONS: "true" })).toEqual(
-      [],
-    );
-    expect(findSettingErrors({ ...settings, NODE_ENV: "development" })).toEqual([]);
-  });
+  ])(
+    "rejects %s=%s with a remedy, unless plain connections are allowed",
+    (name, url, remedy) => {
+      const settings = { ...localSettings, [name]: url };
+      expect(findSettingErrors(settings)).toEqual([
+        `${name} must use TLS (${remedy}) when NODE_ENV=production and the server is another machine. Set ALLOW_PLAIN_CONNECTIONS=true only in a private network`,
+      ]);
+      expect(findSettingErrors({ ...settings, ALLOW_PLAIN_CONNECTIONS: "true" })).toEqual(
+        [],
+      );
+      expect(findSettingErrors({ ...settings, NODE_ENV: "development" })).toEqual([]);
+    },
+  );
 });
 
 describe("NAME_URL_PASSWORD", () => {
@@ -171,11 +177,16 @@ describe("NAME_URL_PASSWORD", () => {
     ["amqp://ann@a,b:5673/events", "amqp://ann:%20%2F%40%2541%23%24%26@a,b:5673/events"],
     ["amqp://ann:own@a/events", "amqp://ann:own@a/events"],
     ["amqp://a/events", "amqp://a/events"],
-  ])("makes %s into %s", (AMQP_URL, expected) => {
-    expect(readEnv({ AMQP_URL, AMQP_URL_PASSWORD: " /@%41#$&" }).AMQP_URL).toBe(expected);
-  });
+  ])(
+    "adds the encoded password only for a user without one: %s becomes %s",
+    (AMQP_URL, expected) => {
+      expect(readEnv({ AMQP_URL, AMQP_URL_PASSWORD: " /@%41#$&" }).AMQP_URL).toBe(
+        expected,
+      );
+    },
+  );
 
-  it("goes into each URL of a list", () => {
+  it("adds the password to every URL in a list", () => {
     const env = readEnv({
       AMQP_URL: "amqp://ann@a, amqp://ann@b",
       AMQP_URL_PASSWORD: "x",
@@ -183,7 +194,7 @@ describe("NAME_URL_PASSWORD", () => {
     expect(env.AMQP_URL).toBe("amqp://ann:x@a, amqp://ann:x@b");
   });
 
-  it("can be read from a file", () => {
+  it("reads the password from a file", () => {
     const SMTP_URL_PASSWORD_FILE = writeSettingFile("smtp", "a/b\n");
     const env = readEnv({
       SMTP_URL: "smtp://ann@example.com@host",

@@ -14,7 +14,7 @@ function createSharedSearch() {
   return { run, search: shareSearch(run, () => new Date()) };
 }
 
-it("serves all jobs that were due with one search, however long it takes", async () => {
+it("one search serves all jobs that were already due, however long it takes", async () => {
   const { run, search } = createSharedSearch();
   const results = Array.fromAsync({ length: 100 }, (_, dueAt) => search(new Date(dueAt)));
   await jest.advanceTimersByTimeAsync(2_000);
@@ -22,7 +22,7 @@ it("serves all jobs that were due with one search, however long it takes", async
   expect(run).toHaveBeenCalledTimes(1);
 });
 
-it("gives a job no result from before it was due, and rests between searches", async () => {
+it("a job never gets a result from before it was due, and searches pause in between", async () => {
   const { run, search } = createSharedSearch();
   const freshnessChecks = [];
   for (let second = 0; second < 24; second++) {

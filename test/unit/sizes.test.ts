@@ -65,8 +65,8 @@ const lists = schemas.flatMap((schema) =>
   findArrayFields(schema).map((field) => ({ ...field, schema })),
 );
 
-describe("a list of a request or an event", () => {
-  it("is refused unread if it has too many items", () => {
+describe("arrays in requests and events", () => {
+  it("rejects an array with too many items without reading them", () => {
     const limited = lists.filter(({ maxItems }) => maxItems !== undefined);
     expect(limited.length).toBeGreaterThan(20);
     for (const { schema, path, maxItems = 0, wrap } of limited) {
@@ -77,14 +77,14 @@ describe("a list of a request or an event", () => {
     }
   });
 
-  it("has a small limit if its items must differ, because explaining duplicates takes quadratic time", () => {
+  it("arrays with unique items allow at most 1,000, because reporting duplicates takes quadratic time", () => {
     const unbounded = lists.filter(
       ({ isUnique, maxItems = Infinity }) => isUnique && maxItems > 1_000,
     );
     expect(unbounded.map(({ path }) => path)).toEqual([]);
   });
 
-  it("may be as long as any alternative allows", () => {
+  it("in a union, an array may be as long as any alternative allows", () => {
     const upTo = (maxItems: number) => Type.Array(Type.Integer(), { maxItems });
     const check = compileCheck(Type.Union([upTo(1), upTo(2), Type.Null()]));
     expect([[1, 2], null, [1, 2, 3]].map((value) => check(value).length)).toEqual([
@@ -93,23 +93,23 @@ describe("a list of a request or an event", () => {
   });
 });
 
-describe("a text", () => {
+describe("string length limits", () => {
   const validate = compileValidator(
     nullable(Type.String({ format: "line", maxLength: 3 })),
   );
 
-  it("is measured in its canonical form", () => {
+  it("measures a string after normalising it", () => {
     expect(validate("  a\u0308o\u0308u\u0308  ")).toEqual({ value: "äöü", errors: [] });
   });
 
-  it("far past its limit is neither converted nor searched for other errors", () => {
+  it("rejects a string far above its limit without normalising it or checking anything else", () => {
     const value = ` \0${"a\u0308".repeat(1_000)}`;
     const errors = [{ path: "", message: "must not have more than 3 characters" }];
     expect(validate(value)).toEqual({ value, errors });
   });
 });
 
-describe("the errors of a value with very many faults", () => {
+describe("input with very many errors", () => {
   const names = Array.from({ length: 5_000 }, (_, n) => `field${n}`);
   const objectWithKeys = (keys: string[]) =>
     Object.fromEntries(keys.map((key) => [key, 1]));
@@ -135,18 +135,18 @@ describe("the errors of a value with very many faults", () => {
       () => assembleParams(route, { path: {}, search: names.join("&"), body: [] }),
     ],
     ["keys", () => assertSafeJson(objectWithKeys(names.map((name) => `$${name}`)))],
-  ])("in its %s are few", (_, work) => {
+  ])("limits the number of errors reported for the %s", (_, work) => {
     expect(catchFieldErrors(work)).toHaveLength(MAX_ERRORS);
   });
 
-  it("are at most 100 wherever they were collected", () => {
+  it("InvalidInputError keeps at most 100 errors", () => {
     const errors = names.map((path) => ({ path, message: "is wrong" }));
     expect(new InvalidInputError("", { errors }).data.errors).toEqual(
       errors.slice(0, 100),
     );
   });
 
-  it("are few and short for a schema", () => {
+  it("schema validation reports a limited number of errors with short paths", () => {
     const fields = Object.fromEntries(
       names.slice(0, 50).map((name) => [name, Type.Null()]),
     );

@@ -7,7 +7,7 @@ import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts
 const classify = (command: string, response: string): Error =>
   verdictOf({ command, response, responseCode: Number(response.slice(0, 3)) });
 
-describe("a mail server's refusal", () => {
+describe("SMTP rejections", () => {
   it.each([
     ["RCPT TO", "550 relay not permitted"],
     ["RCPT TO", "554 5.7.1 <ann@example.com>: Relay access denied"],
@@ -33,7 +33,7 @@ describe("a mail server's refusal", () => {
     ["CONN", "554 No SMTP service here"],
     ["EHLO", "550 Access denied"],
     ["STARTTLS", "502 5.5.1 Command not implemented"],
-  ])("is an outage at %s: %s", (command, response) =>
+  ])("treats a rejection at %s as an outage of the channel: %s", (command, response) =>
     expect(getErrorCode(classify(command, response))).toBe("CHANNEL_AWAY"),
   );
 
@@ -41,21 +41,21 @@ describe("a mail server's refusal", () => {
     "550 5.1.1 <ann@example.com>: Recipient address rejected: User unknown in relay recipient table",
     "550 <sender@relay.example.com> User unknown",
     "550 Requested action not taken: mailbox unavailable",
-  ])("disables the address: %s", (response) =>
+  ])("disables the recipient's address after: %s", (response) =>
     expect(getErrorCode(classify("RCPT TO", response))).toBe("ADDRESS_DEAD"),
   );
 
   it.each(["552 5.2.2 Quota exceeded", "550 Mailbox is full"])(
-    "concerns this message only: %s",
+    "fails only this message after: %s",
     (response) => expect(getErrorCode(classify("RCPT TO", response))).toBe("REFUSED"),
   );
 
-  it("is logged by its codes and cause, without the address", () =>
+  it("the error message has the codes and the cause, but not the recipient's address", () =>
     expect(classify("RCPT TO", "554 5.7.1 <ann@example.com>: Relay denied").message).toBe(
       "SMTP 554 5.7.1 RCPT TO: relay",
     ));
 
-  it("keeps the words of a server that does not know the recipient yet, and of a failed connection", () => {
+  it("keeps the server's text for login and connection errors, with addresses masked", () => {
     expect(
       classify("AUTH PLAIN", "535 5.7.8 we@example.com is locked").message,
     ).toContain("[address] is locked");
@@ -65,13 +65,13 @@ describe("a mail server's refusal", () => {
   });
 });
 
-describe("a login at the mail server", () => {
+describe("SMTP login", () => {
   it.each([
     "smtp://we:s%23cret@mail.example.com:587",
     "smtp://we:s%23cret@mail.example.com?requireTLS=false&ignoreTLS=true",
     "smtp://we:s%23cret@127.0.0.1.example.com",
     "smtp://we:s%23cret@localhost?service=gmail",
-  ])("demands TLS on another machine: %s", (url) => {
+  ])("requires TLS for a login on another machine: %s", (url) => {
     const { searchParams, password } = new URL(withLoginProtected(url));
     expect([searchParams.getAll("requireTLS"), password]).toEqual([["true"], "s%23cret"]);
   });
@@ -82,5 +82,7 @@ describe("a login at the mail server", () => {
     "smtp://we:secret@[::1]:25",
     "smtps://we:secret@mail.example.com",
     "smtp://mail.example.com",
-  ])("needs no STARTTLS: %s", (url) => expect(withLoginProtected(url)).toBe(url));
+  ])("does not force STARTTLS for %s", (url) =>
+    expect(withLoginProtected(url)).toBe(url),
+  );
 });

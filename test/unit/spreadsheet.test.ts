@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { formatCsvAmounts, formatCsvNumber, sheetOf } from "#shared/text/spreadsheet";
 
-describe("a spreadsheet", () => {
+describe("CSV export", () => {
   const rows = [{ name: "Їжак; Ärger", sum: "=1+1" }];
 
   it.each([
@@ -13,7 +13,7 @@ describe("a spreadsheet", () => {
     ["no language", ",", "12.50"],
     [undefined, ",", "12.50"],
   ])(
-    "for %j has its columns parted by %s, and sums as %s",
+    'for the languages %j, separates columns with "%s" and writes amounts as %s',
     (acceptLanguage, delimiter, sum) => {
       const [header, row] = sheetOf(rows, ["name", "sum"], acceptLanguage).split("\r\n");
       expect(header).toBe(`\uFEFFname${delimiter}sum`);
@@ -22,7 +22,7 @@ describe("a spreadsheet", () => {
     },
   );
 
-  it("has sums in whole units, as people transfer them", () => {
+  it("writes amounts in major units, such as euros instead of cents", () => {
     expect(formatCsvAmounts("EUR", { amount: 9_000 })).toEqual({ amount: "90.00" });
     expect(formatCsvAmounts("EUR", { amount: 9_000 }, "de")).toEqual({ amount: "90,00" });
     expect(formatCsvAmounts("JPY", { amount: 9_000 })).toEqual({ amount: "9000" });

@@ -17,7 +17,7 @@ const withMainQueue = (change: Partial<FoundQueue>): FoundQueue[] =>
     spec.name === "parcels.q" ? { ...spec, ...change } : spec,
   );
 
-describe("the queue of a service that is in no contract", () => {
+describe("queue of a service without a contract", () => {
   it.each([
     ["as we declare it", buildQueueSpecs("parcels")],
     ["as we declare it for an ordered service", buildQueueSpecs("parcels", true)],
@@ -28,7 +28,7 @@ describe("the queue of a service that is in no contract", () => {
         arguments: spec.earlier ?? spec.arguments,
       })),
     ],
-  ])("is stale if it is %s", (_, queues) => {
+  ])("the queue counts as stale if its setup is %s", (_, queues) => {
     expect(findStale(queues)).toEqual({ bindings, queues: ["parcels.q"] });
   });
 
@@ -36,7 +36,7 @@ describe("the queue of a service that is in no contract", () => {
     ["has a consumer", withMainQueue({ consumers: 1 })],
     ["has other arguments", withMainQueue({ arguments: { "x-queue-type": "quorum" } })],
     ["lacks a retry queue", buildQueueSpecs("parcels").slice(0, -1)],
-  ])("is somebody else's if it %s", (_, queues) => {
+  ])("the queue is left alone as another application's if it %s", (_, queues) => {
     expect(findStale(queues)).toEqual({ bindings: [], queues: [] });
   });
 });

@@ -21,12 +21,12 @@ const tooLargeError = (limit: number) => ({
   message: expect.stringContaining(`more than ${limit} `),
 });
 
-describe("a bank statement", () => {
+describe("bank statement limits", () => {
   it.each([
     ["text", MAX_PAYMENT_TEXT_LENGTH],
     ["name", MAX_PAYER_LENGTH],
   ])(
-    "keeps the longest %s whole, and names the limit for a longer one",
+    "keeps a %s of the maximum length, and rejects a longer one with the limit",
     async (field, limit) => {
       const file = (length: number) =>
         camt([{ amount: "1.00", [field]: "a".repeat(length) }]);
@@ -36,7 +36,7 @@ describe("a bank statement", () => {
     },
   );
 
-  it("is refused with too many payments", async () => {
+  it("rejects a statement with too many payments", async () => {
     const count = MAX_TRANSFERS + 1;
     const entries = ":61:261220C1,N\n".repeat(count);
     await expect(
@@ -46,7 +46,7 @@ describe("a bank statement", () => {
     ).rejects.toMatchObject(tooLargeError(MAX_TRANSFERS));
   });
 
-  it("is quoted only in part in an error", async () => {
+  it("an error quotes only a short part of an invalid value", async () => {
     const error = await read(camt([{ amount: "x".repeat(50_000) }])).catch(
       (caught) => caught,
     );

@@ -25,8 +25,8 @@ async function runAndStop(onTerm: string, deadlineMs: number): Promise<unknown[]
   return [exitedGracefully, ...(await exited)];
 }
 
-describe("a process that is told to stop", () => {
-  it("ends by itself while there is time", async () => {
+describe("stopProcess", () => {
+  it("lets the process exit on its own before the deadline", async () => {
     expect(await runAndStop("setTimeout(() => process.exit(3), 200)", 30_000)).toEqual([
       true,
       3,
@@ -34,12 +34,12 @@ describe("a process that is told to stop", () => {
     ]);
   });
 
-  it("is killed when the time has passed", async () => {
+  it("kills the process after the deadline", async () => {
     expect(await runAndStop("", 300)).toEqual([false, null, "SIGKILL"]);
   });
 });
 
-describe("what an earlier start has left of a folder", () => {
+describe("stopLeftovers", () => {
   const FOLDER = "/tmp/of-nobody-else";
   /** Starts an idle process. */
   const start = async (env: Record<string, string>): Promise<number> => {
@@ -53,7 +53,7 @@ describe("what an earlier start has left of a folder", () => {
   };
 
   itOnLinux(
-    "is ended, also when it hangs; the processes of other folders live on",
+    "ends a data folder's leftover processes, even hung ones, but not those of other folders",
     async () => {
       const leftoverPid = await start(buildFolderMarker(FOLDER));
       const hungPid = await start(buildFolderMarker(FOLDER));

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "@jest/globals";
 import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
 
-describe("the comparison of a recorded answer with today's", () => {
+describe("comparing a recorded response with the current one", () => {
   const recorded = { items: [{ id: 1, note: null }] };
 
-  it("passes an added field", () => {
+  it("accepts an added field", () => {
     expect(differences(recorded, { items: [{ id: 1, note: null, more: 2 }] })).toEqual(
       [],
     );
@@ -18,11 +18,11 @@ describe("the comparison of a recorded answer with today's", () => {
     ["a lost item", [], "items.length"],
     ["a second item", [...recorded.items, ...recorded.items], "items.length"],
     ["an object for a list", {}, "items"],
-  ])("names %s", (_, items, field) => {
+  ])("reports %s", (_, items, field) => {
     expect(differences(recorded, { items })).toMatchObject([{ field }]);
   });
 
-  it("passes an added column and names a lost one", () => {
+  it("accepts an added CSV column, and reports a missing one", () => {
     const csv = (text: string) => fieldsOf("/people.csv", text);
     expect(differences(csv("a,b\n1,2"), csv("a,b,c\n1,2,3"))).toEqual([]);
     expect(differences(csv("a,b\n1,2"), csv("a\n1"))).toMatchObject([

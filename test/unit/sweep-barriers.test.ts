@@ -5,8 +5,8 @@ import {
   SweepBarriers,
 } from "../../mixins/relay/sweep-barriers.ts";
 
-describe("barriers", () => {
-  it("let the sweep go on when the change stream has read them", async () => {
+describe("SweepBarriers", () => {
+  it("a wait ends when the change stream has read its barrier", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.markRead("another");
@@ -14,7 +14,7 @@ describe("barriers", () => {
     await expect(waiting).resolves.toBeUndefined();
   });
 
-  it("of a change stream that stands still are not waited for", async () => {
+  it("a wait ends if the change stream has stalled", async () => {
     let stalledMs = 0;
     const barriers = new SweepBarriers(() => stalledMs);
     const waiting = barriers.wait("a");
@@ -22,7 +22,7 @@ describe("barriers", () => {
     await expect(waiting).resolves.toBeUndefined();
   });
 
-  it("that are cut fail, and later ones are read again", async () => {
+  it("rejectPending fails the current waits, and later barriers still work", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.rejectPending("the change stream starts again");
@@ -32,7 +32,7 @@ describe("barriers", () => {
     await expect(next).resolves.toBeUndefined();
   });
 
-  it("of a term that has ended fail at once: a sweep that was just about to wait would wait for a minute", async () => {
+  it("after close, current and later waits fail immediately", async () => {
     const barriers = new SweepBarriers(() => 0);
     const waiting = barriers.wait("a");
     barriers.close("the term ended");

@@ -30,7 +30,7 @@ const errorAt = (path: string, message = "") => ({
 });
 const cellError = (part: string) => ({ fault: expect.stringContaining(part) });
 
-describe("the cells of a column", () => {
+describe("parsing cells", () => {
   it.each<[keyof CellValues, string[], TableOptions, unknown[]]>([
     [
       "decimal",
@@ -151,7 +151,7 @@ describe("the cells of a column", () => {
       Array(4).fill(cellError("whole number")),
     ],
     ["text", ['="007"', 'Ann "Anni" Lee'], {}, ["007", 'Ann "Anni" Lee']],
-  ])("%s %j with %j", async (type, cells, options, expected) => {
+  ])("reads %s cells %j with the options %j", async (type, cells, options, expected) => {
     const columns = {
       key: { type: "text", headings: "" },
       it: { type, headings: "" },
@@ -169,12 +169,12 @@ describe("the cells of a column", () => {
     ).toEqual(expected);
   });
 
-  it("are not read by the country if the delimiter speaks against it", async () => {
+  it("reports an ambiguous number if the delimiter contradicts the country's format", async () => {
     const { rows } = await read("unit,amount\n1,1.250\n");
     expect(rows[0]?.faults).toMatchObject({ amount: { code: "NUMBER_AMBIGUOUS" } });
   });
 
-  it("have the country of a time zone", () => {
+  it("derives the country from a time zone", () => {
     expect(
       ["Europe/Berlin", "Europe/Kyiv", "America/New_York", "UTC"].map(
         findCountryByTimeZone,
@@ -183,7 +183,7 @@ describe("the cells of a column", () => {
   });
 });
 
-describe("a CSV file", () => {
+describe("CSV files", () => {
   const german = "Wohnung;Zahler\r\n1;Jörg Größe\r\n";
   it.each<[string, Buffer, string]>([
     ["windows-1252", Buffer.from(german, "latin1"), "Jörg Größe"],
@@ -194,14 +194,14 @@ describe("a CSV file", () => {
       Buffer.from("unit;payer\n1;\xce\xeb\xe5\xed\xe0", "latin1"),
       "Олена",
     ],
-  ])("is recognised as %s", async (encoding, file, payer) => {
+  ])("detects the encoding %s", async (encoding, file, payer) => {
     expect(await read(file)).toMatchObject({
       report: { encoding },
       rows: [{ values: { payer } }],
     });
   });
 
-  it("is asked for an encoding that would come out garbled", async () => {
+  it("asks for the encoding if the text would be garbled", async () => {
     const mac = Buffer.from("unit;payer\r1;M\x9fller", "latin1");
     await expect(read(mac)).rejects.toMatchObject(errorAt("/encoding"));
     expect(await readValues(mac, { encoding: "macintosh" })).toEqual([
@@ -209,7 +209,7 @@ describe("a CSV file", () => {
     ]);
   });
 
-  it("tells every column and line that it leaves out", async () => {
+  it("reports every column and line that it skips", async () => {
     const { rows, report, leftOut } = await read(
       [
         "Hausgeld, Lindenstraße 1, 2026\r",
@@ -253,13 +253,16 @@ describe("a CSV file", () => {
     [";;10", 2],
     [";;11", 3],
     ["3;Total;10", 3],
-  ])("with the last line %s has %i rows", async (last, count) => {
-    expect(await readValues(`unit;payer;amount\n1;A;4\n2;B;6\n${last}`)).toHaveLength(
-      count,
-    );
-  });
+  ])(
+    'skips a totals line: with the last line "%s", reads %i rows',
+    async (last, count) => {
+      expect(await readValues(`unit;payer;amount\n1;A;4\n2;B;6\n${last}`)).toHaveLength(
+        count,
+      );
+    },
+  );
 
-  it("asks which of two columns is meant, and takes the answer", async () => {
+  it("asks which of two matching columns is meant, and accepts only a valid mapping", async () => {
     const file = "WE;Whg;Kunde;Betrag\n1;a;Ann;5";
     await expect(read(file)).rejects.toMatchObject(
       errorAt("line 1, column unit", "A (WE) or B (Whg)"),
@@ -276,7 +279,7 @@ describe("a CSV file", () => {
       await expect(read(file, { columns })).rejects.toMatchObject(errorAt("/columns"));
   });
 
-  it("is mapped below a title, and without a header", async () => {
+  it("applies a column mapping below a title line, and to a file without a header", async () => {
     const expected = [{ unit: "1", payer: "Ann" }];
     expect(await readValues("List\nObjekt;Zahler\n1;Ann", { columns: "unit:A" })).toEqual(
       expected,
@@ -289,7 +292,7 @@ describe("a CSV file", () => {
     ).toEqual(expected);
   });
 
-  it("keeps its header if a mapping leaves a question open", async () => {
+  it("keeps the detected header line if a mapping leaves another column ambiguous", async () => {
     await expect(
       read("Objekt;WE;Betrag (alt);Betrag (neu)\n1;a;1;2\n2;b;3;4", {
         columns: "unit:A",
@@ -297,14 +300,14 @@ describe("a CSV file", () => {
     ).rejects.toMatchObject(errorAt("line 1, column amount"));
   });
 
-  it("without a required column is told the headings that it has", async () => {
+  it("lists the existing headings if a required column is missing", async () => {
     await expect(read("List\nObjekt;Zahler\n1;Ann")).rejects.toThrow(
       /Line 2 has: Objekt, Zahler\..*columns=unit:A/,
     );
   });
 });
 
-describe("the limit on lines", () => {
+describe("line limit", () => {
   const table = { columns: CHARGES, required: ["unit"], now, maxLines: 3 };
   const tooManyLinesError = (limit) => ({
     code: "TOO_MUCH_WORK",
@@ -312,7 +315,7 @@ describe("the limit on lines", () => {
   });
 
   it.each(["\n", "\r\n", "\r", "\r\r\n"])(
-    "counts only lines with content, which end in %j",
+    "counts only non-empty lines, with the line ending %j",
     async (end) => {
       const file = ["unit;payer", "1;Ann", "", " ; ", "2;Bob", ";", ""].join(end);
       expect((await readTable(file, table)).rows).toHaveLength(2);
@@ -322,7 +325,7 @@ describe("the limit on lines", () => {
     },
   );
 
-  it("holds for a workbook too", async () => {
+  it("applies the limit to workbooks too", async () => {
     const rows = [["unit"], [1], [], [2]];
     expect((await readTable(workbook({ rows }), table)).rows).toHaveLength(2);
     await expect(
@@ -330,16 +333,16 @@ describe("the limit on lines", () => {
     ).rejects.toMatchObject(tooManyLinesError(3));
   });
 
-  it("refuses a file before it is split", async () => {
+  it("rejects an oversized file before parsing it", async () => {
     const notCsv = `unit,payer\n${"a\n".repeat(1_000_000)}"`;
     await expect(read(notCsv)).rejects.toMatchObject(tooManyLinesError("100,000"));
   });
 });
 
-describe("a workbook", () => {
+describe(".xlsx workbooks", () => {
   const header = ["Wohnung", "Betrag", "fällig", "Anteil"];
 
-  it("is read as the person sees it, whatever the country", async () => {
+  it("reads cells as the spreadsheet displays them, regardless of the country", async () => {
     const file = workbook({
       rows: [
         ["Hausgeld"],
@@ -362,14 +365,14 @@ describe("a workbook", () => {
     ]);
   });
 
-  it("counts the days of old Macs from 1904", async () => {
+  it("supports the 1904 date system of old Macs", async () => {
     const file = zip(
       workbookParts([{ rows: [header, [1, null, [42825, "d/m/yy"]]] }], true),
     );
     expect(await readValues(file)).toEqual([{ unit: "1", due: "2021-04-01" }]);
   });
 
-  it("repeats a merged name but no merged amount, and takes no failed cell for a blank one", async () => {
+  it("repeats a merged text cell, and reports merged amounts, error cells and uncomputed formulas", async () => {
     const failed = { xml: ' t="e"><v>#REF!</v>' };
     const rows = [
       header,
@@ -392,7 +395,7 @@ describe("a workbook", () => {
     ]);
   });
 
-  it("is read from the one sheet that fits, or the one that is named", async () => {
+  it("reads the only visible sheet that fits, or the sheet that the user names", async () => {
     const sheet = (name: string) => ({ name, rows: [header, [name]] });
     const otherSheets = [
       { name: "Info", rows: [["Read me"]] },
@@ -409,7 +412,7 @@ describe("a workbook", () => {
     expect(await readValues(twoSheets, { sheet: "South" })).toEqual([{ unit: "South" }]);
   });
 
-  it("is refused if it is, or may be, too large when unpacked", async () => {
+  it("rejects a workbook that is too large when unpacked, misstates its size or has too many cells", async () => {
     const parts = workbookParts([{ rows: [header, [1]] }]);
     await expect(read(zip(parts, TABLE_LIMITS.maxUnpacked + 1))).rejects.toMatchObject({
       code: "TOO_MUCH_WORK",

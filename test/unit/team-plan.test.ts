@@ -20,9 +20,9 @@ it.each<[Partial<Team>, RegExp]>([
   [{ publishes: ["*.created"] }, /no routing key/],
   [{ publishes: ["a.b|.*"] }, /no routing key/],
   [{ publishes: ["payment.*"] }, /an event of billing/],
-])("%j is refused", (team, reason) => expect(() => plan(team)).toThrow(reason));
+])("rejects the team %j", (team, reason) => expect(() => plan(team)).toThrow(reason));
 
-it("an event of the product can be granted by its whole name", () =>
+it("a team may publish a product event if it is named in full", () =>
   expect(plan({ publishes: ["ai.summary_ready"] }).topics.write).toBe(
     "^(ai\\.summary_ready)\\z",
   ));

@@ -9,8 +9,8 @@ import { DOCUMENTS } from "../support/sets/house-rules.ts";
 
 const maxLength = 1_000;
 
-describe("the text of a PDF", () => {
-  it("is read in every script, up to the length that is asked for", async () => {
+describe("PDF text extraction", () => {
+  it("extracts Latin and Cyrillic text, within the limits on length, time and memory", async () => {
     const pdf = await drawPdf({ title: "Rules", language: "uk" }, (sheet) => {
       sheet.addPage().font("regular").text("Größe des Kellers").text("Тиша з десятої");
     });
@@ -22,19 +22,19 @@ describe("the text of a PDF", () => {
     expect(await extractPdfText(pdf, { maxLength, maxBytes: 1 })).toBe("");
   });
 
-  it("is none where the file is broken", async () => {
+  it("returns an empty text for a broken file", async () => {
     expect(
       await extractPdfText(Buffer.from("%PDF-1.4 and nothing else"), { maxLength }),
     ).toBe("");
   });
 
-  it("has nothing that is not seen", () => {
+  it("removes invisible characters and extra whitespace", () => {
     expect(cleanUpText("Haus\u00adordnung  gilt\u0000 \n\n für alle ")).toBe(
       "Hausordnung gilt\nfür alle",
     );
   });
 
-  it("has the paragraphs that were written, however its lines, columns and pages break", async () => {
+  it("restores the original paragraphs across line, column and page breaks", async () => {
     const paragraphs = DOCUMENTS.flatMap(({ title, body }) => [
       title,
       ...body.split("\n"),
@@ -106,11 +106,12 @@ describe("the text of a PDF", () => {
       ),
       "Flat 1 Oak 300.00 EUR each month\nFlat 2 Elm 250.00 EUR each month",
     ],
-  ])("has whole words, items and rows (%#)", (page, text) =>
-    expect(joinParagraphs([page])).toBe(text),
+  ])(
+    "rejoins hyphenated words, and keeps list items and table rows on their own lines (case %#)",
+    (page, text) => expect(joinParagraphs([page])).toBe(text),
   );
 
-  it("lets no header, footer or footnote interrupt a sentence", () => {
+  it("a header, footer or footnote does not interrupt a sentence", () => {
     const page = (number, ...body) => [
       line("Alder Court", 0),
       ...body,
@@ -129,7 +130,7 @@ describe("the text of a PDF", () => {
     );
   });
 
-  it("is cut between sentences", () => {
+  it("splits a long text into chunks at sentence ends", () => {
     const pieces = splitIntoChunks(
       "Dogs may be kept only with written consent. ".repeat(500).trim(),
     );
@@ -140,7 +141,7 @@ describe("the text of a PDF", () => {
     ]);
   });
 
-  it("is cut into pieces that hold all of it", () => {
+  it("the chunks contain the whole text and stay within the size limit", () => {
     const line = fc.string({ minLength: 1, maxLength: 400 });
     fc.assert(
       fc.property(fc.array(line, { maxLength: 200 }), (lines) => {

@@ -23,7 +23,7 @@ const INVISIBLE = [
   ["tags", "\u{e0041}\u{e007f}"],
 ] as const;
 
-it.each(INVISIBLE)("%s is blank", (_, text) => {
+it.each(INVISIBLE)("a text of only %s is rejected as blank", (_, text) => {
   expect(isBlank(text)).toBe(true);
   expect([checkSingleLine(text), checkMultiline(text)]).toEqual(
     Array(2).fill("is blank: it contains no visible characters"),
@@ -46,11 +46,11 @@ it.each([
   ["a soft hyphen in a word", "Trep\u00adpen\u00adhaus"],
   ["letters of two halves", "\ud835\udc9c"],
   ["decomposed letters", "Ka\u0308fig"],
-])("%s is a name and a text", (_, text) =>
+])("accepts %s in single-line and multi-line text", (_, text) =>
   expect([checkSingleLine(text), checkMultiline(text)]).toEqual([undefined, undefined]),
 );
 
-describe("a line", () => {
+describe("single-line text", () => {
   it.each([
     ["a\nb", "U+000A LINE FEED"],
     ["a\tb", "U+0009 CHARACTER TABULATION"],
@@ -70,11 +70,11 @@ describe("a line", () => {
     ["a\ufdd0b", "U+FDD0, an invalid character"],
     ["a\ufffeb", "U+FFFE, an invalid character"],
     ["a\u{1ffff}b", "U+1FFFF, an invalid character"],
-  ])("%j is refused, and the character named", (text, name) =>
+  ])("rejects %j and names the character", (text, name) =>
     expect(checkSingleLine(text)).toBe(`contains ${name}; remove it`),
   );
 
-  it("is kept composed, without blanks around it", () => {
+  it("normalises to NFC and trims surrounding spaces", () => {
     expect(normalizeLine(" \u00a0Ka\u0308fig\u200b\u3000\ufeff")).toBe("K\u00e4fig");
     expect([normalizeLine("\u260e\ufe0f"), normalizeLine("a \n")]).toEqual([
       "\u260e\ufe0f",
@@ -82,14 +82,14 @@ describe("a line", () => {
     ]);
   });
 
-  it("is made of a megabyte of blanks between two letters before anybody notices", () => {
+  it("normalises a line with a million inner spaces without hanging", () => {
     const long = `a${" ".repeat(1_000_000)}b`;
     expect(normalizeLine(` ${long}\u00a0`)).toBe(long);
   });
 });
 
-describe("a text of several lines", () => {
-  it("has tabs, line breaks of any system, and separators", () =>
+describe("multi-line text", () => {
+  it("accepts tabs, all kinds of line breaks, and line and paragraph separators", () =>
     expect(checkMultiline("a\tb\r\nc\n\u2028d\u2029e")).toBeUndefined());
 
   it.each([
@@ -110,17 +110,17 @@ describe("a text of several lines", () => {
       "\u2067a\u202c",
       "contains U+202C POP DIRECTIONAL FORMATTING without an opening character; remove it",
     ],
-  ])("%j is refused", (text, expectedMessage) =>
+  ])("rejects %j and names the character", (text, expectedMessage) =>
     expect(checkMultiline(text)).toBe(expectedMessage),
   );
 
-  it("mixes directions by marks, and by what is closed on its line", () =>
+  it("accepts directional marks, and directional formatting that is closed on the same line", () =>
     expect(
       checkMultiline("\u200f\u05d0 (\u2066A\u202ab\u202c\u2069)\u061c\n\u2068c\u2069"),
     ).toBeUndefined());
 });
 
-it("half of a character is named", () => {
+it("reports a lone surrogate with its code point", () => {
   expect(checkSurrogates("a\ud83d")).toMatch(/lone surrogate U\+D83D/);
   expect(checkSurrogates("\udc69\ud83d")).toMatch(/lone surrogate U\+DC69/);
   expect(checkSurrogates("\ud83d\udc69")).toBeUndefined();

@@ -39,7 +39,7 @@ const ticket = (changes: Partial<TicketDoc> = {}, now = NOW): TicketDoc => {
   };
 };
 
-describe("a team", () => {
+describe("ticket teams", () => {
   const stamp = { version: 1, createdAt: NOW, updatedAt: NOW };
   const team = (
     assignedCount: number,
@@ -59,7 +59,7 @@ describe("a team", () => {
     })),
   });
 
-  it("gives as many tickets to each who is there, whoever is away", () => {
+  it("assigns tickets evenly among the members who are not absent", () => {
     fc.assert(
       fc.property(fc.subarray(["a", "b", "c"]), (absentIds) => {
         const availableIds = ["a", "b", "c"].filter(
@@ -80,7 +80,7 @@ describe("a team", () => {
     );
   });
 
-  it("that does not assign tells everybody who is there", () => {
+  it("a team without automatic assignment notifies all members who are not absent", () => {
     expect(chooseAssignment(team(5, ["b"], false), NOW)).toEqual({
       teamId: "team",
       assigneeId: null,
@@ -93,15 +93,17 @@ describe("a team", () => {
     ["who is away", "b", ["a", "c"]],
     ["who is there", "a", undefined],
     ["somebody else", "d", undefined],
-  ])("hears what is new about a ticket of %s: %j -> %j", (_, assigneeId, expectedIds) =>
-    expect(listStandIns(team(0, ["b"]).members, assigneeId, NOW)).toEqual(expectedIds),
+  ])(
+    "picks stand-ins to notify only if the assignee is missing or absent (%s): %j -> %j",
+    (_, assigneeId, expectedIds) =>
+      expect(listStandIns(team(0, ["b"]).members, assigneeId, NOW)).toEqual(expectedIds),
   );
 });
 
-describe("clocks under another service", () => {
+describe("SLA clocks after a change of business hours", () => {
   const withHoliday = { ...calendar, special: { "2026-03-03": [] } };
 
-  it("keep the open time that is left", () => {
+  it("a ticket keeps its remaining business time", () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 4 * 3_600_000 }), (elapsedMs) => {
         const now = new Date(NOW.getTime() + elapsedMs);
@@ -120,7 +122,7 @@ describe("clocks under another service", () => {
     );
   });
 
-  it("that is the same changes nothing, and what has run out stays as it was", () => {
+  it("unchanged settings change nothing, and an expired clock stays as it was", () => {
     const unchangedTicket = ticket({ targets: DEFAULT_TARGET_HOURS });
     expect(
       applyServiceLevel(
@@ -139,7 +141,7 @@ describe("clocks under another service", () => {
   });
 });
 
-it("an escalation that falls on the end of a day is told the next morning", () => {
+it("an escalation that is due at closing time is sent the next business morning", () => {
   const openTicket = ticket();
   const dueAt = new Date("2026-03-06T17:00:00Z");
   const dueAtClosing = {
@@ -152,7 +154,7 @@ it("an escalation that falls on the end of a day is told the next morning", () =
   expect(first?.dueAt?.toISOString()).toBe("2026-03-09T07:00:00.001Z");
 });
 
-it("the closed days of the next year are known in December, too", async () => {
+it("in December, the closed days include next year's holidays", async () => {
   const leapDay = { date: "2024-02-29", yearly: true, hours: [] };
   const settings = {
     ...buildDefaultSettings("house"),
@@ -167,7 +169,7 @@ it("the closed days of the next year are known in December, too", async () => {
   expect(dates).not.toContain("2027-02-29");
 });
 
-it("a duplicate has the state of the ticket that it follows, and its clocks stand still", () => {
+it("a duplicate takes the main ticket's status and assignee, and its SLA clock pauses", () => {
   const main = ticket({
     _id: "main",
     number: 2,
@@ -183,7 +185,7 @@ it("a duplicate has the state of the ticket that it follows, and its clocks stan
   expect(duplicate.sla.solution.leftMs).toBeGreaterThan(0);
 });
 
-it("totals of several groups add up", () => {
+it("sums the ticket counts of several groups", () => {
   const group = {
     status: "open",
     rank: 3,

@@ -30,8 +30,8 @@ import {
 
 const foreignStaff = person("other", { role: "manager", buildingId: "another house" });
 
-describe("a ticket", () => {
-  it("begins open, trimmed, with version 1 and a due date by priority", () => {
+describe("tickets", () => {
+  it("a new ticket is open, has trimmed texts and version 1, and is due by its priority", () => {
     expect(ticket()).toMatchObject({
       status: "open",
       title: "Tap",
@@ -54,7 +54,7 @@ describe("a ticket", () => {
   });
 
   it.each(all.flatMap((from) => all.map((to) => [from, to] as const)))(
-    "staff: %s -> %s as the table says",
+    "staff can move a ticket from %s to %s only if the transition table allows it",
     (from, to) => {
       const before = ticket({ status: from });
       if (TRANSITIONS[from].includes(to))
@@ -72,7 +72,7 @@ describe("a ticket", () => {
     },
   );
 
-  it("its reporter may cancel it while it is open, and accept or return what was resolved; others nothing", () => {
+  it("the reporter can cancel an open ticket and close or reopen a resolved one, and outsiders can't see it", () => {
     const listLegalSteps = (actor: Actor) =>
       Object.fromEntries(
         all.map((status) => [status, listAllowedStatuses(ticket({ status }), actor)]),
@@ -94,25 +94,28 @@ describe("a ticket", () => {
     ["in_progress", "resolved", "resolution"],
     ["open", "deferred", "deferUntil"],
     ["resolved", "open", "reason"],
-  ] as const)("%s -> %s is refused without its %s", (from, to, field) => {
-    const { [field]: _, ...step } = full(to);
-    expect(() =>
-      transition(ticket({ status: from }), step as StatusChange, staff, now),
-    ).toThrow(
-      expect.objectContaining({
-        data: { errors: [{ path: `/${field}`, message: "is required" }] },
-      }),
-    );
-  });
+  ] as const)(
+    "rejects the transition from %s to %s without the field %s",
+    (from, to, field) => {
+      const { [field]: _, ...step } = full(to);
+      expect(() =>
+        transition(ticket({ status: from }), step as StatusChange, staff, now),
+      ).toThrow(
+        expect.objectContaining({
+          data: { errors: [{ path: `/${field}`, message: "is required" }] },
+        }),
+      );
+    },
+  );
 
-  it("is not deferred to a moment that has passed", () => {
+  it("rejects deferring a ticket to a time that is not in the future", () => {
     const step = { to: "deferred", deferUntil: now } as const;
     expect(() => transition(ticket(), step, staff, now)).toThrow(
       "deferUntil must be in the future.",
     );
   });
 
-  it("keeps the resolution when it is closed, and drops it when it is returned", () => {
+  it("keeps the resolution when a ticket is closed, and drops it when the ticket is reopened", () => {
     const resolved = transition(
       ticket({ status: "in_progress" }),
       full("resolved"),
@@ -126,7 +129,7 @@ describe("a ticket", () => {
     });
   });
 
-  it("whatever steps are tried, the version counts the ones that were legal, and an end is an end", () => {
+  it("for any sequence of steps, the version counts only legal ones, and final states stay final", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.constantFrom(staff, reporter)), {
@@ -152,7 +155,7 @@ describe("a ticket", () => {
     );
   });
 
-  it("its reporter changes the text while it is open, staff also category, priority and place, nobody a finished one", () => {
+  it("the reporter can edit an open ticket's text, staff also its other fields, and nobody a finished ticket", () => {
     expect(update(ticket(), { title: "Taps" }, reporter, now)).toMatchObject({
       title: "Taps",
       version: 2,
@@ -181,7 +184,7 @@ describe("a ticket", () => {
     });
   });
 
-  it("the reporter, and nobody else, rates it once it is resolved, and once", () => {
+  it("only the reporter can rate a ticket, only once, and only after it is resolved", () => {
     const resolved = ticket({ status: "resolved" });
     expect(rate(resolved, 4, reporter, now)).toMatchObject({ rating: 4, version: 2 });
     expect(() => rate(resolved, 4, staff, now)).toThrow("Only the reporter");
@@ -193,7 +196,7 @@ describe("a ticket", () => {
     );
   });
 
-  it("staff comments publicly or internally, its reporter publicly, and nobody when it is over", () => {
+  it("only staff can add internal comments, and nobody can comment on a closed ticket", () => {
     expect(comment(ticket(), "public", reporter, later)).toEqual(ticket());
     expect(() => comment(ticket(), "internal", reporter, now)).toThrow(
       "Only the building's staff",

@@ -19,12 +19,12 @@ import {
   ticket,
 } from "../support/fixtures/tickets-model.ts";
 
-describe("the clocks of the service level", () => {
+describe("SLA clocks", () => {
   const at = (text: string) => new Date(`2026-03-${text}:00Z`);
   const getDueTime = (current: TicketDoc) =>
     current.sla.solution.dueAt.toISOString().slice(8, 16);
 
-  it("the first response is staff's first step, assignment or public comment; the reporter's own steps are none", () => {
+  it("staff's first transition or assignment counts as the first response, but the reporter's does not", () => {
     expect(
       transition(ticket(), full("cancelled"), reporter, later).sla.first_response.metAt,
     ).toBeNull();
@@ -39,7 +39,7 @@ describe("the clocks of the service level", () => {
     ).toEqual(later);
   });
 
-  it("the solution's stands still while the ticket is deferred, and goes on with what was left", () => {
+  it("the solution clock pauses while a ticket is deferred, and resumes with the remaining time", () => {
     // The ticket is due on Thursday at 11:00 in Berlin. Two of its thirty business hours have passed when it is
     // deferred.
     expect(getDueTime(ticket())).toBe("05T10:00");
@@ -55,7 +55,7 @@ describe("the clocks of the service level", () => {
     expect(getDueTime(reopened)).toBe("12T15:00");
   });
 
-  it("is met when it is resolved, and runs again with what was left when it is returned", () => {
+  it("resolving meets the solution target, and reopening resumes the clock with the remaining time", () => {
     const resolved = transition(
       ticket({ status: "in_progress" }),
       full("resolved"),
@@ -68,7 +68,7 @@ describe("the clocks of the service level", () => {
     expect(getDueTime(returned)).toBe("09T10:00");
   });
 
-  it("whatever happens, they stand still exactly while the ticket is deferred, resolved or over", () => {
+  it("for any sequence of steps, the solution clock runs only while the ticket is open or in progress", () => {
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.constantFrom(...all), fc.integer({ min: 1, max: 200 })), {

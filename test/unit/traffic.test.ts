@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { Traffic } from "../../mixins/util/process/traffic.ts";
 
-it("a rate counts the last minute, and is not made larger by a young node", () => {
+it("the rate covers the last minute, and is not extrapolated on a node that has just started", () => {
   // The start is rounded, because with fractions two times a minute apart may differ by slightly less than 60,000 ms.
   const [traffic, start] = [new Traffic(), Math.ceil(performance.now())];
   const rateAt = (seconds) => traffic.measure(start + seconds * 1000)[0].perMinute;
@@ -14,7 +14,7 @@ it("a rate counts the last minute, and is not made larger by a young node", () =
   expect(rateAt(220)).toEqual(closeTo(2));
 });
 
-it("endless event types keep a report small, and still count for their service", () => {
+it("limits the number of event types in a report, while still counting all events for their service", () => {
   const traffic = new Traffic();
   for (let n = 0; n < 5_000; n++) traffic.add("orders", "published", 1, `order.${n}`);
   const rates = traffic.measure();

@@ -43,11 +43,11 @@ it.each<[Partial<Evidence>, Verdict]>([
   [{ iban: both, amount: ann }, likely],
   [{ iban: both, sender: ann, amount: both }, "unknown"],
   [{ sender: ann, amount: ann }, "unknown"],
-])("the signs %j give %j", (evidence, verdict) => {
+])("the evidence %j gives the verdict %j", (evidence, verdict) => {
   expect(weighEvidence({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
 });
 
-it("finds names as banks write them, and none in months, streets and legal forms", () => {
+it("finds payer names as banks spell them, but not in months, street names or legal forms", () => {
   const accounts = {
     ann: "Ann Müller",
     bob: "Müller, Bob",
@@ -66,7 +66,7 @@ it("finds names as banks write them, and none in months, streets and legal forms
   expect(names.findInText("for Bob Müller and Korn")).toEqual([bob, ["firm"]]);
 });
 
-it("reads a number with a blank in both ways, unless a date follows it", () => {
+it("reads an invoice number that contains a space in both ways, unless the second part is a date", () => {
   expect(listPossibleNumbers("ELM-2026-1 7")).toEqual(["ELM-2026-1", "ELM-2026-17"]);
   expect(listPossibleNumbers("ELM-2026-1 12/2026")).toEqual(["ELM-2026-1"]);
 });

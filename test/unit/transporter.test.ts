@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { AtMostOnceTransporter } from "#shared/node/transporter";
 
-it("a heartbeat on a channel that is closing rejects, and does not throw", async () => {
+it("sending a heartbeat on a closing channel rejects the promise instead of throwing", async () => {
   const transporter = new AtMostOnceTransporter({
     url: ["amqp://localhost"],
     socketOptions: {},

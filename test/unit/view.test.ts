@@ -30,8 +30,8 @@ const expectedView = {
   endedAt: null,
 };
 
-describe("a view", () => {
-  it("has the id and each stored field that its schema names, with times as texts, and no other field", () => {
+describe("viewOf", () => {
+  it("returns the id and the stored fields in the schema, with dates as strings, and no other field", () => {
     const view = viewOf(ThingSchema);
     expect(view({ ...thing, steps: [{ at, by: null }] })).toEqual({
       ...expectedView,
@@ -39,7 +39,7 @@ describe("a view", () => {
     });
   });
 
-  it("takes what is not stored as it is shown from the rest, which may need more than the document", () => {
+  it("adds computed fields, which can use extra arguments and override stored fields", () => {
     const view = viewOf(
       ThingSchema,
       (doc: typeof thing & { step: Date }, by: string) => ({
@@ -54,14 +54,14 @@ describe("a view", () => {
     });
   });
 
-  it("does not compile without a field that is neither stored nor worked out", () => {
+  it("a schema field that is neither stored nor computed is a compile error", () => {
     // @ts-expect-error: `steps` is missing
     viewOf(ThingSchema, (_: typeof thing) => ({}));
     // @ts-expect-error: `steps` is missing
     expect(viewOf(ThingSchema)(thing)).not.toHaveProperty("steps.0");
   });
 
-  it("keeps an empty text, a zero and a false of the rest", () => {
+  it("keeps computed values that are an empty string, zero or false", () => {
     const view = viewOf(
       Type.Object({ a: Type.String(), n: Type.Integer(), b: Type.Boolean() }),
       (_: { a: string }) => ({

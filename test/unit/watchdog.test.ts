@@ -44,27 +44,27 @@ async function secondOfExit({ connections = [], packets = [], readyAt = 0 }) {
   }
 }
 
-it("ends a process before it has heard nothing for the whole limit", () =>
+it("exits shortly before the limit if no packet arrives", () =>
   expect(secondOfExit({ packets: [4] })).resolves.toBe(4 + 13));
 
-it("gives a new connection the same time to receive something", () =>
+it("a new connection restarts the time limit", () =>
   expect(secondOfExit({ connections: [8] })).resolves.toBe(8 + 13));
 
 it.each([
   ["connects", { connections: [35] }],
   ["makes its queues", { connections: [8] }],
   ["makes the rest of its queues", { connections: [8], packets: [20] }],
-])("waits while a busy node %s", (_, times) =>
+])("does not exit while a busy node %s", (_, times) =>
   expect(secondOfExit({ ...times, readyAt: 40 })).resolves.toBe(40 + 13),
 );
 
-it("ends a process that can't reconnect although the broker is available", () =>
+it("exits if the node can't reconnect although RabbitMQ is available", () =>
   expect(secondOfExit({ connections: [8, 30, 60], readyAt: Infinity })).resolves.toBe(
     73,
   ));
 
-it("gives no more time to connections that keep failing", () =>
+it("connections that keep failing don't extend the limit again", () =>
   expect(secondOfExit({ connections: [8, 14, 20, 26] })).resolves.toBe(8 + 13));
 
-it("gives the time again after a connection that has worked", () =>
+it("a reconnect restarts the limit again if the previous connection received a packet", () =>
   expect(secondOfExit({ connections: [8, 26], packets: [18] })).resolves.toBe(26 + 13));

@@ -27,8 +27,8 @@ const delivery: DeliveryDoc = {
   createdAt: new Date("2026-01-31T09:30:00Z"),
 };
 
-describe("a signed message", () => {
-  it("is taken by a library of the standard, and refused with another body, id or secret", () => {
+describe("webhook messages", () => {
+  it("the standard's library verifies the signature, and rejects a changed body, id or secret", () => {
     const { headers, body } = buildSignedMessage(delivery, { secret }, new Date());
     const webhook = new Webhook(secret);
     expect(webhook.verify(body, headers)).toEqual({
@@ -46,7 +46,7 @@ describe("a signed message", () => {
     expect(() => otherWebhook.verify(body, headers)).toThrow("signature");
   });
 
-  it("is taken with the old secret too for a day after a new one was made", () => {
+  it("the old secret stays valid for a day after a rotation", () => {
     const now = new Date();
     const next = `whsec_${Buffer.alloc(32, 9).toString("base64")}`;
     const secrets = buildSecretRotation({ secret } as EndpointDoc, next, now);
@@ -63,7 +63,7 @@ describe("a signed message", () => {
     expect(late.headers["webhook-signature"].split(" ")).toHaveLength(1);
   });
 
-  it("is refused when somebody sends it again later", () => {
+  it("a replayed message is rejected as too old", () => {
     const { headers, body } = buildSignedMessage(
       delivery,
       { secret },
@@ -72,7 +72,7 @@ describe("a signed message", () => {
     expect(() => new Webhook(secret).verify(body, headers)).toThrow("old");
   });
 
-  it("is tried for a day, less and less often, and then given up", () => {
+  it("retries with growing delays for about a day, and then stops", () => {
     const pauses: number[] = [];
     for (
       let pause = getRetryDelayMs(1);
@@ -87,13 +87,13 @@ describe("a signed message", () => {
   });
 });
 
-describe("an endpoint that has not taken a message for a day", () => {
+describe("an endpoint whose delivery has failed for a day", () => {
   const since = delivery.createdAt;
   it.each([
     ["is disabled if it has never taken any", null, true],
     ["is disabled if it has taken none since", new Date(since.getTime() - 1), true],
     ["goes on if it has taken a later one", new Date(since.getTime() + 1), false],
-  ])("%s", (_, deliveredAt, expected) =>
+  ])("the endpoint %s", (_, deliveredAt, expected) =>
     expect(isFailing({ deliveredAt }, since)).toBe(expected),
   );
 });
@@ -106,64 +106,67 @@ const receiver = await setUp(async (defer) => {
 
 const message = { headers: {}, body: "{}" };
 
-describe.each(["http", "https"])("a call by %s, with stubbed sockets,", (scheme) => {
-  const PUBLIC = "93.184.215.14";
-  const callTo = (host: string) => post(`${scheme}://${host}/`, message, false);
-  const names = {
-    localhost: "127.0.0.1",
-    "inside.test": "10.0.0.1",
-    "outside.test": PUBLIC,
-  };
-  const withStubbedNetwork = (
-    work: (dialledAddresses: string[]) => Promise<void>,
-  ): Promise<void> =>
-    withoutNetwork(names, async (dialledAddresses) => {
-      // A safety check: first prove with the test's own server that the stub intercepts calls, and only then try other
-      // addresses.
-      await post(`${scheme}://127.0.0.1:${receiver.port}/`, message, true);
-      expect(dialledAddresses.splice(0)).toEqual(["127.0.0.1"]);
-      await work(dialledAddresses);
-    });
-
-  it.each([
-    "127.0.0.1",
-    "localhost",
-    "2130706433",
-    "0x7f.1",
-    "0.0.0.0",
-    "[::1]",
-    "[::ffff:127.0.0.1]",
-    "10.0.0.1",
-    "192.168.1.1",
-    "172.16.0.1",
-    "169.254.169.254",
-    "100.64.0.1",
-    "[fd00::1]",
-    "[fe80::1]",
-    "inside.test",
-  ])("does not go to %s, which is this machine or a private network", (host) =>
-    withStubbedNetwork(async (dialledAddresses) => {
-      expect(await callTo(host)).toEqual({ answer: null, fault: "ADDRESS_NOT_PUBLIC" });
-      expect(dialledAddresses).toEqual([]);
-    }),
-  );
-
-  it("goes to a public address, and tells in a fixed word why there was no answer", () =>
-    withStubbedNetwork(async (dialledAddresses) => {
-      expect(await callTo("outside.test")).toEqual({
-        answer: null,
-        fault: "NOT_REACHED",
+describe.each(["http", "https"])(
+  "webhook calls over %s, with stubbed sockets",
+  (scheme) => {
+    const PUBLIC = "93.184.215.14";
+    const callTo = (host: string) => post(`${scheme}://${host}/`, message, false);
+    const names = {
+      localhost: "127.0.0.1",
+      "inside.test": "10.0.0.1",
+      "outside.test": PUBLIC,
+    };
+    const withStubbedNetwork = (
+      work: (dialledAddresses: string[]) => Promise<void>,
+    ): Promise<void> =>
+      withoutNetwork(names, async (dialledAddresses) => {
+        // A safety check: first prove with the test's own server that the stub intercepts calls, and only then try other
+        // addresses.
+        await post(`${scheme}://127.0.0.1:${receiver.port}/`, message, true);
+        expect(dialledAddresses.splice(0)).toEqual(["127.0.0.1"]);
+        await work(dialledAddresses);
       });
-      expect(await callTo("nobody.test")).toEqual({
-        answer: null,
-        fault: "NAME_NOT_FOUND",
-      });
-      expect(dialledAddresses).toEqual([PUBLIC]);
-    }));
-});
 
-describe("a call to somebody's server", () => {
-  it("follows no redirect", async () => {
+    it.each([
+      "127.0.0.1",
+      "localhost",
+      "2130706433",
+      "0x7f.1",
+      "0.0.0.0",
+      "[::1]",
+      "[::ffff:127.0.0.1]",
+      "10.0.0.1",
+      "192.168.1.1",
+      "172.16.0.1",
+      "169.254.169.254",
+      "100.64.0.1",
+      "[fd00::1]",
+      "[fe80::1]",
+      "inside.test",
+    ])("does not connect to the local or private address %s", (host) =>
+      withStubbedNetwork(async (dialledAddresses) => {
+        expect(await callTo(host)).toEqual({ answer: null, fault: "ADDRESS_NOT_PUBLIC" });
+        expect(dialledAddresses).toEqual([]);
+      }),
+    );
+
+    it("connects to a public address, and reports a failure with a fixed code", () =>
+      withStubbedNetwork(async (dialledAddresses) => {
+        expect(await callTo("outside.test")).toEqual({
+          answer: null,
+          fault: "NOT_REACHED",
+        });
+        expect(await callTo("nobody.test")).toEqual({
+          answer: null,
+          fault: "NAME_NOT_FOUND",
+        });
+        expect(dialledAddresses).toEqual([PUBLIC]);
+      }));
+  },
+);
+
+describe("webhook redirects", () => {
+  it("does not follow a redirect", async () => {
     Object.assign(receiver, { status: 307, headers: { location: receiver.url } });
     expect(await post(receiver.url, message, true)).toEqual({ answer: 307, fault: null });
     expect(receiver.received).toHaveLength(1);

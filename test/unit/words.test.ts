@@ -12,7 +12,7 @@ import {
 } from "#shared/text/typos";
 import { extractWords, parseQueryWords, tokenize } from "#shared/text/words";
 
-describe("folding", () => {
+describe("case and accent folding", () => {
   it.each([
     ["Straße STRASSE ẞ", "strasse strasse ss"],
     ["IŞIĞI ışığı İstanbul", "isigi isigi istanbul"],
@@ -33,16 +33,16 @@ describe("folding", () => {
     ["ｶﾞｽ ガス か\u3099", "ガス ガス が"],
     ["१२ ٣٤ ۵۶ ๗", "12 34 56 7"],
     ["고장 고장", "고장 고장"],
-  ])("of %s is %s", (text, expected) => expect(fold(text)).toBe(expected));
+  ])('folds "%s" to "%s"', (text, expected) => expect(fold(text)).toBe(expected));
 
-  it("no folded character changes when it is folded again", () => {
+  it("folding is idempotent for every single character", () => {
     const folded = Array.from({ length: 0x20000 }, (_, code) =>
       fold(String.fromCodePoint(code)),
     );
     expect(folded.filter((text) => fold(text) !== text)).toEqual([]);
   });
 
-  it("once is as good as twice", () => {
+  it("folding is idempotent for any text", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) =>
         expect(fold(fold(text))).toBe(fold(text)),
@@ -51,7 +51,7 @@ describe("folding", () => {
   });
 });
 
-describe("words", () => {
+describe("splitting into words", () => {
   it.each([
     ["Müller's CAFÉ, café! 42 Їжак", "mullers cafe 42 іжак"],
     ["O’Brien, l'ascenseur; 'quoted'", "obrien brien lascenseur ascenseur quoted"],
@@ -69,11 +69,11 @@ describe("words", () => {
     ["엘리베이터가 고장났어요", "엘리베이터가 고장났어요"],
     ["🔥🔥 grill 🇩🇪 ❤️ 👍🏽 ©", "🔥 grill 🇩🇪 ❤ 👍"],
     [`x${"y".repeat(200)}`, `x${"y".repeat(63)}`],
-  ])("of %s are %s", (text, expected) =>
+  ])('splits "%s" into the words "%s"', (text, expected) =>
     expect(extractWords(text).join(" ")).toBe(expected),
   );
 
-  it("of a query are the telling ones, where there are some", () => {
+  it("drops a query's stop words, unless it has no other words", () => {
     const significantWords = (query: string) =>
       parseQueryWords(query).map(({ word }) => word);
     expect(significantWords("When is the heating being repaired?")).toEqual([
@@ -94,18 +94,18 @@ describe("words", () => {
     ["O'Brien", "obrien", "brien"],
     ["61", "61", "#61"],
     ["#61", "#61", "61"],
-  ])("%s asks for %s, and for %s", (query, word, alternative) => {
+  ])('the query "%s" searches for "%s" and also "%s"', (query, word, alternative) => {
     expect(parseQueryWords(query)).toEqual([{ word, also: [alternative] }]);
   });
 
   it.each(["neue", "blue", "Feuer", "value", "quer"])(
-    "no umlaut is looked for in %s",
+    'does not read "ue" or "oe" as an umlaut in "%s"',
     (query) => {
       expect(parseQueryWords(query)).toEqual([{ word: query.toLowerCase(), also: [] }]);
     },
   );
 
-  it("a beginning of one or two letters may belong to what follows", () => {
+  it("a prefix of one or two letters is also searched joined with the next word", () => {
     expect(parseQueryWords("o brien")).toEqual([
       { word: "o", also: ["obrien"] },
       { word: "brien", also: ["obrien"] },
@@ -116,7 +116,7 @@ describe("words", () => {
     ]);
   });
 
-  it("stand where the text has them", () => {
+  it("each token's position points to its words in the text", () => {
     fc.assert(
       fc.property(fc.string({ unit: "grapheme" }), (text) => {
         const tokens = tokenize(text);
@@ -132,7 +132,7 @@ describe("words", () => {
   });
 });
 
-describe("misspelt words", () => {
+describe("typos and compounds", () => {
   it.each([
     ["leak", "leak", 0],
     ["leek", "leak", 1],
@@ -143,12 +143,12 @@ describe("misspelt words", () => {
     ["batery", "battery", 1],
     ["elavatr", "elevator", 2],
     ["tap", "roof", 3],
-  ])("%s is %s with so many typing errors: %i", (a, b, typos) => {
+  ])('the edit distance between "%s" and "%s" is %i', (a, b, typos) => {
     expect(computeEditDistance(a, b, 2)).toBe(typos);
     expect(computeEditDistance(b, a, 2)).toBe(typos);
   });
 
-  it("one wrong letter in a word of five or more leaves trigrams enough to find it by", () => {
+  it("a word of five or more letters with one typo shares enough trigrams to be found", () => {
     const letters = "abcdefghijklmnopqrstuvwxyz";
     fc.assert(
       fc.property(
@@ -167,13 +167,13 @@ describe("misspelt words", () => {
     );
   });
 
-  it("two letters swapped in a word of four to seven are tried out, in longer ones trigrams find it", () => {
+  it("generates swaps of adjacent letters only for alphabetic words of four to seven letters", () => {
     expect(listLetterSwaps("lfit")).toEqual(["flit", "lift", "lfti"]);
     for (const word of ["tap", "2026", "b12", "मूटर", "電梯", "batteries"])
       expect(listLetterSwaps(word)).toEqual([]);
   });
 
-  it("numbers, pairs of characters and what has digits in it are never misspelt", () => {
+  it("numbers, character pairs and words with digits get no typo matching", () => {
     expect(["lift", "ліфт", "मीटर", "고장"].filter(isAlphabetic)).toHaveLength(4);
     expect(
       ["2026", "b12", "3.14", "#61", "電梯", "สีย", "🔥", "c++"].filter(isAlphabetic),
@@ -193,11 +193,11 @@ describe("misspelt words", () => {
     ["tor", "garagentor", false],
     ["heizung", "heizungsausfall", false],
     ["rohr", "rohr", false],
-  ])("%s is a part of %s: %s", (word, compound, expected) =>
+  ])('"%s" is a part of the compound "%s": %s', (word, compound, expected) =>
     expect(isCompoundPart(word, compound)).toBe(expected),
   );
 
-  it("a part has its trigrams in common with the whole, which is found by them", () => {
+  it("a compound shares enough trigrams with its last part to be found by that part", () => {
     const word = fc.stringMatching(/^[a-z]{4,10}$/);
     fc.assert(
       fc.property(fc.stringMatching(/^[a-z]{3,10}$/), word, (prefix, part) => {

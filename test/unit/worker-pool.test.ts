@@ -23,7 +23,7 @@ describe("the worker pool", () => {
     expect((await task("shouted")(Buffer.from("hello"))).toString()).toBe("HELLO");
   });
 
-  it("passes on a refusal with its status, code and data, and a bug as an error", async () => {
+  it("passes on an application error with its status, code and data, and any other error with its message", async () => {
     await expect(task("refuse")()).rejects.toMatchObject({
       status: 422,
       code: "INVALID_INPUT",
@@ -33,7 +33,7 @@ describe("the worker pool", () => {
     await expect(task("fail")()).rejects.toThrow("a bug");
   });
 
-  it("refuses a task at once when too many wait, and does the others", async () => {
+  it("rejects a task immediately if too many are waiting, and still runs the others", async () => {
     const acceptedTasks = [1, 2, 3].map(() => task("ownThread")());
     const first = Promise.race([task("ownThread")(), ...acceptedTasks]);
     await expect(first).rejects.toMatchObject({
@@ -43,7 +43,7 @@ describe("the worker pool", () => {
     expect(new Set(await Promise.all(acceptedTasks)).size).toBe(1);
   });
 
-  it("ends a task at the memory limit, and does the one that waits behind it", async () => {
+  it("aborts a task at the memory limit, and then runs the next one", async () => {
     const [greedy, next] = [task("hoard")(), task("ownThread")()];
     await expect(greedy).rejects.toMatchObject({
       code: "TOO_MUCH_WORK",
@@ -52,7 +52,7 @@ describe("the worker pool", () => {
     expect(await next).toBeGreaterThan(0);
   });
 
-  it("ends each endless task at the time limit", async () => {
+  it("aborts each endless task at the time limit", async () => {
     const spin = createPool({ maxMs: 200 })("spin");
     const reason = { code: "TOO_MUCH_WORK", message: expect.stringContaining("0.2 s") };
     expect(await Promise.allSettled([spin(), spin()])).toMatchObject([
@@ -62,17 +62,17 @@ describe("the worker pool", () => {
   });
 });
 
-describe("a long list", () => {
+describe("long lists", () => {
   const items = Array.from({ length: 2 * CHUNK_SIZE + 1 }, (_, n) => ({
     n,
     at: new Date(n),
   }));
 
-  it("is the same after packing", async () => {
+  it("a list is unchanged after packing and unpacking", async () => {
     expect(await unpack(structuredClone(await pack(items)))).toEqual(items);
   });
 
-  it("lets others run between its pieces", async () => {
+  it("inChunks yields to the event loop between chunks", async () => {
     const steps: unknown[] = [];
     for await (const piece of inChunks(items)) {
       steps.push(piece.length);
