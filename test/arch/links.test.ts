@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { anchorsOf, codeSpansOf, linksOf } from "../support/markdown.ts";
+import { listAnchors, listCodeSpans, listLinks } from "../support/markdown.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 
@@ -40,7 +40,7 @@ function isValidLink(link: string, page: string): boolean {
   if (!knownPaths.has(file)) return false;
   return (
     anchor === undefined ||
-    (file.endsWith(".md") && anchorsOf(read(file)).includes(anchor))
+    (file.endsWith(".md") && listAnchors(read(file)).includes(anchor))
   );
 }
 
@@ -77,10 +77,12 @@ describe("Markdown pages", () => {
     ));
 
   it("every link points to an existing file and heading", () =>
-    expect(findInvalid(linksOf, isValidLink)).toEqual([]));
+    expect(findInvalid(listLinks, isValidLink)).toEqual([]));
 
   it("every path in a code span exists", () =>
-    expect(findInvalid((text) => codeSpansOf(text).filter(isPath), exists)).toEqual([]));
+    expect(findInvalid((text) => listCodeSpans(text).filter(isPath), exists)).toEqual(
+      [],
+    ));
 
   it("every mentioned npm script exists", () => {
     const scripts = paths
@@ -104,7 +106,7 @@ it.each([".", "mixins"])(
       const [path = ""] = link.split("#");
       return !isPacked(page) || path === "" || isPacked(join(dirname(page), path));
     };
-    expect(findInvalid(linksOf, isLinkPacked)).toEqual([]);
+    expect(findInvalid(listLinks, isLinkPacked)).toEqual([]);
   },
 );
 
@@ -121,10 +123,10 @@ describe("the link checker", () => {
   ].join("\n");
 
   it("extracts relative links, and ignores links inside code", () =>
-    expect(linksOf(page)).toEqual(["a.md#b", "c.svg", "d/", "g.md"]));
+    expect(listLinks(page)).toEqual(["a.md#b", "c.svg", "d/", "g.md"]));
 
   it("builds heading anchors as GitHub does", () =>
-    expect(anchorsOf(page)).toEqual([
+    expect(listAnchors(page)).toEqual([
       "fuzz-tests-npm-run-fuzz",
       "rabbitmq-310-to-4",
       "twice",

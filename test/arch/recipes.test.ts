@@ -6,7 +6,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { ROOT } from "../../proof/world/root.ts";
-import { codeSpansOf } from "../support/markdown.ts";
+import { listCodeSpans } from "../support/markdown.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");
 const find = (...patterns: string[]): string[] => globSync(patterns, { cwd: ROOT });
@@ -29,7 +29,7 @@ function findDeprecated(text: string): string[] {
     ...capture(text, /interface (\w+) extends/g),
     // In prose, only names with a capital letter count, because a plain word such as `when` may be an option and not
     // the export of that name.
-    ...codeSpansOf(text).flatMap((span) => /^\w*[A-Z]\w*/.exec(span) ?? []),
+    ...listCodeSpans(text).flatMap((span) => /^\w*[A-Z]\w*/.exec(span) ?? []),
   ].flatMap((list) => list.split(",").map((name) => name.replace("type ", "").trim()));
   const oldPaths = capture(text, /\b(mixins\/(?:kit|domain)\/)/g);
   return [...names.filter((name) => deprecated.has(name)), ...oldPaths];

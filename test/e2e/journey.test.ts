@@ -8,7 +8,7 @@ import { ticketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
-import { goneWithYears } from "../support/years-later.ts";
+import { findExpiringCollections } from "../support/years-later.ts";
 
 const { world, broker, rest, admin, journey } = await setUp(async (defer) => {
   const { world, broker, rest, admin } = await openProduct(defer, {
@@ -61,7 +61,7 @@ describe("life of a ticket, end to end", () => {
 
   it("years later, only collections with a declared retention have expired, and no invoice, ledger or audit data", async () => {
     await broker.stop();
-    const all = await goneWithYears(world.client, world.env.DB_PREFIX, {
+    const all = await findExpiringCollections(world.client, world.env.DB_PREFIX, {
       "billing/dead_letters": { status: "open" },
       "notifications/notifications": { settledAt: null },
     });

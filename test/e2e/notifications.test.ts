@@ -1,4 +1,4 @@
-/** What people set for their notifications, by REST: preferences, language, quiet hours, text messages and push. */
+/** Tests users' notification settings through the REST API: preferences, language, quiet hours, SMS and push. */
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
@@ -136,7 +136,7 @@ describe("notifications", () => {
     expect((await moved.findOne({ _id: quinn.id }))?.timeZone).toBe("Asia/Kathmandu");
     await report(quinn, "Night tap");
     await noted(quinn, "Night tap");
-    // Security does not wait.
+    // Security e-mails, such as a password reset, ignore the quiet hours.
     await rest.ok(202, rest.post("/auth/forgot-password", { email: quinn.email }));
     await mailed(quinn, "Set a new password");
     expect(

@@ -1,4 +1,4 @@
-/** Residencies after the first day: what the calendar and the manager change. */
+/** Tests how residencies change over time: start and end dates, and the manager's moves, imports and retirements. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Person } from "../../proof/world/product.ts";
@@ -14,7 +14,7 @@ const day = (days: number): string =>
   new Date(Date.now() + clock.ahead + days * DAY_MS).toISOString().slice(0, 10);
 
 describe("the calendar", () => {
-  const statusOf = async (person: Person, id: string): Promise<string> =>
+  const fetchStatus = async (person: Person, id: string): Promise<string> =>
     (await rest.as(person).get(`/residencies/${id}`)).body.status;
 
   it("lets people in on their first day, and out after their last", async () => {
@@ -39,7 +39,7 @@ describe("the calendar", () => {
     await rest.whenSettled(isIn, "the first day");
     await travel(8 * DAY_MS, nia);
     await rest.settled();
-    expect(await statusOf(nia, claim.body.id)).toBe("ended");
+    expect(await fetchStatus(nia, claim.body.id)).toBe("ended");
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
   });
 
@@ -72,7 +72,7 @@ describe("the calendar", () => {
       "STAY_OVER",
     );
     await travel(7 * DAY_MS, oli);
-    expect(await statusOf(oli, id)).toBe("verified");
+    expect(await fetchStatus(oli, id)).toBe("verified");
     expect(
       (await rest.as(oli).post(`/residencies/${id}/end`, { on: day(-2) })).body.status,
     ).toBe("ended");
@@ -166,7 +166,7 @@ describe("the manager", () => {
     expect(file.toString("latin1").match(/\/Type \/Page\b/g)).toHaveLength(2);
     for (const unitId of unitIds)
       expect((await manager().get(`/units/${unitId}/codes`)).body.items).toHaveLength(1);
-    // As it is typed from the paper.
+    // Reads the codes from the PDF's text, as a resident would type them from the paper.
     const text = await textOfPdf(file);
     const printed = [...text.matchAll(/(Їжак 1|Sheet 2) .*?(\w{5}-\w{5})/g)];
     expect(printed).toHaveLength(2);

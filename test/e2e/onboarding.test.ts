@@ -1,4 +1,4 @@
-/** How people claim their flat, with a code or without one, and which claims are refused. */
+/** Tests how people claim their flat, with or without an access code, and which claims are rejected. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -8,7 +8,7 @@ const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
   await setUpOnboarding();
 
 describe("without a code, a newcomer", () => {
-  const found = async (person: Person, q: string) =>
+  const searchBuildings = async (person: Person, q: string) =>
     (
       await rest.ok(
         200,
@@ -29,8 +29,8 @@ describe("without a code, a newcomer", () => {
       contact: null,
     };
     for (const q of ["lime st 1", "1, LIME STREETS"])
-      expect(await found(nina, q)).toEqual([lime]);
-    expect(await found(nina, "lime street")).toHaveLength(2);
+      expect(await searchBuildings(nina, q)).toEqual([lime]);
+    expect(await searchBuildings(nina, "lime street")).toHaveLength(2);
 
     const ask = (unitName: string, by = nina) =>
       rest.as(by).post("/residencies", { buildingId, unitName });
@@ -40,15 +40,15 @@ describe("without a code, a newcomer", () => {
     expect(unknown.detail).toContain("Ms Reed, 030 901820");
     const claim = (await rest.ok(201, ask("Apt. w7"))).body;
     expect(claim).toMatchObject({ status: "pending", unitId, unitName: "W 7" });
-    const told = await rest.whenSettled(
+    const notification = await rest.whenSettled(
       async () =>
         (await manager().get("/notifications")).body.items.find(
           (one: { subject: { id: string } | null }) => one.subject?.id === claim.id,
         ),
       "the manager to be told",
     );
-    expect(told.body).toContain("Nina says that they live in W 7");
-    // A manager who ends a claim rejects it, so she is told.
+    expect(notification.body).toContain("Nina says that they live in W 7");
+    // When a manager ends a pending claim, it counts as rejected, so that the claimant is notified.
     const wrong = (await rest.ok(201, ask("A1"))).body;
     const ended = await rest.ok(200, manager().post(`/residencies/${wrong.id}/end`));
     expect(ended.body.status).toBe("rejected");
@@ -69,7 +69,7 @@ describe("without a code, a newcomer", () => {
         await rest.ok(200, rest.as(max).post(`/residencies/${body.id}/end`));
     }
     expect(answers).toEqual([...Array(5).fill("pending"), "TOO_MANY_CLAIMS"]);
-    // With a code the way is still open.
+    // A claim with an access code is still possible.
     const code = await newCode(home.unitId);
     await rest.ok(201, rest.as(max).post("/residencies", { code }));
   });
@@ -80,11 +80,11 @@ describe("without a code, a newcomer", () => {
     const show = (findable: boolean) =>
       rest.ok(200, manager().patch(`/buildings/${buildingId}`, { findable }));
     await show(false);
-    expect(await found(one, "Lime Street 1")).toEqual([]);
+    expect(await searchBuildings(one, "Lime Street 1")).toEqual([]);
     const claim = { buildingId, unitName: "A1" };
     expect((await rest.as(one).post("/residencies", claim)).status).toBe(404);
     await show(true);
-    expect(await found(one, "Lime Street 1")).toHaveLength(1);
+    expect(await searchBuildings(one, "Lime Street 1")).toHaveLength(1);
   });
 });
 
@@ -250,7 +250,7 @@ describe("a code", () => {
     const guess = (code: string) => rest.as(bob).post("/residencies", { code });
     const wrong = (n: number) => guess(`WRONGCODE${n}`);
     const answers = await Promise.all(Array.from({ length: 30 }, (_, n) => wrong(n)));
-    // Simultaneous guesses may use fewer than the ten tries; these use up the rest.
+    // Concurrent guesses may count as fewer than the ten allowed tries, so these sequential guesses use up the rest.
     for (let n = 30; n < 41; n++) answers.push(await wrong(n));
     const codes = answers.map(({ body }) => body.code);
     expect(new Set(codes)).toEqual(new Set(["CODE_INVALID", "TOO_MANY_CODES"]));

@@ -1,4 +1,7 @@
-/** An installation begins with the core services, and adds the others on the same data. The tests build on each other. */
+/**
+ * Tests an installation that starts without the optional services and adds them later, keeping its data. The tests
+ * depend on each other's order.
+ */
 
 import { execFile } from "node:child_process";
 import { parseEnv, promisify } from "node:util";
@@ -14,7 +17,7 @@ import { billingSettings } from "../../services/billing/invoices/repository.ts";
 import { dockerfile } from "../support/fixtures/image.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
-const LATER = ["marketplace", "billing", "ai"];
+const SERVICES_ADDED_LATER = ["marketplace", "billing", "ai"];
 const ROOM = {
   name: "Sauna",
   kind: "room",
@@ -28,11 +31,11 @@ const notInstalled = (service) => ({
 
 const { world, broker, rest, admin, manager, ann, buildingId, unitId } = await setUp(
   async (defer) => {
-    // On new databases: those that a worker keeps have the collections of all services.
+    // Uses new databases, because those that a test worker reuses already have the collections of all services.
     const world = await createProductWorld({}, newGround);
     defer(() => world.dispose());
     const { broker, rest } = await startProduct(world, {
-      services: allServices.filter((name) => !LATER.includes(name)),
+      services: allServices.filter((name) => !SERVICES_ADDED_LATER.includes(name)),
       env: { OPTIONAL_SERVICES: ["none"] },
     });
     const admin = await rest.admin();
@@ -72,7 +75,7 @@ it("shows whole views, exports and documents of what it has", async () => {
     "/api/v1/invoices",
   ]);
   expect(await (await fetch(`${rest.url}/console`)).text()).toContain(
-    `content="${LATER}"`,
+    `content="${SERVICES_ADDED_LATER}"`,
   );
 });
 
@@ -115,7 +118,8 @@ it("adds the others, which work on the buildings and people that exist", async (
   const { rest } = await startProduct(world, { services: allServices });
   await rest.settled();
   const asManager = rest.as(manager);
-  // Views of all buildings, and the days of postings, rest on these.
+  // Billing must have created settings for the existing building, because views across buildings and the dates of
+  // postings depend on them.
   const settings = billingSettings(world.client.db(`${world.env.DB_PREFIX}_billing`));
   expect(await settings.distinct("_id")).toEqual([buildingId]);
 

@@ -1,4 +1,4 @@
-/** The manager of one building decides nothing for another, and learns nothing about its people. */
+/** Tests isolation between management firms: one building's manager can't decide for another building or see its data. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -9,7 +9,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 const { world, rest, market, admin, buildingId, manager, olga, time } =
   await setUpMarketplace();
 const oak = await setUp(() => rest.newBuilding(admin, "Oak"));
-const both = [buildingId, oak.buildingId];
+const bothBuildingIds = [buildingId, oak.buildingId];
 const THEFT = { reason: "Theft in flat 3." };
 
 const newPerson = (name: string) =>
@@ -17,7 +17,7 @@ const newPerson = (name: string) =>
 const stored = (name: string) =>
   world.client.db(`${world.env.DB_PREFIX}_marketplace`).collection<Body>(name);
 
-function about(id: string) {
+function createProviderClient(id: string) {
   const path = `/providers/${id}`;
   return {
     decide: (by: Person, step: string, body = {}) =>
@@ -30,16 +30,21 @@ function about(id: string) {
   };
 }
 
-/** Works in Lime, and has applied to Oak. */
+/** Creates a provider who is admitted in the building Lime and has applied to Oak. */
 async function newProvider() {
   const person = await newPerson("Pia");
   const { provider, listing } = await market.provider(person, manager, buildingId);
   await market.ok(
     200,
-    rest.as(person).patch(`/providers/${provider.id}`, { buildingIds: both }),
+    rest.as(person).patch(`/providers/${provider.id}`, { buildingIds: bothBuildingIds }),
   );
   await rest.settled();
-  return { person, id: provider.id as string, listing, ...about(provider.id) };
+  return {
+    person,
+    id: provider.id as string,
+    listing,
+    ...createProviderClient(provider.id),
+  };
 }
 
 describe("a suspension", () => {
@@ -107,9 +112,13 @@ describe("a suspension", () => {
 
 it("a rejection leaves the application to another firm open", async () => {
   const person = await newPerson("Paul");
-  const profile = { name: "Paul", categories: ["cleaning"], buildingIds: both };
+  const profile = {
+    name: "Paul",
+    categories: ["cleaning"],
+    buildingIds: bothBuildingIds,
+  };
   const { id } = await market.ok(201, rest.as(person).post("/providers", profile));
-  const { decide, seenBy } = about(id);
+  const { decide, seenBy } = createProviderClient(id);
   await decide(person, "submit");
   expect(await decide(manager, "reject", THEFT)).toMatchObject({
     status: "rejected",
@@ -133,7 +142,7 @@ it("one firm does not approve a hidden listing for the buildings of another", as
   const { listing } = await newProvider();
   await stored("listings").updateOne(
     { _id: listing.id },
-    { $set: { hidden: true, openIn: [], buildingIds: both } },
+    { $set: { hidden: true, openIn: [], buildingIds: bothBuildingIds } },
   );
   const approve = (by: Person) => rest.as(by).post(`/listings/${listing.id}/approve`);
   expect(await code(approve(oak.manager))).toBe("409 PROVIDER_ELSEWHERE");

@@ -1,4 +1,4 @@
-/** GET /ops/overview: who may watch, what they get, and when it ends. */
+/** Tests the operators' event stream, GET /ops/overview: who may open it, what it sends, and when it ends. */
 import { describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
 import { Listener } from "../../proof/world/listener.ts";
@@ -26,13 +26,13 @@ const { world, broker, rest, admin } = await setUp(async (defer) => {
 describe("the Overview's stream", () => {
   const watch = ({ token }: Person, query = "") =>
     Listener.open(rest, token, { path, query });
-  const dataOf = async (listener: Listener, name: string) =>
+  const readEventData = async (listener: Listener, name: string) =>
     (await listener.hears(({ event }) => event === name, name)).data;
-  const endOf = async (listener: Listener) => {
+  const readEndReason = async (listener: Listener) => {
     await listener.ends();
-    return (await dataOf(listener, "end")).reason;
+    return (await readEventData(listener, "end")).reason;
   };
-  const observer = async (name: string): Promise<Person> => {
+  const createObserver = async (name: string): Promise<Person> => {
     const person = await rest.newPerson(admin, name);
     await rest.ok(
       200,
@@ -49,34 +49,36 @@ describe("the Overview's stream", () => {
   });
 
   it("sends an observer every part, or those asked for", async () => {
-    const otto = await observer("Otto");
+    const otto = await createObserver("Otto");
     const [some, all] = [await watch(otto, "?parts=queues"), await watch(otto)];
     for (const part of ["health", ...OVERVIEW_PARTS])
-      expect(Object.keys(await dataOf(all, part))).toEqual(["value"]);
-    expect(await dataOf(some, "queues")).toEqual(await dataOf(all, "queues"));
+      expect(Object.keys(await readEventData(all, part))).toEqual(["value"]);
+    expect(await readEventData(some, "queues")).toEqual(
+      await readEventData(all, "queues"),
+    );
     expect(new Set(some.heard.map(({ event }) => event))).toEqual(
       new Set(["ready", "health", "queues"]),
     );
   });
 
   it("is open ten times for one person, and all end with the session", async () => {
-    const olga = await observer("Olga");
+    const olga = await createObserver("Olga");
     const tabs = await Promise.all(Array.from({ length: 10 }, () => watch(olga)));
     await rest.ok(429, rest.as(olga).get(path));
     await rest.ok(204, rest.as(olga).post("/auth/logout"));
-    for (const tab of tabs) expect(await endOf(tab)).toBe("signed_out");
+    for (const tab of tabs) expect(await readEndReason(tab)).toBe("signed_out");
   });
 
   it("ends when the role is revoked", async () => {
-    const omar = await observer("Omar");
+    const omar = await createObserver("Omar");
     const listener = await watch(omar);
     await rest.ok(204, rest.as(admin).delete(`/users/${omar.id}/roles/observer`));
-    expect(await endOf(listener)).toBe("signed_out");
+    expect(await readEndReason(listener)).toBe("signed_out");
   });
 
   it("ends when the token expires", async () => {
     await clock.setAhead(2_000 - TOKEN_LIFE_MS);
-    const reason = await endOf(await watch(await rest.admin()));
+    const reason = await readEndReason(await watch(await rest.admin()));
     await clock.setAhead(0);
     expect(reason).toBe("token_expired");
   });
@@ -85,7 +87,7 @@ describe("the Overview's stream", () => {
     const listener = await watch(admin);
     const since = performance.now();
     await broker.stop();
-    expect(await endOf(listener)).toBe("restart");
+    expect(await readEndReason(listener)).toBe("restart");
     expect(performance.now() - since).toBeLessThan(world.env.REQUEST_TIMEOUT_MS);
   });
 });

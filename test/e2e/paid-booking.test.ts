@@ -1,4 +1,4 @@
-/** A booking with a price, from the click to the money and back: every branch, by REST and at the provider's own page. */
+/** Tests bookings with a price, from payment to refund, through the REST API and the payment provider's page. */
 
 import { describe, expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
@@ -96,7 +96,7 @@ describe("a paid booking", () => {
     const booking = await house.book(ann, await house.newCourt());
     const id = await till.payFor(ann, booking.id, CARD.late);
     const busy = await rest.as(ann).post(`/payments/${id}/confirm`);
-    // By now the money may have come.
+    // Either error code is valid, because the delayed payment may already have arrived.
     expect(["PAYMENT_UNDER_WAY", "ALREADY_PAID"]).toContain(busy.body.code);
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
   });
@@ -233,7 +233,8 @@ describe("a paid booking", () => {
     ];
     const idleUrl = await till.confirm(ann, idlePayment.id);
     const payUrl = await till.confirm(ann, latePayment.id);
-    // The payment stays unknown to billing until the hold is over.
+    // Holds back the webhooks and makes the provider unavailable, so that billing learns of the payment only after the
+    // hold has expired.
     till.sandbox.webhooks.held = [];
     expect(await till.pay(payUrl)).toBe(200);
     till.sandbox.trouble = { status: 503 };
@@ -256,7 +257,7 @@ describe("a paid booking", () => {
       await rest.as(house.admin).get(`/payments/${latePayment.id}/refunds`)
     ).body;
     expect(items).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
-    // No cancellation has announced this refund, so it has an e-mail of its own.
+    // This refund gets a separate e-mail, because no cancellation e-mail has announced it.
     await rest.settled();
     const mails = await rest.as(house.admin).get(`/ops/deliveries?to=${ann.email}`);
     expect(mails.body.items.slice(0, 3)).toContainEqual(

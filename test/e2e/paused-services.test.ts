@@ -1,4 +1,7 @@
-/** While a service is paused, its timers conclude nothing from an event that waits in its queue. */
+/**
+ * Tests that a paused service's timers don't act on outdated state while the events that would update it wait in the
+ * queue.
+ */
 import { expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -15,7 +18,7 @@ const listEvents = (service, eventType) =>
     .find({ eventType })
     .toArray();
 
-/** Does `work` at the beginning of a pause of `ms`. */
+/** Pauses the service's consumer, runs `work`, lets `ms` pass while the service's timers run, and then resumes it. */
 async function pause(service, ms, work) {
   await rest.settled();
   await whilePaused(till.broker, service, async () => {

@@ -1,4 +1,7 @@
-/** Payer accounts with logins, card payments and bookings. Their other rules are tested in test/services. */
+/**
+ * Tests how payer accounts interact with user accounts, card payments and bookings. Their other rules are tested in
+ * test/services.
+ */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";

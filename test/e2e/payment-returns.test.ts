@@ -1,4 +1,4 @@
-/** Money that comes back out of a payment, and payments that take days or never end. */
+/** Tests returned payments, chargebacks and refunds, and payments that take days or are never completed. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
@@ -30,14 +30,14 @@ const {
 } = await setUpProviderMoney();
 const court = await house.newCourt();
 
-const statusOf = async (invoiceId: string) =>
+const fetchInvoiceStatus = async (invoiceId: string) =>
   (await get(`/invoices/${invoiceId}`)).status;
 const creditNotes = async (subjectId: string) =>
   (await get(`/invoices?kind=credit_note&subjectId=${subjectId}`)).items;
-const titles = async (...about: Parameters<typeof told>) =>
+const listNotificationTitles = async (...about: Parameters<typeof told>) =>
   (await told(...about)).map(({ title }) => title);
-/** By how much the work changes the accounts. */
-async function changeOf(
+/** Runs `work`, and returns by how much it changed the balance of each account. */
+async function measureBalanceChanges(
   accounts: string[],
   work: () => Promise<unknown>,
 ): Promise<number[]> {
@@ -46,7 +46,7 @@ async function changeOf(
   const after = await balances();
   return accounts.map((account) => after(account) - before(account));
 }
-const MONEY = [
+const MONEY_ACCOUNTS = [
   "receivable",
   "provider_clearing:sandbox",
   "fees:sandbox",
@@ -64,12 +64,14 @@ describe("a return", () => {
       "to be returned",
     );
     await quiet();
-    expect([await statusOf(issued.id), await creditNotes(issued.id)]).toEqual([
+    expect([await fetchInvoiceStatus(issued.id), await creditNotes(issued.id)]).toEqual([
       "issued",
       [],
     ]);
-    expect((await titles(ann, id)).join()).not.toContain("get back");
-    expect(await titles(ann, id)).toContain("Your payment of €350.00 was reversed");
+    expect((await listNotificationTitles(ann, id)).join()).not.toContain("get back");
+    expect(await listNotificationTitles(ann, id)).toContain(
+      "Your payment of €350.00 was reversed",
+    );
     expect(await told(manager, id)).toMatchObject([
       {
         title: "A resident's payment of €350.00 was reversed",
@@ -86,26 +88,28 @@ describe("a return", () => {
 
   it("after a lost dispute costs its fee, and is undone if the dispute is won after all", async () => {
     const { id, ref, invoiceId } = await paidInvoice();
-    expect(await changeOf(MONEY, () => press("chargeback", ref))).toEqual([
-      0, -36_500, 1_500, 35_000,
-    ]);
-    expect(await statusOf(invoiceId)).toBe("paid");
-    expect(await changeOf(MONEY, () => press("lost", ref))).toEqual([
-      35_000, 0, 0, -35_000,
-    ]);
-    expect([await statusOf(invoiceId), await creditNotes(invoiceId)]).toEqual([
+    expect(
+      await measureBalanceChanges(MONEY_ACCOUNTS, () => press("chargeback", ref)),
+    ).toEqual([0, -36_500, 1_500, 35_000]);
+    expect(await fetchInvoiceStatus(invoiceId)).toBe("paid");
+    expect(await measureBalanceChanges(MONEY_ACCOUNTS, () => press("lost", ref))).toEqual(
+      [35_000, 0, 0, -35_000],
+    );
+    expect([await fetchInvoiceStatus(invoiceId), await creditNotes(invoiceId)]).toEqual([
       "issued",
       [],
     ]);
-    expect(await changeOf(MONEY, () => press("won", ref))).toEqual([
+    expect(await measureBalanceChanges(MONEY_ACCOUNTS, () => press("won", ref))).toEqual([
       -35_000, 35_000, 0, 0,
     ]);
-    expect(await statusOf(invoiceId)).toBe("paid");
+    expect(await fetchInvoiceStatus(invoiceId)).toBe("paid");
     expect(await get(`/payments/${id}`)).toMatchObject({
       dispute: "won",
       returnedAmount: 0,
     });
-    expect(await titles(ann, id)).toContain("Your payment of €350.00 counts again");
+    expect(await listNotificationTitles(ann, id)).toContain(
+      "Your payment of €350.00 counts again",
+    );
   });
 
   it("after a refund is owed only as far as it was not refunded; the rest is a loss", async () => {
@@ -118,7 +122,9 @@ describe("a return", () => {
     );
     await quiet();
     const lose = () => press("chargeback", ref).then(() => press("lost", ref));
-    expect(await changeOf(MONEY, lose)).toEqual([25_000, -36_500, 11_500, 0]);
+    expect(await measureBalanceChanges(MONEY_ACCOUNTS, lose)).toEqual([
+      25_000, -36_500, 11_500, 0,
+    ]);
   });
 
   it("stands in for the refund of a cancelled booking, which is sent if the dispute is won after all", async () => {
@@ -129,14 +135,18 @@ describe("a return", () => {
     await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
     await quiet();
     expect(
-      await changeOf(["receivable", "refunds_pending"], () => press("lost", there.id)),
+      await measureBalanceChanges(["receivable", "refunds_pending"], () =>
+        press("lost", there.id),
+      ),
     ).toEqual([0, 0]);
     expect(await get(`/payments/${paymentId}`)).toMatchObject({
       refundedAmount: 1_200,
       returnedAmount: 0,
     });
     expect(there.refunds).toEqual([]);
-    expect((await titles(ann, paymentId)).join()).not.toMatch(/reversed|get back/);
+    expect((await listNotificationTitles(ann, paymentId)).join()).not.toMatch(
+      /reversed|get back/,
+    );
     await press("won", there.id);
     expect(there.refunds).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
   });
@@ -144,7 +154,8 @@ describe("a return", () => {
   it("of a dispute that an earlier release has opened is booked once", async () => {
     const { id, ref } = await paidInvoice();
     await press("chargeback", ref);
-    // That release reserved the amount under a cause of its own, and stored no `chargeback`.
+    // Rewrites the data as an earlier release stored it: with another `cause` for the reserved amount, and without
+    // `chargeback`.
     const db = world.client.db(`${world.env.DB_PREFIX}_billing`);
     const taken = sandbox.book.funds.all.findLast(({ paymentRef }) => paymentRef === ref);
     await db
@@ -154,9 +165,9 @@ describe("a return", () => {
         { $set: { cause: `dispute.opened/${id}` } },
       );
     await payments(db).updateOne({ _id: id }, { $unset: { chargeback: "" } });
-    expect(await changeOf(MONEY, () => press("lost", ref))).toEqual([
-      35_000, 0, 0, -35_000,
-    ]);
+    expect(await measureBalanceChanges(MONEY_ACCOUNTS, () => press("lost", ref))).toEqual(
+      [35_000, 0, 0, -35_000],
+    );
   });
 });
 
@@ -164,7 +175,9 @@ it("an inquiry takes no money and permits a refund, until it becomes a chargebac
   const { id, ref } = await paidInvoice();
   const refund = () =>
     rest.as(manager).post(`/payments/${id}/refunds`, { amount: 100, reason: "goodwill" });
-  expect(await changeOf(MONEY, () => press("inquiry", ref))).toEqual([0, 0, 0, 0]);
+  expect(
+    await measureBalanceChanges(MONEY_ACCOUNTS, () => press("inquiry", ref)),
+  ).toEqual([0, 0, 0, 0]);
   await rest.ok(201, refund());
   await press("chargeback", ref);
   expect((await refund()).body.code).toBe("PAYMENT_DISPUTED");
@@ -176,7 +189,7 @@ it("an inquiry takes no money and permits a refund, until it becomes a chargebac
 });
 
 describe("a refund", () => {
-  const refundsOf = async (id: string): Promise<Body[]> =>
+  const listRefunds = async (id: string): Promise<Body[]> =>
     (await get(`/payments/${id}/refunds`)).items;
 
   it("from the provider's dashboard is booked once, with its credit note", async () => {
@@ -184,7 +197,7 @@ describe("a refund", () => {
     await press("refund", ref, { amount: "5000" });
     await rest.ok(200, rest.as(admin).post(`/ops/billing/payments/${id}/look`));
     await quiet();
-    expect(await refundsOf(id)).toMatchObject([{ amount: 5_000, status: "succeeded" }]);
+    expect(await listRefunds(id)).toMatchObject([{ amount: 5_000, status: "succeeded" }]);
     expect(await creditNotes(invoiceId)).toMatchObject([{ total: 5_000 }]);
   });
 
@@ -196,13 +209,18 @@ describe("a refund", () => {
       rest.as(manager).post(`/payments/${id}/refunds`, { reason: "error" }),
     );
     await quiet();
-    expect(await refundsOf(id)).toMatchObject([{ status: "failed" }]);
+    expect(await listRefunds(id)).toMatchObject([{ status: "failed" }]);
     atProvider(id).keepsRefunds = false;
     await press("refund", ref, { amount: "35000" });
-    expect(await refundsOf(id)).toMatchObject([{ reason: "error", status: "succeeded" }]);
+    expect(await listRefunds(id)).toMatchObject([
+      { reason: "error", status: "succeeded" },
+    ]);
   });
 
-  /** Ends the outage of the provider's refunds, and returns the sums that the provider and billing have refunded. */
+  /**
+   * Requests a refund of the amount `ours` while the provider's refund API is down, runs `during`, and ends the outage.
+   * Returns three totals: the provider's refunds, billing's refunds and the credit notes.
+   */
   async function refundDuringOutage(
     ours: number,
     during: (payment: Body, refund: Body) => Promise<void>,
@@ -226,7 +244,7 @@ describe("a refund", () => {
     outage.mockRestore();
     await wait(120_000);
     await quiet();
-    const booked = await refundsOf(payment.id);
+    const booked = await listRefunds(payment.id);
     expect(booked.filter(({ status }) => status !== "succeeded")).toEqual([]);
     const notes = (await creditNotes(payment.invoiceId)).map(({ total }) => ({
       amount: total,
@@ -246,7 +264,9 @@ describe("a refund", () => {
     async (ours, theirs, total) => {
       const sums = await refundDuringOutage(ours, async ({ id, ref }) => {
         await press("refund", ref, { amount: String(theirs) });
-        const paid = (await refundsOf(id)).filter(({ status }) => status === "succeeded");
+        const paid = (await listRefunds(id)).filter(
+          ({ status }) => status === "succeeded",
+        );
         expect(paid.reduce((sum, { amount }) => sum + amount, 0)).toBe(theirs);
       });
       expect(sums).toEqual([total, total, total]);
@@ -296,9 +316,9 @@ describe("a refund", () => {
     sandbox.webhooks.held = [];
     await press("refund", ref, { amount: "700" });
     sandbox.webhooks.held = undefined;
-    expect(await refundsOf(id)).toEqual([]);
+    expect(await listRefunds(id)).toEqual([]);
     await wait(DAY_MS);
-    expect(await refundsOf(id)).toMatchObject([{ amount: 700, status: "succeeded" }]);
+    expect(await listRefunds(id)).toMatchObject([{ amount: 700, status: "succeeded" }]);
   });
 });
 

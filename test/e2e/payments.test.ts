@@ -1,4 +1,7 @@
-/** Payments where things go wrong: races, webhooks of all kinds, a provider that fails, disputes, who may see what. */
+/**
+ * Tests payments when things go wrong: races, repeated or forged webhooks, provider outages, disputes and unauthorized
+ * access.
+ */
 
 import { expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
@@ -181,8 +184,11 @@ it("a provider that is down, or fails after the work is done, loses nothing and 
   const { paymentId } = await paid();
   const next = await till.paymentOf(ann, (await book()).id);
   till.sandbox.trouble = { status: 503 };
-  const away = await rest.as(ann).post(`/payments/${next.id}/confirm`);
-  expect([away.status, away.headers.get("retry-after")]).toEqual([503, "5"]);
+  const unavailable = await rest.as(ann).post(`/payments/${next.id}/confirm`);
+  expect([unavailable.status, unavailable.headers.get("retry-after")]).toEqual([
+    503,
+    "5",
+  ]);
   till.sandbox.trouble = { status: 500, afterwards: true };
   await rest.ok(201, refund(paymentId, { amount: 300, reason: "error" }));
   expect((await rest.as(ann).post(`/payments/${next.id}/confirm`)).status).toBe(503);
@@ -291,13 +297,13 @@ it("in the end the books balance, and the provider says the same", async () => {
       .as(house.admin)
       .get(`/ops/billing/trial-balance?buildingId=${house.buildingId}`)
   ).body;
-  const of = (account: string) =>
+  const getBalance = (account: string) =>
     lines.find((line: Body) => line.account === account)?.balance ?? 0;
   expect([
-    of("provider_clearing:sandbox"),
-    of("refunds_pending"),
-    of("dispute_reserve"),
+    getBalance("provider_clearing:sandbox"),
+    getBalance("refunds_pending"),
+    getBalance("dispute_reserve"),
   ]).toEqual([heldByProvider(), 0, 0]);
   // An operator has paid one refund from the bank account, in an earlier test.
-  expect(of(`bank:${house.buildingId}`)).toBe(-1_200);
+  expect(getBalance(`bank:${house.buildingId}`)).toBe(-1_200);
 });

@@ -1,3 +1,4 @@
+/** Tests that the shell commands in the developer docs work against a running product. */
 import { it } from "@jest/globals";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";

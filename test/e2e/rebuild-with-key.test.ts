@@ -1,4 +1,7 @@
-/** The rebuild of the balances has one transaction per building, but only one answer. */
+/**
+ * Tests that rebuilding the balances with an Idempotency-Key stores one complete response, although each building has
+ * its own transaction.
+ */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import type { Body } from "../../proof/world/product.ts";

@@ -1,4 +1,7 @@
-/** The firm's records outlive a login: who owes a flat's fees, and a building's orders. */
+/**
+ * Tests that the firm's records survive the deletion of a user account: who owes a flat's fees, and a building's
+ * orders.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
@@ -22,23 +25,24 @@ const building = `/buildings/${buildingId}`;
 const db = (service: string) => world.client.db(`${world.env.DB_PREFIX}_${service}`);
 const month = (months: number): string =>
   DateTime.now().plus({ months }).toFormat("yyyy-MM");
-async function ask(
+async function callOk(
   by: Person,
   method: string,
   path: string,
   body?: object,
 ): Promise<Body> {
   const answer = await rest.as(by).call(method, path, body);
-  // Moving the clock lets tokens expire.
+  // Logs in again and retries, because advancing the clock makes tokens expire.
   if (answer.body?.code === "TOKEN_EXPIRED")
-    return rest.renew(by).then(() => ask(by, method, path, body));
+    return rest.renew(by).then(() => callOk(by, method, path, body));
   expect(answer.status < 300 || answer.body).toBe(true);
   if (method !== "GET") await rest.settled();
   return answer.body;
 }
-const read = (path: string, by = manager) => ask(by, "GET", path);
-const post = (path: string, body = {}, by = manager) => ask(by, "POST", path, body);
-const statusOf = async (by: Person, path: string) => (await rest.as(by).get(path)).status;
+const read = (path: string, by = manager) => callOk(by, "GET", path);
+const post = (path: string, body = {}, by = manager) => callOk(by, "POST", path, body);
+const fetchStatus = async (by: Person, path: string) =>
+  (await rest.as(by).get(path)).status;
 const mailsTo = async ({ email }: Person): Promise<string> =>
   JSON.stringify(await read(`/ops/deliveries?to=${email}`, admin));
 async function newWorker(name: string, role: string): Promise<Person> {
@@ -48,7 +52,10 @@ async function newWorker(name: string, role: string): Promise<Person> {
 }
 
 const plan = await setUp(async () => {
-  await ask(manager, "PATCH", `${building}/billing`, { currency: "EUR", country: "DE" });
+  await callOk(manager, "PATCH", `${building}/billing`, {
+    currency: "EUR",
+    country: "DE",
+  });
   const fee = { name: "Fee", basis: "unit", amount: 25_000, interval: "month" };
   return post(`${building}/charge-plans`, { ...fee, from: `${month(-1)}-01` });
 });
@@ -72,9 +79,9 @@ describe("an owner who deletes her login", () => {
     post(`/charge-plans/${plan.id}/runs`, { period: month(months) });
   const charge = async (months: number) =>
     post(`/charge-runs/${(await draft(months)).id}/issue`);
-  const invoicesOf = async ({ unitId: id }: Body): Promise<Body[]> =>
+  const listInvoices = async ({ unitId: id }: Body): Promise<Body[]> =>
     (await read(`/invoices?buildingId=${buildingId}&unitId=${id}`)).items;
-  const peopleOf = async ({ unitId: id }: Body): Promise<Body[]> =>
+  const listPeople = async ({ unitId: id }: Body): Promise<Body[]> =>
     (await read(`${building}/people?unitId=${id}`)).items[0].people;
   const corrections = async () => (await read(`${building}/fee-corrections`)).corrections;
 
@@ -86,18 +93,18 @@ describe("an owner who deletes her login", () => {
     ];
     const [ida, jo, kim] = owners;
     const holders = [{ payerId: kim.id }];
-    await ask(manager, "PUT", `${building}/fee-units`, {
+    await callOk(manager, "PUT", `${building}/fee-units`, {
       units: [{ unitId: kim.unitId, holders }],
     });
     await charge(-1);
-    const [{ accountId }] = await invoicesOf(ida);
-    await ask(manager, "PATCH", `/payer-accounts/${accountId}`, {
+    const [{ accountId }] = await listInvoices(ida);
+    await callOk(manager, "PATCH", `/payer-accounts/${accountId}`, {
       address: "9 Far Road",
     });
     const waiting = await draft(0);
-    for (const owner of owners) await ask(owner, "DELETE", "/users/me");
+    for (const owner of owners) await callOk(owner, "DELETE", "/users/me");
 
-    expect(await peopleOf(ida)).toMatchObject([
+    expect(await listPeople(ida)).toMatchObject([
       {
         name: "Winter, Ida",
         status: "listed",
@@ -107,38 +114,38 @@ describe("an owner who deletes her login", () => {
       },
     ]);
     expect(await corrections()).toEqual([]);
-    const told = (await read("/notifications")).items.filter(({ template }: Body) =>
-      /^(login_deleted|fees_outdated)/.test(template),
+    const notifications = (await read("/notifications")).items.filter(
+      ({ template }: Body) => /^(login_deleted|fees_outdated)/.test(template),
     );
-    expect(told.map(({ title }: Body) => title)).toEqual(
+    expect(notifications.map(({ title }: Body) => title)).toEqual(
       ["Kim", "Jo", "Ida"].map((name) => `Flat ${name}: letters are needed now`),
     );
 
     await post(`/charge-runs/${waiting.id}/issue`);
     const again = [{ unitId: kim.unitId, holders: [{ name: "Kim" }] }];
-    await ask(manager, "PUT", `${building}/fee-units`, { units: again });
+    await callOk(manager, "PUT", `${building}/fee-units`, { units: again });
     const run = await charge(1);
     for (const [at, names] of [
       ["Winter, Ida", "Ida", "Ida"],
       ["Jo", "Jo", "Jo"],
       ["Kim", "Kim", "Kim"],
     ].entries()) {
-      const invoices = await invoicesOf(owners[at]);
+      const invoices = await listInvoices(owners[at]);
       expect(invoices.map(({ buyer }) => buyer.name)).toEqual(names);
       expect(new Set(invoices.map((one) => one.accountId)).size).toBe(1);
     }
-    expect((await invoicesOf(ida))[0].buyer.address).toBe("9 Far Road");
-    expect(await statusOf(manager, `/charge-runs/${run.id}/letters.pdf`)).toBe(200);
+    expect((await listInvoices(ida))[0].buyer.address).toBe("9 Far Road");
+    expect(await fetchStatus(manager, `/charge-runs/${run.id}/letters.pdf`)).toBe(200);
 
-    const [{ contactId }] = await peopleOf(jo);
+    const [{ contactId }] = await listPeople(jo);
     const to = DateTime.fromISO(`${month(0)}-01`)
       .minus({ days: 1 })
       .toISODate();
-    await ask(manager, "PATCH", `/contacts/${contactId}`, { to });
+    await callOk(manager, "PATCH", `/contacts/${contactId}`, { to });
     await post(`/units/${jo.unitId}/contacts`, { name: "Buyer", relation: "owner" });
     const before = await corrections();
     expect(before).toHaveLength(2);
-    await ask(manager, "DELETE", `/contacts/${contactId}`);
+    await callOk(manager, "DELETE", `/contacts/${contactId}`);
     expect(await corrections()).toEqual(before);
     expect(await read(`${building}/people?unitId=${jo.unitId}`)).toMatchObject({
       items: [{ people: [{ name: "Buyer" }] }],
@@ -146,7 +153,7 @@ describe("an owner who deletes her login", () => {
     });
 
     const back = await rest.newPerson(admin, "Ida-again");
-    await ask(manager, "PATCH", `/contacts/${(await peopleOf(ida))[0].contactId}`, {
+    await callOk(manager, "PATCH", `/contacts/${(await listPeople(ida))[0].contactId}`, {
       email: back.email,
     });
     await post("/residencies", { unitId: ida.unitId }, back);
@@ -167,13 +174,13 @@ describe("an owner who deletes her login", () => {
         ),
       );
     await clock.advance(11 * MINUTE_MS);
-    expect(await peopleOf(lea)).toMatchObject([
+    expect(await listPeople(lea)).toMatchObject([
       { name: null, relation: "owner", status: "listed" },
     ]);
   });
 
-  /** As release 1.1.0 has left her. */
-  async function lose({ id }: Body): Promise<void> {
+  /** Leaves the data as an account deletion under release 1.1.0 did: the residency is ended, and no record is kept. */
+  async function simulateOldDeletion({ id }: Body): Promise<void> {
     await db("iam").collection("users").deleteOne({ _id: id });
     const $set = {
       status: "ended",
@@ -184,34 +191,39 @@ describe("an owner who deletes her login", () => {
       .collection("residencies")
       .updateOne({ userId: id }, { $set, $unset: { live: 1 } });
   }
-  const lost = async () => (await read(`${building}/people?limit=1`)).lostPayers;
+  const listLostPayers = async () =>
+    (await read(`${building}/people?limit=1`)).lostPayers;
 
   it("is shown as lost if an earlier release has removed her, until her place is taken", async () => {
     const mia = await newOwner("Mia");
-    await lose(mia);
-    expect(await lost()).toMatchObject([{ unitName: "Mia", relation: "owner" }]);
+    await simulateOldDeletion(mia);
+    expect(await listLostPayers()).toMatchObject([
+      { unitName: "Mia", relation: "owner" },
+    ]);
     await post(`/units/${mia.unitId}/contacts`, { name: "A tenant" });
-    expect(await lost()).toHaveLength(1);
+    expect(await listLostPayers()).toHaveLength(1);
     await post(`/units/${mia.unitId}/contacts`, { name: "A buyer", relation: "owner" });
-    expect(await lost()).toEqual([]);
+    expect(await listLostPayers()).toEqual([]);
   });
 
   it("goes on by name, with whole months and one account, when she is listed again", async () => {
     const nia = await newOwner("Nia");
-    await ask(manager, "PATCH", `/units/${nia.unitId}`, { firstDay: `${month(-1)}-01` });
+    await callOk(manager, "PATCH", `/units/${nia.unitId}`, {
+      firstDay: `${month(-1)}-01`,
+    });
     await charge(-1);
-    await lose(nia);
-    const [{ residencyId: continues }] = await lost();
+    await simulateOldDeletion(nia);
+    const [{ residencyId: continues }] = await listLostPayers();
     const add = async (id: string, name: string) =>
       (await rest.as(manager).post(`/units/${id}/contacts`, { name, continues })).status;
     expect(await add(unitId, "In another flat")).toBe(404);
     expect([await add(nia.unitId, "Nia"), await add(nia.unitId, "Twice")]).toEqual([
       201, 404,
     ]);
-    expect(await lost()).toEqual([]);
-    expect(await peopleOf(nia)).toMatchObject([{ name: "Nia", relation: "owner" }]);
+    expect(await listLostPayers()).toEqual([]);
+    expect(await listPeople(nia)).toMatchObject([{ name: "Nia", relation: "owner" }]);
     await charge(0);
-    const invoices = await invoicesOf(nia);
+    const invoices = await listInvoices(nia);
     const [{ accountId }] = invoices;
     const whole = { accountId, total: 25_000, buyer: { name: "Nia" } };
     expect(invoices).toMatchObject([whole, whole]);
@@ -228,7 +240,7 @@ it("the mailed link to an invoice ends when a wrong link to its account is undon
     lines: [{ text: "A key", unitPrice: 100 }],
   });
   const { accountId } = await post(`/invoices/${id}/issue`);
-  await ask(manager, "PATCH", `/payer-accounts/${accountId}`, { payerId: tom.id });
+  await callOk(manager, "PATCH", `/payer-accounts/${accountId}`, { payerId: tom.id });
   const more = await post("/invoices", {
     buildingId,
     accountId,
@@ -250,7 +262,7 @@ it("the reminder of an account's old debt is withdrawn when a wrong link to it i
   const { id } = await post(`${building}/payer-accounts`, { name: "Otto Old" });
   const account = `/payer-accounts/${id}`;
   await post(`${account}/opening-balance`, { day: `${month(-2)}-01`, amount: 77_700 });
-  await ask(manager, "PATCH", account, { payerId: uma.id });
+  await callOk(manager, "PATCH", account, { payerId: uma.id });
   await post(`${account}/remind`);
   const readAll = async () =>
     JSON.stringify(await read("/notifications", uma)) + (await mailsTo(uma));
@@ -265,7 +277,7 @@ describe("a building's order", () => {
     joe: await newWorker("Joe", "provider"),
     next: await newWorker("Next", "manager"),
   }));
-  async function offered(by: Person, fields = {}): Promise<Body> {
+  async function createOfferedQuote(by: Person, fields = {}): Promise<Body> {
     const { joe } = await team;
     const request = {
       userId: joe.id,
@@ -289,10 +301,10 @@ describe("a building's order", () => {
     const { joe, next } = await team;
     const leaver = await newWorker("Leaver", "manager");
     const [open, job] = [
-      await offered(leaver),
-      await book(await offered(leaver), leaver),
+      await createOfferedQuote(leaver),
+      await book(await createOfferedQuote(leaver), leaver),
     ];
-    await ask(leaver, "DELETE", "/users/me");
+    await callOk(leaver, "DELETE", "/users/me");
     expect(await read(`/quotes/${open.id}`, next)).toMatchObject({
       status: "offered",
       side: "customer",
@@ -342,13 +354,13 @@ describe("a building's order", () => {
         await post("/tickets", { unitId, category: "other", title, description: title }),
       );
     const [open, done] = [
-      await book(await offered(manager, { ticketId: tickets[0].id }), manager),
-      await book(await offered(manager, { ticketId: tickets[1].id }), manager),
+      await book(await createOfferedQuote(manager, { ticketId: tickets[0].id }), manager),
+      await book(await createOfferedQuote(manager, { ticketId: tickets[1].id }), manager),
     ];
     await post(`${done}/transitions`, { to: "delivered" }, joe);
     await post(`${done}/transitions`, { to: "completed" });
-    const asked = await offered(manager);
-    const own = await book(await offered(manager), manager, false);
+    const asked = await createOfferedQuote(manager);
+    const own = await book(await createOfferedQuote(manager), manager, false);
     expect((await read(own, next)).side).toBeNull();
 
     for (const name of ["quotes", "work"])
@@ -372,7 +384,7 @@ describe("a building's order", () => {
       { step: "accepted" },
     ]);
     expect(
-      await Promise.all(tickets.map(({ id }) => statusOf(joe, `/tickets/${id}`))),
+      await Promise.all(tickets.map(({ id }) => fetchStatus(joe, `/tickets/${id}`))),
     ).toEqual([200, 404]);
   });
 
@@ -381,7 +393,7 @@ describe("a building's order", () => {
     const gone = await newWorker("Gone", "manager");
     const request = { userId: joe.id, title: "Chimney", description: "It smokes." };
     const { id } = await post(`${building}/quotes`, request, gone);
-    await ask(
+    await callOk(
       admin,
       "DELETE",
       `/users/${gone.id}/roles/manager?buildingId=${buildingId}`,
@@ -397,7 +409,7 @@ describe("a building's order", () => {
     const pete = await newWorker("Pete", "provider");
     const request = { userId: pete.id, title: "Gate", description: "It sticks." };
     const { providerId } = await post(`${building}/quotes`, request);
-    await ask(manager, "DELETE", `${building}/staff/${pete.id}`);
+    await callOk(manager, "DELETE", `${building}/staff/${pete.id}`);
     expect((await read(`/providers/${providerId}`, admin)).admittedIds).toEqual([]);
   });
 });
@@ -424,7 +436,7 @@ it("a tradesperson finds and writes to the staff only, and reads only posts to t
   const write = async ({ id }: Person) =>
     (await rest.as(pat).post("/conversations", { participantIds: [id] })).status;
   expect([await write(manager), await write(olga)]).toEqual([201, 422]);
-  expect(await statusOf(pat, `${building}/documents`)).toBe(404);
+  expect(await fetchStatus(pat, `${building}/documents`)).toBe(404);
 });
 
 it("a ticket that a caretaker has recorded for a caller is the building's", async () => {
@@ -435,9 +447,9 @@ it("a ticket that a caretaker has recorded for a caller is the building's", asyn
     { unitId, category: "other", title: "Door", description: "Stuck.", caller },
     carl,
   );
-  await ask(manager, "DELETE", `${building}/staff/${carl.id}`);
+  await callOk(manager, "DELETE", `${building}/staff/${carl.id}`);
   await rest.renew(carl);
-  expect(await statusOf(carl, `/tickets/${id}`)).toBe(404);
+  expect(await fetchStatus(carl, `/tickets/${id}`)).toBe(404);
   expect((await read("/tickets", carl)).items).toEqual([]);
   expect(
     (await broker.call("tickets.exportPerson", { userId: carl.id })).tickets,

@@ -1,4 +1,4 @@
-/** A manager hires a provider for a resident's ticket: who hears of the visit, and of a dispute. */
+/** Tests who is notified of a visit or a dispute when a manager hires a provider for a resident's ticket. */
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -45,13 +45,13 @@ async function hire({ id: ticketId }: Body): Promise<Body> {
   return market.becomes(manager, jobId, "booked");
 }
 /** The person's notifications about an object, newest first. */
-async function toldOf(person: Person, { id }: Body): Promise<Body[]> {
+async function listNotifications(person: Person, { id }: Body): Promise<Body[]> {
   await clock.advance(0);
   const { items } = (await rest.as(person).get("/notifications?limit=100")).body;
   return items.filter(({ subject }: Body) => subject?.id === id);
 }
-const templatesOf = async (person: Person, object: Body): Promise<string[]> =>
-  (await toldOf(person, object)).map(({ template }) => template);
+const listTemplates = async (person: Person, object: Body): Promise<string[]> =>
+  (await listNotifications(person, object)).map(({ template }) => template);
 
 describe("the visit of a provider", () => {
   it("is announced to the reporter and the assignee, in one notification, and again when it moves", async () => {
@@ -61,26 +61,26 @@ describe("the visit of a provider", () => {
       rest.as(manager).post(`/tickets/${ticket.id}/assign`, { assigneeId: carl.id }),
     );
     const job = await hire(ticket);
-    const [booked] = await toldOf(olga, ticket);
+    const [booked] = await listNotifications(olga, ticket);
     expect(booked).toMatchObject({
       title: `Ticket ${ticket.number} (A tap): ${provider.name} is coming`,
-      body: expect.stringContaining((await toldOf(manager, job))[0].body),
+      body: expect.stringContaining((await listNotifications(manager, job))[0].body),
     });
     const hours = time();
     for (const side of [pat, manager])
       await market.ok(200, rest.as(side).post(`/jobs/${job.id}/move`, hours));
-    expect(await templatesOf(olga, ticket)).toEqual([
+    expect(await listTemplates(olga, ticket)).toEqual([
       "visit_moved",
       "visit_booked",
       "ticket_created",
     ]);
-    expect((await toldOf(olga, ticket))[0].body).not.toBe(booked.body);
-    expect((await templatesOf(carl, ticket)).slice(0, 2)).toEqual([
+    expect((await listNotifications(olga, ticket))[0].body).not.toBe(booked.body);
+    expect((await listTemplates(carl, ticket)).slice(0, 2)).toEqual([
       "visit_moved",
       "visit_booked",
     ]);
     for (const other of [dora, bob, manager])
-      expect(await templatesOf(other, ticket)).not.toContain("visit_booked");
+      expect(await listTemplates(other, ticket)).not.toContain("visit_booked");
   });
 
   it("is announced to reporters of duplicates, and to all staff without an assignee, who also hear of its cancellation", async () => {
@@ -92,13 +92,13 @@ describe("the visit of a provider", () => {
         .post(`/tickets/${ticket.id}/merge`, { duplicateIds: [duplicate.id] }),
     );
     const job = await hire(ticket);
-    expect((await templatesOf(bob, duplicate))[0]).toBe("visit_booked");
+    expect((await listTemplates(bob, duplicate))[0]).toBe("visit_booked");
     await market.ok(200, market.step(pat, job.id, "cancelled", "I am ill."));
-    expect((await templatesOf(dora, ticket)).slice(0, 2)).toEqual([
+    expect((await listTemplates(dora, ticket)).slice(0, 2)).toEqual([
       "visit_cancelled",
       "visit_booked",
     ]);
-    expect((await templatesOf(olga, ticket)).slice(0, 2)).toEqual([
+    expect((await listTemplates(olga, ticket)).slice(0, 2)).toEqual([
       "ticket_status_changed",
       "visit_booked",
     ]);
@@ -114,13 +114,13 @@ describe("a dispute", () => {
 
   it("of the only manager reaches the administrators, who can decide it", async () => {
     const job = await dispute(manager);
-    expect(await templatesOf(admin, job)).toEqual(["job_to_decide"]);
+    expect(await listTemplates(admin, job)).toEqual(["job_to_decide"]);
     await market.ok(200, market.step(admin, job.id, "cancelled", "Not repaired."));
   });
 
   it("of a resident reaches the manager only", async () => {
     const job = await dispute(olga);
-    expect(await templatesOf(manager, job)).toEqual(["job_to_decide"]);
-    expect(await templatesOf(admin, job)).toEqual([]);
+    expect(await listTemplates(manager, job)).toEqual(["job_to_decide"]);
+    expect(await listTemplates(admin, job)).toEqual([]);
   });
 });

@@ -1,4 +1,7 @@
-/** Bookings and jobs are paid before they are invoiced. A payment that comes back is owed once, whenever it comes. */
+/**
+ * Tests returned payments for bookings and jobs, which are paid before they are invoiced. The payer must owe the amount
+ * only once, whenever the return arrives.
+ */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
 import { Market, workTime } from "../../proof/world/market.ts";
@@ -11,12 +14,12 @@ const { get, quiet, askToPay, atProvider, press } = fixture;
 const court = await house.newCourt();
 afterEach(() => expectBooksToBalance(world, rest, admin));
 
-const invoiceOf = async (subjectId: string): Promise<Body> =>
+const findInvoice = async (subjectId: string): Promise<Body> =>
   (await get(`/invoices?kind=invoice&subjectId=${subjectId}`)).items[0];
-const accountOf = async (person: Person): Promise<Body> =>
+const findAccount = async (person: Person): Promise<Body> =>
   (await get("/payer-accounts", person)).items[0];
-const balanceOf = async (person: Person): Promise<Body> =>
-  (await accountOf(person)).balances[0];
+const fetchBalance = async (person: Person): Promise<Body> =>
+  (await findAccount(person)).balances[0];
 const SETTLED = { balance: 0, open: 0, credit: 0 };
 const bounce = (paymentId: string) => press("bounce", atProvider(paymentId).id);
 async function payAgain(invoice: Body, payer: Person): Promise<string> {
@@ -35,28 +38,28 @@ describe("a booking", () => {
     sandbox.webhooks.held = undefined;
     await rest.ok(200, rest.as(admin).post(`/ops/billing/payments/${paymentId}/look`));
     await quiet();
-    const invoice = await invoiceOf(booking.id);
+    const invoice = await findInvoice(booking.id);
     expect(invoice).toMatchObject({ status: "issued", rest: 1_200 });
-    expect(await balanceOf(ann)).toMatchObject({ balance: 1_200, open: 1_200 });
+    expect(await fetchBalance(ann)).toMatchObject({ balance: 1_200, open: 1_200 });
     await payAgain(invoice, ann);
-    expect(await balanceOf(ann)).toMatchObject(SETTLED);
+    expect(await fetchBalance(ann)).toMatchObject(SETTLED);
   });
 
   it("that was paid again after a return, and is then cancelled, leaves that money as credit", async () => {
     const { booking, paymentId } = await house.bookPaid(ann, court, 110);
     await quiet();
     await bounce(paymentId);
-    const second = await payAgain(await invoiceOf(booking.id), ann);
+    const second = await payAgain(await findInvoice(booking.id), ann);
     await rest.ok(200, rest.as(ann).post(`/bookings/${booking.id}/cancel`));
     await quiet();
-    expect(await invoiceOf(booking.id)).toMatchObject({ status: "void", paid: 0 });
-    expect(await balanceOf(ann)).toMatchObject({ balance: -1_200, credit: 1_200 });
+    expect(await findInvoice(booking.id)).toMatchObject({ status: "void", paid: 0 });
+    expect(await fetchBalance(ann)).toMatchObject({ balance: -1_200, credit: 1_200 });
     await rest.ok(
       201,
       rest.as(manager).post(`/payments/${second}/refunds`, { reason: "goodwill" }),
     );
     await quiet();
-    expect(await balanceOf(ann)).toMatchObject(SETTLED);
+    expect(await fetchBalance(ann)).toMatchObject(SETTLED);
   });
 });
 
@@ -67,20 +70,20 @@ describe("a job", () => {
     const { listing } = await market.provider(pat, manager, house.buildingId);
     const job = await market.booked(bob, pat, listing, workTime(clock()));
     await bounce(job.paymentId);
-    expect(await accountOf(bob)).toMatchObject({
+    expect(await findAccount(bob)).toMatchObject({
       name: "Bob",
       balances: [{ open: 8_000 }],
     });
     await market.completed(bob, pat, job.id);
     await quiet();
     const owed = async () => [
-      (await invoiceOf(job.quoteId)).rest,
-      (await balanceOf(bob)).balance,
-      (await balanceOf(bob)).open,
+      (await findInvoice(job.quoteId)).rest,
+      (await fetchBalance(bob)).balance,
+      (await fetchBalance(bob)).open,
     ];
     expect(await owed()).toEqual([8_000, 8_000, 8_000]);
 
-    const invoice = await invoiceOf(job.quoteId);
+    const invoice = await findInvoice(job.quoteId);
     const second = await payAgain(invoice, bob);
     expect(await owed()).toEqual([0, 0, 0]);
     await rest.ok(

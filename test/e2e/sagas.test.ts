@@ -1,4 +1,4 @@
-/** Bookings and jobs that have got stuck, and operators who step in: over REST and in the console. */
+/** Tests how operators resume or compensate stuck bookings and jobs through the REST API. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { testClock } from "../../proof/world/clock.ts";
@@ -38,7 +38,7 @@ describe("a saga that is stuck", () => {
     await clock.advance(ms);
     await rest.renew(house.admin, house.manager, ann, pat);
   };
-  /** Removes the timers, so that the sagas cannot continue by themselves. */
+  /** Deletes the timer jobs, so that the sagas can't continue automatically. */
   const loseTimers = async (...ids: string[]): Promise<void> => {
     const theirs = { _id: { $in: ids.map((id) => new RegExp(`/${id}$`)) } };
     for (const name of ["booking", "billing", "marketplace"])
@@ -47,21 +47,21 @@ describe("a saga that is stuck", () => {
         .collection<Body>("jobs")
         .deleteMany(theirs);
   };
-  const stepIn = (id: string, verb: string, person = house.admin): Promise<Answer> =>
+  const intervene = (id: string, verb: string, person = house.admin): Promise<Answer> =>
     rest.as(person).post(`/ops/sagas/${id}/${verb}`, { reason: "The timer was lost." });
-  const isStuck = (id: string): Promise<Body> =>
+  const waitUntilStuck = (id: string): Promise<Body> =>
     house.until(
       "/ops/sagas?limit=100",
       ({ items }) => items.some((one: Body) => one.id === id),
       `to have ${id}`,
     );
-  const ends = (id: string): Promise<Body> =>
+  const waitUntilDone = (id: string): Promise<Body> =>
     house.until(
       `/ops/sagas/${id}`,
       ({ story }) => story?.state === "done",
       "to have ended",
     );
-  const stepsOf = ({ story }: Body): string[] =>
+  const listSteps = ({ story }: Body): string[] =>
     story.steps.map(({ eventType }: Body) => eventType);
 
   it("takes the step that is overdue once an operator resumes it; a second operator hears that it was done", async () => {
@@ -72,16 +72,16 @@ describe("a saga that is stuck", () => {
       ({ story }) => story?.waitsFor?.for === "the payment",
       "to wait for the payment",
     );
-    const early = await stepIn(booking.id, "resume");
+    const early = await intervene(booking.id, "resume");
     expect(early).toMatchObject({ status: 409, body: { code: "SAGA_NOT_STUCK" } });
     expect(early.body.detail).toContain("waits for the payment until");
     await loseTimers(booking.id, paymentId);
     await wait(40 * MINUTE);
-    await isStuck(booking.id);
+    await waitUntilStuck(booking.id);
 
     const answers = await Promise.all([
-      stepIn(booking.id, "resume"),
-      stepIn(booking.id, "resume"),
+      intervene(booking.id, "resume"),
+      intervene(booking.id, "resume"),
     ]);
     expect(answers.map(({ status, body }) => body.code ?? status).sort()).toEqual([
       200,
@@ -89,14 +89,14 @@ describe("a saga that is stuck", () => {
     ]);
     await house.becomes(`/bookings/${booking.id}`, "expired");
     await house.becomes(`/payments/${paymentId}`, "cancelled");
-    const story = await ends(booking.id);
-    expect(stepsOf(story)).toContain("saga.resumed");
+    const story = await waitUntilDone(booking.id);
+    expect(listSteps(story)).toContain("saga.resumed");
     expect(story.story.intervention).toMatchObject({
       step: "resumed",
       reason: "The timer was lost.",
     });
-    expect((await stepIn(booking.id, "compensate")).body.code).toBe("SAGA_NOT_STUCK");
-    expect((await stepIn(newId(), "resume")).status).toBe(404);
+    expect((await intervene(booking.id, "compensate")).body.code).toBe("SAGA_NOT_STUCK");
+    expect((await intervene(newId(), "resume")).status).toBe(404);
   });
 
   it("keeps a paid booking whose payment is a dead letter, although an operator resumes it", async () => {
@@ -110,8 +110,8 @@ describe("a saga that is stuck", () => {
     await till.payFor(ann, booking.id);
     await rest.settled();
     await wait(40 * MINUTE);
-    await isStuck(booking.id);
-    await rest.ok(200, stepIn(booking.id, "resume"));
+    await waitUntilStuck(booking.id);
+    await rest.ok(200, intervene(booking.id, "resume"));
     await rest.settled();
     const path = `/bookings/${booking.id}`;
     expect((await admin().get(path)).body.status).toBe("pending_payment");
@@ -127,14 +127,14 @@ describe("a saga that is stuck", () => {
     const { paymentId } = await market.payable(ann, jobId);
     await loseTimers(jobId, quote.id, paymentId);
     await wait(40 * MINUTE);
-    await isStuck(quote.id);
-    expect(await stepIn(quote.id, "compensate")).toMatchObject({
+    await waitUntilStuck(quote.id);
+    expect(await intervene(quote.id, "compensate")).toMatchObject({
       status: 200,
       body: { kind: "job" },
     });
     await market.becomes(ann, jobId, "cancelled");
     await house.becomes(`/payments/${paymentId}`, "cancelled");
     expect((await rest.as(ann).get(`/quotes/${quote.id}`)).body.status).toBe("withdrawn");
-    expect(stepsOf(await ends(quote.id))).toContain("saga.compensated");
+    expect(listSteps(await waitUntilDone(quote.id))).toContain("saga.compensated");
   });
 });

@@ -1,4 +1,4 @@
-/** Search by REST: what is found, by whom, in which order, in pages; and the rebuild of the index beside the live one. */
+/** Tests search through the REST API: matching, visibility, pagination, and rebuilding the index while it is in use. */
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
@@ -184,7 +184,7 @@ describe("search", () => {
     const all = async () =>
       (await search(admin, "q=lantern&limit=100")).items.map(({ id }: Body) => id).sort();
     const before = await all();
-    // The log has lost one, and the live index another.
+    // Removes one post from the event log, and another post from the live index.
     const events = broker.backbone.database("analytics").collection("events");
     await events.deleteMany({ payload: { $regex: ids["For staff"] as string } });
     const live = documentCollection(db, (await readIndex(db)).live);
@@ -240,7 +240,7 @@ describe("search", () => {
     const jobs = db.collection<JobDoc>(JOBS);
     const now = async () => (await rest.as(admin).get("/ops/search/rebuild")).body;
     const start = () => rest.ok(202, rest.as(admin).post("/ops/search/rebuild"));
-    /** Starts a rebuild, lets the page fail once, and skips to its last try. */
+    /** Starts a rebuild, lets it fail once, skips to its last attempt, and expects it to end with the given reason. */
     const endsAfter = async (tries: Partial<JobDoc>, reason: RegExp) => {
       await start();
       const failing = { kind: "rebuild", lastError: { $ne: null } };
@@ -262,7 +262,7 @@ describe("search", () => {
     await waitFor(async () => (await now()).phase === "merge", {
       message: "the log is read",
     });
-    // The failed generations are deleted meanwhile, but not the one that is being filled.
+    // Meanwhile, the index generations of the failed rebuilds are deleted, but not the generation that is being filled.
     await clock.advance(90_000);
     expect((await now()).state).toBe("idle");
     expect(await jobs.countDocuments({ kind: "drop" })).toBe(1);

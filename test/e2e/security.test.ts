@@ -1,4 +1,4 @@
-/** Each unsafe default of moleculer-web 0.11 is closed, and bad input is refused, over real HTTP. */
+/** Tests over real HTTP that the gateway overrides the unsafe defaults of moleculer-web 0.11 and rejects bad input. */
 
 import { describe, expect, it } from "@jest/globals";
 import { AS_USER, JSON_TYPE, setUpSecurity } from "../support/fixtures/security.ts";
@@ -181,8 +181,8 @@ describe("bad input", () => {
 
   it("a body over 100 kB is 413, whether its length is told or not", async () => {
     const body = JSON.stringify({ name: "x", extra: { blob: "a".repeat(110_000) } });
-    const told = await post("/api/v1/things", body);
-    expect([told.status, told.body.code]).toEqual([413, "BODY_TOO_LARGE"]);
+    const withLength = await post("/api/v1/things", body);
+    expect([withLength.status, withLength.body.code]).toEqual([413, "BODY_TOO_LARGE"]);
     const chunked = await rawPost(
       "/api/v1/things",
       { ...JSON_TYPE, ...AS_USER, "transfer-encoding": "chunked" },

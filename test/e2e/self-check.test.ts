@@ -1,4 +1,7 @@
-/** The supervisor's self-check beside a running product. The tests build on each other, and give each round its time. */
+/**
+ * Tests the supervisor's self-check against a running product. The tests depend on each other's order, and pass a
+ * simulated time to each check.
+ */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
@@ -33,7 +36,7 @@ const database = (service: string) =>
 let selfCheck = create();
 let now = Date.now();
 
-/** @returns the new mails as recipient and text */
+/** Runs `work`, then removes the received e-mails from the mail server and returns each as its recipient and text. */
 async function takeMails(work: () => Promise<void>): Promise<string[]> {
   await work();
   return smtp.mails
@@ -41,7 +44,7 @@ async function takeMails(work: () => Promise<void>): Promise<string[]> {
     .map(({ to, raw }) => `${to} ${raw.replaceAll("=\r\n", "")}`);
 }
 
-function checkIn(minutes: number, running = {}): Promise<string[]> {
+function checkAfterMinutes(minutes: number, running = {}): Promise<string[]> {
   now += minutes * MINUTE_MS;
   const { MONGO_URL: mongoUrl } = world.env;
   return takeMails(() => selfCheck.check({ url: rest.url, mongoUrl, ...running }, now));
@@ -49,13 +52,13 @@ function checkIn(minutes: number, running = {}): Promise<string[]> {
 
 const show = async (query = "") =>
   (await rest.ok(200, rest.as(admin).get(`/ops/self-check${query}`))).body;
-/** This machine's disk may really be full. */
+/** Lists the faults except `disk_low`, because the test machine's disk may really be full. */
 const listFaults = async (query?: string) =>
   (await show(query)).items.filter(({ code }) => code !== "disk_low");
 
 it("finds nothing in a sound product", async () => {
   expect(await show()).toEqual({ checkedAt: null, items: [] });
-  await checkIn(0);
+  await checkAfterMinutes(0);
   expect((await show()).checkedAt).toBe(new Date(now).toISOString());
   expect(await listFaults()).toEqual([]);
 });
@@ -75,7 +78,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
     lastError: { code: "X" },
   };
   await timers.insertOne(timer);
-  expect(await checkIn(2)).toEqual([
+  expect(await checkAfterMinutes(2)).toEqual([
     expect.stringMatching(
       `^${admin.email} (?=[^]*Datensicherung[^]*No room)[^]*search konnte 1`,
     ),
@@ -92,15 +95,15 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
     ]),
   );
   selfCheck = create();
-  expect(await checkIn(2)).toEqual([]);
+  expect(await checkAfterMinutes(2)).toEqual([]);
 
   await recordBackup(database("ops"), { at: new Date(), place: null });
   await letters.deleteMany();
   await jobs.deleteMany();
   await timers.deleteOne(timer);
-  expect(await checkIn(2)).toEqual([]);
+  expect(await checkAfterMinutes(2)).toEqual([]);
   expect(await listFaults()).toEqual([]);
-  expect(await checkIn(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
+  expect(await checkAfterMinutes(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
 });
 
 it("mails without database and nodes, and again after the mail server has refused", async () => {
@@ -110,17 +113,19 @@ it("mails without database and nodes, and again after the mail server has refuse
   };
   selfCheck = create();
   smtp.onRecipient = () => ({ code: 451, text: "Try later" });
-  await checkIn(1, down);
-  await checkIn(2, { url: down.url });
+  await checkAfterMinutes(1, down);
+  await checkAfterMinutes(2, { url: down.url });
   expect((await listFaults()).map(({ code }) => code)).toEqual([
     "not_ready",
     "mail_failed",
   ]);
   smtp.onRecipient = () => undefined;
-  expect(await checkIn(1, down)).toEqual([]);
-  expect(await checkIn(10, down)).toEqual([expect.stringContaining("does not answer")]);
-  await checkIn(1);
-  expect(await checkIn(10)).toHaveLength(1);
+  expect(await checkAfterMinutes(1, down)).toEqual([]);
+  expect(await checkAfterMinutes(10, down)).toEqual([
+    expect.stringContaining("does not answer"),
+  ]);
+  await checkAfterMinutes(1);
+  expect(await checkAfterMinutes(10)).toHaveLength(1);
 });
 
 it("mails once of a start that fails again and again", async () => {
@@ -139,7 +144,7 @@ it("of several machines, one mails what they share, and each its own faults", as
     defer(() => one.stop());
     return async (minutes: number, running = {}) => {
       selfCheck = one;
-      return (await checkIn(minutes, running)).join();
+      return (await checkAfterMinutes(minutes, running)).join();
     };
   });
   const subjects = async () => (await listFaults()).map(({ subject }) => subject);
@@ -157,7 +162,7 @@ it("of several machines, one mails what they share, and each its own faults", as
   expect(await worker(2, down)).toContain("(worker)");
   expect(await subjects()).toEqual(["search", "worker"]);
 
-  // The first machine and the worker are off.
+  // The first machine and the worker have stopped checking, so the second machine takes over the shared faults.
   expect(await second(4)).toContain("search");
   expect(await subjects()).toEqual(["search"]);
   expect(await first(1)).toBe("");

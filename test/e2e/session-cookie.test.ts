@@ -1,3 +1,4 @@
+/** Tests the refresh token cookie, and the URLs that the gateway serves for the portal. */
 import { describe, expect, it } from "@jest/globals";
 import { ADMIN } from "../../proof/world/product.ts";
 import { openProduct } from "../support/fixtures/product.ts";
@@ -18,7 +19,7 @@ const post = (path, body, headers) =>
     headers: { "content-type": "application/json", ...headers },
     body: JSON.stringify(body),
   });
-const cookieOf = ({ headers }) => headers.get("set-cookie").split(";")[0];
+const getCookie = ({ headers }) => headers.get("set-cookie").split(";")[0];
 
 describe("the refresh token in a cookie", () => {
   it("is in no answer, is replaced at each use, and ends with the logout", async () => {
@@ -34,11 +35,11 @@ describe("the refresh token in a cookie", () => {
     const renewed = await post(
       "/auth/refresh",
       { refreshToken: "" },
-      { ...IN_COOKIE, cookie: cookieOf(login) },
+      { ...IN_COOKIE, cookie: getCookie(login) },
     );
     const { accessToken, refreshToken } = await renewed.json();
     expect([renewed.status, refreshToken]).toEqual([200, ""]);
-    expect(cookieOf(renewed)).not.toBe(cookieOf(login));
+    expect(getCookie(renewed)).not.toBe(getCookie(login));
 
     const logout = await post(
       "/auth/logout",
@@ -49,13 +50,13 @@ describe("the refresh token in a cookie", () => {
     const late = await post(
       "/auth/refresh",
       { refreshToken: "" },
-      { ...IN_COOKIE, cookie: cookieOf(renewed) },
+      { ...IN_COOKIE, cookie: getCookie(renewed) },
     );
     expect(late.status).toBe(401);
   });
 
   it("counts only with the header, so no request can turn it into a readable token", async () => {
-    const cookie = cookieOf(await post("/auth/login", ADMIN, IN_COOKIE));
+    const cookie = getCookie(await post("/auth/login", ADMIN, IN_COOKIE));
     expect((await post("/auth/refresh", { refreshToken: "" }, { cookie })).status).toBe(
       422,
     );

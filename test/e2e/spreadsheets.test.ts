@@ -1,4 +1,4 @@
-/** A manager's own spreadsheet, from the request to what is stored. */
+/** Tests importing a manager's own spreadsheets, from the upload to the stored data. */
 import { describe, expect, it } from "@jest/globals";
 import { IBAN } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";

@@ -1,4 +1,4 @@
-/** The summary for an app's first view, and what its views of tickets need. */
+/** Tests the summary for the portal's start page (GET /start), and the visits shown with tickets. */
 import { describe, expect, it } from "@jest/globals";
 import { line } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -36,12 +36,16 @@ const report = (person: Person, title: string, more: object = {}): Promise<Body>
     description: "It drips.",
     ...more,
   });
-async function startOf(person: Person): Promise<Body> {
+async function fetchStartPage(person: Person): Promise<Body> {
   await rest.settled();
   return get(person, "/start");
 }
-const workOf = async (person: Person): Promise<unknown[]> =>
-  (await startOf(person)).work.map((one: Body) => [one.kind, one.buildingId, one.count]);
+const fetchWorkCounts = async (person: Person): Promise<unknown[]> =>
+  (await fetchStartPage(person)).work.map((one: Body) => [
+    one.kind,
+    one.buildingId,
+    one.count,
+  ]);
 const titles = (items: Body[]): string[] => items.map(({ title }) => title);
 
 describe("the start", () => {
@@ -60,7 +64,7 @@ describe("the start", () => {
     const post = await create(bob, "/posts", { title: "Bikes", body: "Cheap ones." });
     const gone = await create(bob, "/posts", { title: "Gone", body: "Sorry." });
     await rest.ok(204, rest.as(bob).delete(`/posts/${gone.id}`));
-    expect(titles((await startOf(olga)).posts)).toEqual(["Bikes"]);
+    expect(titles((await fetchStartPage(olga)).posts)).toEqual(["Bikes"]);
     await create(olga, `/posts/${post.id}/flags`, { reason: "spam" });
     const nina = await rest.newPerson(admin, "Nina");
     await create(nina, "/residencies", { unitId });
@@ -80,25 +84,25 @@ describe("the start", () => {
       to: `${day}T11:00:00Z`,
     });
 
-    expect(await startOf(olga)).toMatchObject({
+    expect(await fetchStartPage(olga)).toMatchObject({
       tickets: [{ title: "Of Olga", status: "open" }],
       nextBooking: { resourceName: "Hall", status: "pending_approval" },
       unread: await get(olga, "/unread"),
       work: [],
       incomplete: false,
     });
-    expect(titles((await startOf(carl)).tickets)).toEqual(["Of Carl"]);
-    expect(await startOf(nina)).toMatchObject({
+    expect(titles((await fetchStartPage(carl)).tickets)).toEqual(["Of Carl"]);
+    expect(await fetchStartPage(nina)).toMatchObject({
       posts: [],
       claims: [{ unitName: "A1", buildingName: "Lime", status: "pending" }],
     });
-    expect(await startOf(manager)).not.toHaveProperty("nextBooking");
+    expect(await fetchStartPage(manager)).not.toHaveProperty("nextBooking");
     const desk = [
       ["urgent_tickets", null, 1],
       ["unassigned_tickets", null, 3],
     ];
-    expect(await workOf(carl)).toEqual(desk);
-    expect(await workOf(manager)).toEqual([
+    expect(await fetchWorkCounts(carl)).toEqual(desk);
+    expect(await fetchWorkCounts(manager)).toEqual([
       ...desk,
       ["claims", buildingId, 1],
       ["moderation_cases", buildingId, 1],
@@ -108,13 +112,13 @@ describe("the start", () => {
 
   it("shows each step of an order to the side whose turn it is", async () => {
     const turns = async () => [
-      (await startOf(bob)).awaiting.map(({ type, status, toPay }: Body) => [
+      (await fetchStartPage(bob)).awaiting.map(({ type, status, toPay }: Body) => [
         type,
         status,
         toPay?.amount,
       ]),
-      await workOf(pat),
-      (await startOf(pat)).awaiting,
+      await fetchWorkCounts(pat),
+      (await fetchStartPage(pat)).awaiting,
     ];
     const quote = await market.ok(201, market.request(bob, listing));
     expect(await turns()).toEqual([[], [["requests", null, 1]], []]);
@@ -144,12 +148,12 @@ describe("the start", () => {
       payerId: olga.id,
       lines,
     });
-    expect((await startOf(olga)).awaiting).toEqual([]);
+    expect((await fetchStartPage(olga)).awaiting).toEqual([]);
     const { dueAt, currency } = await market.ok(
       200,
       rest.as(manager).post(`/invoices/${id}/issue`),
     );
-    expect((await startOf(olga)).awaiting).toEqual([
+    expect((await fetchStartPage(olga)).awaiting).toEqual([
       {
         type: "invoice",
         id,
@@ -159,16 +163,16 @@ describe("the start", () => {
         toPay: { amount: 2_500, currency },
       },
     ]);
-    expect((await startOf(manager)).awaiting).toEqual([]);
+    expect((await fetchStartPage(manager)).awaiting).toEqual([]);
   });
 });
 
 describe("a ticket's visit", () => {
   it("is shown to the reporters, also of duplicates, until it is cancelled or they move out", async () => {
     const [ticket, duplicate] = [await report(olga, "Tap"), await report(bob, "Tap")];
-    const visitFor = async (person: Person, { id }: Body) =>
+    const fetchVisit = async (person: Person, { id }: Body) =>
       (await get(person, `/tickets/${id}/visit`)).visit;
-    expect(await visitFor(olga, ticket)).toBeNull();
+    expect(await fetchVisit(olga, ticket)).toBeNull();
     await market.ok(
       200,
       rest
@@ -188,14 +192,14 @@ describe("a ticket's visit", () => {
     const job = await market.becomes(manager, jobId, "booked");
     await rest.settled();
     const visit = { name: provider.name, startsAt: job.from, endsAt: job.to };
-    expect(await visitFor(olga, ticket)).toEqual(visit);
-    expect(await visitFor(bob, duplicate)).toEqual(visit);
+    expect(await fetchVisit(olga, ticket)).toEqual(visit);
+    expect(await fetchVisit(bob, duplicate)).toEqual(visit);
 
     await rest.moveOut(olga);
     await rest.renew(olga);
-    expect(await visitFor(olga, ticket)).toBeNull();
+    expect(await fetchVisit(olga, ticket)).toBeNull();
     await market.ok(200, market.step(pat, jobId, "cancelled", "I am ill."));
-    expect(await visitFor(bob, duplicate)).toBeNull();
+    expect(await fetchVisit(bob, duplicate)).toBeNull();
   });
 });
 
@@ -211,7 +215,11 @@ it("the start counts overdue tickets as the desk lists them", async () => {
   await rest.renew(carl);
   const { items } = await get(carl, "/tickets?overdue=true");
   expect(titles(items)).toContain("Of Carl");
-  expect(await workOf(carl)).toContainEqual(["overdue_tickets", null, items.length]);
+  expect(await fetchWorkCounts(carl)).toContainEqual([
+    "overdue_tickets",
+    null,
+    items.length,
+  ]);
 });
 
 it("the start shows a resident the open incidents, and the visit of a ticket that is not among her five newest", async () => {
@@ -225,7 +233,7 @@ it("the start shows a resident the open incidents, and the visit of a ticket tha
     title: "No hot water",
     text: "Until noon.",
   });
-  const start = await startOf(rita);
+  const start = await fetchStartPage(rita);
   expect(start.tickets.slice(5)).toMatchObject([{ id, visitAt }]);
   expect(titles(start.incidents)).toEqual(["No hot water"]);
   expect(titles((await get(rita, "/notifications")).items)).toContainEqual(
@@ -235,7 +243,7 @@ it("the start shows a resident the open incidents, and the visit of a ticket tha
     200,
     rest.as(carl).post(`/incidents/${incident.id}/resolve`, { resolution: "Repaired." }),
   );
-  expect((await startOf(rita)).incidents).toBeUndefined();
+  expect((await fetchStartPage(rita)).incidents).toBeUndefined();
 });
 
 it("the start is answered without a service that is unavailable", async () => {

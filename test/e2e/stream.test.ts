@@ -1,4 +1,7 @@
-/** GET /stream: who hears what, and that nothing is missed or heard twice, whatever happens to connections and nodes. */
+/**
+ * Tests the event stream, GET /stream: who receives which events, and that none is lost or duplicated when connections
+ * or nodes fail.
+ */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
 import { createTransporter } from "#shared/node/transporter";
@@ -51,12 +54,12 @@ describe("the stream", () => {
       [all.ann, all.bob, all.staff, all.admin].map((one) => listen(one)),
     );
     const id = await report(all.ann, "A very private tap");
-    const isIt = ({ data }: { data: { subject?: { id: string } } }) =>
+    const isAboutTicket = ({ data }: { data: { subject?: { id: string } } }) =>
       data.subject?.id === id;
-    const [told] = await Promise.all(
-      [ann, sam, admin].map((one) => one?.hears(isIt, "the ticket")),
+    const [receivedEvent] = await Promise.all(
+      [ann, sam, admin].map((one) => one?.hears(isAboutTicket, "the ticket")),
     );
-    expect(told).toMatchObject({
+    expect(receivedEvent).toMatchObject({
       event: "ticket.created",
       data: {
         topic: "tickets",
@@ -86,12 +89,12 @@ describe("the stream", () => {
       201,
       rest.as(all.ann).post(`/conversations/${conversation}/messages`, { body: "Hi" }),
     );
-    const told = await bob.hears(({ event }) => event === "message.sent");
-    expect(told.data).toMatchObject({
+    const receivedEvent = await bob.hears(({ event }) => event === "message.sent");
+    expect(receivedEvent.data).toMatchObject({
       subject: { id: message.body.id },
       parent: { id: conversation },
     });
-    // The inbox has it too.
+    // The message also creates an in-app notification.
     await bob.hears(({ event }) => event === "notification.sent");
     const count = async (person: Person) =>
       (await rest.ok(200, rest.as(person).get("/unread"))).body;
@@ -181,7 +184,8 @@ describe("the stream", () => {
       const end = await listener.hears(({ event }) => event === "end");
       expect(end.data).toEqual({ reason: "signed_out" });
       await listener.ends();
-      // The first periodic check comes after 30 s at the earliest.
+      // Under 15 s shows that the periodic check didn't end the stream, because that check first runs after at least 30
+      // s.
       expect(performance.now() - since).toBeLessThan(15_000);
     }
   });
@@ -210,7 +214,7 @@ describe("the stream", () => {
       (await rest.as(cleo).get(`/conversations/${id}`)).status === 404 &&
       (await rest.as(cleo).get("/users/me")).body.memberships.length === 0;
     await waitFor(isOut, { message: "the end of her membership" });
-    // The stream that is open still tells of what is hers, such as her ticket.
+    // Cleo's open stream must skip new messages, but still deliver events about her own ticket.
     const unheard = await say("She is gone.");
     await bob.hears(({ data }) => data.subject?.id === unheard);
     const { body: changed } = await rest.ok(

@@ -1,31 +1,34 @@
-/** The known ways to keep a payer's money. test/system/payment-invariant.test.ts looks for others. */
+/**
+ * Tests known failure sequences in which a payer's money could be kept wrongly. test/system/payment-invariant.test.ts
+ * searches for other sequences.
+ */
 import { expect, it } from "@jest/globals";
 import { setUpPaymentSteps } from "../support/fixtures/payment-steps.ts";
 
 const { begin, read } = await setUpPaymentSteps();
 
-const both = (state) => [state, state];
+const forBookingAndJob = (state) => [state, state];
 const BOUGHT = { hasBought: true, owed: 0, isStuck: false };
 const REFUNDED = { hasBought: false, owed: 0, isStuck: false };
 
 it("refunds a payment whose dead letter was discarded, and only once", async () => {
   const { take, look } = await begin();
   await take("payIntoDeadLetters", "discard");
-  expect(await look()).toMatchObject(both({ isStuck: true }));
+  expect(await look()).toMatchObject(forBookingAndJob({ isStuck: true }));
   expect((await read("/ops/billing/state")).stuck).toBe(2);
-  expect(await take("refund")).toEqual(both("PAYMENT_UNCONFIRMED"));
+  expect(await take("refund")).toEqual(forBookingAndJob("PAYMENT_UNCONFIRMED"));
   await take("hoursPass");
-  expect(await look()).toEqual(both(REFUNDED));
+  expect(await look()).toEqual(forBookingAndJob(REFUNDED));
   await take("pauseBilling", "acceptAgain", "restore", "replay", "resume");
-  expect(await look()).toEqual(both(REFUNDED));
+  expect(await look()).toEqual(forBookingAndJob(REFUNDED));
 });
 
 it("refunds when an operator undoes a paid hold whose dead letter is open", async () => {
   const { take, look } = await begin();
   await take("payIntoDeadLetters", "hoursPass", "compensate");
-  expect(await look()).toEqual(both(REFUNDED));
+  expect(await look()).toEqual(forBookingAndJob(REFUNDED));
   await take("replay");
-  expect(await look()).toEqual(both(REFUNDED));
+  expect(await look()).toEqual(forBookingAndJob(REFUNDED));
 });
 
 it.each([[["refund"]], [["hoursPass", "compensate"]]])(
@@ -33,16 +36,16 @@ it.each([[["refund"]], [["hoursPass", "compensate"]]])(
   async (remedy) => {
     const { take, look } = await begin();
     await take("pay");
-    expect(await look()).toEqual(both(BOUGHT));
+    expect(await look()).toEqual(forBookingAndJob(BOUGHT));
     await take("cancelIntoDeadLetters", "discard");
     expect(await look()).toMatchObject([
       { owed: 600, isStuck: true },
       { owed: 8_000, isStuck: true },
     ]);
     await take(...remedy);
-    expect(await look()).toEqual(both(BOUGHT));
+    expect(await look()).toEqual(forBookingAndJob(BOUGHT));
     await take("restore", "replay");
-    expect(await look()).toEqual(both(BOUGHT));
+    expect(await look()).toEqual(forBookingAndJob(BOUGHT));
   },
 );
 
@@ -51,7 +54,7 @@ it("counts a manager's refund during a pause towards the cancellation", async ()
   await take("pay", "pauseBilling", "cancel", "refundByHand");
   expect(await look()).toMatchObject([{ owed: 400 }, { owed: 7_800 }]);
   await take("resume");
-  expect(await look()).toEqual(both(BOUGHT));
+  expect(await look()).toEqual(forBookingAndJob(BOUGHT));
 });
 
 it.each([["replay"], ["refund"]])(
@@ -61,7 +64,7 @@ it.each([["replay"], ["refund"]])(
     await take("pay", "refundByHand", "cancelIntoDeadLetters");
     await look();
     await take(remedy);
-    // The job's refund is the whole payment, so nothing can come on top.
+    // The job's cancellation already refunds the whole payment, so the manager's refund can't be paid in addition.
     expect(await look()).toMatchObject([{ owed: -200 }, { owed: 0 }]);
     await take("replay");
   },
@@ -74,5 +77,5 @@ it("lists a completed job whose provider is not paid, until its event is replaye
   await take("daysPass");
   expect(await take("refund")).toEqual(["NO_REFUND_DUE"]);
   await take("restore", "replay");
-  expect(await look()).toEqual(both(BOUGHT));
+  expect(await look()).toEqual(forBookingAndJob(BOUGHT));
 });

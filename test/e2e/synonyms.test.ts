@@ -1,4 +1,7 @@
-/** Search and answers in a resident's own words: by the thesaurus, by the manager's words and by a model's. */
+/**
+ * Tests how search and AI answers handle synonyms: from the built-in thesaurus, from the manager's list, and from a
+ * model's rephrasing.
+ */
 import { beforeEach, expect, it } from "@jest/globals";
 import type { Body } from "../../proof/world/product.ts";
 import { type Behaviour, completion, obedient } from "../support/chat-server.ts";

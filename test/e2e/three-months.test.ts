@@ -1,6 +1,7 @@
 /**
- * A building's first quarter, with each month closed. Ann has a login. Sam gets e-mails, and sells his flat to Bea. Paul
- * gets letters, and never changes his standing order. The fee is 280.00 a flat. Each test goes on from the one before.
+ * Tests a building's bookkeeping over its first three months, each of which is closed. Ann has a user account. Sam gets
+ * e-mails, and sells his flat to Bea. Paul gets letters, and never changes his standing order. The fee is 280.00 a
+ * flat. Each test continues from the previous one.
  */
 import { expect, it } from "@jest/globals";
 import { line, Market, workTime } from "../../proof/world/market.ts";
@@ -37,13 +38,13 @@ await send("PATCH", `${building}/billing`, {
 await send("PUT", `${building}/fee-units`, {
   units: [{ unitId: house.unitId, holders: [{ payerId: ann.id }] }],
 });
-const flat = async (name: string): Promise<string> =>
+const createUnit = async (name: string): Promise<string> =>
   (await post(`${building}/units`, { name })).id;
-const list = (unitId: string, owner: object): Promise<Body> =>
+const addOwner = (unitId: string, owner: object): Promise<Body> =>
   post(`/units/${unitId}/contacts`, { relation: "owner", from: "2080-01-01", ...owner });
-const [a2, a3] = [await flat("A2"), await flat("A3")];
-const sam = await list(a2, { name: "Sam", email: "sam@example.com" });
-await list(a3, { name: "Paul" });
+const [a2, a3] = [await createUnit("A2"), await createUnit("A3")];
+const sam = await addOwner(a2, { name: "Sam", email: "sam@example.com" });
+await addOwner(a3, { name: "Paul" });
 const plan = await post(`${building}/charge-plans`, {
   name: "House fee",
   basis: "unit",
@@ -56,13 +57,13 @@ async function chargeFees(period: string): Promise<Body> {
   const { id: runId } = await post(`/charge-plans/${plan.id}/runs`, { period });
   return { runId, ...(await issue(runId)) };
 }
-/** @returns what the payment provider has sent to the bank */
+/** Triggers a payout, and returns the amount that the payment provider has sent to the bank. */
 async function payOut(): Promise<number> {
   await press("payOut");
   return (await get(`${building}/provider-payouts`)).items[0].amount;
 }
 
-const closed: Record<string, string> = {};
+const closedJournals: Record<string, string> = {};
 const paul = { reference: "", name: "Paul", iban: PAULS_IBAN };
 
 it("January begins with the balances of the earlier system, and everybody pays", async () => {
@@ -94,7 +95,7 @@ it("January begins with the balances of the earlier system, and everybody pays",
   ]);
 
   await on("2090-02-01");
-  closed["2090-01"] = await close("2090-01");
+  closedJournals["2090-01"] = await close("2090-01");
   expect(await balances()).toEqual({ Ann: 0, Sam: 0, Paul: 10_000 });
   expect(await ledger()).toEqual({
     opening: -7_000,
@@ -153,7 +154,7 @@ it("in February Ann pays twice, the heating is charged, the roof is repaired, an
     ["2090-02-10", -28_000, paul.reference, { ...paul, kind: "Storno" }],
     ["2090-02-20", -40_000, `Roof, ${bill.reference}`],
   ]);
-  closed["2090-02"] = await close("2090-02");
+  closedJournals["2090-02"] = await close("2090-02");
   expect(await get(`/invoices/${fees.Paul.id}`)).toMatchObject({
     status: "overdue",
     rest: 28_000,
@@ -172,7 +173,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   await house.until(`/payments/${debit}`, (one) => one.returnedAmount, "to bounce");
 
   await send("PATCH", `/contacts/${sam.id}`, { to: "2090-02-10" });
-  await list(a2, { name: "Bea", email: "bea@example.com", from: "2090-02-11" });
+  await addOwner(a2, { name: "Bea", email: "bea@example.com", from: "2090-02-11" });
   await post(`${building}/fee-corrections`);
   expect(await balances()).toEqual({
     Ann: 4_500,
@@ -191,7 +192,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   );
   const reminder = ({ number }: Body) => `Reminder: invoice ${number} is overdue`;
   expect(beas).toHaveLength(2);
-  // Nobody is reminded before the statement shows who has paid.
+  // No reminder is sent until a bank statement has been imported that shows who has paid.
   expect(await mailsTo(ann.email)).not.toContain(reminder(fees.Ann));
   await upload("camt", [
     ["2090-02-28", -500, "Account fee"],
@@ -204,7 +205,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   await on("2090-04-01");
   expect(await mailsTo(ann.email)).toContain(reminder(fees.Ann));
   expect((await mailsTo("bea@example.com")).join()).not.toContain("Reminder");
-  closed["2090-03"] = await close("2090-03");
+  closedJournals["2090-03"] = await close("2090-03");
   expect(await balances()).toEqual({ Ann: 4_500, Sam: 0, Bea: 0, Paul: 38_000 });
   expect(await ledger()).toEqual({
     opening: -7_000,
@@ -220,12 +221,14 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
 it("the accountant can read every line, and no closed journal has changed", async () => {
   await send("PATCH", `${building}/billing`, { accountNumbers: { bank: "1810" } });
   for (const month of ["2090-01", "2090-02", "2090-03"])
-    expect(await desk.journalOf(month)).toBe(closed[month]);
+    expect(await desk.journalOf(month)).toBe(closedJournals[month]);
 
-  const rows = Object.values(closed).flatMap(rowsOf);
+  const rows = Object.values(closedJournals).flatMap(rowsOf);
   expect(rows.filter(({ accountNumber, text }) => !accountNumber || !text)).toEqual([]);
-  const said = new Set(rows.map(({ what, name, text }) => `${what} | ${name} | ${text}`));
-  expect([...said]).toEqual(
+  const journalLines = new Set(
+    rows.map(({ what, name, text }) => `${what} | ${name} | ${text}`),
+  );
+  expect([...journalLines]).toEqual(
     expect.arrayContaining([
       "opening.booked | Paul | Opening balance",
       "repayment.booked | Sam | Credit paid back",

@@ -1,4 +1,4 @@
-/** Tickets by REST: comments, service-level clocks, deadlines, ratings. */
+/** Tests tickets through the REST API: comments, service-level clocks, deadlines and ratings. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -45,13 +45,13 @@ describe("comments", () => {
       "On our way.",
       "It is the kitchen.",
     ]);
-    const told = await rest.whenSettled(async () => {
+    const notification = await rest.whenSettled(async () => {
       const { items } = (await rest.as(resident).get("/notifications")).body;
       return items.find(
         ({ title }: Body) => title === `New comment on ticket ${number}: ${problem}`,
       );
     }, "the notification");
-    expect(told.body).not.toContain("canary");
+    expect(notification.body).not.toContain("canary");
     expect((await rest.as(resident).get("/search?q=canary")).body.items).toEqual([]);
     const publicOnes = () =>
       rest.as(admin).get("/ops/events?eventType=ticket_comment.created");
@@ -135,14 +135,14 @@ describe("what becomes due", () => {
       "first_response",
       "solution",
     ]);
-    const told = async () => {
+    const hasTwoAlerts = async () => {
       const { items } = (await rest.as(manager).get("/notifications?limit=100")).body;
       const overdue = items.filter(
         (one: Body) => one.template === "ticket_overdue" && one.subject?.id === id,
       );
       return overdue.map((one: Body) => one.variables?.clock ?? one.title).length === 2;
     };
-    await rest.whenSettled(told, "two notices to the manager");
+    await rest.whenSettled(hasTwoAlerts, "two notices to the manager");
   });
 
   it("a late ticket counts as overdue until it is resolved, and as breached for good", async () => {
@@ -200,7 +200,7 @@ it("an edited ticket is found by its new words, and shows the summary of its new
   }, "the new text");
   expect(hit).toMatchObject({ id, status: "open" });
   expect(await found("humming")).toEqual([]);
-  const hint = (revision: number, summary: string) =>
+  const publishSummary = (revision: number, summary: string) =>
     broker.backbone.store("ai", { actorId: "system:ai" }).inTransaction(async (tx) => {
       const subject = { type: "ticket" as const, id };
       tx.publish("ai.summary_ready", {
@@ -212,11 +212,11 @@ it("an edited ticket is found by its new words, and shows the summary of its new
         model: "test",
       });
     });
-  await hint(body.version + 1, "New.");
+  await publishSummary(body.version + 1, "New.");
   await rest.settled();
   expect((await get(id)).summary).toBe("New.");
-  await hint(body.version, "Old.");
-  await hint(body.version + 2, "Newest.");
+  await publishSummary(body.version, "Old.");
+  await publishSummary(body.version + 2, "Newest.");
   await rest.settled();
   expect((await get(id)).summary).toBe("Newest.");
 });

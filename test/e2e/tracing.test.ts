@@ -1,4 +1,4 @@
-/** One ticket on its way through the whole product, as a collector of OpenTelemetry gets it. */
+/** Tests the OpenTelemetry trace of a new ticket across all services, as a collector receives it. */
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { matches } from "#backbone/support";
@@ -15,9 +15,9 @@ import { Collector, type TakenSpan } from "../support/peers/collector.ts";
 import { Receiver } from "../support/receiver.ts";
 import { waterfall } from "../support/waterfall.ts";
 
-const CALLER = "4bf92f3577b34da6a3ce929d0e0e4736";
-/** The client's own span. */
-const BEFORE_US = "00f067aa0ba902b7";
+const CLIENT_TRACE_ID = "4bf92f3577b34da6a3ce929d0e0e4736";
+/** The id of the client's span, which the client sends in the `traceparent` header. */
+const CLIENT_SPAN_ID = "00f067aa0ba902b7";
 /** These services consume `ticket.created`. */
 const consumers = contracts
   .filter(({ consumes }) => consumes.some((key) => matches(key, "ticket.created")))
@@ -52,44 +52,47 @@ const report = (headers: Record<string, string> = {}): Promise<Answer> => {
   };
   return rest.ok(201, house.as("residentA").post("/tickets", ticket, headers));
 };
-const handled = (spans: readonly TakenSpan[]): TakenSpan[] =>
+const filterConsumerSpans = (spans: readonly TakenSpan[]): TakenSpan[] =>
   spans.filter(({ name }) => name.startsWith("process app.events:ticket.created:"));
 /** Returns the spans whose parents have not reached the collector. */
-const orphansIn = (spans: readonly TakenSpan[]): TakenSpan[] => {
-  const ids = new Set([BEFORE_US, "", ...spans.map(({ id }) => id)]);
+const findOrphans = (spans: readonly TakenSpan[]): TakenSpan[] => {
+  const ids = new Set([CLIENT_SPAN_ID, "", ...spans.map(({ id }) => id)]);
   return spans.filter(({ parentId }) => !ids.has(parentId));
 };
 /** Waits until the trace has every consumer, the webhook call, the moderation result and the parent of every span. */
-const traceOf = (traceId: string): Promise<TakenSpan[]> =>
+const waitForTrace = (traceId: string): Promise<TakenSpan[]> =>
   waitFor(
     async () => {
       const spans = collector.of(traceId);
       const isWhole =
-        handled(spans).length >= consumers.length &&
+        filterConsumerSpans(spans).length >= consumers.length &&
         ["POST 127.0.0.1", "process app.events:ai.moderation_result:tickets.q"].every(
           (wanted) => spans.some(({ name }) => name === wanted),
         ) &&
-        orphansIn(spans).length === 0;
+        findOrphans(spans).length === 0;
       return isWhole && spans;
     },
     { deadlineMs: 30_000, message: `the whole trace ${traceId}` },
   ) as Promise<TakenSpan[]>;
-const traceIdOf = ({ headers }: Answer): string =>
+const getTraceId = ({ headers }: Answer): string =>
   String(headers.get("x-request-id")).replaceAll("-", "");
 
 describe("the trace of a ticket", () => {
   afterAll(async () => {
     const { TRACE_PICTURE } = process.env;
     if (TRACE_PICTURE)
-      writeFileSync(TRACE_PICTURE, waterfall(await traceOf(traceIdOf(await report()))));
+      writeFileSync(
+        TRACE_PICTURE,
+        waterfall(await waitForTrace(getTraceId(await report()))),
+      );
   });
 
-  const rootOf = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
+  const findServerSpan = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
     spans.find(({ kind }) => kind === "server");
 
   it("leads from the request to every consumer, and on to other people's servers", async () => {
-    const spans = await traceOf(traceIdOf(await report()));
-    const request = rootOf(spans);
+    const spans = await waitForTrace(getTraceId(await report()));
+    const request = findServerSpan(spans);
     expect(request).toMatchObject({
       service: "api",
       name: "POST /api/v1/tickets",
@@ -102,18 +105,19 @@ describe("the trace of a ticket", () => {
     const send = spans.find(({ name }) => name === "send app.events:ticket.created");
     expect(send).toMatchObject({ service: "relay", parentId: create?.id });
     expect(
-      handled(spans)
+      filterConsumerSpans(spans)
         .map(({ service }) => service)
         .sort(),
     ).toEqual([...consumers].sort());
-    for (const { parentId } of handled(spans)) expect(parentId).toBe(send?.id);
+    for (const { parentId } of filterConsumerSpans(spans))
+      expect(parentId).toBe(send?.id);
     expect(JSON.stringify(spans)).not.toMatch(/Olga|drips|secret|@example|127\.0\.0\.1:/);
   });
 
   it("goes on with the trace that the client has begun", async () => {
-    await report({ traceparent: `00-${CALLER}-${BEFORE_US}-01` });
-    const request = rootOf(await traceOf(CALLER));
-    expect(request).toMatchObject({ parentId: BEFORE_US, kind: "server" });
+    await report({ traceparent: `00-${CLIENT_TRACE_ID}-${CLIENT_SPAN_ID}-01` });
+    const request = findServerSpan(await waitForTrace(CLIENT_TRACE_ID));
+    expect(request).toMatchObject({ parentId: CLIENT_SPAN_ID, kind: "server" });
   });
 
   it.each([
@@ -121,13 +125,15 @@ describe("the trace of a ticket", () => {
     "00-4BF92F3577B34DA6A3CE929D0E0E4736-00f067aa0ba902b7-01",
     "nonsense",
   ])("begins one of its own where the client's is damaged: %s", async (traceparent) => {
-    const request = rootOf(await traceOf(traceIdOf(await report({ traceparent }))));
+    const request = findServerSpan(
+      await waitForTrace(getTraceId(await report({ traceparent }))),
+    );
     expect(request).toMatchObject({ parentId: "", name: "POST /api/v1/tickets" });
   });
 
   it("is named by a problem, and a refusal is no error of ours", async () => {
     const answer = await house.as("residentA").get(`/tickets/${house.unitId}`);
-    expect(answer).toMatchObject({ status: 404, body: { traceId: traceIdOf(answer) } });
+    expect(answer).toMatchObject({ status: 404, body: { traceId: getTraceId(answer) } });
     const spans = await waitFor(
       async () => {
         const found = collector.of(answer.body.traceId);

@@ -1,4 +1,7 @@
-/** Regression tests for business rules that were once wrong, by REST only. */
+/**
+ * Tests business rules that span several services, through the REST API: a building's manager, assignees, moves,
+ * emergencies and registration.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Body, Person } from "../../proof/world/product.ts";
@@ -45,7 +48,7 @@ describe("the manager that a building names", () => {
     );
     await rest.whenSettled(() => manages(second), "the second one's role");
     await toldOf(second, "building_assigned");
-    // Their session has ended with the role.
+    // Losing the role has ended the first manager's session.
     expect((await rest.as(first).get("/users/me")).status).toBe(401);
     expect(await manages(await rest.login(first.email, first.password))).toBe(false);
   });
@@ -193,7 +196,7 @@ it("an emergency reaches who waits for the manager's decision, and who is only o
   for (const to of [waiting.email, listed])
     await rest.whenSettled(() => mailed(to), `the e-mail to ${to}`);
   await toldOf(waiting, "emergency");
-  // A deleted post leaves no empty notification behind.
+  // Deleting the post must remove its notification, not leave an empty one.
   await rest.ok(204, rest.as(manager).delete(`/posts/${id}`));
   await rest.settled();
   expect(await templatesFor(waiting)).not.toContain("emergency");

@@ -1,4 +1,4 @@
-/** A device with a passkey, as WebAuthn describes it: makes a key, and signs what pages ask it to. */
+/** A fake WebAuthn authenticator, such as a phone with a passkey. It creates a key pair and signs challenges. */
 import {
   createHash,
   generateKeyPairSync,
@@ -10,7 +10,7 @@ import { isoCBOR } from "@simplewebauthn/server/helpers";
 
 const sha256 = (data: string | Buffer): Buffer =>
   createHash("sha256").update(data).digest();
-const text = (bytes: Buffer): string => bytes.toString("base64url");
+const toBase64Url = (bytes: Buffer): string => bytes.toString("base64url");
 /** These flags say that the user is present and verified, and that the data contains a new key. */
 const [PRESENT_AND_VERIFIED, WITH_KEY] = [0x05, 0x40];
 
@@ -39,6 +39,7 @@ export class Authenticator {
     this.#origin = origin;
   }
 
+  /** Returns the response to a registration challenge, like `navigator.credentials.create`. */
   create({ challenge }: { challenge: string }) {
     const length = Buffer.alloc(2);
     length.writeUInt16BE(this.id.length);
@@ -57,38 +58,39 @@ export class Authenticator {
       ["attStmt", new Map<string, never>()],
       ["authData", new Uint8Array(authData)],
     ]);
-    const attestationObject = text(Buffer.from(isoCBOR.encode(attestation)));
+    const attestationObject = toBase64Url(Buffer.from(isoCBOR.encode(attestation)));
     return {
-      ...this.#head(),
+      ...this.#credentialFields(),
       response: {
-        clientDataJSON: this.#client("webauthn.create", challenge),
+        clientDataJSON: this.#encodeClientData("webauthn.create", challenge),
         attestationObject,
       },
     };
   }
 
+  /** Returns the signed response to a login challenge, like `navigator.credentials.get`. */
   get({ challenge }: { challenge: string }) {
     this.counter += 1;
     const authData = this.#authData(PRESENT_AND_VERIFIED);
-    const clientDataJSON = this.#client("webauthn.get", challenge);
+    const clientDataJSON = this.#encodeClientData("webauthn.get", challenge);
     const signed = Buffer.concat([
       authData,
       sha256(Buffer.from(clientDataJSON, "base64url")),
     ]);
-    const signature = text(sign("sha256", signed, this.#key));
+    const signature = toBase64Url(sign("sha256", signed, this.#key));
     return {
-      ...this.#head(),
-      response: { clientDataJSON, authenticatorData: text(authData), signature },
+      ...this.#credentialFields(),
+      response: { clientDataJSON, authenticatorData: toBase64Url(authData), signature },
     };
   }
 
-  #head() {
-    const id = text(this.id);
+  #credentialFields() {
+    const id = toBase64Url(this.id);
     return { id, rawId: id, type: "public-key", clientExtensionResults: {} };
   }
 
-  #client(type: string, challenge: string): string {
-    return text(
+  #encodeClientData(type: string, challenge: string): string {
+    return toBase64Url(
       Buffer.from(
         JSON.stringify({ type, challenge, origin: this.#origin, crossOrigin: false }),
       ),

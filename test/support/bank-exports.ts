@@ -1,22 +1,28 @@
 /**
- * Exports with the headings and conventions of real banks, and made-up rows. In each, Ann pays 1,250.50 on 2 March 2026,
- * and the account pays 80.00 to the waterworks on 3 March.
+ * Sample CSV exports with the headings and conventions of real banks, and made-up rows. In each export, Ann pays
+ * 1,250.50 on 2 March 2026, and the account pays 80.00 to the waterworks on 3 March.
  */
 import { ANN, BOB } from "./bank-files.ts";
 import { IBAN } from "./camt.ts";
 
 export interface BankExport {
+  /** The IBAN of the exported account. */
   own: string;
   currency: string;
   lines: string[];
-  /** What the file tells of Ann's payment, beside its day, amount and a text with `Fee 3`. */
+  /**
+   * The payer's details that the file gives for Ann's payment. Every file also has the day, the amount and a text with
+   * `Fee 3`.
+   */
   payer: { name: string | null; iban: string | null };
+  /** The number of rows that the bank has not booked yet. */
   pending?: number;
+  /** Set if the file includes account balances that the import can check the rows against. */
   balanced?: true;
 }
 
-const named = { name: "Ann Müller", iban: ANN };
-const unnamed = { name: null, iban: null };
+const namedPayer = { name: "Ann Müller", iban: ANN };
+const unnamedPayer = { name: null, iban: null };
 const german = { own: IBAN, currency: "EUR" };
 const british = { own: "GB29NWBK60161331926819", currency: "GBP" };
 const dutch = { own: BOB, currency: "EUR" };
@@ -26,7 +32,7 @@ const ukrainian = { own: "UA213223130000026007233566001", currency: "UAH" };
 export const EXPORTS = {
   Sparkasse: {
     ...german,
-    payer: named,
+    payer: namedPayer,
     pending: 1,
     lines: [
       "Auftragskonto;Buchungstag;Valutadatum;Buchungstext;Verwendungszweck;Glaeubiger ID;Lastschrift Ursprungsbetrag;Beguenstigter/Zahlungspflichtiger;Kontonummer/IBAN;BIC (SWIFT-Code);Betrag;Waehrung;Info",
@@ -37,7 +43,7 @@ export const EXPORTS = {
   },
   Volksbank: {
     ...german,
-    payer: named,
+    payer: namedPayer,
     balanced: true,
     lines: [
       "Bezeichnung Auftragskonto;IBAN Auftragskonto;BIC Auftragskonto;Buchungstag;Valutadatum;Name Zahlungsbeteiligter;IBAN Zahlungsbeteiligter;Buchungstext;Verwendungszweck;Betrag;Waehrung;Saldo nach Buchung;Bemerkung",
@@ -48,7 +54,7 @@ export const EXPORTS = {
   "Volksbank, with S and H": {
     balanced: true,
     ...german,
-    payer: named,
+    payer: namedPayer,
     lines: [
       "Buchungstag;Valuta;Zahlungsempfänger;ZahlungsempfängerIBAN;Vorgang/Verwendungszweck;Kundenreferenz;Währung;Umsatz;Soll/Haben",
       `03.03.2026;03.03.2026;Waterworks;${BOB};Water;;EUR;80,00;S`,
@@ -60,7 +66,7 @@ export const EXPORTS = {
   },
   DKB: {
     ...german,
-    payer: named,
+    payer: namedPayer,
     pending: 1,
     lines: [
       `"Girokonto";"${IBAN}"`,
@@ -74,7 +80,7 @@ export const EXPORTS = {
   },
   "ING Germany": {
     ...german,
-    payer: { ...named, iban: null },
+    payer: { ...namedPayer, iban: null },
     balanced: true,
     lines: [
       "Umsatzanzeige;Datei erstellt am: 04.03.2026 10:00",
@@ -90,7 +96,7 @@ export const EXPORTS = {
   Postbank: {
     balanced: true,
     ...german,
-    payer: named,
+    payer: namedPayer,
     lines: [
       "Umsätze",
       "Konto;Filial-/Kontonummer;IBAN;Währung",
@@ -104,7 +110,7 @@ export const EXPORTS = {
   },
   comdirect: {
     ...german,
-    payer: unnamed,
+    payer: unnamedPayer,
     pending: 1,
     lines: [
       "Buchungstag;Wertstellung (Valuta);Vorgang;Buchungstext;Umsatz in EUR;",
@@ -115,7 +121,7 @@ export const EXPORTS = {
   },
   Revolut: {
     ...british,
-    payer: unnamed,
+    payer: unnamedPayer,
     pending: 1,
     balanced: true,
     lines: [
@@ -128,7 +134,7 @@ export const EXPORTS = {
   },
   Lloyds: {
     ...british,
-    payer: unnamed,
+    payer: unnamedPayer,
     balanced: true,
     lines: [
       "Transaction Date,Transaction Type,Sort Code,Account Number,Transaction Description,Debit Amount,Credit Amount,Balance",
@@ -138,7 +144,7 @@ export const EXPORTS = {
   },
   Barclays: {
     ...british,
-    payer: unnamed,
+    payer: unnamedPayer,
     lines: [
       "Number,Date,Account,Amount,Subcategory,Memo",
       ",03/03/2026,60-16-13 31926819,-80.00,DIRECTDEBIT,Water",
@@ -147,7 +153,7 @@ export const EXPORTS = {
   },
   Nationwide: {
     ...british,
-    payer: unnamed,
+    payer: unnamedPayer,
     balanced: true,
     lines: [
       '"Account Balance:","£1270.50"',
@@ -159,7 +165,7 @@ export const EXPORTS = {
   },
   "ING Netherlands": {
     ...dutch,
-    payer: named,
+    payer: namedPayer,
     lines: [
       "Datum,Naam / Omschrijving,Rekening,Tegenrekening,Code,Af Bij,Bedrag (EUR),Mutatiesoort,Mededelingen",
       `20260303,Waterworks,${BOB},${IBAN},IC,Af,"80,00",Incasso,Water`,
@@ -168,7 +174,7 @@ export const EXPORTS = {
   },
   Rabobank: {
     ...dutch,
-    payer: named,
+    payer: namedPayer,
     balanced: true,
     lines: [
       "IBAN/BBAN,Munt,Datum,Rentedatum,Bedrag,Saldo na trn,Tegenrekening IBAN/BBAN,Naam tegenpartij,Betalingskenmerk,Omschrijving-1,Omschrijving-2,Reden retour",
@@ -178,7 +184,7 @@ export const EXPORTS = {
   },
   PostFinance: {
     ...swiss,
-    payer: unnamed,
+    payer: unnamedPayer,
     lines: [
       'Datum von:;="01.03.2026"',
       `Konto:;="${swiss.own}"`,
@@ -193,7 +199,7 @@ export const EXPORTS = {
   },
   "Raiffeisen Switzerland": {
     ...swiss,
-    payer: unnamed,
+    payer: unnamedPayer,
     balanced: true,
     lines: [
       "IBAN;Booked At;Text;Credit/Debit Amount;Balance;Valuta Date",
@@ -212,7 +218,7 @@ export const EXPORTS = {
   },
   monobank: {
     ...ukrainian,
-    payer: unnamed,
+    payer: unnamedPayer,
     balanced: true,
     lines: [
       "Дата i час операції,Деталі операції,MCC,Сума в валюті картки (UAH),Сума в валюті операції,Валюта,Курс,Сума комісій (UAH),Залишок після операції",

@@ -1,4 +1,4 @@
-/** Builds bank files of every kind. All names and accounts are made up. */
+/** Builds bank files for tests: CAMT messages, MT940 statements and ZIP archives. All names and accounts are made up. */
 import { crc32, deflateRawSync } from "node:zlib";
 import { IBAN } from "./camt.ts";
 
@@ -14,10 +14,11 @@ const money = (amount: number | undefined): string =>
 
 interface Payment {
   name?: string;
-  /** Euros, with their sign. */
+  /** The amount in euros, which is negative for a debit. */
   amount?: number;
   iban?: string;
   text?: string;
+  /** Additional XML to append inside the payment's element. */
   more?: string;
 }
 
@@ -38,7 +39,7 @@ export const payment = ({
       more,
   );
 
-/** For `more` of a debit's payment. */
+/** Returns the XML for the recipient's account. Pass it as `more` to an outgoing payment. */
 export const payee = (iban: string): string =>
   tag("RltdPties", tag("CdtrAcct", tag("Id", tag("IBAN", iban))));
 
@@ -57,11 +58,11 @@ export function entry(
     reference,
     payments,
     more = "",
-    ...only
+    ...paymentFields
   }: Entry = {},
 ): string {
   const head = money(amount) + tag("Sts", status) + tag("BookgDt", tag("Dt", day));
-  const details = tag("NtryDtls", (payments ?? [payment(only)]).join(""));
+  const details = tag("NtryDtls", (payments ?? [payment(paymentFields)]).join(""));
   return tag("Ntry", head + tag("AcctSvcrRef", reference) + more + details);
 }
 
@@ -78,16 +79,20 @@ const ELEMENTS = {
   54: ["BkToCstmrDbtCdtNtfctn", "Ntfctn"],
 } as const;
 
-/** @param statements the elements of each; without an account, it is the building's */
+/**
+ * Builds a CAMT.052, CAMT.053 or CAMT.054 message.
+ * @param statements the XML elements of each statement. A statement that doesn't begin with an account gets the test
+ * building's account.
+ */
 export function message(kind: keyof typeof ELEMENTS, ...statements: string[][]): string {
   const [root, part] = ELEMENTS[kind];
-  const all = statements.map((elements) =>
+  const statementsXml = statements.map((elements) =>
     tag(part, (elements[0]?.startsWith("<Acct>") ? "" : account()) + elements.join("\n")),
   );
-  return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.0${kind}.001.02">${tag(root, all.join("\n"))}</Document>`;
+  return `<Document xmlns="urn:iso:std:iso:20022:tech:xsd:camt.0${kind}.001.02">${tag(root, statementsXml.join("\n"))}</Document>`;
 }
 
-/** Balances in euros. */
+/** Builds an MT940 statement. The opening and closing balances are in whole euros. */
 export const mt940 = (opening: number, rows: string[], closing: number): string =>
   [
     ":20:S",
@@ -100,7 +105,11 @@ export const mt940 = (opening: number, rows: string[], closing: number): string 
     "",
   ].join("\r\n");
 
-/** @param declared what the archive says of each file, in place of the truth */
+/**
+ * Builds a ZIP archive of the files.
+ * @param declared header values to write for every file instead of the true ones, to make a damaged or malicious
+ * archive
+ */
 export function zip(
   files: Record<string, string | Buffer>,
   declared: { size?: number; checksum?: number; flags?: number } = {},

@@ -1,4 +1,4 @@
-/** A resource as a manager would make it, for tests of the pure rules. */
+/** Builds a bookable resource as a manager would create it, for unit tests of the booking rules. */
 import {
   type BookableDoc,
   newBookable,
@@ -8,12 +8,15 @@ import {
 export const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
 
-/** The default resource is in Berlin, opens from 8 to 20 and is booked by the hour. */
+/**
+ * Returns a resource with the given rules. By default it is in Berlin, is open from 08:00 to 20:00, and is booked by
+ * the hour.
+ */
 export function bookable(
   rules: Partial<RulesParams> = {},
   timeZone = "Europe/Berlin",
 ): BookableDoc {
-  const asked: RulesParams = {
+  const fullRules: RulesParams = {
     name: "Sauna",
     kind: "room",
     unit: "hour",
@@ -23,7 +26,7 @@ export function bookable(
   };
   return newBookable(
     "sauna",
-    asked,
+    fullRules,
     { buildingId: "house", timeZone },
     new Date("2027-01-01T00:00:00Z"),
   );

@@ -14,7 +14,7 @@ export const IBAN = "DE89370400440532013000";
 const optional = (name: string, value: string | undefined): string =>
   value === undefined ? "" : `<${name}>${value}</${name}>`;
 
-/** One entry is one line of the file. */
+/** Returns an entry's XML without line breaks, so that each entry is one line of the file. */
 const entryXml = ({
   amount,
   day = "2026-12-20",

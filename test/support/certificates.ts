@@ -1,4 +1,4 @@
-/** Certificates made on the fly, by an authority of their own. */
+/** Generates TLS certificates for tests, signed by a newly created certificate authority. */
 import { execFileSync } from "node:child_process";
 import { readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,13 +7,13 @@ const DAYS = ["-days", "2"];
 const KEY = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes"];
 
 /**
- * Writes into `dir`: `ca.pem`, and for each name its certificate for this machine, its key, and both in one file
- * (`server.pem`, `server.key`, `server-both.pem`). What is there already is replaced file by file, whole.
+ * Writes `ca.pem` into `dir`, and three files for each name: a certificate for 127.0.0.1, its key, and both together
+ * (for example `server.pem`, `server.key` and `server-both.pem`). Each existing file is replaced atomically.
  */
 export function makeCertificates(dir: string, names: readonly string[]): void {
   const openssl = (...args: string[]): void =>
     void execFileSync("openssl", args, { cwd: dir, stdio: "pipe" });
-  const put = (file: string): void =>
+  const moveIntoPlace = (file: string): void =>
     renameSync(join(dir, `new-${file}`), join(dir, file));
   openssl(
     "req",
@@ -47,7 +47,8 @@ export function makeCertificates(dir: string, names: readonly string[]): void {
     );
     const both = [certificate, key].map((file) => readFileSync(join(dir, file), "utf8"));
     writeFileSync(join(dir, `new-${name}-both.pem`), both.join(""));
-    for (const file of [`${name}.pem`, `${name}.key`, `${name}-both.pem`]) put(file);
+    for (const file of [`${name}.pem`, `${name}.key`, `${name}-both.pem`])
+      moveIntoPlace(file);
   }
-  put("ca.pem");
+  moveIntoPlace("ca.pem");
 }

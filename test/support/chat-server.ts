@@ -1,14 +1,14 @@
-/** A server on loopback that speaks the documented chat-completions protocol, and misbehaves on demand. */
+/** A fake AI provider on 127.0.0.1 that implements the chat completions API. Tests can make it fail or misbehave. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 
 export interface ChatRequest {
   authorization: string | undefined;
   model: string;
-  /** `system` and `user` hold the messages with these roles. */
+  /** The content of the request's system message. `user` is the content of its user message. */
   system: string;
   user: string;
-  /** The text covers the whole request. */
+  /** The raw body of the request. */
   text: string;
 }
 export interface Reply {
@@ -17,7 +17,7 @@ export interface Reply {
   /** An object is sent as JSON. */
   body: object | string;
   delayMs?: number;
-  /** The connection is cut instead of an answer. */
+  /** If set, the server closes the connection instead of responding. */
   cut?: true;
 }
 export type Behaviour = (request: ChatRequest) => Reply;
@@ -66,7 +66,7 @@ const NO_SCORES = {
   spam: 0,
 };
 
-/** Does what the rules ask for, in the simplest way. */
+/** The default behaviour: returns the simplest valid response for the task that the system prompt describes. */
 export const obedient: Behaviour = ({ system, user }) => {
   const data = JSON.parse(user) as {
     sources?: { text: string }[];
@@ -95,6 +95,7 @@ export const obedient: Behaviour = ({ system, user }) => {
 
 export class ChatServer {
   readonly requests: ChatRequest[] = [];
+  /** Produces the reply to each valid request. Tests replace it to simulate failures. */
   behave: Behaviour = obedient;
   readonly #server: Server;
   readonly #key: string;
@@ -113,7 +114,7 @@ export class ChatServer {
           text,
         );
         if (reply.cut) return void request.socket.destroy();
-        const answering = setTimeout(() => {
+        const replyTimer = setTimeout(() => {
           response.writeHead(reply.status ?? 200, {
             "content-type": "application/json",
             ...reply.headers,
@@ -123,7 +124,7 @@ export class ChatServer {
           );
         }, reply.delayMs ?? 0);
         // The timer must not keep the process alive after the client has left.
-        response.once("close", () => clearTimeout(answering));
+        response.once("close", () => clearTimeout(replyTimer));
       });
     });
   }
@@ -137,7 +138,7 @@ export class ChatServer {
   get url(): string {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}/v1`;
   }
-  /** Returns the text of all requests so far. */
+  /** The raw bodies of all requests so far, joined into one string. Tests search it for leaked data. */
   get heard(): string {
     return this.requests.map(({ text }) => text).join("\n");
   }
@@ -162,9 +163,9 @@ export class ChatServer {
       return fault(400, "We could not parse the JSON body of your request.");
     }
     const { model, messages = [] } = body;
-    const said = (role: string) =>
+    const findContent = (role: string) =>
       messages.find((message) => message.role === role)?.content;
-    const [system, user] = [said("system"), said("user")];
+    const [system, user] = [findContent("system"), findContent("user")];
     if (
       typeof model !== "string" ||
       typeof system !== "string" ||

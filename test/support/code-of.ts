@@ -1,7 +1,7 @@
-/** @returns the code of the error that `make` throws, or "" if it throws none */
-export function codeOf(make: () => unknown): string {
+/** Returns the code of the error that `action` throws, or "" if it doesn't throw. */
+export function codeOf(action: () => unknown): string {
   try {
-    make();
+    action();
     return "";
   } catch (error) {
     return (error as { code: string }).code;

@@ -4,17 +4,20 @@ import { mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { ROOT } from "../../proof/world/root.ts";
 
-/** A folder for generated sources, inside the repository, so that packages are found. */
+/** Creates a temporary folder for generated sources. It is inside the repository, so that imports of packages resolve. */
 export function makeScratch(): string {
   mkdirSync(join(ROOT, ".data"), { recursive: true });
   return mkdtempSync(join(ROOT, ".data/types-"));
 }
 
-/** `tsconfig.json` of a scratch folder: our own rules, for the files of `include`. */
+/**
+ * Returns a `tsconfig.json` for a temporary folder, which applies the project's compiler options to the files in
+ * `include`.
+ */
 export const configFor = (include: readonly string[]): string =>
   JSON.stringify({ extends: join(ROOT, "tsconfig.json"), include, exclude: [] });
 
-/** @returns the compiler's output, empty when all is well */
+/** Type-checks the folder, and returns the compiler's error output, or an empty string if there are no errors. */
 export function compile(folder: string): string {
   const args = ["--noEmit", "--pretty", "false", "-p", folder];
   try {

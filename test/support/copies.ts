@@ -1,7 +1,10 @@
 import { newId } from "#backbone/basics";
 import type { World } from "../../proof/world/cluster.ts";
 
-/** Reaches a limit quickly: copies a document that matches `filter` until `total` do. */
+/**
+ * Inserts copies of a document that matches `filter` until `total` documents match. Tests use it to reach a limit
+ * without hundreds of requests.
+ */
 export async function copyUpTo(
   { client, env }: World,
   [service, collection]: [string, string],
@@ -9,12 +12,12 @@ export async function copyUpTo(
   total: number,
   uniqueFields: (index: number) => object = () => ({}),
 ): Promise<void> {
-  const all = client
+  const documents = client
     .db(`${env.DB_PREFIX}_${service}`)
     .collection<{ _id: string }>(collection);
-  const found = await all.find(filter).toArray();
+  const found = await documents.find(filter).toArray();
   if (found.length === 0) throw new Error(`There is nothing to copy in ${collection}.`);
-  await all.insertMany(
+  await documents.insertMany(
     Array.from({ length: total - found.length }, (_, index) => ({
       ...found[0],
       _id: newId(),

@@ -1,4 +1,4 @@
-/** Files of the product, as a client gets them. */
+/** Downloads files from the product as a client would, and reads the text of PDFs. */
 import { createHash } from "node:crypto";
 import { extractText } from "unpdf";
 

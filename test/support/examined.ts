@@ -1,13 +1,13 @@
-/** What MongoDB reads for a request, from the profiler of the world's own databases. */
+/** Measures how much MongoDB reads for a request, using the profiler on the test's databases. */
 import type { Db, Document } from "mongodb";
 import type { World } from "../../proof/world/cluster.ts";
 import { databasesOf } from "../../proof/world/databases.ts";
 import { collectionsOf, MACHINERY } from "../../proof/world/history/stock.ts";
 
 export interface Read {
-  /** `service.collection` */
+  /** The collection's name as `service.collection`. */
   readonly collection: string;
-  /** Index keys or documents, whichever are more. */
+  /** The number of index keys or documents that were examined, whichever is larger. */
   readonly examined: number;
   readonly plan: string;
   readonly sorts: boolean;
@@ -15,27 +15,30 @@ export interface Read {
 }
 
 const PROFILE = "system.profile";
-/** Read whole on the relay's timer, whichever request runs: one document a service. */
+/**
+ * A collection whose reads are ignored, because the relay scans it on a timer regardless of the request. It has one
+ * document per service.
+ */
 const OUTBOXES = "relay.services";
 
 /**
- * Runs the requests one after the other. What the product reads meanwhile by itself is counted too.
- * @returns the reads of each
+ * Runs the requests one after the other, and returns the database reads of each. Reads by background work during a
+ * request are counted for that request too.
  */
-export async function readsOf(
+export async function profileReads(
   world: World,
   requests: readonly (() => Promise<unknown>)[],
 ): Promise<Read[][]> {
   const databases = await databasesOf(world.client, world.env.DB_PREFIX);
-  const begins: number[] = [];
+  const startTimes: number[] = [];
   let entries: Document[];
   try {
     await Promise.all(databases.map(startProfile));
     for (const request of requests) {
-      begins.push(await nextMillisecond(world));
+      startTimes.push(await nextMillisecond(world));
       await request();
     }
-    begins.push(await nextMillisecond(world));
+    startTimes.push(await nextMillisecond(world));
   } finally {
     entries = (await Promise.all(databases.map(endProfile))).flat();
   }
@@ -44,7 +47,7 @@ export async function readsOf(
     const collection = ns.slice(world.env.DB_PREFIX.length + 1);
     if (collection === OUTBOXES) continue;
     if (MACHINERY.test(collection.slice(collection.indexOf(".") + 1))) continue;
-    reads[begins.findLastIndex((at) => at <= ts.getTime())]?.push({
+    reads[startTimes.findLastIndex((at) => at <= ts.getTime())]?.push({
       collection,
       examined: Math.max(keysExamined, docsExamined),
       plan: entry.planSummary ?? "",
@@ -55,8 +58,11 @@ export async function readsOf(
   return reads;
 }
 
-/** Plans that were chosen for less data would otherwise stay until they are ten times worse. */
-export async function forgetPlans(world: World): Promise<void> {
+/**
+ * Clears MongoDB's cached query plans. Otherwise, a plan that was chosen for less data stays in use until it performs
+ * ten times worse.
+ */
+export async function clearPlanCaches(world: World): Promise<void> {
   for (const { dbName, collectionName } of await collectionsOf(world))
     await world.client.db(dbName).command({ planCacheClear: collectionName });
 }
@@ -76,7 +82,10 @@ async function endProfile(db: Db): Promise<Document[]> {
   return entries;
 }
 
-/** The profiler's times are the server's, in milliseconds. Two requests must not share one. */
+/**
+ * Waits until the server's clock reaches the next millisecond, and returns that time. The profiler's timestamps are in
+ * milliseconds, so two requests must not share a millisecond.
+ */
 async function nextMillisecond({ client }: World): Promise<number> {
   const now = async (): Promise<number> =>
     (await client.db("admin").command({ hello: 1 })).localTime.getTime();

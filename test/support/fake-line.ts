@@ -1,9 +1,10 @@
 import { EventEmitter } from "node:events";
 import type { StreamOutput } from "../../services/gateway/streams/line.ts";
 
-/** A fake line records what is written to it. */
+/** A fake HTTP response for the event stream, which records everything written to it. */
 export class FakeLine extends EventEmitter implements StreamOutput {
   text = "";
+  /** Set this to simulate backpressure: `write` then returns false. */
   isFull = false;
   writableEnded = false;
   destroyed = false;
@@ -20,6 +21,7 @@ export class FakeLine extends EventEmitter implements StreamOutput {
     this.destroyed = true;
     this.emit("close");
   }
+  /** The ids of the ticket events written so far. */
   get ids(): number[] {
     return [...this.text.matchAll(/^id: (\d+)\nevent: ticket/gm)].map(([, id]) =>
       Number(id),

@@ -1,5 +1,10 @@
 import type { ServiceBroker } from "moleculer";
 
-/** A node notices a job that a test has written itself only after some seconds, unless it is told to look. */
+/**
+ * Makes the node's job workers look for due jobs now. Otherwise, they would notice a job that a test wrote directly to
+ * the database only after some seconds.
+ */
 export const findJobs = async ({ backbone }: ServiceBroker): Promise<void> =>
-  void (await Promise.all([...backbone.activity.workers].map((one) => one.waiting())));
+  void (await Promise.all(
+    [...backbone.activity.workers].map((worker) => worker.waiting()),
+  ));

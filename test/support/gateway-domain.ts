@@ -1,4 +1,7 @@
-/** A gateway with two tiny domains behind it: `iam` knows three tokens, `things` has one route of each kind. */
+/**
+ * A gateway with two minimal fake services behind it: `iam` accepts three fixed tokens, and `things` has one route of
+ * each kind.
+ */
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
 import {
@@ -120,7 +123,7 @@ interface LooseContext {
   correlationId: string;
   clientIp: string;
 }
-const run = (
+const implement = (
   name: string,
   work: (context: LooseContext) => unknown,
 ): AnyImplementation => ({
@@ -128,7 +131,7 @@ const run = (
   run: async (context: never) => work(context as LooseContext),
 });
 
-const actorNamed = (role: string): Actor => ({
+const buildActor = (role: string): Actor => ({
   userId: `id-of-${role}`,
   sessionId: "s",
   roles: role === "user" ? [] : [{ role: role as Role, buildingId: null }],
@@ -150,7 +153,7 @@ const echo = ({
   },
 });
 
-/** What `things.fail` throws. */
+/** The errors that the action `things.fail` throws, keyed by its parameter `how`. */
 const FAILURES: Readonly<Record<string, () => Error>> = {
   unexpected: () => new Error("connect ECONNREFUSED postgres://admin:hunter2@10.0.0.7"),
   conflict: () =>
@@ -169,29 +172,29 @@ const FAILURES: Readonly<Record<string, () => Error>> = {
 };
 
 const thingActions = {
-  create: run("create", ({ params }) => ({ id: "t 1", version: 1, ...params })),
-  list: run("list", echo),
-  get: run("get", ({ params }) => ({
+  create: implement("create", ({ params }) => ({ id: "t 1", version: 1, ...params })),
+  list: implement("list", echo),
+  get: implement("get", ({ params }) => ({
     id: params.id,
     version: 7,
     name: "x",
     internalNote: "hunter2",
   })),
-  rename: run("rename", echo),
-  remove: run("remove", () => null),
-  fail: run("fail", ({ params }) => {
+  rename: implement("rename", echo),
+  remove: implement("remove", () => null),
+  fail: implement("fail", ({ params }) => {
     throw (FAILURES[String(params.how)] ?? (() => new Error("?")))();
   }),
-  secret: run("secret", () => ({ secret: "hunter2" })),
+  secret: implement("secret", () => ({ secret: "hunter2" })),
 };
 
 const iamActions = {
-  authenticate: run("authenticate", ({ params }) => {
+  authenticate: implement("authenticate", ({ params }) => {
     if (!["user", "admin", "staff"].includes(String(params.token)))
       throw new UnauthenticatedError("The access token is not valid.");
-    return actorNamed(String(params.token));
+    return buildActor(String(params.token));
   }),
-  login: run("login", () => null),
+  login: implement("login", () => null),
 };
 
 export const gatewayContracts: readonly Contract[] = [iam, things];

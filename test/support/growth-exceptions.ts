@@ -1,12 +1,16 @@
 /** The requests that test/system/growth.test.ts allows to read more as data grow, each with its reason. */
 import { nameOf, type Question } from "../../proof/world/history/questions.ts";
 
+/**
+ * How a query can scale badly: it reads more with more buildings or with more years of data, scans a whole collection,
+ * or sorts in memory.
+ */
 export type Fault = "buildings" | "years" | "scan" | "sort";
 
 interface Exception {
-  /** Matches `/path?filter as asker`. */
+  /** The requests that the exception covers. The pattern is matched against a name of the form `/path?filter as role`. */
   readonly asked: RegExp;
-  /** A collection, or the beginning of its name. */
+  /** The collection that the exception covers, or a prefix of its name. An empty string covers all collections. */
   readonly reads: string;
   readonly growsWith: readonly Fault[];
   readonly why: string;
@@ -196,7 +200,10 @@ const EXCEPTIONS: readonly Exception[] = [
   },
 ];
 
-/** Lists and reports for which the month leaves nothing to ask about. */
+/**
+ * The routes that the growth test can't measure, because its generated month of data contains nothing for them to
+ * return.
+ */
 export const UNANSWERED: readonly string[] = [
   "/bookings/{id}/cancellation-preview",
   "/buildings/{id}/connected-account",
@@ -209,7 +216,10 @@ export const UNANSWERED: readonly string[] = [
   "/webhook-endpoints/{id}/deliveries",
 ];
 
-/** What may grow may be sorted. It may not be scanned. */
+/**
+ * Returns whether an exception allows the fault for this request and collection. Every matching exception also allows
+ * an in-memory sort, but a full scan must be listed explicitly.
+ */
 export const isExcused = (
   question: Question,
   collection: string,

@@ -1,4 +1,4 @@
-/** What the tests of the worker pool run in its threads. */
+/** The tasks that the worker pool's tests run in its threads. */
 import { setImmediate } from "node:timers/promises";
 import { threadId } from "node:worker_threads";
 import { at, InvalidInputError } from "#backbone/basics";
@@ -16,6 +16,7 @@ export function fail(): never {
 export function spin(): never {
   for (;;);
 }
+/** Allocates memory endlessly, to test the memory limit. */
 export async function hoard(): Promise<never> {
   const kept: object[] = [];
   for (;;) {

@@ -1,6 +1,7 @@
 /**
- * A process that issues invoices as a node of the product does, and can be killed like one. Arguments: database, building,
- * what to issue: `run` and its id, or `each` and the ids of drafts, all at once.
+ * A child process that issues invoices as a node of the product does, so that a test can kill it midway.
+ * Its arguments are the database, the building id and a mode: `run` with a charge run's id, or `each` with the ids of
+ * drafts to issue concurrently.
  */
 
 import type { Tx } from "#backbone";
@@ -19,7 +20,7 @@ import { issueAll } from "../../services/billing/issuing/issue.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const [name = "", buildingId = "", mode = "", ...ids] = process.argv.slice(2);
-// The name is unique, because a node ends the open transactions of an earlier node with the same name.
+// The client gets a unique name, because a node aborts the open transactions of an earlier node with the same name.
 const client = createMongoClient(testServers().mongoUrl, newId());
 const options: TransactionOptions = {
   client,
@@ -31,12 +32,15 @@ const options: TransactionOptions = {
 };
 const groups = new GroupCommit(new BackgroundSlots());
 
-/** Retries when other processes hold the counter for too long, as a client does after a 503. */
-async function inTurn<R>(work: (tx: Tx<"billing">) => Promise<R>): Promise<R> {
+/**
+ * Runs `work` in a transaction, and retries after a transient error, as a client does after a 503. This happens when
+ * other processes hold the invoice number counter for too long.
+ */
+async function runWithRetry<R>(work: (tx: Tx<"billing">) => Promise<R>): Promise<R> {
   try {
     return await groups.run(buildingId, options, work);
   } catch (error) {
-    if (isTransient(error)) return inTurn(work);
+    if (isTransient(error)) return runWithRetry(work);
     throw error;
   }
 }
@@ -52,6 +56,6 @@ async function issueOne(tx: Tx<"billing">, id: string): Promise<void> {
 }
 
 if (mode === "run")
-  while (await inTurn((tx) => issueBatch(tx, { runId: ids[0] ?? "", buildingId })));
-else await Promise.all(ids.map((id) => inTurn((tx) => issueOne(tx, id))));
+  while (await runWithRetry((tx) => issueBatch(tx, { runId: ids[0] ?? "", buildingId })));
+else await Promise.all(ids.map((id) => runWithRetry((tx) => issueOne(tx, id))));
 await client.close();

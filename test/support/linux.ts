@@ -1,12 +1,15 @@
-/** Tests that need Linux are skipped elsewhere, and say why. */
+/** Helpers that skip a test on systems where it can't run, and print the reason. */
 import { existsSync } from "node:fs";
 import { it } from "@jest/globals";
 
-/** @param obstacle why the test can't run here; undefined if it can */
+/**
+ * Returns `it`, or a version of `it.skip` that prints why the test is skipped.
+ * @param obstacle why the test can't run here, or undefined if it can
+ */
 export function itUnless(obstacle: string | undefined): typeof it.skip {
   if (obstacle === undefined) return it;
   const skip = (...test: Parameters<typeof it>): void => {
-    // Jest counts skipped tests, but does not name them.
+    // Prints the title, because Jest counts skipped tests but does not name them.
     process.stderr.write(`Skipped, because ${obstacle}: ${test[0]}\n`);
     it.skip(...test);
   };

@@ -1,15 +1,18 @@
-/** Checks that the manifests of an installation fit each other, which no schema can. Each fault is a sentence. */
+/**
+ * Checks that an installation's Kubernetes manifests are consistent with each other, which schema validation can't
+ * check. Each problem is reported as a sentence.
+ */
 import {
   type Container,
-  containersOf,
+  getPodTemplate,
+  listContainers,
   type Manifest,
-  templateOf,
   WORKLOADS,
 } from "./manifests.ts";
 
-const of = (all: readonly Manifest[], ...kinds: string[]): Manifest[] =>
-  all.filter(({ kind }) => kinds.includes(kind));
-const nameOf = ({ kind, metadata }: Manifest): string => `${kind} ${metadata.name}`;
+const filterByKind = (manifests: readonly Manifest[], ...kinds: string[]): Manifest[] =>
+  manifests.filter(({ kind }) => kinds.includes(kind));
+const formatName = ({ kind, metadata }: Manifest): string => `${kind} ${metadata.name}`;
 
 interface Selector {
   matchLabels?: Record<string, string>;
@@ -26,30 +29,30 @@ const matches =
         values.includes(labels[key] ?? "") === (operator === "In"),
     );
 
-/** The labels and ports of pods, including those that operators create. */
+/** The labels and ports of a group of pods, including pods that a Kubernetes operator creates. */
 interface Pods {
   owner: string;
   labels: Labels;
   ports: readonly (string | number)[];
 }
 
-const podsOf = (all: readonly Manifest[]): Pods[] => [
-  ...of(all, ...WORKLOADS).map((one) => ({
-    owner: nameOf(one),
-    labels: templateOf(one).metadata.labels,
-    ports: containersOf(one).flatMap(({ ports = [] }) =>
+const listPods = (manifests: readonly Manifest[]): Pods[] => [
+  ...filterByKind(manifests, ...WORKLOADS).map((manifest) => ({
+    owner: formatName(manifest),
+    labels: getPodTemplate(manifest).metadata.labels,
+    ports: listContainers(manifest).flatMap(({ ports = [] }) =>
       ports.flatMap(({ name, containerPort }) => [name, containerPort]),
     ),
   })),
-  ...of(all, "MongoDBCommunity").map((one) => ({
-    owner: nameOf(one),
-    labels: { app: `${one.metadata.name}-svc` },
+  ...filterByKind(manifests, "MongoDBCommunity").map((manifest) => ({
+    owner: formatName(manifest),
+    labels: { app: `${manifest.metadata.name}-svc` },
     ports: [27017],
   })),
-  ...of(all, "RabbitmqCluster").map((one) => ({
-    owner: nameOf(one),
+  ...filterByKind(manifests, "RabbitmqCluster").map((manifest) => ({
+    owner: formatName(manifest),
     labels: {
-      "app.kubernetes.io/name": one.metadata.name,
+      "app.kubernetes.io/name": manifest.metadata.name,
       "app.kubernetes.io/component": "rabbitmq",
     },
     ports: [5671, 15671, 15691, 4369, 25672, 35672],
@@ -57,28 +60,31 @@ const podsOf = (all: readonly Manifest[]): Pods[] => [
 ];
 
 /** Returns a manifest's pod selectors, each with the ports that it names. */
-function selections(one: Manifest): { selector: Selector; ports: (string | number)[] }[] {
-  const { spec } = one;
-  if (one.kind === "Service")
+function listSelectors(
+  manifest: Manifest,
+): { selector: Selector; ports: (string | number)[] }[] {
+  const { spec } = manifest;
+  if (manifest.kind === "Service")
     return [
       {
         selector: { matchLabels: spec.selector },
         ports: spec.ports.map((port: { targetPort: string }) => port.targetPort),
       },
     ];
-  if (one.kind === "PodMonitor") {
+  if (manifest.kind === "PodMonitor") {
     const ports = spec.podMetricsEndpoints.map(({ port }: { port: string }) => port);
     return [{ selector: spec.selector, ports }];
   }
-  if (one.kind === "PodDisruptionBudget") return [{ selector: spec.selector, ports: [] }];
-  if (one.kind === "Deployment") return [{ selector: spec.selector, ports: [] }];
-  if (one.kind !== "NetworkPolicy") return [];
+  if (manifest.kind === "PodDisruptionBudget")
+    return [{ selector: spec.selector, ports: [] }];
+  if (manifest.kind === "Deployment") return [{ selector: spec.selector, ports: [] }];
+  if (manifest.kind !== "NetworkPolicy") return [];
   const incoming: {
     ports: { port: string | number }[];
     from?: { podSelector?: Selector; namespaceSelector?: Selector }[];
   }[] = spec.ingress ?? [];
   const callers = incoming.flatMap(({ from = [] }) =>
-    // The pods of other namespaces are not in these manifests.
+    // Skips selectors for other namespaces, because their pods are not in these manifests.
     from.flatMap(({ podSelector, namespaceSelector }) =>
       podSelector && !namespaceSelector ? [{ selector: podSelector, ports: [] }] : [],
     ),
@@ -87,53 +93,65 @@ function selections(one: Manifest): { selector: Selector; ports: (string | numbe
   return [{ selector: spec.podSelector, ports }, ...callers];
 }
 
-/** Selectors that select nothing, ports that nothing listens on. */
-export function selectorFaults(all: readonly Manifest[]): string[] {
-  const pods = podsOf(all);
-  return all.flatMap((one) =>
-    selections(one).flatMap(({ selector, ports }) => {
+/** Reports selectors that match no pod, and ports that none of the selected pods has. */
+export function selectorFaults(manifests: readonly Manifest[]): string[] {
+  const pods = listPods(manifests);
+  return manifests.flatMap((manifest) =>
+    listSelectors(manifest).flatMap(({ selector, ports }) => {
       const found = pods.filter(({ labels }) => matches(selector)(labels));
-      if (found.length === 0) return [`${nameOf(one)} selects no pod`];
+      if (found.length === 0) return [`${formatName(manifest)} selects no pod`];
       return ports
         .filter((port) => !found.some((pod) => pod.ports.includes(port)))
-        .map((port) => `${nameOf(one)}: no pod that it selects has the port ${port}`);
+        .map(
+          (port) =>
+            `${formatName(manifest)}: no pod that it selects has the port ${port}`,
+        );
     }),
   );
 }
 
-/** Scalers without their Deployment; probes without their port; mounts without their volume, and volumes without a mount. */
-export function referenceFaults(all: readonly Manifest[]): string[] {
-  const deployments = of(all, "Deployment").map(({ metadata }) => metadata.name);
-  const scalers = of(all, "HorizontalPodAutoscaler", "ScaledObject").flatMap((one) =>
-    deployments.includes(one.spec.scaleTargetRef.name)
-      ? []
-      : [`${nameOf(one)} scales nothing`],
+/**
+ * Reports broken references: a scaler without its Deployment, a probe without its port, a mount without its volume, and
+ * a volume without a mount.
+ */
+export function referenceFaults(manifests: readonly Manifest[]): string[] {
+  const deployments = filterByKind(manifests, "Deployment").map(
+    ({ metadata }) => metadata.name,
   );
-  const workloads = of(all, ...WORKLOADS).flatMap((one) => {
-    const volumes: string[] = templateOf(one).spec.volumes.map(
+  const scalers = filterByKind(
+    manifests,
+    "HorizontalPodAutoscaler",
+    "ScaledObject",
+  ).flatMap((manifest) =>
+    deployments.includes(manifest.spec.scaleTargetRef.name)
+      ? []
+      : [`${formatName(manifest)} scales nothing`],
+  );
+  const workloads = filterByKind(manifests, ...WORKLOADS).flatMap((manifest) => {
+    const volumes: string[] = getPodTemplate(manifest).spec.volumes.map(
       ({ name }: { name: string }) => name,
     );
-    const containers = containersOf(one);
+    const containers = listContainers(manifest);
     const mounted = containers.flatMap(({ volumeMounts = [] }) =>
       volumeMounts.map(({ name }) => name),
     );
     return [
       ...containers
-        .flatMap(probePorts)
-        .map((port) => `${nameOf(one)}: a probe asks the port ${port}`),
+        .flatMap(findMissingProbePorts)
+        .map((port) => `${formatName(manifest)}: a probe asks the port ${port}`),
       ...mounted
         .filter((name) => !volumes.includes(name))
-        .map((name) => `${nameOf(one)}: no volume ${name}`),
+        .map((name) => `${formatName(manifest)}: no volume ${name}`),
       ...volumes
         .filter((name) => !mounted.includes(name))
-        .map((name) => `${nameOf(one)}: ${name} is not mounted`),
+        .map((name) => `${formatName(manifest)}: ${name} is not mounted`),
     ];
   });
   return [...scalers, ...workloads];
 }
 
-/** Ports that a probe asks and the container does not have. */
-function probePorts({ ports = [], ...container }: Container): string[] {
+/** Returns the ports that the container's probes use, but that the container doesn't declare. */
+function findMissingProbePorts({ ports = [], ...container }: Container): string[] {
   const { startupProbe, livenessProbe, readinessProbe } = container;
   return [startupProbe, livenessProbe, readinessProbe].flatMap((probe) =>
     probe && !ports.some(({ name }) => name === probe.httpGet.port)
@@ -142,30 +160,34 @@ function probePorts({ ports = [], ...container }: Container): string[] {
   );
 }
 
-/** The environment of a container, as Kubernetes puts it together: its own `env` wins. */
-export function environmentOf(
-  all: readonly Manifest[],
+/** Returns a container's environment as Kubernetes builds it: the container's own `env` overrides its ConfigMaps. */
+export function buildEnvironment(
+  manifests: readonly Manifest[],
   container: Container,
 ): Record<string, string> {
   const shared = (container.envFrom ?? []).map(
     ({ configMapRef }) =>
-      all.find(
-        (one) => one.kind === "ConfigMap" && one.metadata.name === configMapRef.name,
+      manifests.find(
+        (manifest) =>
+          manifest.kind === "ConfigMap" && manifest.metadata.name === configMapRef.name,
       )?.data,
   );
   const own = (container.env ?? []).map(({ name, value }) => [name, value]);
   return Object.assign({}, ...shared, Object.fromEntries(own));
 }
 
-/** Lists the secrets that manifests use as `secret/key`, or as `secret/*` where an operator takes a whole one. */
-export function secretsUsed(all: readonly Manifest[]): string[] {
-  const files = of(all, ...WORKLOADS).flatMap((one) => {
+/**
+ * Lists the secrets that the manifests use as `secret/key`, or as `secret/*` if a Kubernetes operator reads the whole
+ * secret.
+ */
+export function secretsUsed(manifests: readonly Manifest[]): string[] {
+  const files = filterByKind(manifests, ...WORKLOADS).flatMap((manifest) => {
     const volumes: {
       name: string;
       secret?: { secretName: string; items?: { key: string }[] };
-    }[] = templateOf(one).spec.volumes;
-    return containersOf(one).flatMap((container) => {
-      const paths = Object.entries(environmentOf(all, container)).flatMap(
+    }[] = getPodTemplate(manifest).spec.volumes;
+    return listContainers(manifest).flatMap((container) => {
+      const paths = Object.entries(buildEnvironment(manifests, container)).flatMap(
         ([name, value]) => (name.endsWith("_FILE") ? [value] : []),
       );
       return (container.volumeMounts ?? []).flatMap(({ name, mountPath }) => {
@@ -180,7 +202,7 @@ export function secretsUsed(all: readonly Manifest[]): string[] {
       });
     });
   });
-  const operators = all.flatMap(({ kind, spec }) => {
+  const operators = manifests.flatMap(({ kind, spec }) => {
     if (kind === "TriggerAuthentication")
       return spec.secretTargetRef.map(
         ({ name, key }: { name: string; key: string }) => `${name}/${key}`,

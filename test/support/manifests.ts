@@ -31,7 +31,7 @@ interface Template {
 
 export const WORKLOADS = ["Deployment", "Job", "CronJob"];
 /** Returns the pod template of a workload. */
-export const templateOf = ({ kind, spec }: Manifest): Template =>
+export const getPodTemplate = ({ kind, spec }: Manifest): Template =>
   (kind === "CronJob" ? spec.jobTemplate.spec : spec).template;
-export const containersOf = (one: Manifest): Container[] =>
-  WORKLOADS.includes(one.kind) ? templateOf(one).spec.containers : [];
+export const listContainers = (manifest: Manifest): Container[] =>
+  WORKLOADS.includes(manifest.kind) ? getPodTemplate(manifest).spec.containers : [];

@@ -1,4 +1,4 @@
-/** Compares the labels that a page of the manual names with the portal's texts. Pure. */
+/** Pure functions that compare the UI labels named on a page of the manual with the portal's texts. */
 import { parse, TYPE } from "@formatjs/icu-messageformat-parser";
 
 /** Lists a message's wordings, one for each combination of its plural and select cases, and leaves out its variables. */
@@ -30,20 +30,29 @@ const listMessages = (catalogue): string[] =>
     ? [catalogue]
     : Object.values(catalogue).flatMap(listMessages);
 
-/** @param catalogue the content of a file in `portal/locales` */
+/**
+ * Returns every text that the portal can show from a translation catalogue.
+ * @param catalogue the content of a file in `portal/locales`
+ */
 export const collectTexts = (catalogue): string[] =>
   listMessages(catalogue)
     .flatMap((message) => listWordings(parse(message, { ignoreTag: true })))
     .map(tidy);
 
-/** A label is bold, and `**Money → Fees**` names two. Bold text that ends with a full stop, comma or colon is emphasis. */
+/**
+ * Returns the UI labels on a page, which are written in bold. `**Money → Fees**` names two labels. Bold text that ends
+ * with a full stop, comma or colon is skipped as emphasis.
+ */
 export const findLabels = (page: string): string[] =>
   [...page.matchAll(/\*\*([^*]+)\*\*/g)]
     .filter(([, text]) => /\p{L}/u.test(text) && !/[.,:]$/.test(text))
     .flatMap(([, text]) => text.split("→"))
     .map(tidy);
 
-/** A page may shorten a long text to its first four or more words. */
+/**
+ * Returns whether the label is one of the portal's texts. A label of four or more words may also be just the beginning
+ * of a text.
+ */
 export function isOnScreen(texts: string[], label: string): boolean {
   const mayBeShortened = label.split(" ").length >= 4;
   return texts.some(

@@ -1,15 +1,18 @@
-/** Compares the routes, requests and responses on a page of the manual with the OpenAPI document. Pure. */
+/** Pure functions that compare the routes, requests and responses on a page of the manual with the OpenAPI document. */
 import { Errors } from "typebox/schema";
 
 const METHODS = "GET|POST|PUT|PATCH|DELETE";
-/** A route in backticks, or on the first line of an `http` block. */
+/** Matches a route in backticks, or on the first line of an `http` block. */
 const ROUTE = new RegExp(`(?:\`|\`http\\n *)(${METHODS}) (/[^\`\\n]*)`, "g");
-/** An `http` block, and its response: a `json` block that follows at once, or after a paragraph that begins with "The response". */
+/**
+ * Matches an `http` block and its optional response. The response is a `json` block that follows immediately, or after
+ * a paragraph that begins with "The response".
+ */
 const EXAMPLE = new RegExp(
   `\`\`\`http\\n *(${METHODS}) (/.*)\\n([^\`]*)\`\`\`\\n(?:\\n(?: *The response .*\\n(?:.+\\n)*\\n)? *\`\`\`json\\n([^\`]*)\`\`\`)?`,
   "g",
 );
-/** `{id}`, `<Ann's account id>`, `…` or `0195…`. */
+/** Matches a value that stands for a real one in an example: `{id}`, `<Ann's account id>`, `…` or `0195…`. */
 const PLACEHOLDER = /^(\{[^{}]+\}|<[^<>]+>|[\w-]*…)$/;
 
 const resolve = (api, node) =>
@@ -37,7 +40,10 @@ function allowsString(schemas, value: string): boolean {
   return lists.length === 0 || lists.flat().includes(value);
 }
 
-/** Finds the fields and enum values that the schemas lack. An example may leave out fields, so missing ones don't count. */
+/**
+ * Reports the fields and enum values in `value` that the schemas don't define. Missing fields are not reported, because
+ * an example may leave them out.
+ */
 function findUnknown(api, candidates, value, path = ""): string[] {
   const schemas = listAlternatives(api, candidates);
   if (Array.isArray(value)) {
@@ -63,7 +69,10 @@ const findParameter = (api, operation, place: string, name: string) =>
     ?.map((parameter) => resolve(api, parameter))
     .find((parameter) => parameter.in === place && parameter.name === name);
 
-/** Where a route has a parameter, a page may write a placeholder, an id, or one of the parameter's enum values. */
+/**
+ * Returns the OpenAPI operation for a method and URL. For a path parameter, the URL may have a placeholder, a UUID, or
+ * one of the parameter's enum values.
+ */
 function findOperation(api, method: string, url: string) {
   const withoutPrefix = (path) => path.replace(/^\/api\/v1/, "").split("/");
   const segments = withoutPrefix(url.split("?")[0]);
@@ -101,7 +110,7 @@ function checkRoute(api, method: string, url: string): string[] {
 function checkBody(api, operation, json: string): string[] {
   const { schema } = operation.requestBody?.content["application/json"] ?? {};
   if (!schema) return ["the route takes no JSON"];
-  // Each placeholder gets another id, because the items of some lists must be unique.
+  // Replaces each placeholder with a different UUID, because the items of some lists must be unique.
   let count = 100;
   const body = JSON.parse(json, (_, value) =>
     typeof value === "string" && PLACEHOLDER.test(value)
@@ -134,13 +143,16 @@ function checkJson(part: string, check: () => string[]): string[] {
   }
 }
 
-/** @returns how many routes, bodies and responses the page shows, and one line for each mistake */
+/**
+ * Checks the API examples on a page. Returns how many routes, bodies and responses the page shows, and one line for
+ * each mistake.
+ */
 export function checkRequests(api, page: string) {
   const result = { routes: 0, bodies: 0, responses: 0, mistakes: [] as string[] };
   const report = (method, url, mistakes) =>
     result.mistakes.push(...mistakes.map((mistake) => `${method} ${url}: ${mistake}`));
   for (const [, method, request] of page.matchAll(ROUTE)) {
-    // In backticks, a body may follow the route.
+    // Cuts off the JSON body that may follow a route inside the backticks.
     const [url] = request.split(' { "');
     result.routes++;
     report(method, url, checkRoute(api, method, url));

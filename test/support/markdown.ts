@@ -1,7 +1,7 @@
-/** What a Markdown page points at, and the anchors that GitHub gives its headings. Pure. */
+/** Pure functions that list a Markdown page's links, its code spans, and the anchors that GitHub gives its headings. */
 
-/** Without fenced blocks, in which brackets and `#` are code. */
-function prose(page: string): string[] {
+/** Returns the page's lines outside fenced code blocks, where brackets and `#` would not be Markdown. */
+function listProseLines(page: string): string[] {
   let isFenced = false;
   return page.split("\n").filter((line) => {
     if (!line.trimStart().startsWith("```")) return !isFenced;
@@ -10,17 +10,19 @@ function prose(page: string): string[] {
   });
 }
 
-/** Code spans are at the odd positions. */
-const pieces = (line: string): string[] => line.split("`");
+/** Splits a line so that its code spans are at the odd indexes. */
+const splitAtBackticks = (line: string): string[] => line.split("`");
 
-export const codeSpansOf = (page: string): string[] =>
-  prose(page).flatMap((line) => pieces(line).filter((_, index) => index % 2 === 1));
+export const listCodeSpans = (page: string): string[] =>
+  listProseLines(page).flatMap((line) =>
+    splitAtBackticks(line).filter((_, index) => index % 2 === 1),
+  );
 
-/** The targets of links and pictures, except those with a scheme such as `https:`. */
-export const linksOf = (page: string): string[] =>
-  prose(page)
+/** Returns the targets of links and images, except those with a scheme such as `https:`. */
+export const listLinks = (page: string): string[] =>
+  listProseLines(page)
     .map((line) =>
-      pieces(line)
+      splitAtBackticks(line)
         .filter((_, index) => index % 2 === 0)
         .join(""),
     )
@@ -28,8 +30,8 @@ export const linksOf = (page: string): string[] =>
     .map(([, target = ""]) => target)
     .filter((target) => !/^[a-z]+:/.test(target));
 
-export function anchorsOf(page: string): string[] {
-  const slugs = prose(page).flatMap((line) => {
+export function listAnchors(page: string): string[] {
+  const slugs = listProseLines(page).flatMap((line) => {
     const heading = /^#{1,6} (.+)$/.exec(line)?.[1];
     if (heading === undefined) return [];
     return heading

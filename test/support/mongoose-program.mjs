@@ -1,4 +1,7 @@
-/** An application with Mongoose. The test of the packed library runs it beside each version, where jest is not installed. */
+/**
+ * Tests the library in an application that uses Mongoose. The test of the packed library runs this file with each
+ * Mongoose version. It uses node:test, because Jest is not installed there.
+ */
 import assert from "node:assert/strict";
 import { after, beforeEach, test } from "node:test";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "@residents/backbone";
@@ -79,7 +82,7 @@ const listEvents = async (eventType) =>
   (await mongoose.connection.db.collection("outbox").find({ eventType }).toArray()).map(
     ({ body }) => JSON.parse(body).payload,
   );
-const tellServer = (command) => broker.backbone.client.db("admin").command(command);
+const runAdminCommand = (command) => broker.backbone.client.db("admin").command(command);
 
 test("a write through connection.db warns in a transaction, and the remedy joins it", async ({
   mock,
@@ -211,8 +214,9 @@ test("the next attempt saves documents from outside again", async () => {
   let runs = 0;
   await transact(async ({ session }) => {
     await Promise.all([old.save(), fresh.save()]);
-    // A fail point would leave the transaction open, and the next attempt could conflict with it.
-    if (++runs === 1) await tellServer({ killSessions: [session.id] });
+    // Kills the session to force a retry. A fail point would leave the transaction open, and the next attempt could
+    // conflict with it.
+    if (++runs === 1) await runAdminCommand({ killSessions: [session.id] });
   });
   const { tags, lines, votes } = await Post.findById(old.id).lean();
   assert.deepEqual([runs, tags, lines[0].count, votes], [2, ["x", "other", "y"], 2, 11]);
@@ -225,14 +229,14 @@ test("the next attempt deletes a document from outside again, and a committed de
   let runs = 0;
   await transact(async ({ session }) => {
     await post.deleteOne();
-    if (++runs === 1) await tellServer({ killSessions: [session.id] });
+    if (++runs === 1) await runAdminCommand({ killSessions: [session.id] });
   });
   assert.deepEqual([runs, post.$isDeleted()], [2, plain.$isDeleted()]);
   await assertTitles();
 });
 
 test("a commit without an answer does not run the function again", async () => {
-  await tellServer({
+  await runAdminCommand({
     configureFailPoint: "failCommand",
     mode: { times: 1 },
     data: {

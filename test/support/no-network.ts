@@ -1,4 +1,7 @@
-/** Replaces sockets and name resolution, so that a request goes nowhere even if the code under test lets it through. */
+/**
+ * Replaces sockets and DNS lookups, so that no request leaves the process even if the code under test fails to block
+ * it.
+ */
 import { isIP, type LookupFunction, Socket, type TcpNetConnectOpts } from "node:net";
 import {
   RequestFilteringHttpAgent,
@@ -8,8 +11,9 @@ import {
 const failure = (code: string): Error => Object.assign(new Error(code), { code });
 
 /**
- * @param names the address of each host name; other names are not found
- * @param work gets the addresses to which real sockets would have connected; each is answered with ECONNREFUSED
+ * Runs `work` with fake sockets and DNS. Every connection attempt fails with ECONNREFUSED.
+ * @param names the IP address of each host name. Other names fail with ENOTFOUND.
+ * @param work receives the list of addresses that real sockets would have connected to
  */
 export async function withoutNetwork(
   names: Readonly<Record<string, string>>,
@@ -37,15 +41,15 @@ type Restore = () => void;
 
 function replaceConnect(lookup: LookupFunction, dialled: string[]): Restore {
   const real = Socket.prototype.connect;
-  function connect(this: Socket, given: TcpNetConnectOpts | [TcpNetConnectOpts]): Socket {
-    // `net.connect` passes its arguments as one list.
-    const options = Array.isArray(given) ? given[0] : given;
+  function connect(this: Socket, args: TcpNetConnectOpts | [TcpNetConnectOpts]): Socket {
+    // `net.connect` passes its arguments as one array.
+    const options = Array.isArray(args) ? args[0] : args;
     const { host = "localhost", lookup: resolve = lookup } = options;
     const dial = (address: string): void => {
       dialled.push(address);
       this.destroy(failure("ECONNREFUSED"));
     };
-    // Writes wait while a socket is connecting.
+    // Marks the socket as connecting, so that writes are buffered instead of failing.
     Object.assign(this, { connecting: true });
     setImmediate(() => {
       if (isIP(host) !== 0) return dial(host);
@@ -60,7 +64,7 @@ function replaceConnect(lookup: LookupFunction, dialled: string[]): Restore {
   return () => Object.assign(Socket.prototype, { connect: real });
 }
 
-/** The address filter asks the system's resolver unless it is given another. */
+/** Makes a request-filtering agent use the fake DNS lookup, because it would otherwise ask the system's resolver. */
 function replaceLookup(
   agent: Pick<RequestFilteringHttpAgent, "createConnection">,
   lookup: LookupFunction,

@@ -1,4 +1,4 @@
-/** A third party's server that receives webhooks. */
+/** A fake third-party server that records the webhooks it receives. */
 import { createServer, type IncomingHttpHeaders, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 
@@ -9,7 +9,7 @@ export interface Received {
 
 export class Receiver {
   readonly received: Received[] = [];
-  /** The receiver answers with this status. */
+  /** The HTTP status that the server responds with. */
   status = 204;
   headers: Record<string, string> = {};
   readonly #server: Server = createServer((req, res) => {

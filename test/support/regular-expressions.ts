@@ -7,11 +7,11 @@ import { ROOT } from "../../proof/world/root.ts";
 export interface Expression {
   source: string;
   flags: string;
-  /** The file, or `a schema`. */
+  /** Where the expression was found: a file path, or the text `a schema`. */
   place: string;
 }
 
-function* objectsIn(root: unknown): Generator<Record<string, unknown>> {
+function* walkObjects(root: unknown): Generator<Record<string, unknown>> {
   const open = new Set([root]);
   for (const node of open) {
     if (typeof node !== "object" || node === null) continue;
@@ -20,23 +20,23 @@ function* objectsIn(root: unknown): Generator<Record<string, unknown>> {
   }
 }
 
-export const literalsOf = (code: string, place: string): Expression[] =>
-  [...objectsIn(parse(code, { sourceType: "module", plugins: ["typescript"] }).program)]
+export const findLiterals = (code: string, place: string): Expression[] =>
+  [...walkObjects(parse(code, { sourceType: "module", plugins: ["typescript"] }).program)]
     .filter(({ type }) => type === "RegExpLiteral")
     .map(({ pattern, flags }) => ({ source: `${pattern}`, flags: `${flags}`, place }));
 
-/** The source files. */
-export const PRODUCT: readonly string[] = ["mixins", "services"].flatMap((folder) =>
+/** The paths of the TypeScript files in `mixins` and `services`. */
+export const PRODUCT_FILES: readonly string[] = ["mixins", "services"].flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
     .filter((name) => name.endsWith(".ts"))
     .map((name) => join(folder, name)),
 );
 
-export const literalsIn = (files: readonly string[]): Expression[] =>
-  files.flatMap((file) => literalsOf(readFileSync(join(ROOT, file), "utf8"), file));
+export const findLiteralsInFiles = (files: readonly string[]): Expression[] =>
+  files.flatMap((file) => findLiterals(readFileSync(join(ROOT, file), "utf8"), file));
 
-export const patternsIn = (schemas: unknown): Expression[] =>
-  [...objectsIn(schemas)].flatMap(({ pattern }) =>
+export const findSchemaPatterns = (schemas: unknown): Expression[] =>
+  [...walkObjects(schemas)].flatMap(({ pattern }) =>
     typeof pattern === "string"
       ? [{ source: pattern, flags: "u", place: "a schema" }]
       : [],

@@ -1,6 +1,6 @@
 /**
- * Fails a test during which the API answers with a 5xx that the test has not allowed, whatever its assertions say. It sees the
- * answers of gateways in this process, and those that `fetch` gets from other processes.
+ * Fails a test if the API responds with a 5xx status that the test has not allowed, even if all its assertions pass. It
+ * watches the responses of gateways in this process, and the responses that `fetch` gets from other processes.
  */
 import { subscribe } from "node:diagnostics_channel";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -10,12 +10,15 @@ const unexpected = new Set<string>();
 let allowedInFile: number[] = [];
 let allowedInTest: number[] | undefined;
 
-/** Holds for the rest of the running test. Outside a test, it holds for the rest of the file. */
+/**
+ * Allows these 5xx statuses for the rest of the running test. If called outside a test, it allows them for the rest of
+ * the file.
+ */
 export function allowServerErrors(...statuses: number[]): void {
   (allowedInTest ?? allowedInFile).push(...statuses);
 }
 
-function note(status: number, method = "", path = ""): void {
+function recordResponse(status: number, method = "", path = ""): void {
   if (status < 500 || !path.startsWith("/api/v1/")) return;
   if (allowedInFile.includes(status) || allowedInTest?.includes(status)) return;
   unexpected.add(`${method} ${path} answered ${status}`);
@@ -26,16 +29,16 @@ subscribe("http.server.response.finish", (message) => {
     request: IncomingMessage & { originalUrl?: string };
     response: ServerResponse;
   };
-  // moleculer-web removes the route's prefix from `url`.
-  note(response.statusCode, request.method, request.originalUrl ?? request.url);
+  // Prefers `originalUrl`, because moleculer-web removes the route's prefix from `url`.
+  recordResponse(response.statusCode, request.method, request.originalUrl ?? request.url);
 });
 
 subscribe("undici:request:headers", (message) => {
   const { request, response } = message as DiagnosticsChannel.RequestHeadersMessage;
-  note(response.statusCode, request.method, request.path);
+  recordResponse(response.statusCode, request.method, request.path);
 });
 
-/** Takes the events of jest-circus. A 5xx during the set-up fails the test that follows it. */
+/** A jest-circus event handler that fails a test after an unexpected 5xx. A 5xx during setup fails the next test. */
 export function failOnServerErrors(event: {
   name: string;
   test?: { errors: unknown[] };

@@ -1,4 +1,4 @@
-/** Terminates TLS in this process, in front of a test server that has no TLS. */
+/** A TLS-terminating proxy that runs in this process, in front of a test server that has no TLS. */
 import { readFileSync } from "node:fs";
 import { type AddressInfo, connect, type Socket } from "node:net";
 import { join } from "node:path";
@@ -9,7 +9,7 @@ export interface TlsEndOptions {
   dir: string;
   /** The port of the test server. */
   target: number;
-  /** Refuse clients without a certificate of the authority. */
+  /** Whether to reject clients that have no certificate signed by the test's certificate authority. */
   asksClients?: boolean;
 }
 
@@ -22,7 +22,7 @@ export class TlsEnd {
     this.#options = options;
     const { target, asksClients = false } = options;
     const rules = { requestCert: asksClients, rejectUnauthorized: asksClients };
-    this.#server = createServer({ ...this.#files(), ...rules }, (outer) => {
+    this.#server = createServer({ ...this.#readCertificates(), ...rules }, (outer) => {
       const inner = connect(target, "127.0.0.1");
       for (const socket of [outer, inner]) {
         this.#sockets.add(socket);
@@ -49,28 +49,31 @@ export class TlsEnd {
     return (this.#server.address() as AddressInfo).port;
   }
 
-  /** Tells whether a client is connected. After `restart`, this proves that it accepts the new certificates. */
+  /**
+   * Whether a client has connected since the start or the last `restart`. After a restart, this proves that the client
+   * accepts the new certificates.
+   */
   get isUsed(): boolean {
     return this.#sockets.size > 0;
   }
 
-  /** Reloads the certificates and cuts every connection. */
+  /** Reloads the certificates and closes every connection. */
   restart(): void {
-    this.#server.setSecureContext(this.#files());
-    this.#cut();
+    this.#server.setSecureContext(this.#readCertificates());
+    this.#closeConnections();
   }
 
   close(): void {
     this.#server.close();
-    this.#cut();
+    this.#closeConnections();
   }
 
-  #cut(): void {
+  #closeConnections(): void {
     for (const socket of this.#sockets) socket.destroy();
     this.#sockets.clear();
   }
 
-  #files(): { ca: Buffer; cert: Buffer; key: Buffer } {
+  #readCertificates(): { ca: Buffer; cert: Buffer; key: Buffer } {
     const read = (name: string): Buffer => readFileSync(join(this.#options.dir, name));
     return { ca: read("ca.pem"), cert: read("server.pem"), key: read("server.key") };
   }

@@ -1,4 +1,4 @@
-/** The tools that tests pass to a job runner. */
+/** Builds the dependencies that tests pass to a job runner. */
 import type { ServiceBroker } from "moleculer";
 import type { Logger, Tools } from "#backbone";
 import { createCall } from "#backbone/support";

@@ -1,4 +1,4 @@
-/** Fails the running test if a filter has `undefined`: an optional condition must be left out. */
+/** Fails the running test if a MongoDB filter contains `undefined`. Code must omit an optional condition instead. */
 process.on("warning", (warning) => {
   if (warning.code === "BACKBONE_UNDEFINED_FILTER") throw warning;
 });

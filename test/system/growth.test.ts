@@ -12,7 +12,7 @@ import {
   READING_ROUTES,
 } from "../../proof/world/history/questions.ts";
 import { createProductWorld } from "../../proof/world/product.ts";
-import { forgetPlans, type Read, readsOf } from "../support/examined.ts";
+import { clearPlanCaches, profileReads, type Read } from "../support/examined.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { type Fault, isExcused, UNANSWERED } from "../support/growth-exceptions.ts";
 
@@ -67,13 +67,13 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
     await rest.ok(200, rest.as(await rest.admin()).post(path, pause));
   const questions = await questionsOf(history, PAGE);
   const measure = (some: readonly Question[]): Promise<Read[][]> =>
-    readsOf(
+    profileReads(
       world,
       some.map((one) => () => history.till.rest.ok(200, ask(history, one))),
     );
   const reads = new Map<Question, Read[]>();
   const measureAll = async (): Promise<void> => {
-    await forgetPlans(world);
+    await clearPlanCaches(world);
     for (const [n, found] of (await measure(questions)).entries())
       reads.set(questions[n] as Question, found);
   };

@@ -6,10 +6,10 @@ import { check } from "recheck";
 import { contracts } from "../../services/contracts.ts";
 import {
   type Expression,
-  literalsIn,
-  literalsOf,
-  PRODUCT,
-  patternsIn,
+  findLiterals,
+  findLiteralsInFiles,
+  findSchemaPatterns,
+  PRODUCT_FILES,
 } from "../support/regular-expressions.ts";
 
 const { raw } = String;
@@ -67,9 +67,9 @@ describe("the regular expressions of the product", () => {
     execFileSync(process.execPath, [fileURLToPath(printer)], { encoding: "utf8" }),
   );
   const kinds = {
-    written: literalsIn(PRODUCT),
+    written: findLiteralsInFiles(PRODUCT_FILES),
     built,
-    "in schemas": patternsIn(contracts),
+    "in schemas": findSchemaPatterns(contracts),
   };
 
   it.each(Object.entries(kinds))("take linear time: those %s", async (_, all) => {
@@ -92,7 +92,7 @@ describe("the check itself", () => {
   it("finds exponential and quadratic expressions, and takes no division for one", async () => {
     const code =
       "const a: number = 4 / 2 / 1; /^(a|a)*$/.test(x); x.replace(/ +$/, ''); /^a+$/;";
-    expect((await faultsOf(literalsOf(code, "x.ts"))).sort()).toEqual([
+    expect((await faultsOf(findLiterals(code, "x.ts"))).sort()).toEqual([
       expect.stringContaining("/ +$/ is 2nd degree"),
       expect.stringContaining("/^(a|a)*$/ is exponential"),
     ]);

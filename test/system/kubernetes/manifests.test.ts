@@ -10,14 +10,14 @@ import { ROOT } from "../../../proof/world/root.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { all, only, secretOf } from "../../support/fixtures/kubernetes.ts";
 import {
-  environmentOf,
+  buildEnvironment,
   referenceFaults,
   selectorFaults,
 } from "../../support/manifest-faults.ts";
 import {
-  containersOf,
+  getPodTemplate,
+  listContainers,
   type Manifest,
-  templateOf,
   WORKLOADS,
 } from "../../support/manifests.ts";
 
@@ -29,7 +29,7 @@ const deployments = all.filter(({ kind }) => kind === "Deployment");
 const environment = (one: Manifest): Record<string, string> =>
   Object.assign(
     {},
-    ...containersOf(one).map((container) => environmentOf(all, container)),
+    ...listContainers(one).map((container) => buildEnvironment(all, container)),
   );
 const changed = (one: Manifest, change: (copy: Manifest) => void): Manifest[] => {
   const copy = structuredClone(one);
@@ -59,7 +59,7 @@ describe("the nodes", () => {
       ),
     ).toEqual(Object.fromEntries(wanted));
     expect(only("Deployment", "relay").spec.replicas).toBe(compose.relay.deploy.replicas);
-    expect(containersOf(only("Job", "setup"))[0]?.command?.at(-1)).toBe(
+    expect(listContainers(only("Job", "setup"))[0]?.command?.at(-1)).toBe(
       compose.setup.command.at(-1),
     );
   });
@@ -101,7 +101,7 @@ describe("the nodes", () => {
 
   it("run without rights: no root, no writable image, no privileges, no token of the cluster", () => {
     for (const one of all.filter(({ kind }) => WORKLOADS.includes(kind))) {
-      const { spec } = templateOf(one);
+      const { spec } = getPodTemplate(one);
       expect(spec).toMatchObject({
         automountServiceAccountToken: false,
         securityContext: { runAsNonRoot: true, runAsUser: 1000 },
