@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Invoice } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { money } from "../language/format.ts";
-import { t as paying } from "../payments/words.ts";
+import { t as paymentTexts } from "../payments/words.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Card } from "../ui/page.tsx";
 import { tell } from "../ui/toast.tsx";
@@ -21,7 +21,7 @@ export function HowToPay({
     query: { subjectId: id, status: "processing" },
   });
   if (processingPayments.data?.items.length)
-    return <p class="alert alert-info">{paying.processing}</p>;
+    return <p class="alert alert-info">{paymentTexts.processing}</p>;
 
   async function pay(): Promise<void> {
     const payment = await api.post("/invoices/{id}/pay", { path: { id } });

@@ -6,16 +6,16 @@ import { useApi } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
 import { day, money } from "../language/format.ts";
 import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
-import { t as toDo } from "../overview/words.ts";
+import { t as toDoTexts } from "../overview/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Loaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
 import { findLatestPeriod, formatPeriodName } from "./calendar.ts";
 import { MoneyPage } from "./frame.tsx";
-import { t as linking } from "./payers/link-words.ts";
+import { t as linkTexts } from "./payers/link-words.ts";
 import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
 import { SplitAccountsNotice } from "./payers/split-accounts.tsx";
-import { t as fields } from "./settings/words.ts";
+import { t as settingTexts } from "./settings/words.ts";
 import { steps, t } from "./words.ts";
 
 export default function Month(): VNode {
@@ -40,7 +40,9 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       {missingSettings.length > 0 && (
         <div class="alert alert-warning">
           <p>
-            {t.missing({ names: missingSettings.map((name) => fields[name]).join(", ") })}
+            {t.missing({
+              names: missingSettings.map((name) => settingTexts[name]).join(", "),
+            })}
           </p>
           <a class="btn btn-primary" href="/app/money/settings">
             {t.toSettings}
@@ -50,7 +52,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       {links.length > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/payers">
-            {linking.toCheck({ count: links.length })}
+            {linkTexts.toCheck({ count: links.length })}
           </a>
         </p>
       )}
@@ -60,7 +62,7 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
       {failedPayouts > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/providers">
-            {toDo.payoutsFailed({ count: failedPayouts })}
+            {toDoTexts.payoutsFailed({ count: failedPayouts })}
           </a>
         </p>
       )}

@@ -5,7 +5,7 @@ import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { moment, money, time } from "../language/format.ts";
 import { useIsPaid } from "../payments/paid.ts";
-import { t as payments } from "../payments/words.ts";
+import { t as paymentTexts } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
@@ -60,7 +60,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
                 [t.reason, one.reasonText],
               ]}
             />
-            {isPaid && <p class="alert alert-info mt-3 mb-0">{payments.paidHelp}</p>}
+            {isPaid && <p class="alert alert-info mt-3 mb-0">{paymentTexts.paidHelp}</p>}
             {!isPaid && one.status === "pending_payment" && one.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
                 {(one.userId === me.id ? t.heldUntil : t.lapsesAt)({

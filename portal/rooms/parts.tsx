@@ -5,7 +5,7 @@ import { money, nameDay } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { useIsPaid } from "../payments/paid.ts";
-import { t as payments } from "../payments/words.ts";
+import { t as paymentTexts } from "../payments/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Badge, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
@@ -116,7 +116,7 @@ const TONES: Partial<Record<Booking["status"], Tone>> = {
 
 export function Status({ of }: { of: Pick<Booking, "id" | "status"> }): VNode {
   return useIsPaid(of.id, of.status === "pending_payment") ? (
-    <Badge tone="info">{payments.paidUnconfirmed}</Badge>
+    <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
   ) : (
     <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
   );

@@ -10,7 +10,7 @@ import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { daysLater, parseDay, toInstants } from "../language/period.ts";
 import { useIsPaid } from "../payments/paid.ts";
-import { t as payments } from "../payments/words.ts";
+import { t as paymentTexts } from "../payments/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Dialog } from "../ui/dialog.tsx";
 import { Listed, Loaded } from "../ui/loaded.tsx";
@@ -219,5 +219,5 @@ function Pending({
     status === "pending_payment" &&
     holdExpiresAt &&
     t.payBy({ at: time(holdExpiresAt, timeZone) });
-  return <> · {isPaid ? payments.paidUnconfirmed : unpaid || statuses[status]}</>;
+  return <> · {isPaid ? paymentTexts.paidUnconfirmed : unpaid || statuses[status]}</>;
 }

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { useAll, useApi } from "../../api/hooks.ts";
 import { day, money, time } from "../../language/format.ts";
-import { t as payments } from "../../payments/words.ts";
+import { t as paymentTexts } from "../../payments/words.ts";
 import { installed } from "../../shell/services.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
@@ -55,7 +55,9 @@ function Details({ of }: { of: Job }): VNode {
   const party = toParty(of);
   const place = usePlace(of.buildingId);
   const isProvider = party === "provider";
-  const hint = useIsJobPaid(of) ? payments.paidHelp : hintOf(of, party, place?.timeZone);
+  const hint = useIsJobPaid(of)
+    ? paymentTexts.paidHelp
+    : hintOf(of, party, place?.timeZone);
   const refund = Math.max(of.refundAmount ?? 0, of.refundedAmount);
   return (
     <>

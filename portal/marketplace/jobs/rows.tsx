@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { money } from "../../language/format.ts";
 import { useIsPaid } from "../../payments/paid.ts";
-import { t as payments } from "../../payments/words.ts";
+import { t as paymentTexts } from "../../payments/words.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
 import { toParty, usePlace } from "../hooks.ts";
 import { dotted, span } from "../parts.tsx";
@@ -24,7 +24,7 @@ export const useIsJobPaid = ({ quoteId, status }: Job): boolean =>
 
 export function JobStatus({ of }: { of: Job }): VNode {
   return useIsJobPaid(of) ? (
-    <Badge tone="info">{payments.paidUnconfirmed}</Badge>
+    <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
   ) : (
     <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
   );

@@ -8,7 +8,7 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Page, Row, Rows } from "../../ui/page.tsx";
 import { JobRows } from "../jobs/rows.tsx";
 import { Rating } from "../parts.tsx";
-import { t as quotes } from "../quotes/words.ts";
+import { t as quoteTexts } from "../quotes/words.ts";
 import { ServiceCards } from "../services/cards.tsx";
 import { categories } from "../words.ts";
 import { ProviderStatus, standingIn } from "./admissions.tsx";
@@ -47,7 +47,7 @@ export default function Office(): VNode {
               {t.allJobs}
             </a>
             <a class="btn btn-primary" href="/app/quotes/new">
-              {quotes.ask}
+              {quoteTexts.ask}
             </a>
           </>
         )

@@ -11,7 +11,7 @@ import { common } from "../../ui/words.ts";
 import { dotted, Rating, ReviewText } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { ServiceCards } from "../services/cards.tsx";
-import { t as services } from "../services/words.ts";
+import { t as serviceTexts } from "../services/words.ts";
 import { categories, terms } from "../words.ts";
 import { Admissions, Decisions, ProviderStatus } from "./admissions.tsx";
 import { Documents } from "./documents.tsx";
@@ -118,7 +118,7 @@ function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
         <h2 class="h5 mb-0">{t.services}</h2>
         {isOwn && of.status === "verified" && (
           <a class="btn btn-primary" href="/app/services/new">
-            {services.add}
+            {serviceTexts.add}
           </a>
         )}
       </div>

@@ -19,7 +19,7 @@ import { Badge, Card } from "../../ui/page.tsx";
 import { Problem } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { useSettings } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { MAX_FILE_NAME_LENGTH, Preview } from "./preview.tsx";
 import { explain } from "./words.ts";
 
@@ -197,7 +197,7 @@ function UploadCard({
             label={t.whichBuilding}
             value={buildingId ?? ""}
             choices={[
-              ["", all.choose],
+              ["", moneyTexts.choose],
               ...managed.map(({ id }) => [id, nameBuilding(id)] as const),
             ]}
             onChange={onChoose}

@@ -15,7 +15,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { joinFlatNames, useFlats } from "../flats.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { explain, reasons, recordedKinds, t } from "./words.ts";
 
 type Suggestions = Answer<"get", "/transfers/{id}/suggestions">;
@@ -186,7 +186,7 @@ function PartFields({
               <Select
                 name="account"
                 label={t.payer}
-                choices={[["", all.choose], ...choices]}
+                choices={[["", moneyTexts.choose], ...choices]}
               />
               {hasAmounts && <AmountField currency={transfer.currency} most={max} />}
             </div>

@@ -91,7 +91,7 @@ export function Preview({
 
 function Entries({
   of: { preview = [], fresh, freshDebits = 0 },
-}: Pick<Props, "of">): VNode {
+}: Omit<Props, "currency">): VNode {
   return (
     <table class="table figures mb-0">
       <thead>

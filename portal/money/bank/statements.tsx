@@ -14,7 +14,7 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { MoneyPage, SetUpFirst } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { AllStatements } from "./all-statements.tsx";
 import { Differences } from "./differences.tsx";
 import { OpeningBalance } from "./opening.tsx";
@@ -78,7 +78,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
       )}
       <Listed
         from={useList("/buildings/{id}/statements", { path })}
-        empty={all.neverRead}
+        empty={moneyTexts.neverRead}
       >
         {(items) => (
           <Rows>

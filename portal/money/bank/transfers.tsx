@@ -19,7 +19,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { Card, Facts, Row, Rows } from "../../ui/page.tsx";
 import { MoneyPage } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { DecisionForm } from "./decision.tsx";
 import { columns, explain, holdReasons, statuses, t } from "./words.ts";
 
@@ -86,7 +86,10 @@ function TransferList(): VNode {
           <Spinner /> {t.matching}
         </p>
       ) : null}
-      <Listed from={list} empty={status === "open" ? all.noneWaits : t.noTransfers}>
+      <Listed
+        from={list}
+        empty={status === "open" ? moneyTexts.noneWaits : t.noTransfers}
+      >
         {(items) =>
           status === "open" ? (
             <OpenTransfers of={items} />
@@ -170,7 +173,7 @@ function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNod
           >
             <Facts
               of={[
-                [all.building, isEverywhere && nameBuilding(current.buildingId)],
+                [moneyTexts.building, isEverywhere && nameBuilding(current.buildingId)],
                 [columns.day, day(current.day)],
                 [columns.text, current.text],
                 ["IBAN", current.iban && groupInFours(current.iban)],

@@ -13,7 +13,7 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Card, Heading, Row, Rows } from "../../ui/page.tsx";
 import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
 import { MoneyPage } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { CloseBooksButton } from "./close.tsx";
 import { MisdatedReversals } from "./misdated.tsx";
 import { explain, t } from "./words.ts";
@@ -46,7 +46,7 @@ function Periods(): VNode {
       <Heading text={t.closed}>
         {periods.data && <CloseBooksButton after={periods.data[0]?.until} />}
       </Heading>
-      <Listed from={periods} empty={all.neverClosed}>
+      <Listed from={periods} empty={moneyTexts.neverClosed}>
         {(items) => (
           <Rows>
             {items.map(({ id, from, until, warnings }) => (
@@ -55,7 +55,7 @@ function Periods(): VNode {
                 title={
                   from
                     ? `${day(from)} – ${day(until)}`
-                    : all.closedUntil({ day: day(until) })
+                    : moneyTexts.closedUntil({ day: day(until) })
                 }
                 aside={
                   <ActionButton

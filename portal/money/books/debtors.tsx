@@ -4,13 +4,13 @@ import { useLocation } from "preact-iso/router";
 import { useApi } from "../../api/hooks.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
 import { getToday } from "../../invoices/fields.tsx";
-import { t as invoices } from "../../invoices/words.ts";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { day, money } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { NoDebtors } from "../payers/no-debtors.tsx";
-import { balanceSides, t as payers } from "../payers/words.ts";
+import { balanceSides, t as payerTexts } from "../payers/words.ts";
 import { t } from "./words.ts";
 
 export default function Debtors(): VNode {
@@ -22,20 +22,20 @@ export default function Debtors(): VNode {
   const columns: Column<Debtor>[] = [
     {
       id: "name",
-      header: payers.name,
+      header: payerTexts.name,
       value: ({ name }) => name,
       cell: (row) => <a href={`/app/money/payers/${row.accountId}`}>{row.name}</a>,
     },
     {
       id: "address",
-      header: payers.address,
+      header: payerTexts.address,
       wideOnly: true,
       value: (row) => row.address,
     },
-    { id: "open", header: payers.unpaid, value: ({ open }) => open, currency },
+    { id: "open", header: payerTexts.unpaid, value: ({ open }) => open, currency },
     {
       id: "overdue",
-      header: invoices.overdue,
+      header: invoiceTexts.overdue,
       value: (row) => row.overdue || null,
       currency,
     },
@@ -50,7 +50,7 @@ export default function Debtors(): VNode {
               <Card key={currency}>
                 <Facts
                   of={[
-                    [payers.unpaid, money(open, currency)],
+                    [payerTexts.unpaid, money(open, currency)],
                     [balanceSides.credit, money(credit + prepaid, currency)],
                     [t.receivables, money(balance, currency)],
                   ]}
@@ -66,7 +66,7 @@ export default function Debtors(): VNode {
               />
             ) : (
               <NoDebtors among={{ buildingIds: [id], date }}>
-                <p>{payers.noDebtors}</p>
+                <p>{payerTexts.noDebtors}</p>
               </NoDebtors>
             )}
           </>

@@ -5,9 +5,9 @@ import type { Answer } from "../../api/api.ts";
 import { day, money } from "../../language/format.ts";
 import { Differences } from "../bank/differences.tsx";
 import { formatPeriodName } from "../calendar.ts";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks } from "../flats.tsx";
-import { t as all, steps } from "../words.ts";
+import { t as moneyTexts, steps } from "../words.ts";
 import { t } from "./words.ts";
 
 type PeriodCheck = Answer<"get", "/buildings/{id}/period-check">;
@@ -25,7 +25,7 @@ export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
       <BankComparison of={check} />
       {waitingTransfers > 0 && (
         <div class="alert alert-warning">
-          {all.waiting({ count: String(waitingTransfers) })}
+          {moneyTexts.waiting({ count: String(waitingTransfers) })}
           <StepLink to="transfers" />
         </div>
       )}
@@ -47,7 +47,8 @@ export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
                 </a>
                 {withoutPayer && (
                   <div>
-                    {fees.withoutPayer} <FlatLinks of={withoutPayer} class="alert-link" />
+                    {feeTexts.withoutPayer}{" "}
+                    <FlatLinks of={withoutPayer} class="alert-link" />
                   </div>
                 )}
               </li>
@@ -57,13 +58,13 @@ export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
       )}
       {feeCorrections > 0 && (
         <div class="alert alert-warning">
-          {all.toCorrect}
+          {moneyTexts.toCorrect}
           <StepLink to="fees" />
         </div>
       )}
       {mispricedFees.map(({ planId, name, period, invoices }) => (
         <div key={planId + period} class="alert alert-warning">
-          {t.mispriced({ some: fees.invoices({ count: invoices }) })}
+          {t.mispriced({ some: feeTexts.invoices({ count: invoices }) })}
           <a
             class="alert-link d-block mt-1"
             href={`/app/money/plans/${planId}?period=${period}`}

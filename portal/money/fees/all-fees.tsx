@@ -18,7 +18,7 @@ import { Badge, type Tone } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import {
   downloadLetters,
   type Fee,
@@ -26,7 +26,7 @@ import {
   loadPreviews,
   type Previews,
 } from "./issue-many.ts";
-import { explain, t as fees } from "./words.ts";
+import { explain, t as feeTexts } from "./words.ts";
 
 const t = texts("money/allFees");
 
@@ -117,8 +117,8 @@ function MonthFees({
     // Runs that have issued no invoice yet are included, so that the API rejects the download while a run is still
     // being issued.
     const runIds = rows.flatMap(({ run }) => run?.id ?? []);
-    if (!(await downloadLetters(`${fees.letters} ${month}.pdf`, runIds)))
-      throw new InputError(fees.noLetters);
+    if (!(await downloadLetters(`${feeTexts.letters} ${month}.pdf`, runIds)))
+      throw new InputError(feeTexts.noLetters);
     setOmittedFees(rows.filter(isUnfinished));
   }
   const renderIssueButton = (
@@ -140,12 +140,12 @@ function MonthFees({
         onDone={onDone}
       >
         <p class="fw-semibold">
-          {fees.missing({
-            some: fees.invoices({ count }),
+          {feeTexts.missing({
+            some: feeTexts.invoices({ count }),
             sum: formatSum(toIssueColumn(), issuableFees),
           })}
         </p>
-        <p>{fees.issueHelp}</p>
+        <p>{feeTexts.issueHelp}</p>
       </DialogButton>
     );
   };
@@ -168,10 +168,10 @@ function MonthFees({
             {t.preview}
           </ActionButton>
         )}
-        {renderIssueButton(fees.issueAll, rows)}
+        {renderIssueButton(feeTexts.issueAll, rows)}
         {hasLetters && (
           <ActionButton explain={explain} onClick={printLetters}>
-            {fees.letters}
+            {feeTexts.letters}
           </ActionButton>
         )}
       </div>
@@ -222,7 +222,7 @@ const toIssueColumn = (): Column<Fee> => ({
 function describeStatus(fee: Fee): [text: string, tone: Tone] {
   const { run, preview, refusal } = fee;
   if (run?.status === "issuing" || run?.status === "crediting")
-    return [fees[run.status], "info"];
+    return [feeTexts[run.status], "info"];
   if (refusal) return [t.blocked, "danger"];
   const remainingCount = preview?.invoices ?? run?.drafts ?? 0;
   if (remainingCount > 0) return [t.left({ count: remainingCount }), "warning"];
@@ -241,7 +241,8 @@ function Status({ of: fee }: { of: Fee }): VNode {
       {refusal && <div>{reasons[refusal.code] ?? refusal.message}</div>}
       {unitsWithoutPayer.length > 0 && (
         <div>
-          {fees.withoutPayer} <FlatLinks of={unitsWithoutPayer} buildingId={buildingId} />
+          {feeTexts.withoutPayer}{" "}
+          <FlatLinks of={unitsWithoutPayer} buildingId={buildingId} />
         </div>
       )}
     </>
@@ -259,7 +260,7 @@ function listColumns(
   return [
     {
       id: "building",
-      header: all.building,
+      header: moneyTexts.building,
       value: ({ buildingId }) => nameBuilding(buildingId),
       cell: (fee) => (
         <>
@@ -291,7 +292,7 @@ function listColumns(
     },
     {
       id: "issued",
-      header: fees.issued,
+      header: feeTexts.issued,
       value: ({ run }) => run?.issuedTotal || null,
       currency: ({ currency }) => currency,
       ...(hasPreview && { wideOnly: true }),

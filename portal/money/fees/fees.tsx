@@ -6,7 +6,7 @@ import { useBuilding } from "../../shell/person.ts";
 import { Listed } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { MoneyPage, SetUpFirst } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { AllFees } from "./all-fees.tsx";
 import { Corrections } from "./corrections.tsx";
 import { describePlan, formatRunName, RunStatus } from "./parts.tsx";
@@ -20,7 +20,7 @@ export default function Fees(): VNode {
         currency ? (
           <FeeLists currency={currency} />
         ) : (
-          <SetUpFirst>{all.needsCurrency}</SetUpFirst>
+          <SetUpFirst>{moneyTexts.needsCurrency}</SetUpFirst>
         )
       }
     </MoneyPage>
@@ -52,7 +52,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
         )}
       </Listed>
       <Heading text={t.runs} />
-      <Listed from={runs} empty={all.neverCharged}>
+      <Listed from={runs} empty={moneyTexts.neverCharged}>
         {(items) => (
           <Rows>
             {items.map((run) => (

@@ -10,8 +10,8 @@ import { Card } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { formatPeriodName } from "../calendar.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
-import { t as sheets } from "../sheets/words.ts";
-import { t as all } from "../words.ts";
+import { t as sheetTexts } from "../sheets/words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { explain, t } from "./words.ts";
 
 export function SetCustomAmount(props: {
@@ -51,7 +51,7 @@ export function SetCustomAmount(props: {
         name="unitId"
         label={t.unit}
         choices={[
-          ["", all.choose],
+          ["", moneyTexts.choose],
           ...flats.map(({ unitId, unitName }) => [unitId, unitName] as const),
         ]}
         initial={props.unitId}
@@ -66,7 +66,7 @@ export function SetCustomAmount(props: {
       />
       <Select
         name="period"
-        label={sheets.firstPeriod}
+        label={sheetTexts.firstPeriod}
         choices={periods.map((value) => [value, formatPeriodName(value)])}
         initial={period}
       />

@@ -4,7 +4,7 @@ import { day, money } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
 import { daysLater, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
-import { t as sheets } from "../sheets/words.ts";
+import { t as sheetTexts } from "../sheets/words.ts";
 import { bases, intervals, t } from "./words.ts";
 
 export const describePlan = (
@@ -13,7 +13,8 @@ export const describePlan = (
 ): string =>
   [
     `${money(amount, currency)} ${bases[basis]}`,
-    unitAmounts?.some((unitAmount) => unitAmount.amount !== null) && sheets.ownAmounts,
+    unitAmounts?.some((unitAmount) => unitAmount.amount !== null) &&
+      sheetTexts.ownAmounts,
     intervals[interval],
     ...earlierRates
       .slice(-1)

@@ -13,7 +13,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
 import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
-import { t as sheets } from "../sheets/words.ts";
+import { t as sheetTexts } from "../sheets/words.ts";
 import { BlockedNotice, findBlocker } from "./blocked.tsx";
 import { CustomAmounts, SetCustomAmount } from "./own-amounts.tsx";
 import { ChargeTable, describePlan, MissingPayerWarning } from "./parts.tsx";
@@ -56,7 +56,7 @@ export default function Plan({ id }: { id: string }): VNode {
                             class="btn btn-secondary"
                             href={`/app/money/plans/${id}/import`}
                           >
-                            {sheets.importAmounts}
+                            {sheetTexts.importAmounts}
                           </a>
                         )}
                       </div>

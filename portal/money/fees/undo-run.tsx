@@ -6,7 +6,7 @@
 import type { VNode } from "preact";
 import { api, type ChargeRun } from "../../api/api.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
-import { t as invoices } from "../../invoices/words.ts";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { explain, t } from "./words.ts";
@@ -57,7 +57,7 @@ export function UndoRun({
         >
           <p>{t.creditHelp}</p>
           <ClosedPeriodNotice on={issuedOn} />
-          <TextArea name="reason" label={invoices.reason} rows={2} />
+          <TextArea name="reason" label={invoiceTexts.reason} rows={2} />
         </DialogButton>
       )}
     </>

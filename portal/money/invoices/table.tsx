@@ -9,9 +9,9 @@ import {
   isOwed,
   useZones,
 } from "../../invoices/parts.tsx";
-import { t as invoices, lineKinds } from "../../invoices/words.ts";
+import { t as invoiceTexts, lineKinds } from "../../invoices/words.ts";
 import { day, withPeriod } from "../../language/format.ts";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, joinFlatNames, useFlats } from "../flats.tsx";
 import { t } from "./words.ts";
 
@@ -51,7 +51,7 @@ export function InvoiceTable(props: {
     },
     {
       id: "payer",
-      header: fees.payer,
+      header: feeTexts.payer,
       value: ({ buyer }) => buyer.name,
       cell: (invoice) => (
         <>
@@ -72,27 +72,27 @@ export function InvoiceTable(props: {
     },
     {
       id: "flat",
-      header: fees.unit,
+      header: feeTexts.unit,
       wideOnly: true,
       value: ({ unitId }) => joinFlatNames(flats.find([unitId])),
       cell: ({ unitId }) => <FlatLinks of={flats.find([unitId])} />,
     },
     {
       id: "text",
-      header: invoices.subject,
+      header: invoiceTexts.subject,
       wideOnly: true,
       value: ({ lines, period }) => withPeriod(lines[0]?.text, period),
     },
-    dayColumn("issuedAt", invoices.date),
-    dayColumn("dueAt", invoices.due),
+    dayColumn("issuedAt", invoiceTexts.date),
+    dayColumn("dueAt", invoiceTexts.due),
     {
       id: "status",
-      header: invoices.status,
+      header: invoiceTexts.status,
       wideOnly: true,
       value: describeStatus,
       cell: (invoice) => <InvoiceStatus of={invoice} />,
     },
-    { id: "total", header: invoices.total, currency: getCurrency, value: getTotal },
+    { id: "total", header: invoiceTexts.total, currency: getCurrency, value: getTotal },
     ...(props.of.some(({ writtenOff }) => writtenOff > 0)
       ? [
           {
@@ -106,7 +106,7 @@ export function InvoiceTable(props: {
       : []),
     {
       id: "rest",
-      header: invoices.rest,
+      header: invoiceTexts.rest,
       currency: getCurrency,
       wideOnly: true,
       value: (invoice) => (isOwed(invoice) ? invoice.rest : null),
@@ -114,7 +114,7 @@ export function InvoiceTable(props: {
   ];
   return (
     <DataTable
-      label={invoices.invoices}
+      label={invoiceTexts.invoices}
       rows={props.of}
       rowId={({ id }) => id}
       columns={columns}

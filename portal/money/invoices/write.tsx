@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BillingSettings } from "../../api/api.ts";
-import { t as invoices } from "../../invoices/words.ts";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { minorUnits } from "../../language/format.ts";
 import { withQuery } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
@@ -11,10 +11,10 @@ import { Form, type Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { SetUpFirst, useSettings } from "../frame.tsx";
 import { openAccount, PayerChoice, WithPayers } from "../payers/payer-choice.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { explain, t } from "./words.ts";
 
 const MAX_LINES = 100;
@@ -31,7 +31,7 @@ export default function WriteInvoice(): VNode {
               )}
             </WithPayers>
           ) : (
-            <SetUpFirst>{all.needsCurrency}</SetUpFirst>
+            <SetUpFirst>{moneyTexts.needsCurrency}</SetUpFirst>
           )
         }
       </Loaded>
@@ -113,7 +113,7 @@ function InvoiceForm({ buildingId, currency, payers, ...taxDefaults }: Props): V
               />
               <NumberField
                 name={`tax${number}`}
-                label={fees.tax}
+                label={feeTexts.tax}
                 max={100}
                 places={2}
                 unit="%"
@@ -142,8 +142,8 @@ function InvoiceForm({ buildingId, currency, payers, ...taxDefaults }: Props): V
         </div>
         <TextArea
           name="note"
-          label={invoices.note}
-          help={invoices.printed}
+          label={invoiceTexts.note}
+          help={invoiceTexts.printed}
           rows={2}
           maxLength={300}
           optional

@@ -9,11 +9,11 @@ import {
   UNPAID_STATUSES,
 } from "../../invoices/parts.tsx";
 import { Statements } from "../../invoices/statement.tsx";
-import { t as invoices } from "../../invoices/words.ts";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { manages, usePerson } from "../../shell/person.ts";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Card, Facts, Page } from "../../ui/page.tsx";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
 import { tabs } from "../words.ts";
 import { AccountActions } from "./contacting.tsx";
@@ -54,7 +54,7 @@ export default function Account({ id }: { id: string }): VNode {
                   <Facts
                     of={[
                       [
-                        fees.unit,
+                        feeTexts.unit,
                         flats.length > 0 && <FlatLinks key="flats" of={flats} />,
                       ],
                       [
@@ -83,7 +83,7 @@ export default function Account({ id }: { id: string }): VNode {
                   {(items) =>
                     items.length > 0 && (
                       <>
-                        <h2 class="h5">{invoices.open}</h2>
+                        <h2 class="h5">{invoiceTexts.open}</h2>
                         <InvoiceRows of={items} />
                       </>
                     )

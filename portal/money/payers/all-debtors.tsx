@@ -16,7 +16,7 @@ import { Empty, Loaded } from "../../ui/loaded.tsx";
 import { IssuingNotice } from "./no-debtors.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
 import { type PayerRow, PayerTable, usePayerColumns } from "./table.tsx";
-import { filterLabels, t as payers } from "./words.ts";
+import { filterLabels, t as payerTexts } from "./words.ts";
 
 const t = texts("money/debtors");
 
@@ -57,7 +57,7 @@ export function AllDebtors(): VNode {
     <>
       <div class="d-flex flex-wrap align-items-end gap-2 mb-3 d-print-none">
         <Choice
-          label={payers.show}
+          label={payerTexts.show}
           value={overdue ? "overdue" : "debt"}
           choices={[
             ["debt", filterLabels.debt],
@@ -89,7 +89,7 @@ export function AllDebtors(): VNode {
         {(debtors) =>
           debtors.count === 0 ? (
             !debtors.isIssuing && (
-              <Empty>{overdue ? payers.noneOverdue : payers.noDebtors}</Empty>
+              <Empty>{overdue ? payerTexts.noneOverdue : payerTexts.noDebtors}</Empty>
             )
           ) : (
             <>

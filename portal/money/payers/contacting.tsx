@@ -8,7 +8,7 @@ import { patchChanges } from "../../api/patch-changes.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { common } from "../../ui/words.ts";
-import { t as invoices } from "../invoices/words.ts";
+import { t as invoiceTexts } from "../invoices/words.ts";
 import { explain as explainIban } from "../settings/words.ts";
 import { ContactFields } from "./payer-choice.tsx";
 import { RemindButtons } from "./reminders.tsx";
@@ -21,7 +21,7 @@ export function AccountActions({ of: account }: { of: PayerAccount }): VNode {
     <>
       <RemindButtons of={account} />
       <a class="btn btn-secondary" href={`/app/money/invoices/new?payer=${account.id}`}>
-        {invoices.write}
+        {invoiceTexts.write}
       </a>
       <DialogButton
         title={t.edit}

@@ -11,7 +11,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Check, Select } from "../../ui/fields.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../../ui/page.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { t } from "./link-words.ts";
 
 const link = (id: string, payerId: string): Promise<unknown> =>
@@ -107,7 +107,11 @@ function LoginChoice({ buildingId }: { buildingId: string }): VNode {
     ]),
   );
   return (
-    <Select name="payerId" label={t.login} choices={[["", all.choose], ...logins]} />
+    <Select
+      name="payerId"
+      label={t.login}
+      choices={[["", moneyTexts.choose], ...logins]}
+    />
   );
 }
 

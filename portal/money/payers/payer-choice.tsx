@@ -10,9 +10,9 @@ import { useBuilding } from "../../shell/person.ts";
 import { type Choices, Field, Select, TextArea } from "../../ui/fields.tsx";
 import type { Values } from "../../ui/form.tsx";
 import { Loaded } from "../../ui/loaded.tsx";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { joinFlatNames, nameCollator } from "../flats.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { t } from "./words.ts";
 
 type Household = Answer<"get", "/buildings/{id}/people">["items"][number];
@@ -109,8 +109,8 @@ export function PayerChoice({
     <>
       <Select
         name="payer"
-        label={fees.payer}
-        choices={[["", all.choose], ...choices, [SOMEBODY_ELSE, t.somebodyElse]]}
+        label={feeTexts.payer}
+        choices={[["", moneyTexts.choose], ...choices, [SOMEBODY_ELSE, t.somebodyElse]]}
         initial={accountId && toValue({ accountId })}
         onChange={setValue}
       />

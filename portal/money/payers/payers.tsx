@@ -12,7 +12,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Listed } from "../../ui/loaded.tsx";
 import { useFlats } from "../flats.tsx";
 import { MoneyPage } from "../frame.tsx";
-import { t as sheets } from "../sheets/words.ts";
+import { t as sheetTexts } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
 import { AllDebtors } from "./all-debtors.tsx";
 import { UndecidedLinks } from "./links.tsx";
@@ -80,7 +80,7 @@ export default function Payers(): VNode {
               <WithPayers>{(payers) => <PayerChoice payers={payers} />}</WithPayers>
             </DialogButton>
             <a class="btn btn-secondary" href="/app/money/opening-balances">
-              {sheets.importBalances}
+              {sheetTexts.importBalances}
             </a>
           </div>
           <Listed from={accounts} empty={emptyMessage}>

@@ -13,7 +13,7 @@ import {
 import { useZones } from "../../invoices/parts.tsx";
 import {
   explain,
-  t as invoices,
+  t as invoiceTexts,
   lineKinds,
   paymentMethods,
 } from "../../invoices/words.ts";
@@ -37,7 +37,7 @@ export function RecordMoneyButtons({ of: account }: { of: PayerAccount }): VNode
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
       <DialogButton
-        title={invoices.record}
+        title={invoiceTexts.record}
         opener="primary"
         explain={explain}
         onSubmit={(values) =>
@@ -148,8 +148,8 @@ export function ManualItems({ of: account }: { of: PayerAccount }): VNode {
                           <ClosedPeriodNotice on={item.day} />
                           <TextArea
                             name="reason"
-                            help={invoices.managersOnly}
-                            label={invoices.reason}
+                            help={invoiceTexts.managersOnly}
+                            label={invoiceTexts.reason}
                             rows={2}
                           />
                         </DialogButton>

@@ -11,7 +11,7 @@ import { Loaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { joinFlatNames, nameCollator, useFlats } from "../flats.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { t } from "./link-words.ts";
 
 type SplitAccount = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
@@ -121,7 +121,7 @@ function OtherAccountSelect({ of: account }: { of: PayerAccount }): VNode {
           name="accountId"
           label={t.otherAccount}
           choices={[
-            ["", all.choose],
+            ["", moneyTexts.choose],
             ...accounts
               .filter(({ id }) => id !== account.id)
               .map((candidate) => [candidate.id, describeAccount(candidate)] as const)

@@ -4,12 +4,12 @@ import { useState } from "preact/hooks";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
-import { t as invoices } from "../../invoices/words.ts";
+import { t as invoiceTexts } from "../../invoices/words.ts";
 import { day } from "../../language/format.ts";
 import { useBuildingNames, useScope } from "../../shell/scope.tsx";
-import { t as fees } from "../fees/words.ts";
+import { t as feeTexts } from "../fees/words.ts";
 import { type Flat, FlatLinks, joinFlatNames } from "../flats.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { type Outcome, ReminderOutcome, RemindMany } from "./remind-many.tsx";
 import { balanceSides, t } from "./words.ts";
 
@@ -62,7 +62,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
       ? [
           {
             id: "building",
-            header: all.building,
+            header: moneyTexts.building,
             wideOnly: true as const,
             value: (row: PayerRow) => nameBuilding(row.buildingId),
           },
@@ -70,7 +70,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
       : []),
     {
       id: "flat",
-      header: fees.unit,
+      header: feeTexts.unit,
       wideOnly: true,
       value: (row) => joinFlatNames(row.flats),
       cell: (row) => <FlatLinks of={row.flats} buildingId={row.buildingId} />,
@@ -84,7 +84,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
     },
     {
       id: "due",
-      header: invoices.due,
+      header: invoiceTexts.due,
       wideOnly: true,
       value: ({ oldestDueAt: dueAt, buildingId }) =>
         dueAt && toLocalDay(dueAt, findZone(buildingId)),
@@ -100,7 +100,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
     },
     toAmountColumn("open", t.unpaid),
     {
-      ...toAmountColumn("overdue", invoices.overdue),
+      ...toAmountColumn("overdue", invoiceTexts.overdue),
       ...(!isEverywhere && { wideOnly: true }),
     },
     {

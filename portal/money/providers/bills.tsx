@@ -15,7 +15,7 @@ import { Listed } from "../../ui/loaded.tsx";
 import { Heading, Rows } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
-import { t as invoices } from "../invoices/words.ts";
+import { t as invoiceTexts } from "../invoices/words.ts";
 import { JobRow } from "./job-row.tsx";
 import { explain, statuses, t } from "./words.ts";
 
@@ -33,7 +33,7 @@ export function Bills(): VNode {
       <p class="text-body-secondary">{t.billsHelp}</p>
       <div class="d-flex mb-3">
         <Choice
-          label={invoices.show}
+          label={invoiceTexts.show}
           value={status}
           choices={Object.entries(statuses)}
           onChange={(next) => route(`${path}?status=${next}`, true)}

@@ -18,7 +18,7 @@ import { Card } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
 import { MoneyPage } from "../frame.tsx";
-import { t as all } from "../words.ts";
+import { t as moneyTexts } from "../words.ts";
 import { CardPaymentSettings } from "./cards.tsx";
 import { listCountries, listCurrencies } from "./choices.ts";
 import { explain, t } from "./words.ts";
@@ -94,7 +94,7 @@ function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
           <Select
             name="country"
             label={t.country}
-            choices={[["", all.choose], ...listCountries()]}
+            choices={[["", moneyTexts.choose], ...listCountries()]}
             initial={settings.country ?? ""}
           />
           <Field
@@ -115,7 +115,7 @@ function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
             name="currency"
             label={t.currency}
             help={t.currencyHelp}
-            choices={[["", all.choose], ...listCurrencies()]}
+            choices={[["", moneyTexts.choose], ...listCurrencies()]}
             initial={settings.currency ?? ""}
             onChange={setChosenCurrency}
           />

@@ -17,7 +17,7 @@ import { Choice } from "../../ui/choice.tsx";
 import { Page } from "../../ui/page.tsx";
 import { tell } from "../../ui/toast.tsx";
 import { firstOfMonth } from "../calendar.ts";
-import { t as fees, payers } from "../fees/words.ts";
+import { t as feeTexts, payers } from "../fees/words.ts";
 import { WithCurrency } from "../frame.tsx";
 import { Changes } from "./changes.tsx";
 import { columns, t } from "./words.ts";
@@ -59,7 +59,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
           />
         </div>
         <Choice
-          label={fees.whoPays}
+          label={feeTexts.whoPays}
           value={payer}
           choices={Object.entries(payers)}
           onChange={(next) => setPayer(next as typeof payer)}
