@@ -5,7 +5,7 @@ import { MongoClient } from "mongodb";
 import { keptGround } from "../../proof/world/ground.ts";
 import { management, testServers } from "../../proof/world/servers.ts";
 
-it("what a world has released is empty when the next one takes it", async () => {
+it("a reused test ground has empty collections and queues, but keeps its indexes", async () => {
   const servers = testServers();
   const client = new MongoClient(servers.mongoUrl);
   const ground = await keptGround(client, servers);

@@ -64,7 +64,7 @@ function createNode(namespace, nodeID, options) {
   return node;
 }
 
-it("is ready when a busy node has heard of its services, and not before", async () => {
+it("a node becomes ready only after a busy node has learnt of its services", async () => {
   const namespace = uniquePrefix();
   const gateway = await createNode(namespace, "gateway").start();
   gateway.held = [];
@@ -77,7 +77,7 @@ it("is ready when a busy node has heard of its services, and not before", async 
   expect(await gateway.broker.call("fresh.name")).toBe("fresh");
 });
 
-it("is ready when it knows the services that the others know", async () => {
+it("a node becomes ready only after it knows the services that the other nodes know", async () => {
   const namespace = uniquePrefix();
   await createNode(namespace, "relay").start();
   await createNode(namespace, "domains").start();
@@ -91,7 +91,7 @@ it("is ready when it knows the services that the others know", async () => {
   expect(await gateway.broker.call("domains.name")).toBe("domains");
 });
 
-it("gets ready in the end beside a node that never hears of it, and stays so when another leaves", async () => {
+it("a node becomes ready after joinMs despite an unresponsive node, and stays ready when that node leaves", async () => {
   const namespace = uniquePrefix();
   const unresponsive = await createNode(namespace, "deaf").start();
   unresponsive.held = [];
@@ -101,7 +101,7 @@ it("gets ready in the end beside a node that never hears of it, and stays so whe
   expect(isReady(newNode.broker)).toBe(true);
 });
 
-it("serves a busy node until that has heard of its stop", async () => {
+it("a stopping node keeps serving a busy node until that node has learnt of the stop", async () => {
   const namespace = uniquePrefix();
   const old = await createNode(namespace, "old").start();
   const gateway = await createNode(namespace, "gateway").start();
@@ -114,7 +114,7 @@ it("serves a busy node until that has heard of its stop", async () => {
   expect(isReady(old.broker)).toBe(false);
 });
 
-it("stops beside a node that never hears of it", async () => {
+it("a node finishes stopping even if another node never learns of the stop", async () => {
   const namespace = uniquePrefix();
   const old = await createNode(namespace, "old").start();
   const unresponsive = await createNode(namespace, "deaf").start();
@@ -123,7 +123,7 @@ it("stops beside a node that never hears of it", async () => {
   expect(old.broker.transit.connected).toBe(false);
 });
 
-describe("a call that a stopping node refuses", () => {
+describe("calls that a stopping node rejects", () => {
   /**
    * Sets up a cluster in which `old` has withdrawn its services and rejects calls, but the gateway does not know that
    * yet.
@@ -164,7 +164,7 @@ describe("a call that a stopping node refuses", () => {
     return { caller: gateway.broker, ran: executedOn };
   }
 
-  it("runs once, on another node", async () => {
+  it("the call is retried on another node, and runs once", async () => {
     const { caller, ran: executedOn } = await stopWithoutGatewayNoticing();
     const calls = [1, 2].map(() => caller.call("things.work"));
     await Promise.all(calls);
@@ -172,7 +172,7 @@ describe("a call that a stopping node refuses", () => {
     expect(calls.map(({ ctx }) => ctx.meta.by)).toEqual(["fresh", "fresh"]);
   });
 
-  it("is not repeated if it names its node, nor is one that has run and failed", async () => {
+  it("a call is not retried if it targets a specific node, or if it has run and failed", async () => {
     const { caller, ran: executedOn } = await stopWithoutGatewayNoticing();
     await expect(caller.call("things.work", {}, { nodeID: "old" })).rejects.toThrow(
       "not available",

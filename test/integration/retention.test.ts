@@ -41,7 +41,7 @@ const { db, of } = await setUp(async (defer) => {
   return { db, of };
 });
 
-describe("what goes by itself", () => {
+describe("data retention", () => {
   const previewRetention = async (query: RetentionQuery) =>
     (await readRetention(owner(), query, now)).map(({ collection, keptDays, goes }) => [
       collection,
@@ -50,14 +50,14 @@ describe("what goes by itself", () => {
     ]);
   const owner = () => ({ db, service: "things", expires: {}, outboxDays: 7 });
 
-  it("is counted for the next day, by the setting that is in force", async () => {
+  it("counts the documents that expire within the next day under the current setting", async () => {
     expect(await previewRetention({ setting: "OUTBOX_RETENTION_DAYS" })).toEqual([
       ["outbox", 7, 1],
     ]);
     expect(await previewRetention({})).toContainEqual(["idempotency", 1, 0]);
   });
 
-  it("a dry run says what another setting would delete: never what waits or is open", async () => {
+  it("a dry run counts what a shorter retention would delete, excluding unpublished rows and open dead letters", async () => {
     expect(await previewRetention({ setting: "OUTBOX_RETENTION_DAYS", days: 3 })).toEqual(
       [["outbox", 7, 2]],
     );
@@ -65,14 +65,14 @@ describe("what goes by itself", () => {
     expect(await of("outbox").countDocuments()).toBe(5);
   });
 
-  it("takes published events and their receipts, and nothing that still waits", async () => {
+  it("deletes expired published events and their receipts, but no event that still waits to be sent", async () => {
     await of("outbox").updateOne({ _id: "2" }, { $set: { waits: now } });
     await deleteExpiredRows(db, daysAgo(3), () => true);
     expect((await of("outbox").distinct("_id")).sort()).toEqual(["0", "1", "2", "new"]);
     expect((await of(RECEIPTS).distinct("_id")).sort()).toEqual(["r0", "r1"]);
   });
 
-  it("takes the chunks of a long dead letter with it", async () => {
+  it("deletes the chunks of a large dead letter after the dead letter is gone", async () => {
     const chunks = of(DEAD_LETTER_CHUNKS);
     await chunks.insertMany(
       ["open", "gone"].map((id) => ({ _id: `${id}#0`, deadLetterId: id, index: 0 })),

@@ -12,7 +12,7 @@ const proxy = await setUp(async (defer) => {
   return proxy;
 });
 
-it("a start takes RabbitMQ for ready although every answer needs three seconds", async () => {
+it("waitForRabbit succeeds even if every response takes three seconds", async () => {
   proxy.slow({ latencyMs: 1_500 });
   const { port, password } = new URL(amqpUrl);
   const spec = { ports: { amqp: Number(port), management: proxy.port }, password };

@@ -16,17 +16,20 @@ it.each([
   ["billing.migrations", "find"],
   ["gateway.rate_limits", "createIndexes"],
   ["relay.unfinished_restore", "find"],
-])("a node starts although MongoDB refuses %s a %s", async (collection, command) => {
-  const world = await createProductWorld();
-  defer(() => world.dispose());
-  const refusal = {
-    failCommands: [command],
-    namespace: `${world.env.DB_PREFIX}_${collection}`,
-    appName: `${world.env.DB_PREFIX}-0`,
-    errorCode: LOCK_TIMEOUT,
-  };
-  const { rest } = await withFailCommand(world.client, { times: 1 }, refusal, () =>
-    startProduct(world),
-  );
-  expect((await rest.as(await rest.admin()).get("/users/me")).status).toBe(200);
-});
+])(
+  "a node starts despite a lock timeout on %s in the command %s",
+  async (collection, command) => {
+    const world = await createProductWorld();
+    defer(() => world.dispose());
+    const refusal = {
+      failCommands: [command],
+      namespace: `${world.env.DB_PREFIX}_${collection}`,
+      appName: `${world.env.DB_PREFIX}-0`,
+      errorCode: LOCK_TIMEOUT,
+    };
+    const { rest } = await withFailCommand(world.client, { times: 1 }, refusal, () =>
+      startProduct(world),
+    );
+    expect((await rest.as(await rest.admin()).get("/users/me")).status).toBe(200);
+  },
+);

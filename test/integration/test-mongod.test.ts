@@ -14,7 +14,7 @@ afterAll(async () => {
   await client.close();
 });
 
-it("commits a transaction while all 50 connections of a node are in slow writes", async () => {
+it("the test mongod commits a transaction while 50 slow writes are running", async () => {
   const sleeping = () =>
     admin
       .aggregate([{ $currentOp: {} }, { $match: { appName: name, "command.sleep": 1 } }])
@@ -36,7 +36,7 @@ it("commits a transaction while all 50 connections of a node are in slow writes"
   }
 });
 
-it("groups a few documents without a temporary table", async () => {
+it("the test mongod groups a few documents without spilling to disk", async () => {
   const plan = await things
     .aggregate([{ $group: { _id: "$kind", count: { $sum: 1 } } }])
     .explain("executionStats");

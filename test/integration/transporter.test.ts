@@ -80,8 +80,8 @@ async function listQueues(namespace: string, nodeID: string) {
   );
 }
 
-describe("the transporter", () => {
-  it("connects three nodes by queues that RabbitMQ 4.3 permits", async () => {
+describe("AMQP transporter", () => {
+  it("connects three nodes using only queue types that RabbitMQ 4.3 permits", async () => {
     const namespace = uniquePrefix();
     const ids = ["a", "b", "c"];
     const nodes = await Promise.all(
@@ -101,11 +101,14 @@ describe("the transporter", () => {
     ["4.2.5", true],
     ["4.10.0", true],
     ["5.0.0-rc.1", true],
-  ])("has queues on %s that are durable instead of exclusive: %s", (version, durable) => {
-    expect(buildQueueOptions(version)).toMatchObject({ durable, exclusive: !durable });
-  });
+  ])(
+    "on RabbitMQ %s, uses durable instead of exclusive queues: %s",
+    (version, durable) => {
+      expect(buildQueueOptions(version)).toMatchObject({ durable, exclusive: !durable });
+    },
+  );
 
-  it("lets a node stop whose connection is lost while it closes", async () => {
+  it("a node finishes stopping even if its connection is lost while closing", async () => {
     const transporter = createTransporter();
     const node = await start(uniquePrefix(), "a", transporter);
     const { connection } = transporter;
@@ -119,7 +122,7 @@ describe("the transporter", () => {
     expect(await within(20_000, stopping)).toBe(true);
   });
 
-  it("fails a call to a dead node without a timeout, and finds the node when it is back", async () => {
+  it("a call to a dead node fails without waiting for a timeout, and succeeds after the node returns", async () => {
     const namespace = uniquePrefix();
     const { proxy, transporter } = await createProxiedTransporter();
     const [caller] = await Promise.all([
@@ -139,7 +142,7 @@ describe("the transporter", () => {
     expect(await callName(caller, "b")).toBe("again");
   });
 
-  it("moves a steady connection to the next host by itself, without Moleculer's reconnect", async () => {
+  it("an established connection fails over to the next host without Moleculer's reconnect", async () => {
     const namespace = uniquePrefix();
     const { proxy } = await createProxiedTransporter();
     const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];
@@ -153,7 +156,7 @@ describe("the transporter", () => {
     );
   });
 
-  it("lets a node return while RabbitMQ still holds its previous connection", async () => {
+  it("a restarted node waits until RabbitMQ has dropped its previous connection, and then joins", async () => {
     const namespace = uniquePrefix();
     const { proxy, transporter } = await createProxiedTransporter();
     await start(namespace, "b", transporter);
@@ -169,7 +172,7 @@ describe("the transporter", () => {
     );
   });
 
-  it("works beside nodes of earlier releases, and takes over their names in a rolling update", async () => {
+  it("works with nodes of earlier releases, and takes over their node ids in a rolling update", async () => {
     const namespace = uniquePrefix();
     const [earlier, replaced] = await Promise.all([
       start(namespace, "a", earlierTransporter()),

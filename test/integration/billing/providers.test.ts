@@ -51,8 +51,8 @@ const { peer, stripe } = await setUp(async (defer) => {
   return { peer, stripe: stripeProvider(options) };
 });
 
-describe("the Stripe adapter", () => {
-  it("begins one payment for one key, also when the first answer was lost, and names its subject", async () => {
+describe("Stripe adapter", () => {
+  it("creates one payment per idempotency key, even if the first response is lost, and stores its subject", async () => {
     peer.fates.push("cut");
     const [first, second] = [
       await stripe.start(buildPaymentRequest()),
@@ -73,7 +73,7 @@ describe("the Stripe adapter", () => {
     });
   });
 
-  it("shows a declined card, then what was paid, with the fee, the refunds and a dispute", async () => {
+  it("reports a payment's state: a declined card, success with the fee, refunds and disputes", async () => {
     const { ref } = await stripe.start(buildPaymentRequest("payment/2"));
     peer.decline(ref, "Your card was declined.");
     expect(await stripe.read(ref)).toMatchObject({
@@ -118,7 +118,7 @@ describe("the Stripe adapter", () => {
     }
   });
 
-  it("cancels what nobody has paid, and leaves what somebody has", async () => {
+  it("cancels an unpaid payment, and leaves a paid one unchanged", async () => {
     const { ref } = await stripe.start(buildPaymentRequest("payment/3"));
     expect(await stripe.cancel(ref)).toMatchObject({ status: "cancelled" });
     const paid = await stripe.start(buildPaymentRequest("payment/4"));
@@ -126,7 +126,7 @@ describe("the Stripe adapter", () => {
     expect(await stripe.cancel(paid.ref)).toMatchObject({ status: "succeeded" });
   });
 
-  it("tells who is away from who has refused", async () => {
+  it("distinguishes an unavailable Stripe from a rejected request", async () => {
     for (const fate of ["down", "busy"] as const) {
       peer.fates.push(fate);
       await expect(stripe.read("pi_1")).rejects.toMatchObject({
@@ -143,7 +143,7 @@ describe("the Stripe adapter", () => {
     await expect(wrong.read("pi_1")).rejects.toMatchObject({ code: "UNAVAILABLE" });
   });
 
-  it("takes webhooks that either of two secrets has signed, within five minutes, letter by letter", () => {
+  it("accepts a webhook signed with either secret, and rejects altered, old and unsigned ones", () => {
     const now = new Date("2027-01-01T12:00:00Z");
     const intent = {
       object: "payment_intent",
@@ -185,7 +185,7 @@ describe("the Stripe adapter", () => {
     });
   });
 
-  it("counts in Stripe's digits where they are not those of ISO 4217", () => {
+  it("converts amounts for currencies whose decimals at Stripe differ from ISO 4217", () => {
     const cases = [
       ["EUR", 1_250, 1_250],
       ["JPY", 1_250, 1_250],
@@ -215,11 +215,11 @@ const { server, sandbox } = await setUp(async (defer) => {
   return { server, sandbox };
 });
 
-describe("the sandbox adapter", () => {
+describe("sandbox adapter", () => {
   const pay = (url: string | null, number: string) =>
     fetch(url ?? "", { method: "POST", body: new URLSearchParams({ number }) });
 
-  it("begins once a key, and refuses who does not know the secret", async () => {
+  it("creates one payment per idempotency key, and rejects a client with the wrong secret", async () => {
     const [first, second] = [
       await sandbox.start(buildPaymentRequest()),
       await sandbox.start(buildPaymentRequest()),
@@ -235,7 +235,7 @@ describe("the sandbox adapter", () => {
     });
   });
 
-  it("an error of theirs after the work is done is asked again, and done once", async () => {
+  it("a refund that is repeated after a server error is made only once", async () => {
     const { ref, payUrl } = await sandbox.start(buildPaymentRequest("payment/2"));
     expect((await pay(payUrl, "4000000000000119")).status).toBe(500);
     expect(await sandbox.read(ref)).toMatchObject({ status: "succeeded", fee: 13 });
@@ -259,7 +259,7 @@ describe("the sandbox adapter", () => {
     });
   });
 
-  it("takes no card that is none of the list, which whoever opens it sees", async () => {
+  it("lists the test cards on its start page, and rejects any other card", async () => {
     expect(await (await fetch(server.url)).text()).toContain("4242424242424242");
     const { payUrl } = await sandbox.start(buildPaymentRequest("payment/3"));
     const answer = await pay(payUrl, "4111111111111111");
@@ -269,7 +269,7 @@ describe("the sandbox adapter", () => {
     ]);
   });
 
-  it("keeps its payments between two starts, and is refused in production", async () => {
+  it("the sandbox keeps its payments across a restart, and does not start in production", async () => {
     const folder = mkdtempSync(join(tmpdir(), "sandbox-"));
     const file = join(folder, "payments.json");
     const first = await startSandbox({ secret: SECRET, file });
@@ -298,7 +298,7 @@ describe("the sandbox adapter", () => {
     process.env.NODE_ENV = NODE_ENV;
   });
 
-  it("tells a forged, an old and a malformed webhook apart", () => {
+  it("distinguishes forged, old, unsigned and malformed webhooks", () => {
     const now = new Date("2027-01-01T12:00:00Z");
     const event = {
       id: "evt_1",

@@ -46,8 +46,8 @@ function receive(buildingId: string, amount: number) {
 const loadBalances = async (buildingId: string) =>
   (await loadTrialBalance(db, buildingId)).map(({ balance }) => balance);
 
-describe("rebuilding the balances", () => {
-  it("does not take a payment that arrives meanwhile for a difference", async () => {
+describe("rebuilding ledger balances", () => {
+  it("does not mistake a concurrent payment for a wrong balance", async () => {
     const buildingId = newId();
     await receive(buildingId, 100);
     const result = await transact(async (tx) => {
@@ -60,7 +60,7 @@ describe("rebuilding the balances", () => {
     expect(await loadBalances(buildingId)).toEqual([120, -120]);
   });
 
-  it("restores lost balances once when several operators ask at the same time", async () => {
+  it("restores lost balances only once when several operators request it concurrently", async () => {
     const buildingId = newId();
     await receive(buildingId, 100);
     await db.collection(BALANCES).deleteMany({ buildingId });

@@ -51,8 +51,8 @@ const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
   return { world, sandbox, brokers, payment };
 });
 
-describe("refunds of one payment", () => {
-  it("twenty at once, on two nodes, never pay back more than was paid", async () => {
+describe("concurrent refunds", () => {
+  it("twenty concurrent refunds on two nodes never pay back more than was paid", async () => {
     const warn = jest.spyOn(process, "emitWarning");
     const requestRefund = (index: number): Promise<string> =>
       (brokers[index % 2] as ServiceBroker)

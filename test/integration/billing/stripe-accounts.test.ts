@@ -43,7 +43,7 @@ const open = (overrides = {}) =>
 const rejectPath = (path, message = "Use v2.") =>
   failures.set(path, [400, { type: "invalid_request_error", message }]);
 
-it("stays with v1 while that works, and through its outage", async () => {
+it("uses the v1 accounts API while it works, and does not switch to v2 during an outage", async () => {
   expect(await open()).toMatchObject({ ref: "acct_1" });
   failures.set("/v1/accounts", [503, { message: "Later." }]);
   await expect(open()).rejects.toMatchObject({ code: "UNAVAILABLE" });
@@ -54,7 +54,7 @@ it.each([
   ["building", "DE", "de", "merchant", "stripe"],
   ["provider", undefined, "at", "recipient", "application"],
 ])(
-  "opens the account of a %s with v2 if v1 refuses",
+  "opens a %s's account with the v2 API if v1 rejects the request",
   async (kind, country, sentCountry, role, collector) => {
     rejectPath("/v1/accounts");
     expect(await open({ kind, country })).toMatchObject({
@@ -71,13 +71,13 @@ it.each([
   },
 );
 
-it("gives both reasons if both refuse", async () => {
+it("reports both error messages if v1 and v2 reject the request", async () => {
   rejectPath("/v1/accounts");
   rejectPath(V2, "Not in this country.");
   await expect(open()).rejects.toThrow("Use v2. With Accounts v2: Not in this country.");
 });
 
-it("takes another key if v2 knows this one with other values", async () => {
+it("retries with a new idempotency key if v2 has seen the key with other parameters", async () => {
   rejectPath("/v1/accounts");
   failures.set(V2, [409, { code: "idempotency_error", message: "Used." }]);
   const opening = withFreshKey("k", (key) =>
@@ -86,7 +86,7 @@ it("takes another key if v2 knows this one with other values", async () => {
   expect(await opening).toMatchObject({ ref: "acct_1" });
 });
 
-it("gets the link to the form from v2 if v1 refuses", async () => {
+it("gets the onboarding link from the v2 API if v1 rejects the request", async () => {
   rejectPath("/v1/account_links");
   expect(
     await stripe.onboardingLink({

@@ -34,8 +34,8 @@ async function createPaidPayment(): Promise<string> {
   return ref;
 }
 
-describe("a 500, which Stripe repeats for its key,", () => {
-  it("does not block a payment", async () => {
+describe("a 500 response that Stripe replays for the same idempotency key", () => {
+  it("the payment can still be started with a fresh key", async () => {
     peer.breaks = "before";
     await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
     await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
@@ -44,7 +44,7 @@ describe("a 500, which Stripe repeats for its key,", () => {
     });
   });
 
-  it("does not double a refund once the key has expired, and a new attempt follows a failed one", async () => {
+  it("a refund is not duplicated after the key expires, and a failed refund can be attempted again", async () => {
     const ref = await createPaidPayment();
     const refund = (attempt: number) =>
       stripe.refund({
@@ -66,7 +66,7 @@ describe("a 500, which Stripe repeats for its key,", () => {
     expect(peer.refunds).toHaveLength(2);
   });
 
-  it("does not double a transfer once the key has expired", async () => {
+  it("a transfer is not duplicated after the key expires", async () => {
     const transferRequest = {
       transferId: "t",
       paymentRef: await createPaidPayment(),
@@ -85,13 +85,13 @@ describe("a 500, which Stripe repeats for its key,", () => {
   });
 });
 
-it("a direct debit is offered only where the payment can wait", async () => {
+it("offers SEPA direct debit only if the payment may take days", async () => {
   const [held, open] = [await start(), await start({ canWait: true })];
   expect(peer.intents.get(held.ref)?.excluded).toContain("sepa_debit");
   expect(peer.intents.get(open.ref)?.excluded).toEqual([]);
 });
 
-it("a direct charge lives on its connected account, and its webhook names that", async () => {
+it("a direct charge is found only through its connected account, and a webhook names that account", async () => {
   const { ref } = await start({ account: "acct_1" });
   await expect(stripe.read(ref)).rejects.toMatchObject({ data: { isUnknown: true } });
   expect(await stripe.cancel(ref, "acct_1")).toMatchObject({ status: "cancelled" });
@@ -118,7 +118,7 @@ it.each<[string, [number, number][], string, string, string]>([
   ["won", [WITHDRAWAL, [35_000, 0]], "fraudulent", "won", "chargeback"],
   ["lost", [WITHDRAWAL], "insufficient_funds", "lost", "bounce"],
 ])(
-  "a dispute that is %s with %j, for the reason %s, is %s as %s",
+  "maps Stripe's dispute status %s with the balance changes %j and the reason %s to %s (%s)",
   async (stripeStatus, balanceChanges, reason, status, kind) => {
     const ref = await createPaidPayment();
     peer.dispute(ref, stripeStatus, balanceChanges, reason);
@@ -127,7 +127,7 @@ it.each<[string, [number, number][], string, string, string]>([
   },
 );
 
-it("balance transactions are read in pages, each with what it belongs to", async () => {
+it("lists balance transactions in pages, each with its payout, transfer or payment", async () => {
   const buildTransaction = (
     id: string,
     reporting_category: string,

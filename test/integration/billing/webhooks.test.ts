@@ -25,7 +25,7 @@ const { client, db } = await setUp(async (defer) => {
   return { client, db };
 });
 
-it("a webhook that comes twenty times at once is kept and told once", async () => {
+it("a webhook that arrives twenty times at once is stored once and publishes one event", async () => {
   const now = new Date();
   const cause = { correlationId: newId(), actorId: "system:test" };
   const options = {

@@ -7,7 +7,7 @@ import { type DeadLetterDetails, envelope } from "./lab.ts";
 
 const { lab, refused } = await setUpArchive();
 
-describe("what the consumer refuses", () => {
+describe("invalid messages", () => {
   const unknownVersion = envelope({ size: 1 }, { version: "v7" });
   it.each([
     ["NOT_JSON", Buffer.from("not json"), null],
@@ -18,31 +18,34 @@ describe("what the consumer refuses", () => {
     ["TOO_LARGE", Buffer.alloc(1_000_000, "x"), null],
     ["NOT_JSON", Buffer.alloc(0), null],
     ["NOT_JSON", Buffer.from([0xc3, 0x28, 0x00, 0xff]), null],
-  ])("is archived at once as %s", async (code, body, eventType) => {
-    const deadLetter = await refused("lab.q", body)();
-    const bytes = Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body));
-    expect(deadLetter).toMatchObject({
-      code,
-      status: "open",
-      consumer: "lab",
-      episode: 1,
-      version: 1,
-      bytes: bytes.length,
-    });
-    if (eventType) expect(deadLetter.eventType).toBe(eventType);
-    expect(
-      Buffer.from(deadLetter.body, deadLetter.bodyEncoding as "utf8").equals(bytes),
-    ).toBe(true);
-    const details = await lab.ask<DeadLetterDetails>("ops.showDeadLetter", {
-      id: deadLetter._id,
-    });
-    expect(details.contract).toMatchObject({ ok: false, code });
-    expect(
-      (await lab.audit(deadLetter._id)).map(({ step, actorId }) => [step, actorId]),
-    ).toEqual([["archived", "system:lab"]]);
-  });
+  ])(
+    "archives an invalid message immediately and unchanged, with the code %s",
+    async (code, body, eventType) => {
+      const deadLetter = await refused("lab.q", body)();
+      const bytes = Buffer.isBuffer(body) ? body : Buffer.from(JSON.stringify(body));
+      expect(deadLetter).toMatchObject({
+        code,
+        status: "open",
+        consumer: "lab",
+        episode: 1,
+        version: 1,
+        bytes: bytes.length,
+      });
+      if (eventType) expect(deadLetter.eventType).toBe(eventType);
+      expect(
+        Buffer.from(deadLetter.body, deadLetter.bodyEncoding as "utf8").equals(bytes),
+      ).toBe(true);
+      const details = await lab.ask<DeadLetterDetails>("ops.showDeadLetter", {
+        id: deadLetter._id,
+      });
+      expect(details.contract).toMatchObject({ ok: false, code });
+      expect(
+        (await lab.audit(deadLetter._id)).map(({ step, actorId }) => [step, actorId]),
+      ).toEqual([["archived", "system:lab"]]);
+    },
+  );
 
-  it("leaves the neighbours alone: a good event behind it is handled", async () => {
+  it("handles a valid event that follows an invalid message", async () => {
     const good = envelope({ size: 2 });
     await lab.put("lab.q", Buffer.from("rubbish before a good one"));
     await lab.put("lab.q", good);
@@ -53,8 +56,8 @@ describe("what the consumer refuses", () => {
   });
 });
 
-describe("what the consumer gave up on", () => {
-  it("is archived with its code, its attempts and its error chain", async () => {
+describe("events that fail permanently", () => {
+  it("archives the event with its error code, its attempts and its error history", async () => {
     lab.fail.code = "LAB_ON_FIRE";
     const body = envelope({ size: 3, buildingId: "b7" });
     // The header makes this the sixth and last attempt, so that the test need not wait for the retries.
@@ -82,7 +85,7 @@ describe("what the consumer gave up on", () => {
     expect(details.legal).toEqual(["edit", "replay", "discard"]);
   });
 
-  it("by the broker's own limit is archived as delivery_limit", async () => {
+  it("archives an event as delivery_limit only if it hit the limit of the consumer's own queue", async () => {
     const body = envelope({ size: 4 });
     // This queue has a delivery limit of 1, so RabbitMQ quickly writes the same `x-death` header that `lab.q` would
     // produce after 20 deliveries.
@@ -121,7 +124,7 @@ describe("what the consumer gave up on", () => {
     await channel.close();
   });
 
-  it("that kills every process that takes it is archived as delivery_limit", async () => {
+  it("archives an event that crashes every consumer as delivery_limit", async () => {
     const body = envelope({ size: 6 });
     const { connection } = lab.broker.backbone;
     let losses = 0;
@@ -144,8 +147,8 @@ describe("what the consumer gave up on", () => {
   });
 });
 
-describe("a copy that comes twice", () => {
-  it("changes nothing, as after a crash between write and ack", async () => {
+describe("duplicate dead letters", () => {
+  it("a redelivered dead letter changes nothing, as after a crash between the write and the ack", async () => {
     const { id } = await lab.dead();
     const before = await lab.letter(id);
     const duplicateCount = lab.archiver.counts.known as number;
@@ -158,7 +161,7 @@ describe("a copy that comes twice", () => {
     expect(await lab.audit(id)).toHaveLength(1);
   });
 
-  it("is one letter even when 60 copies arrive at once", async () => {
+  it("60 concurrent copies are archived as one dead letter", async () => {
     const body = envelope({ size: 6 });
     const duplicateCount = lab.archiver.counts.known as number;
     await Promise.all(Array.from({ length: 60 }, () => lab.put("lab.dlq", body)));
@@ -167,7 +170,7 @@ describe("a copy that comes twice", () => {
     expect(await lab.audit(`lab:${body.eventId}`)).toHaveLength(1);
   });
 
-  it("is dropped and counted when the event has been handled", async () => {
+  it("a dead letter is dropped and counted if its event has already been handled", async () => {
     const body = envelope({ size: 7 });
     await lab.put("lab.q", body);
     await lab.world.whenSettled(() => lab.effects(body.eventId), "the effect");

@@ -14,8 +14,8 @@ import { type DeadLetterDetails, envelope } from "./lab.ts";
 
 const { lab, refused } = await setUpArchive();
 
-describe("the archiver", () => {
-  it("keeps a body of 20 MB, which no document could hold", async () => {
+describe("dead-letter archiver", () => {
+  it("stores a 20 MB body in chunks, and does not allow its replay", async () => {
     const huge = Buffer.alloc(20 * 1024 * 1024, 0xfe);
     const deadLetter = await refused("lab.dlq", huge)();
     expect(deadLetter).toMatchObject({
@@ -34,7 +34,7 @@ describe("the archiver", () => {
     expect(run.allowed).toBe(false);
   });
 
-  it("starts and stops any number of times and loses nothing meanwhile", async () => {
+  it("loses no message across repeated and concurrent stops and starts", async () => {
     for (let i = 0; i < 3; i++) {
       await Promise.all([lab.archiver.stop(), lab.archiver.stop()]);
       const body = envelope({ size: 8 });
@@ -44,7 +44,7 @@ describe("the archiver", () => {
     }
   });
 
-  it("waits while MongoDB fails, without turning in a requeue loop, and archives afterwards", async () => {
+  it("waits during a MongoDB outage without a requeue loop, and archives the message afterwards", async () => {
     const body = envelope({ size: 9 });
     const outages = (lab.archiver.counts.outages ?? 0) as number;
     const failCommands = ["find", "insert", "ping", "commitTransaction"];
@@ -65,7 +65,7 @@ describe("the archiver", () => {
     expect(lab.archiver.counts.outages ?? 0).toBe(outages + 1);
   });
 
-  it("subscribes again when its queue was deleted or its channel closed", async () => {
+  it("subscribes again after its queue was deleted", async () => {
     const channel = await lab.broker.backbone.connection.createChannel();
     await channel.deleteQueue("lab.dlq");
     await waitFor(async () => (await countConsumers("lab.dlq")) === 1, {
@@ -85,7 +85,7 @@ async function countConsumers(name: string): Promise<number | null | undefined> 
   return items.find((queue) => queue.name === name)?.consumers;
 }
 
-describe("on a broker that drops what it has delivered too often", () => {
+describe("RabbitMQ's delivery limit on the dead-letter queue", () => {
   /** Sets a delivery limit, as RabbitMQ 4 does by default (20). */
   const limitDeliveries = async (limit: number | null): Promise<void> => {
     const vhost = new URL(lab.world.env.AMQP_URL).pathname.slice(1);
@@ -98,7 +98,7 @@ describe("on a broker that drops what it has delivered too often", () => {
     });
   };
 
-  it("no letter is lost while MongoDB refuses writes and answers pings", async () => {
+  it("no dead letter is lost while MongoDB rejects writes but responds to pings", async () => {
     await limitDeliveries(3);
     const bodies = Array.from({ length: 5 }, (_, size) =>
       envelope({ size: "big", n: size }),
@@ -119,7 +119,7 @@ describe("on a broker that drops what it has delivered too often", () => {
     await limitDeliveries(null);
   });
 
-  it("a letter that was delivered in vain again and again begins anew, long before the broker's limit", async () => {
+  it("an often redelivered dead letter is republished to reset its delivery count before the limit", async () => {
     await lab.archiver.stop();
     const body = envelope({ size: 11 });
     await lab.put("lab.dlq", body);
@@ -143,8 +143,8 @@ describe("on a broker that drops what it has delivered too often", () => {
   });
 });
 
-describe("a letter that is archived while its person is erased", () => {
-  it("makes the erasure start again, so that it sees the letter", async () => {
+describe("archiving during the erasure of a person", () => {
+  it("the erasure's transaction conflicts with a concurrent archiving and is retried", async () => {
     const { backbone } = lab.broker;
     const personId = newId();
     const loadConflictMarker = () =>
@@ -168,8 +168,8 @@ describe("a letter that is archived while its person is erased", () => {
   });
 });
 
-describe("a letter that MongoDB does not take as it is", () => {
-  it("is kept without its properties, and says why: it holds up nobody and is tried again by nobody", async () => {
+describe("dead letters that MongoDB rejects", () => {
+  it("stores the dead letter without its properties, and notes that in its message", async () => {
     const body = envelope({ size: 12 });
     // Code 2 (BadValue) blames the data, so it is not treated as an outage.
     const failing = {

@@ -11,9 +11,9 @@ const lab = await setUp(async (defer) => {
   return lab;
 });
 
-describe("an owner that is away", () => {
+describe("operator actions while a service is down", () => {
   it.each(["listDeadLetters", "groupDeadLetters", "audit", "relays"])(
-    "is named by %s, which tells the others' share",
+    "ops.%s returns the other services' results and lists the unavailable service",
     async (action) => {
       const answer = await lab.ask<DeadLetterResult<"list"> & { unavailable: string[] }>(
         `ops.${action}`,
@@ -25,7 +25,7 @@ describe("an owner that is away", () => {
     },
   );
 
-  it("is named by a bulk operation, which takes the others' share; what nobody else has is to be asked for later", async () => {
+  it("a bulk operation covers the running services, and returns 503 if it selects only the stopped one", async () => {
     await lab.dead({ size: 1 }, "ALONE");
     const filter = { eventType: "thing.made" };
     expect(await lab.ask("ops.startDiscard", { filter, reason: "a test" })).toMatchObject(
@@ -44,14 +44,14 @@ describe("an owner that is away", () => {
     });
   });
 
-  it("makes a question about its own letter a 503, to be asked again", async () => {
+  it("showing a dead letter of the stopped service returns 503", async () => {
     await expect(lab.ask("ops.showDeadLetter", { id: "annex:1" })).rejects.toMatchObject({
       status: 503,
       code: "UNAVAILABLE",
     });
   });
 
-  it("still shows the depth of its queues", async () => {
+  it("the queue list still includes the stopped service's queue", async () => {
     const { items } = await lab.ask<{
       items: { name: string; messages: number; consumers: number }[];
     }>("ops.queues");

@@ -17,8 +17,8 @@ import { insertDeadLetters, waitUntilResolved } from "./steps.ts";
 
 const { lab, start, shown, ended, stepsOf, ops, lettersOf, runStep } = await setUpBulk();
 
-describe("a bulk replay", () => {
-  it("reaches the one that was mended among 1,500 that can't be replayed, and tells the refusals by reason", async () => {
+describe("bulk replay", () => {
+  it("replays the one valid dead letter among 1,500 invalid ones, and groups the rejections by reason", async () => {
     const broken = await insertDeadLetters(lab, 1_500, "HOPELESS", { size: "x" });
     const replayable = await lab.dead({ size: 1 }, "HOPELESS");
     const filter = filterOf("HOPELESS");
@@ -80,7 +80,7 @@ describe("a bulk replay", () => {
     expect(Math.max(...chunks.map(({ letters }) => letters.length))).toBe(100);
   });
 
-  it("sends the oldest letters up to its limit, or exactly the ids it is given", async () => {
+  it("replays the oldest dead letters up to the limit, or exactly the given ids", async () => {
     const first = await lab.dead({ size: 1 }, "PICKED");
     const second = await lab.dead({ size: 1 }, "PICKED");
     const limited = await start("Replay", { filter: filterOf("PICKED"), limit: 1 });
@@ -98,7 +98,7 @@ describe("a bulk replay", () => {
     await waitUntilResolved(lab, second.id);
   });
 
-  it("leaves alone what died after the moment that it was asked for", async () => {
+  it("excludes dead letters that were archived after the `until` time", async () => {
     const early = await lab.dead({ size: 1 }, "TIMELY");
     const filter = filterOf("TIMELY");
     const { until } = await lab.ask<{ until: string }>("ops.countDeadLetters", filter);
@@ -109,7 +109,7 @@ describe("a bulk replay", () => {
     expect(await lab.letter(late.id)).toMatchObject({ status: "open" });
   });
 
-  it("that is done changes nothing more, although its step dies before it is recorded and runs again", async () => {
+  it("a step that runs again after a crash does not replay its dead letters a second time", async () => {
     const { id: letter, eventId } = await lab.dead({ size: 1 }, "CRASHED");
     const { id } = await start("Replay", { ids: [letter] });
     await ended(id);
@@ -139,7 +139,7 @@ describe("a bulk replay", () => {
     expect(await lab.db.collection("outbox").countDocuments({ eventId })).toBe(1);
   });
 
-  it("and another over the same letters send each of them once", async () => {
+  it("two concurrent replays of the same selection replay each dead letter once", async () => {
     const letters = await Promise.all(
       Array.from({ length: 20 }, () => lab.dead({ size: 1 }, "TWICE")),
     );
@@ -160,7 +160,7 @@ describe("a bulk replay", () => {
     }
   });
 
-  it("does not send what another one has sent since the selection, and what has failed again", async () => {
+  it("skips a dead letter that was replayed by someone else after the selection and has failed again", async () => {
     const { id } = await lab.dead({ size: 1 }, "STALE");
     await lab.db
       .collection("dead_letters")
@@ -180,7 +180,7 @@ describe("a bulk replay", () => {
     expect(await stepsOf(id)).toEqual(["archived"]);
   });
 
-  it("whose step runs twice at once sends each letter once, and both runs tell it as done", async () => {
+  it("concurrent runs of one step replay each dead letter once, and all report it as done", async () => {
     const letters = await Promise.all(
       Array.from({ length: 10 }, () => lab.dead({ size: 1 }, "BESIDE")),
     );
@@ -204,7 +204,7 @@ describe("a bulk replay", () => {
     }
   });
 
-  it("as a dry run tells what would happen, and changes nothing", async () => {
+  it("a dry run reports the outcomes and changes nothing", async () => {
     const replayable = await lab.dead({ size: 1 }, "TRIED");
     await lab.dead({ size: "x" }, "TRIED");
     const { id } = await start("Replay", { filter: filterOf("TRIED"), dryRun: true });
@@ -218,7 +218,7 @@ describe("a bulk replay", () => {
     expect(await lab.letter(replayable.id)).toMatchObject({ status: "open", version: 1 });
   });
 
-  it("is stopped between two steps; what has not been reached stays as it is, and a second stop says so", async () => {
+  it("an operator can stop a replay before it has finished, and a second stop returns 409", async () => {
     await insertDeadLetters(lab, 2_000, "ENDLESS", { size: "x" });
     const { id } = await start("Replay", { filter: filterOf("ENDLESS") });
     expect(await lab.ask("ops.stopBulk", { id }, "zoe")).toMatchObject({
@@ -241,7 +241,7 @@ describe("a bulk replay", () => {
     });
   });
 
-  it("is refused clearly if it selects nothing", async () => {
+  it("rejects a filter that matches nothing with 422, and an unknown consumer with 404", async () => {
     const filter = { consumer: "lab", eventType: "thing.never" };
     await expect(start("Replay", { filter })).rejects.toMatchObject({
       status: 422,
@@ -261,16 +261,13 @@ describe("a bulk replay", () => {
     [{ ids: ["lab:x"], limit: 1 }],
     [{ filter: { consumer: "lab" }, limit: 0 }],
     [{ filter: { consumer: "lab" }, until: "2999-01-01T00:00:00.000Z" }],
-  ])(
-    "%j is refused: it would select everything, two things, or nothing",
-    async (params) => {
-      await expect(start("Replay", params)).rejects.toMatchObject({ status: 422 });
-    },
-  );
+  ])("rejects an empty, ambiguous or invalid selection with 422: %j", async (params) => {
+    await expect(start("Replay", params)).rejects.toMatchObject({ status: 422 });
+  });
 });
 
-describe("a bulk discard", () => {
-  it("discards a group with a reason, which a bulk restore undoes; the audit names operator and operation", async () => {
+describe("bulk discard and restore", () => {
+  it("a bulk restore undoes a bulk discard, and the audit names the operator and the operation", async () => {
     const letters = await Promise.all(
       [1, 2, 3].map((size) => lab.dead({ size }, "GIVEN_UP")),
     );

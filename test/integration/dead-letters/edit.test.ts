@@ -10,8 +10,8 @@ const lab = await setUp(async (defer) => {
   return lab;
 });
 
-describe("edit", () => {
-  it("and replay end in one effect with the mended payload; the difference is in the audit", async () => {
+describe("editing a dead letter", () => {
+  it("an edited dead letter is replayed once with the new payload, and the audit records the diff", async () => {
     const body = envelope({ size: "huge", buildingId: "b1" });
     await lab.put("lab.q", body);
     const { _id: id } = await lab.letter(`lab:${body.eventId}`);
@@ -40,7 +40,7 @@ describe("edit", () => {
     });
   });
 
-  it("mends bytes that were no event at all, and their replay is handled", async () => {
+  it("an operator can replace a body that is no valid event, and replay it", async () => {
     await lab.put("lab.q", Buffer.from([0xff, 0xfe, 0x01]));
     const letter = await lab.world.whenSettled(
       async () => (await lab.letters()).find(({ bytes }) => bytes === 3),
@@ -62,7 +62,7 @@ describe("edit", () => {
     ],
     ["another event", { body: envelope({ size: 1, buildingId: "b1" }) }, "/body/eventId"],
     ["nothing", {}, ""],
-  ])("refuses %s and names the field", async (_, change, path) => {
+  ])("rejects an edit with %s, and names the field", async (_, change, path) => {
     const { id } = await lab.dead({ size: 1, buildingId: "b1" });
     const before = await lab.letter(id);
     const refusal = lab.ask("ops.editDeadLetter", { id, ...change });
@@ -76,8 +76,8 @@ describe("edit", () => {
   });
 });
 
-describe("discard and restore", () => {
-  it("keep reason and actor, and let nobody replay meanwhile", async () => {
+describe("discarding and restoring a dead letter", () => {
+  it("a discard records its reason and actor, and blocks a replay until the restore", async () => {
     const { id } = await lab.dead();
     expect(
       await lab.ask("ops.discardDeadLetter", { id, reason: "test data" }, "dan"),
@@ -104,7 +104,7 @@ describe("discard and restore", () => {
     ]);
   });
 
-  it("needs a reason", async () => {
+  it("rejects a discard without a reason", async () => {
     const { id } = await lab.dead();
     await expect(lab.ask("ops.discardDeadLetter", { id })).rejects.toMatchObject({
       status: 422,
@@ -113,9 +113,9 @@ describe("discard and restore", () => {
   });
 });
 
-describe("who may", () => {
+describe("access to dead letters", () => {
   it.each(["lab:0198c0de-0000-7000-8000-00000000dead", "nobody:1", "rubbish"])(
-    "gets 404 for %s",
+    "returns 404 for the unknown id %s",
     async (id) => {
       for (const action of ["showDeadLetter", "restoreDeadLetter", "replayDeadLetter"]) {
         await expect(lab.ask(`ops.${action}`, { id })).rejects.toMatchObject({
@@ -126,7 +126,7 @@ describe("who may", () => {
     },
   );
 
-  it("is an admin only", async () => {
+  it("only administrators have access: a manager gets 403, and an anonymous caller 401", async () => {
     const { id } = await lab.dead();
     const manager = {
       actor: {

@@ -10,8 +10,8 @@ const lab = await setUp(async (defer) => {
   return lab;
 });
 
-describe("lists", () => {
-  it("page through all letters, newest first, each once", async () => {
+describe("dead-letter and audit lists", () => {
+  it("paging returns every dead letter once, newest first", async () => {
     await Promise.all(
       Array.from({ length: 5 }, (_, size) => lab.dead({ size }, "PAGED")),
     );
@@ -31,7 +31,7 @@ describe("lists", () => {
     expect(seen[0]).not.toContain("size");
   });
 
-  it("show no payload, and filter by status, type and consumer", async () => {
+  it("the list omits payloads, applies its filters, and rejects invalid parameters", async () => {
     const { id } = await lab.dead({ size: 1, note: "private" }, "FILTERED");
     const filters = {
       consumer: "lab",
@@ -64,7 +64,7 @@ describe("lists", () => {
     });
   });
 
-  it("of the audit filter by actor and page", async () => {
+  it("the audit can be paged, and filtered by actor or dead letter", async () => {
     const { id } = await lab.dead();
     await lab.ask("ops.discardDeadLetter", { id, reason: "audit me" }, "zoe");
     await lab.ask("ops.restoreDeadLetter", { id }, "zoe");

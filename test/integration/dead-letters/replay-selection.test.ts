@@ -23,7 +23,7 @@ const createThreeDeadLetters = async (code: string) => ({
 describe("ops.replaySelection", () => {
   const replay = (params: object) => call("ops.replaySelection", params);
 
-  it("sends the oldest letters of a filter before it answers, and counts the rest", async () => {
+  it("replays the oldest matching dead letters before responding, and counts the remaining ones", async () => {
     const { letters, filter } = await createThreeDeadLetters("OLDEST");
     expect(await replay({ filter, limit: 2 })).toEqual({
       selected: 2,
@@ -43,7 +43,7 @@ describe("ops.replaySelection", () => {
       );
   });
 
-  it("goes on after a refusal, and names it", async () => {
+  it("continues after a rejected dead letter, and reports it", async () => {
     const { id } = await lab.dead();
     expect(await replay({ ids: ["lab:missing", id], limit: 1 })).toMatchObject({
       selected: 2,
@@ -55,7 +55,7 @@ describe("ops.replaySelection", () => {
     );
   });
 
-  it("refuses an empty or ambiguous selection, and everybody but administrators", async () => {
+  it("rejects an empty or ambiguous selection, and callers who are not administrators", async () => {
     const filter = { consumer: "lab" };
     for (const params of [{}, { filter: {} }, { filter, ids: ["lab:1"] }])
       await expect(replay(params)).rejects.toMatchObject({ status: 422 });
@@ -65,8 +65,8 @@ describe("ops.replaySelection", () => {
   });
 });
 
-describe("the start of a bulk replay", () => {
-  it("tells how many letters it takes on, and how many the limit leaves", async () => {
+describe("ops.startReplay", () => {
+  it("reports how many dead letters it will replay, and how many exceed the limit", async () => {
     const { filter } = await createThreeDeadLetters("STARTED");
     expect(await call("ops.startReplay", { filter, dryRun: true })).toMatchObject({
       replayed: 0,

@@ -25,8 +25,8 @@ const toOutcome = (promise: Promise<unknown>) =>
     }),
   );
 
-describe("replay", () => {
-  it("ends in one effect and a resolved letter, all of it in the audit", async () => {
+describe("replaying a dead letter", () => {
+  it("a replay takes effect once, resolves the dead letter, and is audited", async () => {
     const { id, eventId } = await lab.dead();
     expect(await replay(lab, id)).toMatchObject({
       status: "replaying",
@@ -48,7 +48,7 @@ describe("replay", () => {
     });
   });
 
-  it("reaches its own consumer and nobody else", async () => {
+  it("a replay reaches only the consumer that failed", async () => {
     const { id, eventId } = await lab.dead();
     await replay(lab, id);
     await waitUntilResolved(lab, id);
@@ -56,7 +56,7 @@ describe("replay", () => {
     expect(await annex.collection("inbox").countDocuments({ eventId })).toBe(0);
   });
 
-  it("that fails again opens the same letter again, with both retry cycles in its error chain", async () => {
+  it("a failed replay reopens the same dead letter, with the errors of both retry cycles", async () => {
     lab.fail.code = "STILL_BROKEN";
     const body = envelope({ size: 1 });
     await lab.put("lab.q", body, { headers: { "x-attempt": 5 } });
@@ -99,7 +99,7 @@ describe("replay", () => {
     ]);
   });
 
-  it("by ten operators at once is done by one; the others get 409", async () => {
+  it("of ten concurrent replays one succeeds, and the others get 409", async () => {
     const { id, eventId } = await lab.dead();
     const outcomes = await Promise.all(
       Array.from({ length: 10 }, (_, i) =>
@@ -119,7 +119,7 @@ describe("replay", () => {
     );
   });
 
-  it("after success is refused, also when the success came by a late duplicate", async () => {
+  it("rejects a replay after a late duplicate of the event has been handled", async () => {
     const { id, eventId } = await lab.dead();
     const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
     await lab.put("lab.q", Buffer.from(letter?.body ?? ""));
@@ -133,7 +133,7 @@ describe("replay", () => {
     expect(await lab.effects(eventId)).toBe(1);
   });
 
-  it("is the only way to run a discarded event again", async () => {
+  it("a redelivered copy of a discarded event is dropped as a duplicate", async () => {
     const { id, eventId } = await lab.dead();
     const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
     await lab.ask("ops.discardDeadLetter", { id, reason: "Refunded." }, "dan");
@@ -145,7 +145,7 @@ describe("replay", () => {
     expect(await lab.effects(eventId)).toBe(0);
   });
 
-  it("under a new id has its effect under that id, and comes back to the same letter when it fails", async () => {
+  it("a replay with newEventId takes effect only under the new id", async () => {
     const { id, eventId } = await lab.dead();
     const { replayedAs } = await replay(lab, id, { newEventId: true });
     expect(replayedAs).toHaveLength(1);
@@ -154,7 +154,7 @@ describe("replay", () => {
     expect(await lab.effects(replayedAs[0] as string)).toBe(1);
   });
 
-  it("under a new id that fails comes back to the same letter, and resolves it when a copy gets through after all", async () => {
+  it("a failed replay under a new id reopens the original dead letter, and a later success resolves it", async () => {
     const { id, eventId } = await lab.dead();
     lab.fail.code = "BROKEN_FOR_NOW";
     const { replayedAs } = await replay(lab, id, { newEventId: true });
@@ -182,7 +182,7 @@ describe("replay", () => {
     expect([await lab.effects(eventId), await lab.effects(newId)]).toEqual([0, 1]);
   });
 
-  it("of a body that the consumer would refuse again is itself refused, with the reason", async () => {
+  it("rejects the replay of an invalid body, with the reason", async () => {
     await lab.put("lab.q", Buffer.from("rubbish to replay"));
     const letter = await lab.world.whenSettled(
       async () => (await lab.letters()).find(({ body }) => body === "rubbish to replay"),
@@ -195,7 +195,7 @@ describe("replay", () => {
     });
   });
 
-  it("of what is older than the inbox is refused unless forced", async () => {
+  it("rejects a replay older than the inbox retention period unless it is forced", async () => {
     const body = envelope({ size: 1 });
     const headers = {
       "x-attempt": 6,
@@ -212,7 +212,7 @@ describe("replay", () => {
     await waitUntilResolved(lab, id);
   });
 
-  it("is refused to who has seen another version", async () => {
+  it("rejects a replay with a stale If-Match version with 412", async () => {
     const { id } = await lab.dead();
     await expect(replay(lab, id, {}, "ann", { ifMatch: 7 })).rejects.toMatchObject({
       status: 412,
@@ -221,7 +221,7 @@ describe("replay", () => {
     await replay(lab, id, {}, "ann", { ifMatch: 1 });
   });
 
-  it("as a dry run tells what would happen and changes nothing", async () => {
+  it("a dry run reports whether a replay is allowed, and changes nothing", async () => {
     const { id, eventId } = await lab.dead();
     const before = await lab.letter(id);
     const run = await lab.ask<DeadLetterResult<"dryRun">>("ops.replayDeadLetter", {

@@ -85,7 +85,7 @@ const waitUntilResolved = (id: string) =>
   );
 
 describe("dead letters over REST", () => {
-  it("are listed, grouped, shown, mended, tried, replayed and audited", async () => {
+  it("an administrator can list, group, show, edit, dry-run and replay a dead letter, and read its audit", async () => {
     const body = envelope({ size: "much", buildingId: "b1" });
     await lab.put("lab.q", body);
     const id = `lab:${body.eventId}`;
@@ -162,7 +162,7 @@ describe("dead letters over REST", () => {
     ]);
   });
 
-  it("are discarded and restored; what the state forbids is a 409 that names what is legal", async () => {
+  it("discards and restores a dead letter, and a forbidden step returns 409 with the allowed steps", async () => {
     const { id } = await lab.dead();
     const path = `/ops/dead-letters/${id}`;
     expect(await send("POST", `${path}/discard`, { reason: "a test" })).toMatchObject({
@@ -182,7 +182,7 @@ describe("dead letters over REST", () => {
     });
   });
 
-  it("are replayed by a filter: a resource that is made once, followed, and stopped once at most", async () => {
+  it("a bulk replay is created idempotently, can be polled, and can't be stopped after it has finished", async () => {
     const { id } = await lab.dead({ size: 1 }, "BY_FILTER");
     const filter = { fingerprint: "lab|BY_FILTER|thing.made" };
     const counted = await send(
@@ -253,17 +253,20 @@ describe("dead letters over REST", () => {
     ["POST", "/ops/discards", { filter: { consumer: "lab" } }, 422],
     ["GET", "/ops/replays?cursor=rubbish", undefined, 422],
     ["GET", "/ops/replays/0198c0de-0000-7000-8000-00000000dead/letters", undefined, 404],
-  ])("answer %s %s with a problem", async (method, path, body, status) => {
-    const response = await send(method, path, body);
-    expect(response.status).toBe(status);
-    expect(response.body).toMatchObject({
-      status,
-      code: expect.any(String),
-      requestId: expect.any(String),
-    });
-  });
+  ])(
+    "returns a problem response for the invalid request %s %s",
+    async (method, path, body, status) => {
+      const response = await send(method, path, body);
+      expect(response.status).toBe(status);
+      expect(response.body).toMatchObject({
+        status,
+        code: expect.any(String),
+        requestId: expect.any(String),
+      });
+    },
+  );
 
-  it("are an admin's: a manager gets 403, a stranger 401", async () => {
+  it("only administrators have access: a manager gets 403, and an anonymous caller 401", async () => {
     for (const path of [
       "/ops/dead-letters",
       "/ops/replays",
@@ -281,7 +284,7 @@ describe("dead letters over REST", () => {
     }
   });
 
-  it("make the stale If-Match a 412", async () => {
+  it("returns 412 for a stale If-Match header", async () => {
     const { id } = await lab.dead();
     expect(
       await send("POST", `/ops/dead-letters/${id}/replay`, {}, { "if-match": '"9"' }),

@@ -53,8 +53,8 @@ function waitForOperation(
 const waitForStatus = (id: string, status: string) =>
   waitForOperation(id, status, (operation) => operation.status === status);
 
-describe("a careful replay", () => {
-  it("sends its canary alone, whatever is refused before it, pauses when that fails again, and goes on when it is resumed", async () => {
+describe("staged bulk replay", () => {
+  it("sends only the canary first, pauses when it fails, and replays the rest after a resume", async () => {
     await insertDeadLetters(lab, 250, "CANARY", { size: "x" });
     await insertDeadLetters(lab, 30, "CANARY", { size: 1 });
     lab.fail.code = "STILL_BROKEN";
@@ -98,7 +98,7 @@ describe("a careful replay", () => {
     expect(ended.became).toMatchObject({ replaying: 0, resolved: 28 });
   });
 
-  it("sends the small letters of a step in one transaction, and a large one alone", async () => {
+  it("replays small dead letters in batches, and a large one in its own transaction", async () => {
     await insertDeadLetters(lab, 500, "MANY", { size: 1 });
     await insertDeadLetters(lab, 1, "MANY", { size: 1, note: "x".repeat(20_000) });
     const { id } = await start("MANY", { stopAfterFailures: 1 });
@@ -109,7 +109,7 @@ describe("a careful replay", () => {
     expect(await audit.distinct("at", sent)).toHaveLength(6);
   });
 
-  it("keeps to its rate", async () => {
+  it("respects the rate limit", async () => {
     await insertDeadLetters(lab, 12, "SLOWLY", { size: 1 });
     const startedAt = performance.now();
     const { id } = await start("SLOWLY", { rate: 4 });
@@ -118,7 +118,7 @@ describe("a careful replay", () => {
     expect(performance.now() - startedAt).toBeGreaterThan(2_000);
   });
 
-  it("is stopped while it is paused, and does not go on after that", async () => {
+  it("a paused replay can be stopped, and can't be resumed afterwards", async () => {
     await insertDeadLetters(lab, 5, "HELD", { size: 1 });
     const { id } = await start("HELD", { rate: 0.1 });
     await waitForOperation(id, "one sent", ({ done }) => done === 1);
@@ -143,7 +143,7 @@ describe("a careful replay", () => {
     [{ canary: 0 }],
     [{ stopAfterFailures: 0 }],
     [{ canary: 1, dryRun: true }],
-  ])("%j is refused", async (params) => {
+  ])("rejects the invalid options %j", async (params) => {
     await insertDeadLetters(lab, 1, "REFUSED", { size: 1 });
     await expect(start("REFUSED", params)).rejects.toMatchObject({ status: 422 });
   });

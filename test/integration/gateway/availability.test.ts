@@ -20,8 +20,8 @@ import { allowServerErrors } from "../../support/server-errors.ts";
 const { world, near, local, api, limited, statuses, freshWindow } =
   await setUpGatewayLimits();
 
-describe("limits", () => {
-  it("too many requests of one address are 429 with Retry-After, whatever X-Forwarded-For says", async () => {
+describe("rate limits", () => {
+  it("returns 429 with Retry-After for too many requests from one address, ignoring X-Forwarded-For", async () => {
     await limited(await freshWindow({ RATE_LIMIT_PER_MINUTE: 3 }), async (base) => {
       const found = await statuses(5, base, "/things", (index) => ({
         headers: { "x-forwarded-for": `10.0.0.${index}` },
@@ -33,7 +33,7 @@ describe("limits", () => {
     });
   });
 
-  it("behind a proxy of ours the address it wrote counts, and only that one", async () => {
+  it("with TRUST_PROXY, counts requests by the last address in X-Forwarded-For only", async () => {
     await limited(
       await freshWindow({ RATE_LIMIT_PER_MINUTE: 2, TRUST_PROXY: true }),
       async (base) => {
@@ -50,7 +50,7 @@ describe("limits", () => {
     );
   });
 
-  it("logging in has a stricter limit", async () => {
+  it("the login route has a stricter limit", async () => {
     await limited(
       await freshWindow({ RATE_LIMIT_PER_MINUTE: 100, RATE_LIMIT_AUTH_PER_MINUTE: 2 }),
       async (base) => {
@@ -61,7 +61,7 @@ describe("limits", () => {
     );
   });
 
-  it("two gateways share the count through MongoDB; alone each would let more through", async () => {
+  it("two gateways share their request counts through MongoDB", async () => {
     const MINUTE = 66_666_668;
     const collection = world.client
       .db(`${world.env.DB_PREFIX}_gateway`)
@@ -84,7 +84,7 @@ describe("limits", () => {
     expect((await collection.findOne({ _id: `ip:a@${MINUTE}` }, local))?.count).toBe(4);
   });
 
-  it("a new minute begins with an empty count", () => {
+  it("the count is reset at the start of each minute", () => {
     let now = 119_000;
     const limiter = new RateLimiter({
       collection: {} as never,
@@ -98,13 +98,13 @@ describe("limits", () => {
   });
 });
 
-describe("health", () => {
-  it("live answers at once, also to HEAD", async () => {
+describe("health endpoints", () => {
+  it("/health/live responds with its status, and /health/ready supports HEAD", async () => {
     expect(await bodyOf(fetch(`${local}/health/live`))).toEqual({ status: "live" });
     expect((await fetch(`${local}/health/ready`, { method: "HEAD" })).status).toBe(200);
   });
 
-  it("ready names each dependency and its state", async () => {
+  it("/health/ready lists each dependency with its state", async () => {
     const state = await waitFor(
       async () => {
         const found = await bodyOf(fetch(`${local}/health/ready`));
@@ -133,7 +133,7 @@ describe("health", () => {
     });
   });
 
-  it("ready is 503 while no service runs", async () => {
+  it("/health/ready returns 503 while no service runs", async () => {
     allowServerErrors(503);
     const [, , gateway] = gatewayServices();
     const broker = await world.startBroker({ contracts, services: [gateway, relay] });
@@ -142,7 +142,7 @@ describe("health", () => {
     await broker.stop();
   });
 
-  it("ready stays 200 and names a missing service, whose routes are 503 with Retry-After", async () => {
+  it("/health/ready stays 200 and names a missing service, whose routes return 503 with Retry-After", async () => {
     allowServerErrors(503);
     const [iam, , gateway] = gatewayServices();
     const broker = await world.startBroker({
@@ -167,8 +167,8 @@ describe("health", () => {
   });
 });
 
-describe("an orderly stop", () => {
-  it("lets the request in flight finish, and takes no new connection", async () => {
+describe("graceful shutdown", () => {
+  it("finishes the request in flight, and refuses new connections", async () => {
     const [iam, things, gateway] = gatewayServices();
     let release = (): void => {};
     const released = new Promise<void>((resolve) => {
@@ -207,8 +207,8 @@ describe("an orderly stop", () => {
   });
 });
 
-describe("behind a proxy", () => {
-  it("an idle connection outlasts the proxy's, and holds up no stop", async () => {
+describe("running behind a proxy", () => {
+  it("keeps idle connections open for 620 s, and closes them at shutdown", async () => {
     const broker = await world.startBroker({ contracts, services: gatewayServices() });
     const socket = connect(Number(new URL(urlOf(broker)).port), "127.0.0.1");
     socket.write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n");
@@ -219,7 +219,7 @@ describe("behind a proxy", () => {
   it.each([
     ["", 1],
     ["https://residents.example.com", 0],
-  ])("production with PUBLIC_URL=%s gets %i warnings", async (PUBLIC_URL, count) => {
+  ])('in production, PUBLIC_URL="%s" causes %i warnings', async (PUBLIC_URL, count) => {
     const warn = jest.fn();
     const broker = await world.startBroker({
       contracts,
@@ -239,8 +239,8 @@ describe("behind a proxy", () => {
   });
 });
 
-describe("a stop with notice", () => {
-  it("answers everything while it says that it is not ready, then closes", async () => {
+describe("shutdown with a drain notice", () => {
+  it("keeps serving requests while /health/ready returns 503, then closes the port", async () => {
     const noticeMs = 1_500;
     const broker = await world.startBroker({
       contracts,

@@ -76,8 +76,8 @@ const post = await setUp(async (defer) => {
     });
 });
 
-describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
-  it("is given up, without the advice to repeat what may have been saved", async () => {
+describe("requests that exceed REQUEST_TIMEOUT_MS", () => {
+  it("a JSON request fails with 503 COMMIT_UNKNOWN, because its change may have been saved", async () => {
     allowServerErrors(503);
     const response = await post("/questions", "application/json", "{}");
     expect(response.status).toBe(503);
@@ -85,7 +85,7 @@ describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
   });
 
   it.each(["application/octet-stream", "application/json"])(
-    "is answered if it sends a file as %s, which arrives whole and with its digest",
+    "a file upload sent as %s does not time out, and arrives complete with its SHA-256",
     async (type) => {
       const file = randomBytes(2_500_000);
       const response = await post("/files", type, file);
@@ -96,7 +96,7 @@ describe("a request that takes longer than REQUEST_TIMEOUT_MS", () => {
     },
   );
 
-  it("is answered if it sends a spreadsheet", async () => {
+  it("a CSV upload does not time out", async () => {
     const response = await post("/lists", "text/csv", "unit\n1a");
     expect(await response.json()).toEqual({ csv: "unit\n1a" });
   });

@@ -72,8 +72,8 @@ const create = async (params: object, correlationId: string): Promise<string> =>
 const showHistory = async (id: string): Promise<ResponseBody> =>
   (await getOps(`/events/${id}`)).body;
 
-describe("the event log", () => {
-  it("tells the whole way of an event: committed, published, done, retrying, and who does not answer", async () => {
+describe("event log", () => {
+  it("an event's history shows its commit, its publication, and each consumer's state", async () => {
     const id = await create({ n: 1, mode: "fail" }, "flow-1");
     let found: ResponseBody;
     const eventHistory = await waitFor(
@@ -134,7 +134,7 @@ describe("the event log", () => {
     expect(recovered.attempt).toBe(recovered.failures.length + 1);
   });
 
-  it("lists events by type and correlation, newest first, by cursor, without payloads", async () => {
+  it("lists events by type and correlation id, newest first, in pages and without payloads", async () => {
     const ids = [];
     for (let n = 0; n < 3; n++) ids.push(await create({ n }, "flow-2"));
     await waitFor(
@@ -169,7 +169,7 @@ describe("the event log", () => {
     ]).toEqual([ids, false]);
   });
 
-  it("counts by day and type", async () => {
+  it("counts events by day and type", async () => {
     const { items } = (await getOps("/counts?eventType=ticket.created")).body;
     expect(items).toEqual([
       {
@@ -182,12 +182,12 @@ describe("the event log", () => {
     expect(items[0].count).toBeGreaterThanOrEqual(4);
   });
 
-  it("is for administrators", async () => {
+  it("returns 403 for users who are not administrators", async () => {
     for (const path of ["/events", "/sagas/x", "/counts"])
       expect((await getOps(path, "user")).status).toBe(403);
   });
 
-  it("an id that is none is 422; one that nobody knows is 503 as long as someone does not answer", async () => {
+  it("returns 422 for a malformed id; for an unknown id, 503 while a service is down and otherwise 404", async () => {
     allowServerErrors(503);
     expect((await getOps("/events/nonsense")).status).toBe(422);
     expect((await getOps("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(

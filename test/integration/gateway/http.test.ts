@@ -15,8 +15,8 @@ const { world, local, remote, api } = await setUpGateways();
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 
-describe("answers", () => {
-  it("201 has Location (escaped) and ETag, 204 no body", async () => {
+describe("HTTP responses", () => {
+  it("a 201 has an escaped Location and an ETag, and a 204 has no body", async () => {
     const created = await api("/things", {
       method: "POST",
       headers: { ...json, ...bearer("user") },
@@ -32,7 +32,7 @@ describe("answers", () => {
     expect([removed.status, await removed.text()]).toEqual([204, ""]);
   });
 
-  it("a result holds what the contract names, and no more", async () => {
+  it("a response contains only the fields that the contract declares", async () => {
     expect(await bodyOf(api("/things/1", { headers: bearer("user") }))).toEqual({
       id: "1",
       version: 7,
@@ -40,7 +40,7 @@ describe("answers", () => {
     });
   });
 
-  it("HEAD is GET without the body", async () => {
+  it("HEAD returns the headers of GET without the body", async () => {
     const head = await api("/things/1", { method: "HEAD", headers: bearer("user") });
     expect([head.status, head.headers.get("etag"), await head.text()]).toEqual([
       200,
@@ -50,7 +50,7 @@ describe("answers", () => {
     expect(Number(head.headers.get("content-length"))).toBeGreaterThan(0);
   });
 
-  it("a well-formed X-Request-Id is taken over, as correlation id too; another is replaced", async () => {
+  it("uses a valid X-Request-Id as request id and correlation id, and replaces an invalid one", async () => {
     const response = await api("/things", {
       headers: { "x-request-id": "my-request.1" },
     });
@@ -66,7 +66,7 @@ describe("answers", () => {
     }
   });
 
-  it("If-Match reaches the action as a number; a malformed one is 422", async () => {
+  it("passes If-Match to the action as a number, and rejects a malformed one with 422", async () => {
     const send = (etag: string) =>
       api("/things/1", {
         method: "PATCH",
@@ -78,7 +78,7 @@ describe("answers", () => {
     expect((await send("3")).status).toBe(422);
   });
 
-  it("OPTIONS tells the methods, and nothing about CORS", async () => {
+  it("OPTIONS lists the allowed methods, and allows no unlisted origin", async () => {
     const answer = await api("/things/1", {
       method: "OPTIONS",
       headers: { origin: "https://evil.example", "access-control-request-method": "GET" },
@@ -91,8 +91,8 @@ describe("answers", () => {
   });
 });
 
-describe("access", () => {
-  it("401 and 403 come before what the input would earn", async () => {
+describe("authentication and authorization", () => {
+  it("returns 401 or 403 before validating the input", async () => {
     const anonymous = await api("/things", {
       method: "POST",
       headers: { "content-type": "text/plain" },
@@ -112,7 +112,7 @@ describe("access", () => {
     ]);
   });
 
-  it("a token that is not valid is 401, but is taken for none where nobody needs to be known", async () => {
+  it("an invalid token returns 401 on protected routes, and is ignored on public ones", async () => {
     expect((await api("/things/1", { headers: bearer("stolen") })).status).toBe(401);
     expect(
       (await api("/things/1", { headers: { authorization: "Basic dXNlcjp4" } })).status,
@@ -144,19 +144,25 @@ describe.each([
     ["missing", 404, "NOT_FOUND"],
     ["unexpected", 500, "INTERNAL_ERROR"],
     ["retryable", 503, "UNAVAILABLE"],
-  ])("%s is %i %s", async (failure, status, code) => {
-    allowServerErrors(status);
-    const answer = await api(`/things/${failure}/fail`, { method: "POST" }, base());
-    const body = await bodyOf(Promise.resolve(answer));
-    expect([answer.status, body.code]).toEqual([status, code]);
-    expect(JSON.stringify(body)).not.toContain("hunter2");
-    if (status === 409)
-      expect([body.detail, body.legal]).toEqual(["That step is not possible.", ["open"]]);
-    if (status === 503)
-      expect(Number(answer.headers.get("retry-after"))).toBeGreaterThan(0);
-  });
+  ])(
+    'the error "%s" is returned as %i %s, without internal details',
+    async (failure, status, code) => {
+      allowServerErrors(status);
+      const answer = await api(`/things/${failure}/fail`, { method: "POST" }, base());
+      const body = await bodyOf(Promise.resolve(answer));
+      expect([answer.status, body.code]).toEqual([status, code]);
+      expect(JSON.stringify(body)).not.toContain("hunter2");
+      if (status === 409)
+        expect([body.detail, body.legal]).toEqual([
+          "That step is not possible.",
+          ["open"],
+        ]);
+      if (status === 503)
+        expect(Number(answer.headers.get("retry-after"))).toBeGreaterThan(0);
+    },
+  );
 
-  it("the actor and the correlation travel along", async () => {
+  it("the actor and the correlation id reach the service", async () => {
     const answer = await bodyOf(
       api(
         "/things",
@@ -172,7 +178,7 @@ describe.each([
 });
 
 describe("CORS", () => {
-  it("lets in exactly the origins that are listed", async () => {
+  it("allows only the exact origins in CORS_ORIGINS", async () => {
     const broker = await world.startBroker({
       contracts,
       services: gatewayServices(),

@@ -18,18 +18,18 @@ import {
 
 const { clock, world, rest, admin, ann, bob, good, whoIs } = await setUpTokens();
 
-describe("an access token", () => {
-  it("that the forging helper makes without a flaw is accepted, so each forgery fails by its own flaw", async () => {
+describe("access tokens", () => {
+  it("accepts a flawless token from the forging helper, so each forgery fails only by its own flaw", async () => {
     const { key, header, claims } = good;
     expect((await whoIs(signed(key, header, claims))).body.id).toBe(ann.id);
   });
 
   const forged = forgeries(ann, bob);
 
-  it("is tried in at least 40 ways", () =>
+  it("the test suite has at least 40 kinds of forged tokens", () =>
     expect(Object.keys(forged).length).toBeGreaterThanOrEqual(40));
 
-  it.each(Object.keys(forged))("%s is refused with 401", async (name) => {
+  it.each(Object.keys(forged))("rejects a forged token with 401: %s", async (name) => {
     const { status, body, headers } = await whoIs(
       (forged[name] as (good: Good) => string)(good),
     );
@@ -41,7 +41,7 @@ describe("an access token", () => {
     expect(JSON.stringify(body)).not.toMatch(/jose|signature|kid|alg|stack/i);
   });
 
-  it("a role claim in a good token is not believed: roles are looked up", async () => {
+  it("ignores a roles claim in a valid token", async () => {
     const { key, header, claims } = good;
     const token = signed(key, header, {
       ...claims,
@@ -50,7 +50,7 @@ describe("an access token", () => {
     expect((await rest.as({ token }).get("/users")).status).toBe(403);
   });
 
-  it("is not taken from the query, from another scheme, or from a cookie", async () => {
+  it("accepts a token only as a Bearer header, not in the query, a cookie or another header", async () => {
     const requests: [string, Record<string, string>][] = [
       [`/users/me?access_token=${ann.token}`, {}],
       ["/users/me", { authorization: `Basic ${ann.token}` }],
@@ -63,11 +63,11 @@ describe("an access token", () => {
   });
 });
 
-describe("a refresh token", () => {
+describe("refresh tokens", () => {
   const refresh = (refreshToken: string) => rest.post("/auth/refresh", { refreshToken });
   const loginAnn = () => rest.login(ann.email, ann.password);
 
-  it("works once; its repeat within 10 s gets the same successor, ten at once too", async () => {
+  it("ten concurrent refreshes with one token all get the same new token", async () => {
     const { refreshToken } = await loginAnn();
     const answers = await Promise.all(
       Array.from({ length: 10 }, () => refresh(refreshToken)),
@@ -77,7 +77,7 @@ describe("a refresh token", () => {
     expect(answers[0]?.body.refreshToken).not.toBe(refreshToken);
   });
 
-  it("used again later ends its whole family, the access tokens too, and no other session", async () => {
+  it("reuse after the grace period ends that session and its access tokens, but no other session", async () => {
     const [stolen, otherSession] = [await loginAnn(), await loginAnn()];
     const { body: next } = await refresh(stolen.refreshToken);
     await clock.setAhead(11_000);
@@ -93,7 +93,7 @@ describe("a refresh token", () => {
     }
   });
 
-  it("two rotations old ends the family at once, grace or not", async () => {
+  it("reusing a token from two rotations ago ends the session, even within the grace period", async () => {
     const { refreshToken } = await loginAnn();
     const { body: second } = await refresh(refreshToken);
     const { body: third } = await refresh(second.refreshToken);
@@ -101,7 +101,7 @@ describe("a refresh token", () => {
     expect((await refresh(third.refreshToken)).body.code).toBe("SESSION_ENDED");
   });
 
-  it("of a session that was logged out, or is 30 days old, is worth nothing", async () => {
+  it("rejects the token of a session that was logged out or is 30 days old", async () => {
     const loggedOut = await loginAnn();
     expect((await rest.as(loggedOut).post("/auth/logout")).status).toBe(204);
     expect((await refresh(loggedOut.refreshToken)).body.code).toBe("SESSION_ENDED");
@@ -138,12 +138,12 @@ describe("a refresh token", () => {
       401,
     ],
     ["an empty text", () => "", 422],
-  ])("%s is not accepted as one", async (_, make, status) => {
+  ])("does not accept as a refresh token: %s", async (_, make, status) => {
     const [ownSession, otherSession] = [await loginAnn(), bob];
     expect((await refresh(make(ownSession, otherSession))).status).toBe(status);
   });
 
-  it("an operator instead of a text is a wrong body", async () => {
+  it("rejects a MongoDB operator in place of the token with 422", async () => {
     expect((await rest.post("/auth/refresh", { refreshToken: { $ne: "" } })).status).toBe(
       422,
     );
@@ -155,11 +155,11 @@ describe("a refresh token", () => {
     refreshToken.split(".")[1] ?? "";
 });
 
-describe("the keys", () => {
+describe("signing keys", () => {
   const jwks = async (): Promise<{ keys: { kid: string; d?: string }[] }> =>
     (await fetch(`${rest.url}/.well-known/jwks.json`)).json() as never;
 
-  it("are published without their private half, and rotate under living sessions", async () => {
+  it("JWKS publishes only public keys, and a key rotation keeps existing sessions valid", async () => {
     const before = await jwks();
     expect(before.keys.map(({ kid }) => kid)).toEqual([good.header.kid]);
     expect(JSON.stringify(before)).not.toContain('"d"');
@@ -174,7 +174,7 @@ describe("the keys", () => {
       expect((await whoIs(token)).status).toBe(200);
   });
 
-  it("that leaked verify nothing once they are revoked; refresh tokens go on", async () => {
+  it("revoking the keys invalidates access tokens, while refresh tokens keep working", async () => {
     const session = await rest.login(ann.email, ann.password);
     const { body } = await rest.ok(
       200,
@@ -190,7 +190,7 @@ describe("the keys", () => {
     expect((await whoIs(refreshed.body.accessToken)).status).toBe(200);
   });
 
-  it("that were revoked are not brought back by a reading that began before", async () => {
+  it("a slow reload that began before a revocation does not restore the revoked key", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_iam_slow`);
     const blockedReads: PromiseWithResolvers<void>[] = [];
     let isSlow = false;

@@ -83,8 +83,8 @@ const findLastResponse = async () => {
   return answers.findOne({}, { sort: { $natural: -1 }, projection: { _id: 1 } });
 };
 
-describe("a repeat", () => {
-  it("between the commit and the answer is told to wait, on any node", async () => {
+describe("repeated calls with an idempotency key", () => {
+  it("a repeat between the commit and the response gets IDEMPOTENCY_KEY_IN_USE on any node", async () => {
     const end = Promise.withResolvers();
     programs.set("early", (write) => write().then(() => end.promise));
     const first = place(firstNode, "early");
@@ -100,31 +100,37 @@ describe("a repeat", () => {
   it.each([
     ["one after the other", (write) => write().then(() => write())],
     ["at once", (write) => Promise.all([write(), write()])],
-  ])("does not report success for one of two transactions, %s", async (sku, program) => {
-    programs.set(sku, program);
-    expect(await place(firstNode, sku)).toContain("in one transaction");
-    expect([await place(secondNode, sku), await count(sku)]).toEqual([
-      "IDEMPOTENCY_ACTION_INCOMPLETE",
-      1,
-    ]);
-  });
+  ])(
+    "an action with two transactions fails, and its repeat is reported as incomplete: %s",
+    async (sku, program) => {
+      programs.set(sku, program);
+      expect(await place(firstNode, sku)).toContain("in one transaction");
+      expect([await place(secondNode, sku), await count(sku)]).toEqual([
+        "IDEMPOTENCY_ACTION_INCOMPLETE",
+        1,
+      ]);
+    },
+  );
 
   it.each([
     ["would succeed", () => "second"],
     ["fails because of it", () => Promise.reject(new Error("Sold out."))],
-  ])("that is overtaken by its twin and %s commits nothing", async (sku, end) => {
-    const overtaken = async () => {
-      programs.delete(sku);
-      await place(secondNode, sku);
-      return end();
-    };
-    programs.set(sku, (write) => write(overtaken));
-    expect([
-      await place(firstNode, sku),
-      await place(firstNode, sku),
-      await count(sku),
-    ]).toEqual(["IDEMPOTENCY_KEY_IN_USE", "system", 1]);
-  });
+  ])(
+    "a call that is overtaken by its duplicate commits nothing, even if it %s",
+    async (sku, end) => {
+      const overtaken = async () => {
+        programs.delete(sku);
+        await place(secondNode, sku);
+        return end();
+      };
+      programs.set(sku, (write) => write(overtaken));
+      expect([
+        await place(firstNode, sku),
+        await place(firstNode, sku),
+        await count(sku),
+      ]).toEqual(["IDEMPOTENCY_KEY_IN_USE", "system", 1]);
+    },
+  );
 
   it.each([
     [
@@ -135,7 +141,7 @@ describe("a repeat", () => {
     ["a local action", (ctx, sku) => ctx.call("orders.add", { sku })],
     ["a remote action", (ctx, sku) => ctx.call("basket.add", { sku })],
   ])(
-    "does not write again what %s has committed before a failure",
+    "a repeat does not duplicate what %s committed before the call failed",
     async (sku, commit) => {
       await Promise.all([
         secondNode.waitForServices("basket"),
@@ -152,7 +158,7 @@ describe("a repeat", () => {
     },
   );
 
-  it("goes on after the steps that have keys of their own", async () => {
+  it("a repeat resumes after the steps that have their own idempotency keys", async () => {
     let tries = 0;
     programs.set("steps", async (_, ctx) => {
       await ctx.call("orders.add", ctx.params, { meta: { idempotencyKey: "steps/1" } });
@@ -166,7 +172,7 @@ describe("a repeat", () => {
     ]).toEqual(["Late.", "done", 1]);
   });
 
-  it("is recognised although a retried action has changed its parameters", async () => {
+  it("a repeat is recognised even if a retried action has mutated its parameters", async () => {
     programs.set("changed", (write, { params }) => {
       params.tries = (params.tries ?? 0) + 1;
       if (params.tries === 1) throw new Errors.MoleculerRetryableError("Again.");
@@ -179,13 +185,13 @@ describe("a repeat", () => {
     ]).toEqual(["nested", "nested", 2]);
   });
 
-  it("gets the transaction's result if the process has died after the commit", async () => {
+  it("a repeat gets the transaction's result if the process died after the commit", async () => {
     await place(firstNode, "died");
     await answers.updateOne(await findLastResponse(), { $set: { state: "running" } });
     expect([await place(secondNode, "died"), await count("died")]).toEqual(["system", 1]);
   });
 
-  it("need not wait for a node that has stopped right after its answer", async () => {
+  it("a node that stops right after responding still marks the call as finished", async () => {
     const node = await start(
       [orders],
       { amqpUrl: false },
@@ -198,7 +204,7 @@ describe("a repeat", () => {
     });
   });
 
-  it("does not run again if 1.0.0 has stored its user's answer as that of system", async () => {
+  it('a user\'s repeat does not run again if release 1.0.0 stored the response under the actor "system"', async () => {
     await place(firstNode, "old");
     await answers.updateOne(await findLastResponse(), { $unset: { state: 1 } });
     expect([
@@ -209,7 +215,7 @@ describe("a repeat", () => {
   });
 });
 
-it("a key that is passed to ctx.call is not that of the next call", async () => {
+it("an idempotency key passed to ctx.call does not apply to the next call", async () => {
   await firstNode.call("basket.fill", { sku: "lines" });
   expect(await count("lines")).toBe(2);
   await gateway.waitForServices("orders");
@@ -217,10 +223,10 @@ it("a key that is passed to ctx.call is not that of the next call", async () => 
   expect(await count("lines")).toBe(3);
 });
 
-describe("ids", () => {
+describe("user and aggregate ids", () => {
   const [a, b] = [new ObjectId(), new ObjectId()];
 
-  it("of users are found under their usual names, and keep their answers apart", async () => {
+  it("user ids are read from the usual meta fields, and each user gets their own stored response", async () => {
     const metas = [
       {},
       { user: { _id: a } },
@@ -234,7 +240,7 @@ describe("ids", () => {
     ).toEqual(["system", `${a}`, `${b}`, "0", "s", "7"]);
   });
 
-  it("under another name give nobody else's answer or actor", async () => {
+  it("a user whose id is in an unknown field never gets another user's response or actor id", async () => {
     const [ann, bob] = ["ann", "bob"].map((login) => ({ user: { login } }));
     const annsResponse = await place(firstNode, "login", ann);
     expect([
@@ -245,7 +251,7 @@ describe("ids", () => {
     expect([await count("login"), await count("other")]).toEqual([1, 1]);
   });
 
-  it("of aggregates may be ObjectIds and numbers", async () => {
+  it("an aggregate id may be an ObjectId or a number", async () => {
     await firstNode.getLocalService("orders").transaction(null, async (tx) => {
       for (const aggregateId of [a, 0]) tx.publish("order.placed", {}, { aggregateId });
     });
@@ -254,7 +260,7 @@ describe("ids", () => {
   });
 });
 
-it("a job that returns no function is done after one run", async () => {
+it("a job whose run returns no function is finished after one run", async () => {
   const jobs = kinds.map(({ kind }) => ({ kind, key: "1", data: {} }));
   await firstNode
     .getLocalService("orders")

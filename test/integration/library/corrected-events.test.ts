@@ -82,7 +82,7 @@ it.each([
   ["a handler has refused", { payload: { payer: "Ilka" } }],
   ["was no valid event", { payload: { cents: 1 }, timestamp: "soon" }],
 ])(
-  "after the discard of what %s, a copy is dropped on record, and another body runs",
+  "after discarding an event that %s, a copy is dropped and audited, and a corrected body is handled",
   async (_, firstFields) => {
     const { send, step, discard, booked } = await createDeadLetter(
       "partner.paid",
@@ -96,7 +96,7 @@ it.each([
   },
 );
 
-it("a copy with a new timestamp is dropped, also after an edit, and after one by 1.4.0", async () => {
+it("a copy with only a new timestamp is dropped, even after an edit in this release or in 1.4.0", async () => {
   const firstFields = {
     payload: { payer: "Ilka" },
     timestamp: "2020-01-01T10:00:00+01:00",
@@ -119,7 +119,7 @@ it("a copy with a new timestamp is dropped, also after an edit, and after one by
   await send(resent, "dropped");
 });
 
-it("a valid timestamp corrects an invalid one", async () => {
+it("resending an event with a valid instead of an invalid timestamp counts as a correction", async () => {
   const payload = { cents: 100 };
   const { send, discard, booked } = await createDeadLetter("partner.paid", {
     payload,
@@ -130,7 +130,7 @@ it("a valid timestamp corrects an invalid one", async () => {
   expect(await booked()).toEqual([100]);
 });
 
-it("another body that fails too reopens the letter, and the first one stays dropped", async () => {
+it("a corrected body that also fails reopens the dead letter, and copies of the first body are dropped", async () => {
   const { send, step, discard } = await createDeadLetter("partner.paid", {
     payload: { try: 1 },
   });
@@ -141,7 +141,7 @@ it("another body that fails too reopens the letter, and the first one stays drop
   await send({ payload: { try: 1 } }, "dropped");
 });
 
-it("a correction has its own retries, and a copy of an open letter has none", async () => {
+it("a correction gets its own retries, while a copy of an open dead letter gets none", async () => {
   const { send, step, discard, booked } = await createDeadLetter("partner.refunded", {
     payload: {},
   });
@@ -161,7 +161,7 @@ it("a correction has its own retries, and a copy of an open letter has none", as
   expect(await booked()).toEqual([300]);
 });
 
-it("an erasure leaves no hash, and does not turn a copy into a correction", async () => {
+it("an erasure removes the hashes of earlier bodies, and a copy then reopens the dead letter unhandled", async () => {
   const firstFields = { payload: { payer: "ilka", phone: "0171" } };
   const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "ilka" } });
@@ -181,7 +181,7 @@ it("an erasure leaves no hash, and does not turn a copy into a correction", asyn
   expect(await step("show")).toMatchObject({ code: "DEAD_LETTER_CLOSED" });
 });
 
-it("a copy of what an operator has edited is dropped; if an earlier release has edited it, it reopens the letter", async () => {
+it("a copy of an edited event's original is dropped, but reopens the dead letter if no hash was stored", async () => {
   const firstFields = { payload: { payer: "Ilka" } };
   const { id, send, step, discard } = await createDeadLetter("partner.paid", firstFields);
   await step("edit", { payload: { payer: "Ilka Brandt" } });
@@ -198,7 +198,7 @@ it("a copy of what an operator has edited is dropped; if an earlier release has 
   });
 });
 
-it("after a compensation, another body reopens the letter, and runs only by a replay", async () => {
+it("after onDeadLetter has run, a corrected body reopens the dead letter and is handled only by a replay", async () => {
   const { send, step, discard, booked } = await createDeadLetter("partner.ordered", {
     payload: {},
   });

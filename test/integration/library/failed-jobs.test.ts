@@ -118,8 +118,8 @@ async function runReplCommand(line, options = {}) {
   return printed;
 }
 
-describe("a job that is given up", () => {
-  it("is kept with its cause and place, and an operator runs it again with its first data", async () => {
+describe("permanently failed jobs", () => {
+  it("a failed job is stored with its error and location, and an operator can retry it with its original data", async () => {
     const job = await failJobPermanently("charge", "kim");
     expect(job).toMatchObject({
       key: "kim",
@@ -144,7 +144,7 @@ describe("a job that is given up", () => {
     ]);
   });
 
-  it("frees its key, does not replace a new job, and loses its data when it is discarded", async () => {
+  it("a failed job frees its key, can't be retried over a newer job, and loses its data when discarded", async () => {
     const { id } = await failJobPermanently("charge", "lee");
     await transact("cards", (tx) =>
       tx.schedule({ kind: "charge", key: "lee", dueAt: Date.now() + 3_600_000 }),
@@ -164,20 +164,23 @@ describe("a job that is given up", () => {
     ]);
   });
 
-  it.each(["throwing", "refused"])("ends although its giveUp fails: %s", async (kind) => {
-    expect(await failJobPermanently(kind, kind)).toMatchObject({
-      error: { code: "ECONNRESET" },
-      giveUpError: { code: "TypeError" },
-    });
-    expect(await ground.all("cards", "jobs", { kind })).toEqual([]);
-    expect(await effects("half")).toEqual([]);
-  });
+  it.each(["throwing", "refused"])(
+    "a job is stored as failed even if its giveUp hook fails: %s",
+    async (kind) => {
+      expect(await failJobPermanently(kind, kind)).toMatchObject({
+        error: { code: "ECONNRESET" },
+        giveUpError: { code: "TypeError" },
+      });
+      expect(await ground.all("cards", "jobs", { kind })).toEqual([]);
+      expect(await effects("half")).toEqual([]);
+    },
+  );
 
-  it("is not kept if its kind says so", async () => {
+  it("a failed job is not stored if its type has keepFailed: false", async () => {
     expect(await failJobPermanently("unkept", "unkept")).toBeUndefined();
   });
 
-  it("is erased with a person, also if it fails afterwards", async () => {
+  it("erasing a person blanks their failed jobs, including those that fail afterwards", async () => {
     const userId = newId();
     const before = await failJobPermanently("charge", "ann", { to: [{ userId }] });
     await transact("orders", (tx) => tx.publish("user.deleted", { userId }));
@@ -194,7 +197,7 @@ describe("a job that is given up", () => {
   });
 });
 
-it("a dead letter names its place in the code, and is compensated once although the hook and a replay fail, and then runs only by a replay", async () => {
+it("a dead letter records its code location, is compensated only once, and is then handled only by a replay", async () => {
   const warn = jest.spyOn(broker.getLocalService("cards").logger, "warn");
   broken.add("max");
   hookFailures = 1;
@@ -224,7 +227,7 @@ it("a dead letter names its place in the code, and is compensated once although 
   expect(await effects("took max")).toHaveLength(1);
 });
 
-it("a discard holds at once on a node that had found no letters just before", async () => {
+it("a discard takes effect immediately on a node that has just found no dead letters", async () => {
   const { backbone } = broker;
   const db = backbone.database("orders");
   const otherNodes = ground.client.db(db.databaseName);
@@ -242,7 +245,7 @@ it("a discard holds at once on a node that had found no letters just before", as
   await expect(receiveCopy()).rejects.toThrow(LetterClosed);
 });
 
-it("a stop aborts the signal of a long job, which costs it no attempt", async () => {
+it("stopping the runner aborts a long job's signal without using up an attempt", async () => {
   const signals = [];
   const runner = new JobRunner({
     service: "orders",
@@ -265,7 +268,7 @@ it("a stop aborts the signal of a long job, which costs it no attempt", async ()
   ]);
 });
 
-it("slow jobs hold up only their own kind", async () => {
+it("slow jobs block only jobs of their own type", async () => {
   await transact("cards", (tx) =>
     tx.schedule(...[1, 2, 3, 4, 5].map((key) => ({ kind: "slow", key }))),
   );
@@ -283,7 +286,7 @@ it("slow jobs hold up only their own kind", async () => {
   expect(runs.filter((runName) => runName === "slow")).toHaveLength(5);
 });
 
-describe("a program that has used the library's newer names", () => {
+describe("applications whose own names collide with the library's", () => {
   const db = ground.client.db(ground.options.database("blog"));
   const read = (name) => db.collection(name).find().toArray();
   const ownDocument = {
@@ -311,7 +314,7 @@ describe("a program that has used the library's newer names", () => {
   };
   let blog: typeof broker;
 
-  it("keeps its collections, and gets the jobs that 1.2.0 has put among its documents", async () => {
+  it("the application's collections stay intact, and failed jobs that 1.2.0 stored in them are moved out", async () => {
     for (const name of ["failed_jobs", "node_reports"])
       await db.collection(name).insertOne(ownDocument);
     await db.collection("failed_jobs").createIndexes([
@@ -352,7 +355,7 @@ describe("a program that has used the library's newer names", () => {
     expect(await db.collection("failed_jobs").indexExists("closedAt_1")).toBe(false);
   });
 
-  it("keeps its actions, which a gateway may publish", async () => {
+  it("the application's own failedJobs actions override the library's and stay publishable", async () => {
     expect(await blog.call("sms.failedJobs.list")).toBe("own");
     expect(await blog.call("sms.failedJobs.retry")).toBe("again");
     const { actions } = blog.getLocalService("sms").schema;

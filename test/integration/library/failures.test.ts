@@ -75,8 +75,8 @@ const askOtherMongo = async () =>
   );
 const callMissing = ({ call }) => call("missing.get", {});
 
-describe("a handler that hangs", () => {
-  it("holds up neither its batch nor later events", async () => {
+describe("hanging handlers", () => {
+  it("a hanging handler blocks neither its batch nor later events", async () => {
     const answer = Promise.withResolvers();
     const handlerStarted = Promise.withResolvers();
     hooksByName.set("hangs", () => {
@@ -92,7 +92,7 @@ describe("a handler that hangs", () => {
     expect(await attempts("shipping", ids)).toEqual([]);
   });
 
-  it("is aborted at its time limit, writes nothing, and ends as a dead letter", async () => {
+  it("a handler is aborted at its timeout, writes nothing, and its event becomes a dead letter", async () => {
     const aborted = [];
     hooksByName.set("slow", ({ signal }, tx) => {
       tx.collection("effects").later.insertOne({ name: "slow" });
@@ -110,7 +110,7 @@ describe("a handler that hangs", () => {
   });
 });
 
-describe("a dead letter has the real cause", () => {
+describe("error messages of dead letters", () => {
   const refusedByMongo = (_, tx) =>
     tx.collection("effects").findOne({ $expr: { $size: { $literal: "no list" } } });
 
@@ -148,18 +148,21 @@ describe("a dead letter has the real cause", () => {
       1,
     ],
     ["a final error", "order.paid", fail("Never."), "Never.", 1],
-  ])("after %s", async (name, type, failure, message, attempts) => {
-    hooksByName.set(name, failure);
-    const [eventId] = await publish(type, name);
-    expect(await deadLetter("shipping", eventId)).toMatchObject({
-      message: expect.stringContaining(message),
-      attempts,
-    });
-    expect(counts("shipping").pauses).toBe(0);
-  });
+  ])(
+    "records the real error and the number of attempts after %s",
+    async (name, type, failure, message, attempts) => {
+      hooksByName.set(name, failure);
+      const [eventId] = await publish(type, name);
+      expect(await deadLetter("shipping", eventId)).toMatchObject({
+        message: expect.stringContaining(message),
+        attempts,
+      });
+      expect(counts("shipping").pauses).toBe(0);
+    },
+  );
 });
 
-it("an event waits at no cost, and alone, for a service that is away", async () => {
+it("an event waits for an unavailable service without using attempts or blocking other events", async () => {
   const { postponed } = counts("shipping");
   hooksByName.set("service", callMissing);
   const ids = await publish("order.paid", "service", "beside-service");
@@ -176,8 +179,8 @@ it("an event waits at no cost, and alone, for a service that is away", async () 
   expect(counts("shipping").pauses).toBe(0);
 });
 
-describe("in an ordered service, later events of the aggregate wait", () => {
-  it("until the failed one is done", async () => {
+describe("failures in an ordered service", () => {
+  it("later events of the aggregate wait until the failed event succeeds", async () => {
     hooksByName.set("a 2", async () => {
       if (counts("stock").retried < 2) throw new Error("Not yet.");
     });
@@ -187,7 +190,7 @@ describe("in an ordered service, later events of the aggregate wait", () => {
     expect(await effects("stock", names)).toEqual(names);
   });
 
-  it("until it is a dead letter", async () => {
+  it("later events of the aggregate wait until the failed event is dead-lettered", async () => {
     const seen = [];
     hooksByName.set("b 1", fail("Never."));
     hooksByName.set("b 2", () => seen.push(counts("stock").deadLettered));
@@ -197,7 +200,7 @@ describe("in an ordered service, later events of the aggregate wait", () => {
     expect(await deadLetter("stock", eventId)).toMatchObject({ attempts: 4 });
   });
 
-  it("until a called service is back, while other aggregates go on", async () => {
+  it("later events of the aggregate wait for an unavailable service, while other aggregates continue", async () => {
     hooksByName.set("c 1", callMissing);
     const names = ["c 1", "c 2", "d 1"];
     await publish("stock.moved", ...names);
@@ -208,7 +211,7 @@ describe("in an ordered service, later events of the aggregate wait", () => {
   });
 });
 
-it("a node without MongoDB leaves its messages to another one, in order, and consumes again later", async () => {
+it("a node that can't write to MongoDB hands its ordered events to another node, and resumes later", async () => {
   const start = () =>
     ground.start([consumer("ledger", { "sum.booked": handle })], {
       ordered: ["ledger"],
@@ -241,7 +244,7 @@ it.each([
   [{ retryDelaysSeconds: 5 }, "list seconds"],
   [{ retryDelaysSeconds: [3_600] }, "in an ordered service"],
   [{ isFinal: ["NO_STOCK"] }, "make it a function"],
-])("a handler with %j is refused", (options, remedy) => {
+])("rejects the invalid handler options %j", (options, remedy) => {
   const schema = consumer("wrong", { "order.placed": { handle, ...options } });
   expect(() => ground.create({ ordered: ["wrong"] }).createService(schema)).toThrow(
     remedy,

@@ -36,13 +36,13 @@ const effect = (service, n) =>
     message: `effect ${n} of ${service}`,
   });
 
-describe("a service's database", () => {
-  it("is relayed under the name that its own node gives it", async () => {
+describe("service databases", () => {
+  it("the relay reads a service's outbox from the database that the service's own node has named", async () => {
     await place(1);
     expect(await effect("shipping", 1)).toMatchObject({ n: 1 });
   });
 
-  it("is taken in while the relay keeps its lease", async () => {
+  it("the relay picks up a new service's database without giving up its lease", async () => {
     const changes = db("relay").collection("leases").watch();
     defer(() => changes.close());
     await changes.tryNext();
@@ -60,15 +60,15 @@ describe("a service's database", () => {
     expect(new Set(leaseWasValid)).toEqual(new Set([true]));
   });
 
-  it("must be the same on all its nodes", async () => {
+  it("a node fails to start if it uses another database than the service's other nodes", async () => {
     await expect(ground.start([orders()], { relay: false })).rejects.toThrow(
       /orders has the database \w+_webshop.*Remedy/,
     );
   });
 });
 
-describe("a deleted exchange and queue", () => {
-  it("are declared again for a service that is down, until it is retired", async () => {
+describe("deleted exchanges and queues", () => {
+  it("the queue of a stopped service is declared again, until the service is retired", async () => {
     const mail = await ground.start([consumer("mail")], { relay: false });
     const retire = () => relay.call("relay.retire", { service: "mail" });
     await expect(retire()).rejects.toThrow("still runs mail");
@@ -96,24 +96,24 @@ describe("a deleted exchange and queue", () => {
   });
 });
 
-describe("a second installation on the vhost", () => {
+describe("a second installation on the same vhost", () => {
   const ownershipError =
     /shipping\.q belongs to another installation \(\w+_relay-\w{8}\).*queuePrefix/;
 
-  it("is refused the queues of the first, even by force while that consumes", async () => {
+  it("the second installation can't use the first one's queues while they have consumers, even by force", async () => {
     for (const takeOverQueues of [false, true])
       await expect(
         ground.start([consumer("shipping")], { database: copyDatabase, takeOverQueues }),
       ).rejects.toThrow(ownershipError);
   });
 
-  it("is refused the record of the first", async () => {
+  it("a node with another queuePrefix can't join the first installation's record", async () => {
     await expect(ground.start([], { queuePrefix: "trial." })).rejects.toThrow(
       "runs with the exchange app.events",
     );
   });
 
-  it("that is a restored copy neither publishes to the original nor reads its outboxes", async () => {
+  it("a restored copy neither publishes to the original's queues nor reads its outboxes", async () => {
     for (const coll of ["services", "service_releases", "installation_identity"])
       await db("relay")
         .collection(coll)
@@ -132,7 +132,7 @@ describe("a second installation on the vhost", () => {
     });
   });
 
-  it("takes the queues over only when it is told to; a restore in place keeps them", async () => {
+  it("queues change owner only with takeOverQueues, and an in-place restore keeps them", async () => {
     await Promise.all([relay, shop, shipping].map((node) => node.stop()));
     await db("relay").dropDatabase();
     await (await ground.start([consumer("shipping")])).stop();
@@ -144,7 +144,7 @@ describe("a second installation on the vhost", () => {
   });
 });
 
-describe("an application's own collection", () => {
+describe("collisions with an application's own collections", () => {
   const startIn = (name) =>
     ground.start([{ name: "school", mixins: [jobsMixin({ kinds: [] })] }], {
       amqpUrl: false,
@@ -152,7 +152,7 @@ describe("an application's own collection", () => {
     });
 
   it.each(["inbox", "attempts", "jobs", "services"])(
-    "named %s ends the start, and stays as it is",
+    "an application's own collection named %s stops the start, and stays unchanged",
     async (name) => {
       const ownCollection = db(name).collection(name);
       await ownCollection.insertOne({ pupil: "Ida", at: new Date(0) });
@@ -166,7 +166,7 @@ describe("an application's own collection", () => {
     },
   );
 
-  it("is left alone with the prefix that the refusal asks for", async () => {
+  it("with a collectionPrefix, the node starts and leaves the application's collection alone", async () => {
     await db("club").collection("inbox").insertOne({ member: "Ida" });
     const start = (options) =>
       ground.start([consumer("club")], { database: () => database("club"), ...options });
@@ -175,7 +175,7 @@ describe("an application's own collection", () => {
     expect(await db("club").collection("inbox").indexes()).toHaveLength(1);
   });
 
-  it("loses the expiry that 1.0.0 has put on all its rows", async () => {
+  it("the TTL index that 1.0.0 put on an application's collection is limited to the library's rows", async () => {
     const inbox = db("earlier").collection("inbox");
     await db("earlier").createCollection("dead_letter_audit");
     await inbox.createIndex({ at: 1 }, { expireAfterSeconds: 86_400 });

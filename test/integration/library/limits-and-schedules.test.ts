@@ -43,9 +43,9 @@ async function setUpOffice(start = "2087-03-01T12:00:00Z", options = { amqpUrl: 
   };
 }
 
-describe("perSecond", () => {
+describe("job rate limits (perSecond)", () => {
   it.each(["kind", "pool"])(
-    "of a %s is one limit for three nodes, and waiting for it is no failure",
+    "the limit of a %s is shared by three nodes, and waiting for it is not a failure",
     async (where) => {
       const { ground, startNodes, schedule } = await setUpOffice();
       const starts = [];
@@ -68,7 +68,7 @@ describe("perSecond", () => {
     },
   );
 
-  it("follows the pause that a job asks for, on all nodes, and refuses a lane that would evade it", async () => {
+  it("throttle() pauses the job type on all nodes, and a lane that would bypass the limit is rejected", async () => {
     const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = (_, { throttle }) => throttle(600_000, runs++);
@@ -88,7 +88,7 @@ describe("perSecond", () => {
     );
   });
 
-  it("holds back the jobs that had their slots before a throttle", async () => {
+  it("throttle() also holds back jobs that were already granted a start time", async () => {
     const { ground, startNodes, schedule } = await setUpOffice();
     let runs = 0;
     const run = async (_, { throttle }) => {
@@ -115,13 +115,13 @@ describe("perSecond", () => {
   });
 });
 
-describe("repeat", () => {
+describe("scheduled jobs (repeat)", () => {
   const daily = (runs, cron = "30 2 * * *") => ({
     repeat: { cron, timeZone: "Europe/Berlin" },
     run: ({ data }) => void runs.push(data.dueAt.toISOString()),
   });
 
-  it("runs once for each due time on three nodes, and once for all that were missed", async () => {
+  it("a schedule runs once per due time on three nodes, and once in total for missed times", async () => {
     const {
       startNodes,
       moveTo: setClockAndSettle,
@@ -145,17 +145,20 @@ describe("repeat", () => {
   it.each([
     ["forward", "2087-03-29", ["03-29T01:30", "03-30T01:00", "03-31T00:30"]],
     ["back", "2087-10-25", ["10-25T00:30", "10-26T00:30", "10-27T01:30"]],
-  ])("runs once a day when the clocks go %s", async (_, first, expected) => {
-    const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(first);
-    const runs = [];
-    await startNodes(1, daily(runs));
-    for (let day = 0; day < 3; day++)
-      for (let minutes = 10; minutes < 180; minutes += 30)
-        await setClockAndSettle(Date.parse(first) + (day * 1_440 + minutes) * 60_000);
-    expect(runs).toEqual(expected.map((time) => `2087-${time}:00.000Z`));
-  });
+  ])(
+    "a daily schedule runs once a day when the clocks go %s",
+    async (_, first, expected) => {
+      const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(first);
+      const runs = [];
+      await startNodes(1, daily(runs));
+      for (let day = 0; day < 3; day++)
+        for (let minutes = 10; minutes < 180; minutes += 30)
+          await setClockAndSettle(Date.parse(first) + (day * 1_440 + minutes) * 60_000);
+      expect(runs).toEqual(expected.map((time) => `2087-${time}:00.000Z`));
+    },
+  );
 
-  it("never overlaps, and goes on after a run that is given up or waits for its retry", async () => {
+  it("runs never overlap, and the schedule continues after a run that failed or awaits its retry", async () => {
     const {
       ground,
       startNodes,
@@ -201,7 +204,7 @@ describe("repeat", () => {
     );
   });
 
-  it("is named by health after 50 failures of runs that were given up, until one succeeds", async () => {
+  it("the health check reports jobs_failing after 50 failures across runs, until a run succeeds", async () => {
     const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
     const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(
       undefined,
@@ -224,7 +227,7 @@ describe("repeat", () => {
     await waitFor(async () => !(await isReported()), { message: "its end" });
   });
 
-  it("is a warning of health from the first run that fails permanently, until one succeeds", async () => {
+  it("the health check warns after the first permanently failed run, until a run succeeds", async () => {
     const withRelay = { relay: true, relayOptions: { leaseMs: 500 } };
     const { startNodes, moveTo: setClockAndSettle } = await setUpOffice(
       undefined,
@@ -256,7 +259,7 @@ describe("repeat", () => {
     await waitForHealth("ready");
   });
 
-  it("a successful run closes the earlier failed runs, which can still be retried, and no other failed job", async () => {
+  it("a successful run discards the schedule's earlier failed runs, which can still be retried", async () => {
     const { ground, startNodes, moveTo: setClockAndSettle } = await setUpOffice();
     let brokenDays = [undefined, 2, 3, 5];
     const [node] = await startNodes(1, {
@@ -293,7 +296,7 @@ describe("repeat", () => {
     expect(await listKeys("open")).toEqual(["repeat@2087-03-05", "by hand"]);
   });
 
-  it("makes one run of the times that pass during a pause", async () => {
+  it("all due times during a pause result in one run", async () => {
     const {
       ground,
       startNodes,
@@ -314,7 +317,7 @@ describe("repeat", () => {
     expect(runs).toEqual(["02", "05"].map((day) => `2087-03-${day}T01:30:00.000Z`));
   });
 
-  it("keeps one run through an outage", async () => {
+  it("only one run stays queued during an outage", async () => {
     const { ground, startNodes, moveTo: setClockAndSettle } = await setUpOffice();
     await startNodes(1, { ...daily([]), run: (_, { call }) => call("stock.count") });
     for (const day of ["02", "03"]) await setClockAndSettle(`2087-03-${day}T09:00Z`);
@@ -323,7 +326,7 @@ describe("repeat", () => {
     ]);
   });
 
-  it("shows its next and last run, and runs now, but neither beside another run nor in its place", async () => {
+  it("jobsState shows the next and last run, and jobsRunNow neither overlaps nor replaces another run", async () => {
     const { ground, startNodes, jump: setClock } = await setUpOffice();
     const [runs, release] = [[], Promise.withResolvers()];
     const run = (job) => release.promise.then(() => daily(runs).run(job));
@@ -356,7 +359,7 @@ describe("repeat", () => {
   });
 
   it.each(["report", "other"])(
-    "drops its paused run when a release has only the plain kind %s, and begins anew when it returns",
+    'a release with only the unscheduled type "%s" drops the paused run, and the schedule later restarts',
     async (kind) => {
       const {
         ground,
@@ -386,7 +389,7 @@ describe("repeat", () => {
     },
   );
 
-  it("makes up for a downtime, although a node with other kinds starts first", async () => {
+  it("a run missed during downtime is made up, even if a node with other job types starts first", async () => {
     const { ground, startNodes, jump: setClock, stop } = await setUpOffice();
     const runs = [];
     await stop(await startNodes(1, daily(runs)));
@@ -397,7 +400,7 @@ describe("repeat", () => {
     expect(runs).toEqual(["2087-03-02T01:30:00.000Z"]);
   });
 
-  it("changes and ends with its release", async () => {
+  it("a new release can change or remove a schedule", async () => {
     const {
       ground,
       startNodes,
@@ -424,7 +427,7 @@ describe("repeat", () => {
   });
 });
 
-it("a wrong limit or schedule stops the start", async () => {
+it("an invalid perSecond or repeat option stops the start", async () => {
   const { startNodes } = await setUpOffice();
   const wrong = [
     "61 * * * *",

@@ -40,8 +40,8 @@ const countSeats = async (course) =>
   (await ground.all("school", "seats", { course })).length;
 const forAllPeople = (work) => Promise.all(PEOPLE.map(work));
 
-describe("three seats stay three", () => {
-  it("among simultaneous calls, also after their reads and in groups", async () => {
+describe("tx.lock prevents overbooking a course with three seats", () => {
+  it("concurrent transactions take only three seats, even if they read before locking or are grouped", async () => {
     const groups = [undefined, { group: "a" }, { group: "b" }];
     const book = (_, n) =>
       transaction((tx) => takeSeat(tx, "yoga", { checksFirst: true }), groups[n % 3]);
@@ -49,7 +49,7 @@ describe("three seats stay three", () => {
     expect(await countSeats("yoga")).toBe(3);
   });
 
-  it("among inner transactions, which take turns", async () => {
+  it("parallel nested transactions take turns and take only three seats", async () => {
     await transaction(async (outer) => {
       await forAllPeople((n) =>
         transaction((tx) => takeSeat(tx, "inner", { before: n % 2, after: 2 })),
@@ -59,7 +59,7 @@ describe("three seats stay three", () => {
     expect(await countSeats("inner")).toBe(3);
   });
 
-  it("among inner transactions of a function that has looked at the seats", async () => {
+  it("nested transactions take only three seats after the outer function has read the seats", async () => {
     await transaction(async (outer) => {
       await hasFreeSeat(outer, "seen");
       await forAllPeople(() => transaction((tx) => takeSeat(tx, "seen")));
@@ -67,7 +67,7 @@ describe("three seats stay three", () => {
     expect(await countSeats("seen")).toBe(3);
   });
 
-  it("in handleAll, without a failed attempt", async () => {
+  it("a handleAll batch takes only three seats, without a failed attempt", async () => {
     await transaction(async (tx) => {
       for (const _ of PEOPLE) tx.publish("person.registered", { course: "batch" });
     });
@@ -78,7 +78,7 @@ describe("three seats stay three", () => {
     ]);
   });
 
-  it("in a function that locks the key again and again", async () => {
+  it("a function that locks the same key repeatedly takes only three seats", async () => {
     await transaction(async (tx) => {
       await Promise.all([tx.lock("again"), tx.lock("again")]);
       await hasFreeSeat(tx, "again");
@@ -89,7 +89,7 @@ describe("three seats stay three", () => {
     expect(await countSeats("again")).toBe(3);
   });
 
-  it("in a holder that writes after its inner transactions have locked the key twice at once", async () => {
+  it("a lock holder can still write after its nested transactions have each locked the key twice at once", async () => {
     const lockTwice = (tx) => Promise.all([tx.lock("twice"), tx.lock("twice")]);
     await transaction(async (tx) => {
       await takeSeat(tx, "twice");
@@ -106,13 +106,13 @@ describe("three seats stay three", () => {
   });
 });
 
-describe("branches of one function", () => {
+describe("parallel branches of one transaction", () => {
   it.each([
     ["at once", () => ({})],
     ["with a pause after the check", (n) => ({ before: 1 + n, after: 200 })],
     ["after the check", () => ({ checksFirst: true })],
   ])(
-    "that lock one key %s fail with its name, also if the error is caught",
+    "branches that lock the same key %s fail with the key's name, even if the error is caught",
     async (course, buildOptions) => {
       const result = transaction((tx) =>
         forAllPeople((n) => takeSeat(tx, course, buildOptions(n)).catch(() => {})),
@@ -125,7 +125,7 @@ describe("branches of one function", () => {
     },
   );
 
-  it("that are inner transactions fail if they rely on a check before their turn", async () => {
+  it("nested transactions fail if they rely on a read from before they got the lock", async () => {
     const result = transaction(() =>
       forAllPeople(() =>
         transaction((tx) => takeSeat(tx, "stale", { checksFirst: true })),
@@ -135,7 +135,7 @@ describe("branches of one function", () => {
     expect(await countSeats("stale")).toBe(0);
   });
 
-  it("that lock at once a key which the function holds already fail too", async () => {
+  it("branches fail if they concurrently lock a key that the function already holds", async () => {
     const result = transaction(async (tx) => {
       await tx.lock("held");
       await forAllPeople(() => takeSeat(tx, "held").catch(() => {}));
@@ -147,7 +147,7 @@ describe("branches of one function", () => {
     ["returns", () => {}],
     ["reads again", (tx) => tx.collection("courses").findOne({})],
     ["takes a note", (tx) => tx.collection("notes").insertOne({})],
-  ])("whose helper reads, locks and %s", (name, afterLock) => {
+  ])("with a helper that reads, locks and then %s", (name, afterLock) => {
     const book = async (tx, course) => {
       await tx
         .collection("courses")
@@ -157,7 +157,7 @@ describe("branches of one function", () => {
         await tx.collection("seats").insertOne({ course });
     };
 
-    it("fail too, also if the function has had the key before", async () => {
+    it("parallel calls with the same key fail, even if the function has locked the key before", async () => {
       for (const before of [() => {}, book]) {
         const result = transaction(async (tx) => {
           await before(tx, name);
@@ -167,7 +167,7 @@ describe("branches of one function", () => {
       }
     });
 
-    it("pass one after the other, as inner transactions, and with a key each", async () => {
+    it("calls succeed if they run in sequence, as nested transactions, or with different keys", async () => {
       await transaction(async (tx) => {
         await Promise.all([
           Array.fromAsync(PEOPLE, () => book(tx, `${name} in turn`)),
@@ -179,12 +179,12 @@ describe("branches of one function", () => {
     });
   });
 
-  it("may lock a key each", async () => {
+  it("branches may each lock a different key", async () => {
     await transaction((tx) => forAllPeople((n) => takeSeat(tx, `own ${n}`)));
     expect(await countSeats({ $regex: "^own" })).toBe(6);
   });
 
-  it("may lock one key if they check nothing", async () => {
+  it("branches may lock the same key if they read nothing", async () => {
     const add = (tx) =>
       tx.lock("blind").then(() => tx.collection("seats").insertOne({ course: "blind" }));
     await transaction((tx) => forAllPeople(() => add(tx)));
@@ -192,7 +192,7 @@ describe("branches of one function", () => {
   });
 });
 
-describe("branches that hold one key", () => {
+describe("parallel branches that share a lock key", () => {
   const take = async (tx, name, read, written = read) => {
     await tx.lock(name);
     const [found] = await tx.collection(name).find(read).toArray();
@@ -203,7 +203,7 @@ describe("branches that hold one key", () => {
   const listTaken = async (name) =>
     (await ground.all("school", name)).map(({ taken }) => taken);
 
-  it("may each change their own document, whenever they begin", async () => {
+  it("branches may each change a different document, whenever they start", async () => {
     await transaction((tx) => forAllPeople((_id) => take(tx, "stock", { _id })));
     await transaction((tx) =>
       forAllPeople(async (_id) => {
@@ -219,14 +219,17 @@ describe("branches that hold one key", () => {
     ["a neighbour's id", (_id) => [{ _id: { $in: [_id, _id - 1] } }, { _id }]],
     ["a read without an id", (_id) => [{}, { _id }]],
     ["a write without an id", (_id) => [{ _id }, {}]],
-  ])("fail if they may meet through %s", async (_, listFilters) => {
-    const result = transaction((tx) =>
-      forAllPeople((n) => take(tx, "shelf", ...listFilters(n)).catch(() => {})),
-    );
-    await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
-  });
+  ])(
+    "branches fail if they could touch the same document through %s",
+    async (_, listFilters) => {
+      const result = transaction((tx) =>
+        forAllPeople((n) => take(tx, "shelf", ...listFilters(n)).catch(() => {})),
+      );
+      await expect(result).rejects.toMatchObject({ code: "TRANSACTION_LOCK_SHARED" });
+    },
+  );
 
-  it("take turns as inner transactions, in whatever order they lock a second one", async () => {
+  it("nested transactions take turns, even if they lock two keys in opposite order", async () => {
     const transfer = (...names) =>
       transaction(async (tx) => {
         for (const name of names) await transaction(() => take(tx, name, { _id: 1 }));
@@ -241,7 +244,7 @@ describe("branches that hold one key", () => {
   });
 });
 
-it("inner transactions with keys of their own run side by side, and once", async () => {
+it("nested transactions with different keys run concurrently, and each only once", async () => {
   const allLocked = Promise.withResolvers();
   let holders = 0;
   await transaction(() =>
@@ -256,7 +259,7 @@ it("inner transactions with keys of their own run side by side, and once", async
   expect(holders).toBe(PEOPLE.length);
 });
 
-it("three inner transactions that wait for each other in a ring all end, also if one catches the error", async () => {
+it("three nested transactions in a lock cycle all finish, even if they catch errors", async () => {
   const step = (n) =>
     transaction(async (tx) => {
       for (const course of [`ring ${n}`, `ring ${(n + 1) % 3}`])
@@ -266,7 +269,7 @@ it("three inner transactions that wait for each other in a ring all end, also if
   expect(await countSeats({ $regex: "^ring" })).toBe(6);
 });
 
-it("a time-out names the key, also between branches that wait for each other with one key", async () => {
+it("a lock timeout names the key, also for a deadlock between branches of one transaction", async () => {
   const [locked, done] = [Promise.withResolvers(), Promise.withResolvers()];
   const holding = transaction(async (tx) => {
     locked.resolve(await tx.lock("busy"));
@@ -293,7 +296,7 @@ it("a time-out names the key, also between branches that wait for each other wit
   ]);
 });
 
-it("a node's first lock reads no other locks", async () => {
+it("a node's first lock does not query the locks collection", async () => {
   await transaction((tx) => tx.lock("earlier"));
   await using mongoClient = new MongoClient(ground.options.mongoUrl, {
     monitorCommands: true,
@@ -311,5 +314,5 @@ it("a node's first lock reads no other locks", async () => {
   expect(read).not.toContain("backbone.locks");
 });
 
-it("a lock needs a key", () =>
+it("rejects a lock whose key is null", () =>
   expect(transaction((tx) => tx.lock(null))).rejects.toThrow("needs a text"));

@@ -17,7 +17,7 @@ const consumer = (name, handler: unknown = note) => ({
 });
 const refusing = { handle: () => Promise.reject(new Error("no")), isFinal: () => true };
 
-it("sends each service what a deleted binding or queue has lost, and nothing else", async () => {
+it("resends to each service exactly the events lost through a deleted binding or queue", async () => {
   const shop = await ground.start(
     [
       { name: "orders", mixins: [outboxMixin()] },
@@ -81,7 +81,7 @@ it("sends each service what a deleted binding or queue has lost, and nothing els
   expect(await ground.all("failing", "dead_letters")).toHaveLength(3);
 });
 
-it("sends no copy of an event that is being handled, waits for its turn, or waits for a retry", async () => {
+it("does not resend an event that is being handled, is queued, or is waiting for a retry", async () => {
   const ground = await libraryGround(defer);
   const answer = Promise.withResolvers();
   defer(() => answer.resolve());
@@ -134,7 +134,7 @@ it("sends no copy of an event that is being handled, waits for its turn, or wait
   expect(warn.mock.calls.join()).not.toMatch(/sent \w+ \d+ events again/);
 });
 
-it("a lost event that can't be sent again is logged, holds up no other, and is sent when it can be", async () => {
+it("a lost event that can't be resent is logged, blocks no other event, and is resent once fixed", async () => {
   const ground = await libraryGround(defer);
   const shop = await ground.start(
     [

@@ -100,7 +100,7 @@ it.each([
   });
 });
 
-it("an import that splices its rows fails at a duplicate key, although the second run gets as many", async () => {
+it("an import that consumes its array fails at a duplicate key, even if the second run gets as many rows", async () => {
   const rows = ["ada", "taken", "ben", "cem"].map(toPerson);
   await expectNothingStored((tx) => rowsCollection(tx).insertMany(rows.splice(0, 2)));
 });
@@ -204,7 +204,7 @@ it.each([
   },
 );
 
-it("an import fails at a duplicate key that contains the generated id of its own header", async () => {
+it("an import fails at a duplicate key that contains the generated id of its parent document", async () => {
   await prepare({ importId: 1, email: 1 }, {}, [{ importId: FIRST_ID, email: "ada" }]);
   const emails = ["ada", "ada"].values();
   await expectNothingStored(async (tx) => {
@@ -265,7 +265,7 @@ it.each([
   },
 );
 
-it("a find-or-create commits if the winner has spelled a case-insensitive key differently", async () => {
+it("a find-or-create commits if the race's winner wrote a case-insensitive key in another case", async () => {
   await prepare({ email: 1 }, CASE_INSENSITIVE);
   await loseRace((source) =>
     rowsCollection(source).insertMany(
@@ -297,7 +297,7 @@ it("a find-or-create with upserts commits after a lost race", async () => {
   });
 });
 
-it("simultaneous find-or-creates of overlapping lists all commit, or fail as their second run does", async () => {
+it("concurrent find-or-creates of overlapping lists either commit or throw their second run's error", async () => {
   const findOrCreate = (emails) => {
     const creating = transaction(async (tx) => {
       for (const email of emails)
@@ -322,7 +322,7 @@ it("simultaneous find-or-creates of overlapping lists all commit, or fail as the
   expect(await rowsCollection(db).countDocuments()).toBe(3 + stored);
 });
 
-it("a second run commits if it creates the rows that the winner has not", async () => {
+it("a second run commits if it inserts the rows that the race's winner did not insert", async () => {
   let runs = 0;
   await transaction((tx) =>
     rowsCollection(tx).insertMany(
@@ -340,7 +340,7 @@ it("a toggle that has lost a race may delete the winner's document in its second
   expect(await rowsCollection(db).countDocuments()).toBe(0);
 });
 
-it("a code that is drawn again commits, with one warning that names retry: false", async () => {
+it("a function that picks a new code in its second run commits, with one warning about retry: false", async () => {
   using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
   const codes = ["taken", "free", "taken", "also free"];
   const draw = async (tx) => {
@@ -355,7 +355,7 @@ it("a code that is drawn again commits, with one warning that names retry: false
   ]);
 });
 
-it("an import without a duplicate key takes two commands, and the check takes one query for 100 keys", async () => {
+it("an import without duplicates takes two commands, and checking 100 keys after a rerun takes one query", async () => {
   const createRows = (prefix) =>
     Array.from({ length: 100 }, (_, n) => toPerson(`${prefix} ${n}`));
   await transaction((tx) => rowsCollection(tx).insertMany(createRows("first")));

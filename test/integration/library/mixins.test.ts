@@ -83,7 +83,7 @@ const loadShipments = async (sku) => {
 const defer = deferPerTest();
 
 describe("outbox and consumer", () => {
-  it("an event has its effect once, with the actor and the request of its call", async () => {
+  it("an event takes effect once, and carries the actor and the request id of its call", async () => {
     await broker.call(
       "orders.place",
       { sku: "A-1" },
@@ -95,12 +95,12 @@ describe("outbox and consumer", () => {
     ]);
   });
 
-  it("a request id that AMQP would refuse does not hold the event back", async () => {
+  it("a request id that is too long for AMQP does not block the event", async () => {
     await broker.call("orders.place", { sku: "A-long" }, { requestID: "r".repeat(300) });
     expect(await loadShipments("A-long")).toHaveLength(1);
   });
 
-  it("the most specific handler gets an event, and a version can be named", async () => {
+  it("the most specific handler gets the event, and a publisher can set the version", async () => {
     await place({ sku: "A-2", type: "order.cancelled" });
     await place({ sku: "A-3", options: { version: "v2" } });
     expect(await loadShipments("A-2")).toEqual([]);
@@ -113,13 +113,16 @@ describe("outbox and consumer", () => {
     [{ type: "order placed" }, "words with dots between them"],
     [{ payload: [1] }, "must be an object"],
     [{ options: { version: "2" } }, "must be v1, v2"],
-  ])("%j leaves neither the write nor the event", async (params, message) => {
-    await expect(place({ sku: "A-4", ...params })).rejects.toThrow(message);
-    expect(await loadShipments("A-4")).toEqual([]);
-    expect(await shop.all("orders", "orders", { sku: "A-4" })).toEqual([]);
-  });
+  ])(
+    "a call that fails with %j stores neither its write nor its event",
+    async (params, message) => {
+      await expect(place({ sku: "A-4", ...params })).rejects.toThrow(message);
+      expect(await loadShipments("A-4")).toEqual([]);
+      expect(await shop.all("orders", "orders", { sku: "A-4" })).toEqual([]);
+    },
+  );
 
-  it("a dead letter has had one attempt for each delay and two more, and is corrected within its tenant and replayed", async () => {
+  it("a failing event is dead-lettered, can be edited only within its tenant, and can be replayed", async () => {
     await place({ sku: "broken", payload: { sku: "broken", shopId: "north" } });
     const { id, ...deadLetterFields } = await waitForDeadLetter(broker, "shipping");
     expect(deadLetterFields).toMatchObject({
@@ -146,7 +149,7 @@ describe("outbox and consumer", () => {
     );
   });
 
-  it("operators' actions check their parameters, and are not published to a gateway", async () => {
+  it("operator actions validate their parameters, and are not published to a gateway", async () => {
     await expect(
       broker.call("shipping.deadLetters.list", { limit: "many" }),
     ).rejects.toMatchObject({ code: "INVALID_INPUT" });
@@ -160,7 +163,7 @@ describe("outbox and consumer", () => {
     ]);
   });
 
-  it("metrics are in Moleculer's registry", async () => {
+  it("the library's metrics appear in Moleculer's registry", async () => {
     await place({ sku: "A-6" });
     await shop.settled();
     await broker.backbone.metrics.sampleNow();
@@ -174,7 +177,7 @@ describe("outbox and consumer", () => {
     ).toBeGreaterThan(0);
   });
 
-  it("a service that is created later gets its queue, and runs a job for an event", async () => {
+  it("a service created after the start gets its queue, and can schedule a job for an event", async () => {
     const run =
       async ({ data }) =>
       (tx) =>
@@ -199,7 +202,7 @@ describe("outbox and consumer", () => {
 });
 
 describe("idempotency", () => {
-  it("a key runs the action once and repeats its whole answer, for the same actor", async () => {
+  it("a repeated key returns the first response without rerunning the action, separately for each actor", async () => {
     const first = await place({ sku: "K-1" }, { idempotencyKey: "k1" });
     const meta = { idempotencyKey: "k1" };
     expect(await place({ sku: "K-1" }, meta)).toEqual(first);
@@ -208,7 +211,7 @@ describe("idempotency", () => {
     expect(await loadShipments("K-1")).toHaveLength(2);
   });
 
-  it("of simultaneous calls one runs; the others get its answer, or an error that can be retried", async () => {
+  it("only one of several concurrent calls runs, and any errors of the others are retryable", async () => {
     const calls = await Promise.allSettled(
       Array.from({ length: 6 }, () => place({ sku: "K-2" }, { idempotencyKey: "k2" })),
     );
@@ -221,7 +224,7 @@ describe("idempotency", () => {
       });
   });
 
-  it("other parameters are refused, and an error does not use the key up", async () => {
+  it("a key reused with other parameters is rejected, and a failed call does not use up the key", async () => {
     await expect(
       place({ sku: "K-3", fails: true }, { idempotencyKey: "k3" }),
     ).rejects.toThrow("No stock.");
@@ -232,7 +235,7 @@ describe("idempotency", () => {
     });
   });
 
-  it("the actions that it calls do not inherit the key", async () => {
+  it("nested action calls do not inherit the key", async () => {
     const call = () =>
       broker.call("orders.placeTwo", {}, { meta: { idempotencyKey: "k5" } });
     expect(await call()).toEqual(await call());
@@ -243,7 +246,7 @@ describe("idempotency", () => {
     ).toEqual([1, 1]);
   });
 
-  it("calls that share one meta object are each protected", async () => {
+  it("calls that share one meta object are each idempotent", async () => {
     const meta = { idempotencyKey: "k7" };
     const callBoth = () =>
       Promise.all([
@@ -256,7 +259,7 @@ describe("idempotency", () => {
     expect(meta).toEqual({ idempotencyKey: "k7", idempotencyReplayed: true });
   });
 
-  it("a second transaction is refused, because the key can't cover it", async () => {
+  it("an action with a key may not run a second transaction", async () => {
     await broker.call("orders.writeTwice");
     await expect(
       broker.call("orders.writeTwice", {}, { meta: { idempotencyKey: "k6" } }),
@@ -265,13 +268,13 @@ describe("idempotency", () => {
 });
 
 describe("several nodes", () => {
-  it("the active relay publishes the outbox of a service that it has never seen, also from a node without RabbitMQ", async () => {
+  it("the relay publishes the outbox of a new service, even if its node has no RabbitMQ connection", async () => {
     const otherNode = await shop.start([publisher("kiosk")], { amqpUrl: false });
     await otherNode.call("kiosk.place", { sku: "N-1" });
     expect(await loadShipments("N-1")).toMatchObject([{ meta: { producer: "kiosk" } }]);
   });
 
-  it("an existing client is used and left open", async () => {
+  it("a supplied MongoClient is used with majority writes, and stays open after the stop", async () => {
     const mongoClient = new MongoClient(shop.options.mongoUrl, { w: 1 });
     defer(() => mongoClient.close());
     const otherNode = await shop.start([publisher("phone")], {
@@ -288,8 +291,8 @@ describe("several nodes", () => {
   });
 });
 
-describe("options", () => {
-  it("an event without a queue waits for one, unless unrouted ones are dropped; the exchange has the given name", async () => {
+describe("backbone options", () => {
+  it('an unrouted event waits for a queue unless unrouted is "drop", and the exchange name is configurable', async () => {
     const ground = await libraryGround(defer);
     const state = (node) => node.call("orders.outboxState");
     const dropping = await ground.start([publisher()], {

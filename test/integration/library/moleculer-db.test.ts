@@ -55,7 +55,7 @@ async function startProducts(options = {}, adapterOptions = undefined) {
   return { ...service, adapter, events, count: () => service.call("products.count") };
 }
 
-it("create, update and remove publish the entity as its fields show it", async () => {
+it("create, update and remove publish events with only the entity's public fields", async () => {
   const { call, events, count } = await startProducts();
   const { _id } = await call("products.create", { name: "Lamp", price: 5, cost: 2 });
   expect(await call("products.update", { id: _id, price: 6 })).toEqual({
@@ -73,7 +73,7 @@ it("create, update and remove publish the entity as its fields show it", async (
   ]);
 });
 
-it("several entities get one event each, and lists sort and page", async () => {
+it("bulk changes publish one event per entity, and lists can be sorted and paged", async () => {
   const { call, events } = await startProducts();
   await call("products.insert", {
     entities: [3, 20, 7].map((price) => ({ name: "Lamp", price })),
@@ -90,7 +90,7 @@ it("several entities get one event each, and lists sort and page", async () => {
   expect(page).toMatchObject({ total: 3, rows: [{ price: 13 }] });
 });
 
-it("an unknown id, or a query in its place, changes and publishes nothing, and leaves a key unused", async () => {
+it("removing an unknown id or a query object changes nothing, and does not use up the idempotency key", async () => {
   const { call, events, count } = await startProducts();
   await call("products.create", { name: "Lamp" });
   for (const id of ["missing", "missing", { $ne: null }])
@@ -100,7 +100,7 @@ it("an unknown id, or a query in its place, changes and publishes nothing, and l
   expect([await count(), (await events()).length]).toEqual([1, 1]);
 });
 
-it("an event that its contract refuses takes the entity with it", async () => {
+it("the entity is not stored if its event violates the contract", async () => {
   const events = { "product.created": event({ name: Type.String() }) };
   const contract = defineContract({
     service: "products",
@@ -161,7 +161,7 @@ it("a cursor of the adapter sees the writes of its transaction", async () => {
   expect(seen).toMatchObject([[{ name: "Lamp" }], 1]);
 });
 
-it("a create with an idempotency key happens once, and its stored answer has no hidden field", async () => {
+it("a create with an idempotency key happens once, and its stored response has no hidden field", async () => {
   const { call, count, db } = await startProducts();
   const create = () =>
     call("products.create", { name: "Lamp", cost: 2 }, { meta: { idempotencyKey: "k" } });
@@ -170,7 +170,7 @@ it("a create with an idempotency key happens once, and its stored answer has no 
   expect((await db.collection("idempotency").findOne()).answer).not.toContain("cost");
 });
 
-it("simultaneous changes of one entity all succeed, each with its event", async () => {
+it("concurrent updates of one entity all succeed, each with its event", async () => {
   const { adapter, events } = await startProducts();
   const { _id } = await adapter.insert({ price: 0 });
   await Promise.all(
@@ -179,7 +179,7 @@ it("simultaneous changes of one entity all succeed, each with its event", async 
   expect((await events()).map(([, { price }]) => price)).toEqual([...Array(301).keys()]);
 });
 
-it("the event of a large entity names the fields that it leaves out", async () => {
+it("the event of an oversized entity omits large fields and lists them", async () => {
   const { call, events, count } = await startProducts();
   const { _id } = await call("products.create", { name: "é".repeat(140_000), price: 5 });
   await call("products.remove", { id: _id });
@@ -191,7 +191,7 @@ it("the event of a large entity names the fields that it leaves out", async () =
   expect(await count()).toBe(0);
 });
 
-it("without dropIn, an update leaves out what is undefined and counts every match", async () => {
+it("with dropIn: false, an update ignores undefined values and counts every match", async () => {
   const { adapter, events } = await startProducts({}, { dropIn: false });
   await adapter.collection.insertOne({ _id: "a", price: 5 });
   const update = { $set: { name: "Lamp", price: undefined } };
@@ -204,7 +204,7 @@ it("without dropIn, an update leaves out what is undefined and counts every matc
   expect(await events()).toHaveLength(2);
 });
 
-it("updates mean what they mean with the official adapter", async () => {
+it("updates behave as with the official adapter by default", async () => {
   const { adapter, events } = await startProducts();
   const warn = mock.method(process, "emitWarning", () => {});
   defer(() => warn.mock.restore());
@@ -223,7 +223,7 @@ it("updates mean what they mean with the official adapter", async () => {
   expect(warn.mock.calls[0].arguments[0]).toContain("dropIn: false");
 });
 
-it("entity events wait an hour for their first consumer, and other events for ever", async () => {
+it("unrouted entity events are dropped after an hour, while other events keep waiting for a consumer", async () => {
   const ground = await libraryGround(defer);
   let aheadMs = 0;
   const broker = await ground.start(
@@ -254,7 +254,7 @@ it("entity events wait an hour for their first consumer, and other events for ev
   expect(await listWaiting()).toEqual(["note.read"]);
 });
 
-it("the URI of the adapter that it replaces gets a warning, without its password", () => {
+it("passing a URI to the adapter causes a warning that does not reveal the password", () => {
   const warn = mock.method(process, "emitWarning", () => {});
   defer(() => warn.mock.restore());
   new OutboxAdapter("mongodb://me:secret@db.invalid/shop");

@@ -32,7 +32,7 @@ const readDepths = async ({ backbone }) =>
     ({ messages }) => messages,
   );
 
-it("an event for an omitted service counts as published, and others wait for theirs", async () => {
+it("an event only for an omitted service counts as published, while other events wait for their consumers", async () => {
   const ground = await libraryGround(defer);
   const options = { contracts, omitServices: ["billing"] };
   const shop = await ground.start([orders()], options);
@@ -49,7 +49,7 @@ it("an event for an omitted service counts as published, and others wait for the
   ]);
 });
 
-it("a node without services records and declares nothing, until it gets one", async () => {
+it("a node without services records nothing and declares no queues until it gets a service", async () => {
   const ground = await libraryGround(defer);
   const shell = await ground.start([], { contracts, relay: false });
   const readRecord = async () => [
@@ -64,7 +64,7 @@ it("a node without services records and declares nothing, until it gets one", as
   expect(await readRecord()).toEqual([3, 1, [0, 0]]);
 });
 
-it("the product removes the queues of a service that a contract has recorded, once no node has that contract", async () => {
+it("the queues of an omitted service are removed once no running node declares that service", async () => {
   const ground = await libraryGround(defer);
   const shortLeaseOptions = {
     ...ground.options,

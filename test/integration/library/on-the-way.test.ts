@@ -59,13 +59,15 @@ it.each([
   ["must be a number", {}, { aggregateVersion: "three" }],
   ["must be a number", {}, { aggregateVersion: 2n ** 60n }],
   ["valid Date", {}, { timestamp: new Date(8e15) }],
-])("publish refuses: %s", (message, payload, options = {}) =>
-  expect(transact((tx) => tx.publish("probe.sent", payload, options))).rejects.toThrow(
-    message,
-  ),
+])(
+  "publish rejects a value that can't be transported: %s",
+  (message, payload, options = {}) =>
+    expect(transact((tx) => tx.publish("probe.sent", payload, options))).rejects.toThrow(
+      message,
+    ),
 );
 
-it("publish takes what arrives usable", async () => {
+it("publish accepts values that have a usable JSON form, and normalises their metadata", async () => {
   class Page {
     next = "b";
     *[Symbol.iterator]() {}
@@ -95,7 +97,7 @@ it.each([
   ["a Set as v", new Set([1])],
   ["a Map whose keys are no texts as v", new Map([[1, 2]])],
   ["an object without fields of its own as v", new URL("https://example.com")],
-])("schedule refuses: %s", (message, v) =>
+])("schedule rejects job data that can't be stored: %s", (message, v) =>
   expect(transact((tx) => tx.schedule({ kind: "x", data: { v } }))).rejects.toThrow(
     message,
   ),
@@ -111,12 +113,12 @@ it.each([
   expect((await send({ aggregateVersion })).meta.aggregateVersion).toBe(number);
 });
 
-it("an aggregateId keeps its capitals", async () => {
+it("an aggregateId keeps its upper-case letters", async () => {
   const aggregateId = "0A1B2C3D-4E5F-4A6B-8C7D-9E0F1A2B3C4D";
   expect((await send({ aggregateId })).meta.aggregateId).toBe(aggregateId);
 });
 
-it("a stored row with too long a header is set aside, and later ones go on", async () => {
+it("an outbox row with an oversized header is marked as failed, and later rows are still published", async () => {
   const { eventId } = await send({});
   const [row] = await ground.all("orders", "outbox", { _id: eventId });
   const meta = { aggregateId: "7".repeat(70_000) };
@@ -135,7 +137,7 @@ it("a stored row with too long a header is set aside, and later ones go on", asy
   });
 });
 
-it("a mixin's handlers get their events, unless the service has its own for the same", async () => {
+it("a mixin's handlers receive their events, unless the service overrides them", async () => {
   expect((await send({}, "user.deleted")).eventType).toBe("user.deleted");
 });
 
@@ -147,7 +149,7 @@ it("handleAll gets the events of one aggregate in one call", async () => {
   expect(calls).toEqual([["probe", 1, 2, 3]]);
 });
 
-it("a conversion that throws refuses its event", () => {
+it("an event whose version conversion throws is rejected as CONTRACT_VIOLATED", () => {
   const events = {
     "a.made": versionedEvent([olderVersion({}, (v1) => v1.no.such)], {
       n: Type.Integer(),
@@ -162,7 +164,7 @@ it("a conversion that throws refuses its event", () => {
   });
 });
 
-describe("a start names", () => {
+describe("startup diagnostics", () => {
   const shipping = (more = {}) => ({
     name: "shipping",
     mixins: [consumerMixin()],
@@ -184,7 +186,7 @@ describe("a start names", () => {
     return { broker, logs };
   }
 
-  it("a limit of queues", async () => {
+  it("the start fails with a remedy if the vhost's queue limit is reached", async () => {
     const ground = await libraryGround(defer);
     const vhost = new URL(ground.options.amqpUrl).pathname.slice(1);
     await management(
@@ -198,14 +200,14 @@ describe("a start names", () => {
     );
   });
 
-  it("an ordered service that does not exist", async () => {
+  it("logs that an ordered service does not exist", async () => {
     const { broker, logs } = create(ground, { ordered: ["v2.shipping"], relay: false });
     broker.createService(shipping({ version: 2 }));
     await broker.start();
     expect(logs.join()).toMatch(/ordered names v2.shipping.*name one of shipping/);
   });
 
-  it("a missing vhost", async () => {
+  it("logs that the vhost does not exist", async () => {
     const { broker, logs } = create(ground, {
       amqpUrl: ground.options.amqpUrl.replace(/[^/]*$/, "evnets"),
     });

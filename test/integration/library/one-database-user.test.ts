@@ -10,7 +10,7 @@ import { libraryGround } from "./ground.ts";
 
 const defer = deferPerTest();
 
-it("gets its events through the change stream, may change the retention, and is told when a second database ends that", async () => {
+it("a single-database user gets a change stream and can change retention; a second database degrades health", async () => {
   const { urlOf } = await guardedMongod(defer);
   const root = new MongoClient(urlOf("root"));
   defer(() => root.close());

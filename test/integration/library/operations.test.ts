@@ -91,15 +91,18 @@ it.each([
   ["/api/pauses", {}, { authorization: "guest" }, 403],
   ["/api/replays", {}, { "content-type": "text/plain" }, 403],
   ["/api/replays", {}, { "sec-fetch-site": "cross-site" }, 403],
-])("answers %s %j %j with %i", async (path, body, headers, status) => {
-  const response = await send(path, body, headers);
-  expect([response.status, await response.text()]).toEqual([
-    status,
-    expect.not.stringContaining("secret"),
-  ]);
-});
+])(
+  'the console responds to the path "%s" with body %j and headers %j with %i',
+  async (path, body, headers, status) => {
+    const response = await send(path, body, headers);
+    expect([response.status, await response.text()]).toEqual([
+      status,
+      expect.not.stringContaining("secret"),
+    ]);
+  },
+);
 
-it("replays the letters of a consumer in the operator's name, and pauses while the canary fails", async () => {
+it("a console replay is audited under the operator's name, and pauses when its canary fails", async () => {
   await broker.getLocalService("orders").transaction(null, async (tx) => {
     for (const number of [1, 2, 3]) tx.publish("order.placed", { number });
   });
@@ -140,7 +143,7 @@ it("replays the letters of a consumer in the operator's name, and pauses while t
   ).rejects.toThrow(/require an actor/);
 });
 
-it("counts an outbox once if services share it", async () => {
+it("an outbox that two services share is listed once", async () => {
   await broker
     .getLocalService("orders")
     .transaction(null, async (tx) => tx.publish("order.noted", {}));
@@ -153,7 +156,7 @@ it("counts an outbox once if services share it", async () => {
   expect((await api("/outbox/republish", { from, dryRun: true })).items).toHaveLength(2);
 });
 
-it("removes the bindings that no release wants, and none of a service that is down or of others", async () => {
+it("removes stale bindings, but keeps those of stopped services and of other applications", async () => {
   const mail = {
     name: "mail",
     mixins: [consumerMixin()],

@@ -31,7 +31,7 @@ async function startShop(options = {}) {
   return { ground, shop, step: callRelay, place, startNode };
 }
 
-it("an ordered consumer that the broker cancels returns all its messages, and stays unsubscribed while it is paused", async () => {
+it("an ordered consumer that RabbitMQ cancels requeues its messages, and stays unsubscribed while paused", async () => {
   const {
     ground,
     step: callRelay,
@@ -101,7 +101,7 @@ describe.each([
   ["a consumer", []],
   ["an ordered consumer", ["shipping"]],
 ])("%s", (_, ordered) => {
-  it("finishes its running event, and keeps the others in their order, without an attempt or a delivery", async () => {
+  it("a pause lets the running event finish, and holds the others in order without an attempt or a redelivery", async () => {
     const {
       ground,
       step: callRelay,
@@ -160,7 +160,7 @@ describe.each([
   });
 });
 
-it("warns of a consumer that does not follow the pause", async () => {
+it("pausing warns if the queue still has a consumer afterwards", async () => {
   const { step: callRelay, startNode } = await startShop();
   const consumes = { "order.placed": () => {} };
   const node = await startNode({ name: "shipping", mixins: [consumerMixin()], consumes });
@@ -173,7 +173,7 @@ it("warns of a consumer that does not follow the pause", async () => {
   expect(warning).toContain("shipping.q still has a consumer");
 });
 
-it("holds on all nodes and over a restart, also for an event on its way back from a retry queue", async () => {
+it("a pause applies to all nodes, survives a restart, and also holds an event returning from a retry queue", async () => {
   const {
     ground,
     shop,
@@ -256,7 +256,7 @@ it("holds on all nodes and over a restart, also for an event on its way back fro
   });
 });
 
-it("is listed by its beginning, whether it has ended or not", async () => {
+it("the pause history is sorted by start time, whether or not a pause has ended", async () => {
   const { step: callRelay, startNode } = await startShop();
   const names = ["a", "b", "c", "d"];
   const kinds = names.map((kind) => ({ kind, run: () => {} }));
@@ -269,7 +269,7 @@ it("is listed by its beginning, whether it has ended or not", async () => {
   expect([await list(1), await list(3), await list(9)]).toEqual(["d", "dcb", "dcba"]);
 });
 
-it("of one kind of job leaves the other kinds running, and health ready", async () => {
+it("pausing one job type leaves the other types running, and the health status ready", async () => {
   const { ground, shop, step: callRelay, startNode } = await startShop();
   const done = [];
   const kinds = ["mail", "print"].map((kind) => ({

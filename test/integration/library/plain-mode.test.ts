@@ -23,22 +23,25 @@ const buildPrograms = (way, size, steps, stepsByIndex = {}) =>
   }));
 const parse = (rows) => rows.map((row) => JSON.parse(row));
 
-it.each(ALL_WAYS)("every step has the plain result: %s", async (way) => {
-  const { programs } = everyStep(way);
-  if (!["action", "group", "siblings"].includes(way))
-    return void (await compare({ programs }));
-  // A call fails after 5 s of write conflicts and is not repeated. The programs therefore run in rounds, in which no
-  // two groups write the same document.
-  const rounds = Map.groupBy(programs, ({ input: { crowd, steps } }) =>
-    /^(count|deposit|takeSeat)/.test(steps[1]) ? steps[1] : Math.floor(crowd / 7),
-  );
-  for (const round of rounds.values()) await compare({ programs: round });
-});
+it.each(ALL_WAYS)(
+  "every kind of step gives the same result as in plain mode: %s",
+  async (way) => {
+    const { programs } = everyStep(way);
+    if (!["action", "group", "siblings"].includes(way))
+      return void (await compare({ programs }));
+    // A call fails after 5 s of write conflicts and is not repeated. The programs therefore run in rounds, in which no
+    // two groups write the same document.
+    const rounds = Map.groupBy(programs, ({ input: { crowd, steps } }) =>
+      /^(count|deposit|takeSeat)/.test(steps[1]) ? steps[1] : Math.floor(crowd / 7),
+    );
+    for (const round of rounds.values()) await compare({ programs: round });
+  },
+);
 
-it("random programs have the plain result", () => search(12, 1));
+it("random programs give the same result as in plain mode", () => search(12, 1));
 
 // Both modes could be wrong in the same way, so the following tests also assert the expected values.
-it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
+it.each(ALL_WAYS)("a repeated run starts from the original input: %s", async (way) => {
   const steps = ["changeInput", "changeTime", "saveModel"];
   const programs = buildPrograms(way, 3, steps, {
     1: [...steps, "conflict"],
@@ -51,34 +54,37 @@ it.each(ALL_WAYS)("every run starts from the same input: %s", async (way) => {
   expect(parse(logs).map((log) => log.seen)).toEqual([seen, seen]);
 });
 
-it.each(ALL_WAYS)("inner transactions fail with the outer one: %s", async (way) => {
-  const steps = [
-    "nest",
-    "nestOwnContext",
-    "nestStore",
-    "nestOtherService",
-    "updateModel",
-  ];
-  const { shop, queue, other } = await compare({
-    programs: buildPrograms(way, 1, [...steps, "throw"]),
-  });
-  for (const { rows, members, events } of [shop, queue, other]) {
-    expect([rows.length, members]).toEqual([1, []]);
-    expect(events.join()).not.toContain("stock.taken");
-  }
-});
+it.each(ALL_WAYS)(
+  "nested transactions are rolled back with the outer one: %s",
+  async (way) => {
+    const steps = [
+      "nest",
+      "nestOwnContext",
+      "nestStore",
+      "nestOtherService",
+      "updateModel",
+    ];
+    const { shop, queue, other } = await compare({
+      programs: buildPrograms(way, 1, [...steps, "throw"]),
+    });
+    for (const { rows, members, events } of [shop, queue, other]) {
+      expect([rows.length, members]).toEqual([1, []]);
+      expect(events.join()).not.toContain("stock.taken");
+    }
+  },
+);
 
 it.each([
   ["ordered", "depositByAction"],
   ["handler", "depositByAction"],
   ["handler", "depositByClient"],
-])("twenty deposits of 1 make 20: %s, %s", async (way, step) => {
+])("twenty concurrent deposits of 1 add up to 20: %s, %s", async (way, step) => {
   const result = await compare({ programs: buildPrograms(way, 20, [step]) });
   const { totals } = way === "ordered" ? result.queue : result.shop;
   expect(parse(totals)).toContainEqual({ _id: "balance", n: 20 });
 });
 
-it("two duplicates among 200 calls fail alone, without a fight over the counter", async () => {
+it("of 200 concurrent calls that update one counter, only the two with a duplicate key fail", async () => {
   const duplicate = ["duplicate", "countLater"];
   const programs = buildPrograms("action", 200, ["insert", "countLater"], {
     50: duplicate,
@@ -89,7 +95,7 @@ it("two duplicates among 200 calls fail alone, without a fight over the counter"
   expect(parse(shop.totals)).toContainEqual({ _id: "count", n: 198 });
 });
 
-it("a read beside tx finds what the handler before has added", async () => {
+it("a read outside tx sees what the previous handler has written", async () => {
   const { shop } = await compare({
     programs: buildPrograms("handler", 4, ["addMissing"]),
   });
@@ -108,7 +114,7 @@ it.each([
   ["badUpdate", 14],
   ["callAfterFailure", 14],
   ["strayRead", "TRANSACTION_ENDED"],
-])("a call fails with its first error: %s", async (step, code) => {
+])("a call fails with the first of its errors: %s", async (step, code) => {
   const programs = buildPrograms("action", 2, ["insert", step], {
     1: ["duplicate", step],
   });
@@ -130,8 +136,11 @@ it.each([
   [["insert", "throw"]],
   [["insert", "read", "badUpdate"]],
   [["insertLater", "badUpdate"]],
-])("a failure that can hide no duplicate causes no second run: %j", async (steps) => {
-  const programs = buildPrograms("action", 1, ["countRuns", ...steps]);
-  const { shop } = await compare({ programs });
-  expect(parse(shop.totals)).toContainEqual({ _id: "0.0", n: 1 });
-});
+])(
+  "a failure that can't be hiding a duplicate key causes no second run: %j",
+  async (steps) => {
+    const programs = buildPrograms("action", 1, ["countRuns", ...steps]);
+    const { shop } = await compare({ programs });
+    expect(parse(shop.totals)).toContainEqual({ _id: "0.0", n: 1 });
+  },
+);

@@ -29,7 +29,7 @@ const worker = (name, kind, pools = undefined) => ({
 const toNames = ({ problems }) =>
   problems.map(({ code, subject }) => `${code} ${subject}`).sort();
 
-it("names each stall with its cause on every node, no slow work, and nothing after the remedy", async () => {
+it("health reports each stall with its cause on any node, does not mistake slow work for one, and clears it", async () => {
   const ground = await libraryGround(defer);
   const slow = Promise.withResolvers();
   defer(() => slow.resolve());
@@ -238,7 +238,7 @@ it("names each stall with its cause on every node, no slow work, and nothing aft
   expect(await readGauge()).toBe(0);
 });
 
-it("names a node that has lost MongoDB on the others, until it writes again", async () => {
+it("health reports a node that can't write to MongoDB on the other nodes, until it writes again", async () => {
   const ground = await libraryGround(defer);
   const cluster = { transporter: "Fake", namespace: ground.options.database("bus") };
   const relay = await ground.start([], SHORT_LEASE, cluster);
@@ -261,24 +261,27 @@ it.each([
     "&maxPoolSize=1&heartbeatFrequencyMS=500",
     { blockConnection: true, blockTimeMS: 8_000 },
   ],
-])("is unavailable with that cause while MongoDB %s", async (_, options, fault) => {
-  const ground = await libraryGround(defer);
-  const node = await ground.start([], {
-    ...SHORT_LEASE,
-    amqpUrl: false,
-    mongoUrl: ground.options.mongoUrl + options,
-  });
-  const waitForProblems = (name) =>
-    waitFor(
-      async () => {
-        const health = await checkHealth(node);
-        return toNames(health).join() === name && health.status;
-      },
-      { message: name },
-    );
-  const failing = { failCommands: ["update"], appName: node.nodeID, ...fault };
-  await withFailCommand(ground.client, "alwaysOn", failing, async () => {
-    expect(await waitForProblems("writes_unconfirmed mongodb")).toBe("unavailable");
-  });
-  expect(await waitForProblems("no_relay relay")).toBe("degraded");
-});
+])(
+  "health is unavailable with the cause writes_unconfirmed while MongoDB %s",
+  async (_, options, fault) => {
+    const ground = await libraryGround(defer);
+    const node = await ground.start([], {
+      ...SHORT_LEASE,
+      amqpUrl: false,
+      mongoUrl: ground.options.mongoUrl + options,
+    });
+    const waitForProblems = (name) =>
+      waitFor(
+        async () => {
+          const health = await checkHealth(node);
+          return toNames(health).join() === name && health.status;
+        },
+        { message: name },
+      );
+    const failing = { failCommands: ["update"], appName: node.nodeID, ...fault };
+    await withFailCommand(ground.client, "alwaysOn", failing, async () => {
+      expect(await waitForProblems("writes_unconfirmed mongodb")).toBe("unavailable");
+    });
+    expect(await waitForProblems("no_relay relay")).toBe("degraded");
+  },
+);

@@ -35,7 +35,7 @@ const shipping = (handler) => ({
   consumes: { "order.placed": handler },
 });
 
-it("a request's id, span, chosen meta and headers outlast retries and a replay, and reach later events and jobs", async () => {
+it("request id, span, metaKeys and headers survive retries and a replay, and reach follow-up events and jobs", async () => {
   const ground = await libraryGround(defer);
   const [calls, seen] = [[], []];
   let isBroken = true;
@@ -127,7 +127,7 @@ it("each handler of a batch runs in its own OpenTelemetry trace, and passes on o
   expect(seen).toEqual(sent);
 });
 
-it("a delayed event stays out of the outbox until it is due, outlasts its node, and is published once", async () => {
+it("a delayed event stays out of the outbox until it is due, survives a restart, and is published once", async () => {
   const ground = await libraryGround(defer);
   let aheadMs = 0;
   const clock = () => new Date(Date.now() + aheadMs);
@@ -154,7 +154,7 @@ it("a delayed event stays out of the outbox until it is due, outlasts its node, 
   expect(await ground.all("orders", "outbox_delayed")).toEqual([]);
 });
 
-it("erasing a person reaches the events that wait for their time", async () => {
+it("erasing a person also blanks their data in delayed events", async () => {
   const userId = Type.String();
   const personal = { of: "userId", blank: { email: "" } };
   const events = {
@@ -182,7 +182,7 @@ it("erasing a person reaches the events that wait for their time", async () => {
   expect(JSON.parse(row.body).payload).toEqual({ userId: "ida", email: "" });
 });
 
-it("refuses options that could not arrive as they are meant", async () => {
+it("publish rejects invalid options, and accepts a number or an ObjectId as aggregateId", async () => {
   const ground = await libraryGround(defer);
   const broker = await ground.start([orders()], { amqpUrl: false, metaKeys: ["user"] });
   for (const [options, message, meta] of [

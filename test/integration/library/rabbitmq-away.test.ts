@@ -28,7 +28,7 @@ const { ground, proxy, url, connect } = await setUp(async (defer) => {
   return { ground, proxy, url, connect };
 });
 
-it("connects again if the link breaks while the set-up closes a channel", async () => {
+it("reconnects if the connection breaks while the setup closes a channel", async () => {
   let setups = 0;
   const connection = await connect({
     async setup(model) {
@@ -40,7 +40,7 @@ it("connects again if the link breaks while the set-up closes a channel", async 
   expect([setups, connection.connected]).toEqual([2, true]);
 });
 
-it("reports a broker that does not reply, fails the requests, and replaces the connection", async () => {
+it("detects an unresponsive RabbitMQ, rejects the pending requests, and reconnects", async () => {
   const connection = await connect({ replyTimeoutMs: 2_000 });
   const channel = await connection.createChannel();
   proxy.swallow();
@@ -56,7 +56,7 @@ it("reports a broker that does not reply, fails the requests, and replaces the c
   expect([connection.connected, connection.stalled]).toEqual([true, false]);
 });
 
-it("a relay without RabbitMQ leaves the lease to one that has it", async () => {
+it("a relay that has lost RabbitMQ gives up the lease to a connected relay", async () => {
   const consumes = {
     "order.placed": (_, tx) => tx.collection("shipments").insertOne({}),
   };

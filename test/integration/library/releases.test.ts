@@ -51,15 +51,15 @@ async function stopSecondRelease(): Promise<void> {
     );
 }
 
-describe("an event that only one release handles", () => {
-  it("takes effect once while both run, and costs no attempt", async () => {
+describe("events that only one release handles", () => {
+  it("each event takes effect once, at its first attempt, while both releases run", async () => {
     const eventIds = await Promise.all(Array.from({ length: 12 }, () => refund()));
     for (const eventId of eventIds) await waitForInboxEntry(eventId, {});
     expect(await inbox.countDocuments({ result: "handled", attempt: 1 })).toBe(12);
     expect(await ground.all("shipping", "effects")).toHaveLength(12);
   });
 
-  it("is skipped while that release is down, or by a node of 1.0.0, and recovered", async () => {
+  it("events skipped while that release was down, or by a 1.0.0 node, are handled when it returns", async () => {
     await stopSecondRelease();
     const [plain, skippedByOldNode, unselected] = [
       await refund(),
@@ -84,7 +84,7 @@ describe("an event that only one release handles", () => {
     ).toEqual([1, 1, 0]);
   });
 
-  it("takes effect at a replay if it was skipped before the handler existed", async () => {
+  it("an event that was skipped before its handler existed takes effect when it is republished", async () => {
     await stopSecondRelease();
     await shop.backbone.record.refresh();
     const eventId = await refund();
@@ -102,7 +102,7 @@ describe("an event that only one release handles", () => {
   });
 });
 
-describe("a handler that is more specific than an older release's wildcard", () => {
+describe("a new handler that is more specific than an older release's wildcard", () => {
   const buildHandler = (key) => (_, tx) => tx.collection("effects").insertOne({ key });
   const start = (name, keys, options) =>
     ground.start(
@@ -135,13 +135,13 @@ describe("a handler that is more specific than an older release's wildcard", () 
   it.each([
     ["rents", {}],
     ["fees", { contracts }],
-  ])("gets all its events: %s", async (name, options) => {
+  ])("the specific handler gets all matching events: %s", async (name, options) => {
     await start(name, [`${name}.*`], options);
     await publish(await start(name, [`${name}.*`, `${name}.paid`], options), name);
     expect(await usedKeys(name)).toEqual([`${name}.paid`]);
   });
 
-  it("gets them after the rollout if the service is ordered, and the log says so", async () => {
+  it("in an ordered service, the events wait for the end of the rollout, and the log gives the remedy", async () => {
     const options = { ordered: ["dues"] };
     const older = await start("dues", ["dues.*"], options);
     const warn = jest.spyOn(older.getLocalService("dues").logger, "warn");
@@ -154,8 +154,8 @@ describe("a handler that is more specific than an older release's wildcard", () 
   });
 });
 
-describe("an event that another node skips just after this one has reopened it", () => {
-  it("is done only for a node without a handler", async () => {
+describe("skipped inbox entries", () => {
+  it("a skipped event counts as processed only for a node that has no handler for it", async () => {
     const { eventId } = await waitForInboxEntry(
       { $exists: true },
       { reason: "in no outbox" },
@@ -169,8 +169,8 @@ describe("an event that another node skips just after this one has reopened it",
   });
 });
 
-describe("an event type that only the newer contracts declare", () => {
-  it("waits for the newer release instead of becoming a dead letter", async () => {
+describe("event types that only the newer release declares", () => {
+  it("the older node leaves the event to the newer release instead of dead-lettering it", async () => {
     const start = (...types: string[]) => {
       const forAllTypes = (value) =>
         Object.fromEntries(types.map((type) => [type, value]));

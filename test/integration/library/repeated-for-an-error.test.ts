@@ -54,7 +54,7 @@ describe.each([
   ["among others", undefined, false],
   ["alone", ["invalid"], false],
   ["beside another collection", undefined, true],
-])("an invalid row %s", (_, names, isLogged) => {
+])("importing an invalid row %s", (_, names, isLogged) => {
   const importAndCatch = (insert) =>
     importPeople(
       async (tx, name) => {
@@ -65,7 +65,7 @@ describe.each([
       names,
     ).catch((error) => error);
 
-  it("fails with the error of insertOne", async () => {
+  it("the import throws the same error as a direct insertOne, and stores nothing", async () => {
     const [error, direct] = [
       await importAndCatch(add),
       await add(db, "invalid").catch((directError) => directError),
@@ -75,7 +75,7 @@ describe.each([
     expect([read(error), await countPeople()]).toEqual([read(direct), 1]);
   });
 
-  it("fails with the error of insertMany", async () => {
+  it("the import throws insertMany's bulk write error, and stores nothing", async () => {
     const error = await importAndCatch((tx, name) =>
       tx.collection("people").insertMany([person(name)]),
     );
@@ -92,7 +92,7 @@ it.each([
   ["commits", (tx) => tx.session.commitTransaction()],
   ["aborts", (tx) => tx.session.abortTransaction()],
   ["calls an action", () => broker.call("shop.notify")],
-])("an import with an invalid row fails, also if it then %s", async (_, finish) => {
+])("an import with an invalid row fails, even if it then %s", async (_, finish) => {
   const readFirst = (tx) =>
     tx
       .collection("people")
@@ -102,7 +102,7 @@ it.each([
   expect([await countPeople(), notify.mock.calls]).toEqual([1, []]);
 });
 
-it("an import fails with the error that it has made of an inner transaction's", async () => {
+it("an import that wraps a nested transaction's error fails with the wrapped error", async () => {
   const reserve = (name) =>
     transaction(async (tx) => {
       await tx.collection("log").insertOne({ name });
@@ -126,8 +126,8 @@ it("an import from an array fails at a duplicate key, even if it catches the err
   expect(await countPeople()).toBe(1);
 });
 
-describe("a second run still", () => {
-  it("commits a find-or-create that looks without its transaction, and has lost a race", async () => {
+describe("legitimate second runs", () => {
+  it("a find-or-create that reads outside its transaction commits after losing a race", async () => {
     const result = await transaction(async (tx) => {
       if (await db.collection("people").findOne(person("ada")))
         return add(tx, "ben").then(() => "found");
@@ -137,7 +137,7 @@ describe("a second run still", () => {
     expect([result, await countPeople()]).toEqual(["found", 3]);
   });
 
-  it("lets a function catch the duplicate key, call an action, and throw its own error", async () => {
+  it("a function can catch a duplicate key, call an action once, and throw its own error", async () => {
     const result = transaction((tx) =>
       add(tx, "taken").catch(async () => {
         await broker.call("shop.notify");
@@ -148,7 +148,7 @@ describe("a second run still", () => {
     expect(notify).toHaveBeenCalledTimes(1);
   });
 
-  it("commits the neighbours of a function that fails in a shared commit", async () => {
+  it("the other functions of a shared commit succeed when one of them fails", async () => {
     const outcomes = await Promise.allSettled(
       ["ada", "ben", "taken", "cem"].map((name) =>
         transaction((tx) => add(tx, name), { group: "all" }),
@@ -163,7 +163,7 @@ describe("a second run still", () => {
     expect(await countPeople()).toBe(4);
   });
 
-  it("commits a function that handles an error which ends no transaction", async () => {
+  it("a function commits after catching an error that does not abort the transaction", async () => {
     const huge = { ...person("ada"), photo: "x".repeat(2 ** 24) };
     await transaction((tx) =>
       tx
@@ -175,7 +175,7 @@ describe("a second run still", () => {
   });
 
   // This test must be the last, because it makes the service stop deferring inserts.
-  it("commits a function that takes the session after an insert", async () => {
+  it("a function that uses tx.session after an insert commits", async () => {
     await transaction(async (tx) => {
       await add(tx, "ada");
       await db.collection("people").insertOne(person("ben"), { session: tx.session });

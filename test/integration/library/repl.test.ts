@@ -69,8 +69,8 @@ const runJsonCommand = async (line, options = {}) =>
 const findDeadLetterId = async (consumer) =>
   (await runJsonCommand("dlq list", { consumer })).items[0].id;
 
-describe("the REPL of a cluster with only the library", () => {
-  it("shows the queues of all nodes, with or without a backbone of its own", async () => {
+describe("the library's REPL commands", () => {
+  it("queues lists the queues of all nodes, whether or not the REPL's node has the backbone", async () => {
     const { items } = await runJsonCommand("queues");
     expect(items.map(({ name }) => name)).toEqual([
       "parked.dlq",
@@ -83,7 +83,7 @@ describe("the REPL of a cluster with only the library", () => {
     );
   });
 
-  it("shows the relay and the outboxes", async () => {
+  it("relay and outbox show the active relay and each service's outbox", async () => {
     expect(await runJsonCommand("relay")).toMatchObject({ nodeId: main.nodeID });
     expect(await runJsonCommand("outbox")).toMatchObject({
       items: ["gift_wrap", "orders", "shipping"].map((service) => ({
@@ -98,7 +98,7 @@ describe("the REPL of a cluster with only the library", () => {
     );
   });
 
-  it("merges the dead letters of all services into pages and groups", async () => {
+  it("dlq list and dlq groups merge the dead letters of all services", async () => {
     const first = await runJsonCommand("dlq list", { limit: 1 });
     const second = await runJsonCommand("dlq list", {
       limit: 1,
@@ -114,7 +114,7 @@ describe("the REPL of a cluster with only the library", () => {
     ]);
   });
 
-  it("changes one field of a letter, and keeps text as text", async () => {
+  it("dlq edit changes one field, keeps strings as strings, and explains invalid options", async () => {
     const id = await findDeadLetterId("gift_wrap");
     const edit = (options) => runCommand(`dlq edit ${id}`, options);
     await edit({ field: "lines", jsonValue: '[{"count":1,"note":"a"}]' });
@@ -138,7 +138,7 @@ describe("the REPL of a cluster with only the library", () => {
     });
   });
 
-  it("loses neither of two simultaneous changes in silence", async () => {
+  it("of two concurrent dlq edits, each either is stored or reports an error", async () => {
     const id = await findDeadLetterId("gift_wrap");
     const outputs = await Promise.all(
       ["a", "b"].map((field) => runCommand(`dlq edit ${id}`, { field, value: "x" })),
@@ -150,7 +150,7 @@ describe("the REPL of a cluster with only the library", () => {
     ]);
   });
 
-  it("lists the event types with their publishers and consumers", async () => {
+  it("event-types lists the event types with their publishers and consumers", async () => {
     await main.backbone.reports.beat();
     expect(await runCommand("event-types order.*")).toMatch(
       /^order\.placed +\d +orders +gift_wrap shipping$/m,
@@ -160,7 +160,7 @@ describe("the REPL of a cluster with only the library", () => {
     );
   });
 
-  it("corrects and replays a letter", async () => {
+  it("an operator can edit, dry-run and replay a dead letter", async () => {
     const id = await findDeadLetterId("shipping");
     expect(await runCommand(`dlq show ${id}`)).toContain("No such article.");
     await runCommand(`dlq edit ${id}`, { payload: '{"sku":"A-1"}' });
@@ -170,7 +170,7 @@ describe("the REPL of a cluster with only the library", () => {
     expect(await ground.all("shipping", "done")).toMatchObject([{ sku: "A-1" }]);
   });
 
-  it("pauses a consumer, shows what waits for it, and resumes it", async () => {
+  it("an operator can pause a consumer, see its waiting events, and resume it", async () => {
     expect(await runCommand("pause shipping", { reason: "Broken." })).toMatch(
       /^The consumer of shipping is paused by operator:\S+ Broken\.$/,
     );
@@ -195,7 +195,7 @@ describe("the REPL of a cluster with only the library", () => {
     expect(await ground.all("shipping", "done")).toHaveLength(2);
   });
 
-  it("records who has discarded and restored a letter", async () => {
+  it("the audit records who discarded and restored a dead letter", async () => {
     const id = await findDeadLetterId("gift_wrap");
     await runCommand(`dlq discard ${id}`, { reason: "a test" });
     await runCommand(`dlq restore ${id}`, {}, { meta: { user: { id: "ada" } } });
@@ -227,7 +227,7 @@ describe("the REPL of a cluster with only the library", () => {
     expect(await runCommand(line, options)).toContain(expectedMessage);
   });
 
-  it("names a service that has left, and still shows its queue", async () => {
+  it("reports a stopped service as not responding, and still shows its queue", async () => {
     await other.stop();
     await waitFor(
       async () => (await runCommand("dlq list")).includes("No answer from: gift_wrap."),

@@ -120,7 +120,7 @@ it("retry: false is rejected in a group, a transaction and a handler, before its
 it.each([
   ["a retry that is no boolean", { retry: 0 }, () => {}, "write retry: false"],
   ["tx.session after an insert", {}, (tx) => tx.session, "pass { retry: false }"],
-])("%s gets one warning", async (_, options, finish, remedy) => {
+])("%s causes one warning with a remedy", async (_, options, finish, remedy) => {
   const { transaction, listIds } = await startShop();
   using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
   for (const id of ["ada", "ben"])

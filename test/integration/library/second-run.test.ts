@@ -83,17 +83,20 @@ const CHANGE_TIMINGS = {
 
 beforeEach(() => db.collection("bookings").deleteMany({}));
 
-describe("the function's own change of its input is taken back", () => {
-  it.each(Object.keys(CHANGE_TIMINGS))("if it is made %s", async (place) => {
-    await run({ amount: 7 }, (ctx) =>
-      runWithConflict(ctx, (tx) =>
-        CHANGE_TIMINGS[place](() => convert(ctx.params)(tx), tx, ctx),
-      ),
-    );
-    expect(await loadBookedAmounts()).toEqual([700]);
-  });
+describe("undoing a function's changes to its input before a retry", () => {
+  it.each(Object.keys(CHANGE_TIMINGS))(
+    "undoes a change that is made %s",
+    async (place) => {
+      await run({ amount: 7 }, (ctx) =>
+        runWithConflict(ctx, (tx) =>
+          CHANGE_TIMINGS[place](() => convert(ctx.params)(tx), tx, ctx),
+        ),
+      );
+      expect(await loadBookedAmounts()).toEqual([700]);
+    },
+  );
 
-  it("beside a transaction of the same call", async () => {
+  it("undoes a change while another transaction of the same call is running", async () => {
     await run({ amount: 7 }, (ctx) =>
       Promise.all([
         runWithConflict(ctx, convert(ctx.params)),
@@ -103,7 +106,7 @@ describe("the function's own change of its input is taken back", () => {
     expect(await loadBookedAmounts()).toEqual([700, 700]);
   });
 
-  it("in a group of which one is refused, also where all have changed one field", async () => {
+  it("undoes the changes of a group in which one member fails, even to a field that all members changed", async () => {
     const count = await run({ rows: createRows(5), count: 0 }, async (ctx) => {
       const work = (row, index) => async (tx) => {
         if (index === 4) throw new Error("No such account.");
@@ -120,7 +123,7 @@ describe("the function's own change of its input is taken back", () => {
     expect([count, await loadBookedAmounts()]).toEqual([4, [700, 700, 700, 700]]);
   });
 
-  it("late in a large import whose first rows needed none", async () => {
+  it("undoes a change late in a large import whose earlier transactions changed nothing", async () => {
     await run({ rows: createRows(5_000) }, async (ctx) => {
       for (let left = 6; left > 0; left--) await shop.transaction(ctx, async () => {});
       await runWithConflict(ctx, convert(ctx.params.rows[6]));
@@ -128,13 +131,13 @@ describe("the function's own change of its input is taken back", () => {
     expect(await loadBookedAmounts()).toEqual([700]);
   });
 
-  it("from a row that a listener has taken out of its input", async () => {
+  it("undoes a change to a row that an event listener has removed from its input", async () => {
     program = (ctx) => runWithConflict(ctx, convert(ctx.params.rows.shift()));
     await broker.emit("heard", { rows: createRows(1) });
     expect(await loadBookedAmounts()).toEqual([700]);
   });
 
-  it("if it replaces an instance whose fields are private", async () => {
+  it("undoes the replacement of a class instance with private fields", async () => {
     class Money {
       #cents;
       constructor(cents) {
@@ -157,7 +160,7 @@ describe("the function's own change of its input is taken back", () => {
   });
 
   // Uses strict mode to force the second run. After a real conflict, a first run of over 5 s would not be retried.
-  it("if it changes 200,000 values at once", async () => {
+  it("undoes 200,000 changes at once", async () => {
     const amounts = Array(200_000).fill(7);
     const work = jest.fn(async () => {
       for (const index of amounts.keys()) amounts[index] *= 100;
@@ -175,7 +178,7 @@ describe("the function's own change of its input is taken back", () => {
     expect(new Set(amounts)).toEqual(new Set([700]));
   });
 
-  it("whatever it has changed", async () => {
+  it("undoes changes to arrays, dates, sets, maps, deleted keys, ctx.params itself and ctx.locals", async () => {
     const params = {
       list: [1, 2],
       at: new Date(0),
@@ -204,7 +207,7 @@ describe("the function's own change of its input is taken back", () => {
   });
 
   it.each(["its own", "another"])(
-    "from the copy of meta that %s remote call has brought back",
+    "undoes a change in the copy of meta that %s remote call has returned",
     async (whose) => {
       const meta = { user: { visits: 0 } };
       const changed = Promise.withResolvers();
@@ -223,7 +226,7 @@ describe("the function's own change of its input is taken back", () => {
     },
   );
 
-  it("if a branch of the first run makes it during the second", async () => {
+  it("undoes a change that a leftover branch of the first run makes during the second run", async () => {
     const [again, late] = [Promise.withResolvers(), Promise.withResolvers()];
     await run({ amount: 7 }, (ctx) =>
       runWithConflict(ctx, async (tx, isFirst) => {
@@ -240,7 +243,7 @@ describe("the function's own change of its input is taken back", () => {
     expect(await loadBookedAmounts()).toEqual([700]);
   });
 
-  it("and is warned of once, with the field, unless it is an inserted document's id", async () => {
+  it("warns once and names the changed field, unless the change is an inserted document's id", async () => {
     using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
     program = async (ctx) => {
       await shop.transaction(ctx, (tx) =>
@@ -258,8 +261,8 @@ describe("the function's own change of its input is taken back", () => {
   });
 });
 
-describe("a change by other code stays", () => {
-  it("so workers that take rows from the input repeat none", async () => {
+describe("changes to the input by other code", () => {
+  it("rows that parallel workers take from the input are not restored and processed twice", async () => {
     await run({ rows: createRows(6) }, (ctx) => {
       const work = async () => {
         while (ctx.params.rows.length > 0)
@@ -271,7 +274,7 @@ describe("a change by other code stays", () => {
   });
 
   it.each(Object.keys(CHANGE_TIMINGS))(
-    "and is no error for a function that only reads, %s",
+    "other code's changes are kept, and cause no error in a function that only reads %s",
     async (place) => {
       const { notes, made } = await run({ notes: [] }, async (ctx) => {
         let [isRunning, made] = [true, 0];
@@ -288,7 +291,7 @@ describe("a change by other code stays", () => {
     },
   );
 
-  it("and is no error if it is to what a called action has put into meta", async () => {
+  it("other code may overwrite a meta field that an action called by the function has set", async () => {
     const meta = {};
     const work = (ctx) => {
       const called = Promise.withResolvers();
@@ -302,7 +305,7 @@ describe("a change by other code stays", () => {
     expect(meta.server).toBe("b");
   });
 
-  it("and is no error if it only replaces the function's id by an equal one", async () => {
+  it("other code may replace an id that the function has set with an equal id", async () => {
     const params = { id: "a".repeat(24) };
     const parse = () => Object.assign(params, { id: new ObjectId(params.id) });
     await run(params, (ctx) =>
@@ -320,7 +323,7 @@ describe("a change by other code stays", () => {
       { log: [1, 1] },
     ],
   ])(
-    "and if it is to %s, which the function has changed too, nothing is committed",
+    "nothing is committed if the function and other code both change %s",
     async (field, change, left) => {
       const params = { total: 0, rows: [1, 2, 3] };
       const work = (ctx) => {
@@ -337,7 +340,7 @@ describe("a change by other code stays", () => {
   );
 });
 
-it("an input with a circle, and getters that throw or count, does no harm", async () => {
+it("an input with a circular reference, a revoked proxy and getters with side effects is still restored", async () => {
   let reads = 0;
   const params = {
     amount: 7,
@@ -360,7 +363,7 @@ it("an input with a circle, and getters that throw or count, does no harm", asyn
   expect(await loadBookedAmounts()).toEqual([700, 700]);
 });
 
-it("a long call stops watching what was replaced in its meta, unless the input still holds it", async () => {
+it("a long call stops watching objects that were replaced in its meta, unless the input still refers to them", async () => {
   let reads = 0;
   const counting = {
     get value() {
@@ -393,8 +396,8 @@ async function withOpenTransaction(ctx, work) {
 }
 const alone = (_, work) => work();
 
-describe("meta and locals", () => {
-  it("keep no id that was rolled back while another transaction is open", async () => {
+describe("ctx.meta and ctx.locals in a second run", () => {
+  it("a rolled-back id is removed from locals, even while another transaction is open", async () => {
     const cartId = await run({}, async (ctx) => {
       await withOpenTransaction(ctx, () =>
         runWithConflict(ctx, async (tx) => {
@@ -423,7 +426,7 @@ describe("meta and locals", () => {
       alone,
       [{}, { count: 0, both: 0, token: "old" }],
     ],
-  ])("%s", async (_, wrap, expected) => {
+  ])("meta and locals %s", async (_, wrap, expected) => {
     const change = (meta) => Object.assign(meta, { token: "new", both: meta.both + 1 });
     const work = (ctx) => async () => {
       const found = structuredClone([ctx.params, ctx.locals, ctx.meta]);
@@ -448,7 +451,7 @@ describe("meta and locals", () => {
     ["ctx.call", (ctx, params) => ctx.call("shop.local", params)],
     ["this.actions", (parentCtx, params) => shop.actions.local(params, { parentCtx })],
   ])(
-    "may be changed by a local action that several functions reach by %s",
+    "a local action may change meta when several concurrent functions call it through %s",
     async (_, call) => {
       const change = ({ trail }) => trail.push(trail.length);
       const line = (ctx, n) =>
@@ -461,7 +464,7 @@ describe("meta and locals", () => {
   );
 });
 
-describe("a large input", () => {
+describe("large inputs", () => {
   const padding = Array(100_000).fill(0);
   /**
    * Runs `work` in a call with a large input, after three empty transactions. By then the library saves time by not
@@ -505,7 +508,7 @@ describe("a large input", () => {
         ),
     ],
   ])(
-    "whose 20 rows are imported %s is read at most %i times",
+    "importing 20 rows %s reads the input at most %i times",
     async (_, maxReads, work) => {
       const get = jest.fn();
       const probe = Object.defineProperty({}, "value", { get, enumerable: true });
@@ -519,21 +522,24 @@ describe("a large input", () => {
   it.each([
     ["alone", alone],
     ["beside another", withOpenTransaction],
-  ])("gets a late change once from a function that runs %s", async (_, wrap) => {
-    const row = { amount: 7 };
-    await runWithLargeInput(row, wrap, (ctx) =>
-      runWithConflict(ctx, async (tx) => {
-        Object.assign(row, { id: crypto.randomUUID(), at: new Date() });
-        row.notes ??= [];
-        row.notes.push("converted");
-        await convert(row)(tx);
-        if (row.amount > 700) throw new Error("The amount is too large.");
-      }),
-    );
-    expect([row.notes, await loadBookedAmounts()]).toEqual([["converted"], [700]]);
-  });
+  ])(
+    "a change late in the call takes effect once if the function runs %s",
+    async (_, wrap) => {
+      const row = { amount: 7 };
+      await runWithLargeInput(row, wrap, (ctx) =>
+        runWithConflict(ctx, async (tx) => {
+          Object.assign(row, { id: crypto.randomUUID(), at: new Date() });
+          row.notes ??= [];
+          row.notes.push("converted");
+          await convert(row)(tx);
+          if (row.amount > 700) throw new Error("The amount is too large.");
+        }),
+      );
+      expect([row.notes, await loadBookedAmounts()]).toEqual([["converted"], [700]]);
+    },
+  );
 
-  it("gets each late change once in a group of which one is refused", async () => {
+  it("late changes take effect once in a group in which one member fails", async () => {
     const rows = createRows(5);
     const works = [
       ...rows.map(convert),
@@ -547,7 +553,7 @@ describe("a large input", () => {
     expect(await loadBookedAmounts()).toEqual(Array(5).fill(700));
   });
 
-  it("keeps what the caller changes beside several transactions", async () => {
+  it("the caller's own change is kept while several transactions are open", async () => {
     const row = { amount: 7 };
     await runWithLargeInput(row, withOpenTransaction, (ctx) => {
       const result = runWithConflict(ctx, convert(row));
@@ -557,7 +563,7 @@ describe("a large input", () => {
     expect([row.status, await loadBookedAmounts()]).toEqual(["begun", [700]]);
   });
 
-  describe("beside another transaction", () => {
+  describe("while another transaction is open", () => {
     const customers = (tx) => tx.collection("customers");
     const insert = async (tx, document) =>
       (await customers(tx).insertOne(document)).insertedId;
@@ -580,7 +586,7 @@ describe("a large input", () => {
         async (tx) => (await customers(tx).updateOne(...upsert())).upsertedId,
       ],
       ["in a document", (tx) => customers(tx).findOneAndUpdate(...upsert())],
-    ])("keeps no rolled-back id %s", async (_, add) => {
+    ])("the input does not keep a rolled-back id %s", async (_, add) => {
       const row = { amount: 7 };
       await runWithLargeInput(row, withOpenTransaction, (ctx) =>
         runWithConflict(ctx, async (tx) => {
@@ -600,7 +606,7 @@ describe("a large input", () => {
     });
 
     // This test must come before the next ones, because an action warns only once.
-    it("warns of a rolled-back id that the function or the caller may have made", async () => {
+    it("warns of a rolled-back id that either the function or the caller may have generated", async () => {
       using warn = jest.spyOn(process, "emitWarning").mockImplementation(() => {});
       const row = {};
       await runWithLargeInput(row, withOpenTransaction, (ctx) =>
@@ -635,21 +641,24 @@ describe("a large input", () => {
             { upsert: true },
           ),
       ],
-    ])("keeps an id that the caller has chosen, if the function %s", async (_, store) => {
-      const [row, id, seen] = [{}, crypto.randomUUID(), []];
-      await runWithLargeInput(row, withOpenTransaction, (ctx) => {
-        row.id = id;
-        return runWithConflict(ctx, async (tx, isFirst) => {
-          seen.push(row.id);
-          await store(tx, row, isFirst);
-          await book(tx, row.id);
+    ])(
+      "the input keeps an id that the caller has chosen, if the function %s",
+      async (_, store) => {
+        const [row, id, seen] = [{}, crypto.randomUUID(), []];
+        await runWithLargeInput(row, withOpenTransaction, (ctx) => {
+          row.id = id;
+          return runWithConflict(ctx, async (tx, isFirst) => {
+            seen.push(row.id);
+            await store(tx, row, isFirst);
+            await book(tx, row.id);
+          });
         });
-      });
-      expect([row.id, await loadBookedAmounts(), seen]).toEqual([id, [id], [id, id]]);
-    });
+        expect([row.id, await loadBookedAmounts(), seen]).toEqual([id, [id], [id, id]]);
+      },
+    );
   });
 
-  it("commits nothing if the caller has changed the function's field too", async () => {
+  it("nothing is committed if the caller and the function change the same field", async () => {
     const row = { amount: 7 };
     const result = runWithLargeInput(row, withOpenTransaction, (ctx) =>
       Promise.all([runWithConflict(ctx, convert(row)), row.amount++]),

@@ -43,14 +43,14 @@ const broker = await ground.start([sender("mail"), sender("sms")], {
 });
 const transact = (name, work) => broker.getLocalService(name).transaction(null, work);
 
-describe("services in one database", () => {
-  it("each run their own job, although kind and key are the same", async () => {
+describe("services that share one database", () => {
+  it("each service runs its own job, even if the job type and key are the same", async () => {
     await transact("mail", async (tx) => tx.publish("order.placed", {}));
     await ground.settled();
     expect(ran.sort()).toEqual(["mail: confirm for mail", "sms: confirm for sms"]);
   });
 
-  it("cancel and count only their own timers", async () => {
+  it("a service cancels and counts only its own timers", async () => {
     const timer = { kind: "confirm", key: "B", data: {}, dueAt: new Date("2100-01-01") };
     for (const name of ["mail", "sms"]) await transact(name, (tx) => tx.schedule(timer));
     await transact("sms", (tx) => tx.unschedule(timer));
@@ -58,7 +58,7 @@ describe("services in one database", () => {
     expect(await broker.call("sms.jobsState")).toEqual([]);
   });
 
-  it("reach only their own dead letters", async () => {
+  it("a service can replay only its own dead letters", async () => {
     await transact("mail", async (tx) => tx.publish("order.held", {}));
     const { id } = await waitForDeadLetter(broker, "mail");
     await expect(broker.call("sms.deadLetters.replay", { id })).rejects.toThrow(id);
@@ -70,7 +70,7 @@ describe("services in one database", () => {
     });
   });
 
-  it("keep the chunks of a large dead letter as long as the letter", async () => {
+  it("the cleanup deletes only chunks whose dead letter is gone", async () => {
     const { _id } = await db.collection("lib_dead_letters").findOne();
     const chunks = db.collection("lib_dead_letter_chunks");
     await chunks.insertMany([{ deadLetterId: _id }, { deadLetterId: "mail:gone" }]);
@@ -78,7 +78,7 @@ describe("services in one database", () => {
     expect(await chunks.distinct("deadLetterId")).toEqual([_id]);
   });
 
-  it("have the prefixes in every collection and queue", async () => {
+  it("all of the library's collections and queues have the configured prefixes", async () => {
     const collections = await db.listCollections().toArray();
     expect(collections.filter(({ name }) => !name.startsWith("lib_"))).toEqual([]);
     const { items }: { items: object[] } = await broker.call("relay.queues");

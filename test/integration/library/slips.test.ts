@@ -62,13 +62,13 @@ async function collectWarnings(work) {
   return warnings.join("\n");
 }
 
-describe("a nested transaction", () => {
+describe("nested transactions", () => {
   it.each([
     ["transaction", (id) => run(addTwice(id))],
     ["handler", (id) => run((tx) => tx.publish("thing.counted", { id }))],
     ["job", (id) => schedule({ kind: "add", data: { id } })],
     ["function that does not await it", (id) => run(() => void run(addTwice(id)))],
-  ])("in a %s takes effect once", async (id, begin) => {
+  ])("a transaction nested in a %s takes effect once", async (id, begin) => {
     await begin(id);
     await settled();
     expect(await count(id)).toBe(2);
@@ -80,12 +80,12 @@ describe("a nested transaction", () => {
       "its own error is caught",
       (id) => run((tx) => add(id)(tx).then(fail)).catch(() => {}),
     ],
-  ])("leaves nothing if %s", async (id, work) => {
+  ])("nothing is committed if %s", async (id, work) => {
     await expect(run(() => work(id))).rejects.toThrow("Refused.");
     expect(await count(id)).toBe(0);
   });
 
-  it("that refuses before it writes may be caught", async () => {
+  it("the error of a nested transaction that has written nothing may be caught", async () => {
     const readAndFail = (tx) => tx.collection("counts").findOne({}).then(fail);
     await run(addTwice("looked", () => run(readAndFail).catch(() => {})));
     expect(await count("looked")).toBe(1);
@@ -94,18 +94,21 @@ describe("a nested transaction", () => {
   it.each([
     ["a commit stands by itself", () => {}, 1],
     ["a failure fails too", fail, 0],
-  ])("that begins after %s", async (id, end, expected) => {
-    const ended = Promise.withResolvers();
-    const late = [];
-    await run(() => {
-      late.push(ended.promise.then(() => run(add(id))));
-      return end();
-    }).then(ended.resolve, ended.resolve);
-    await Promise.allSettled(late);
-    expect(await count(id)).toBe(expected);
-  });
+  ])(
+    "a nested transaction that starts after its parent has ended: after %s",
+    async (id, end, expected) => {
+      const ended = Promise.withResolvers();
+      const late = [];
+      await run(() => {
+        late.push(ended.promise.then(() => run(add(id))));
+        return end();
+      }).then(ended.resolve, ended.resolve);
+      await Promise.allSettled(late);
+      expect(await count(id)).toBe(expected);
+    },
+  );
 
-  it("in a called action is named as the cause of endless conflicts", async () => {
+  it("a transaction in a called action that conflicts with its caller throws TRANSACTION_SELF_CONFLICT", async () => {
     const ended = run(
       addTwice("called", () => broker.call("shop.add", { id: "called" })),
     );
@@ -122,12 +125,12 @@ it.each([
   ["filter", (tx, n) => tx.collection("counts").deleteMany({ n })],
   ["payload", (tx, n) => tx.publish("thing.counted", { n })],
   ["job", (tx, n) => tx.schedule({ kind: "add", data: { n } })],
-])("a promise in a %s is refused", async (_, use) => {
+])("rejects an unawaited promise in a %s", async (_, use) => {
   const ended = run((tx) => use(tx, tx.collection("counts").countDocuments({})));
   await expect(ended).rejects.toThrow("has a promise as n; remedy: await it.");
 });
 
-it("the driver's other methods and options are bound to the transaction", async () => {
+it("the driver's other collection methods also run in the transaction, with their options", async () => {
   const collation = { locale: "en", strength: 2 };
   const ended = run(async (tx) => {
     const tags = tx.collection("tags");
@@ -142,10 +145,10 @@ it("the driver's other methods and options are bound to the transaction", async 
   expect(await all("shop", "tags")).toEqual([]);
 });
 
-describe("a job", () => {
+describe("loosely typed jobs", () => {
   const dueAt = new Date("2200-01-01T10:00:00Z");
 
-  it("takes a text or a number as its time, and needs no key", async () => {
+  it("dueAt may be a string or a number, and the key is optional", async () => {
     await schedule(
       { kind: "add", dueAt: dueAt.toISOString() },
       { kind: "add", dueAt: dueAt.getTime() },
@@ -161,11 +164,14 @@ describe("a job", () => {
     [{ kind: "add", runAt: dueAt }, "as dueAt"],
     [{ kind: "add", key: { id: 1 } }, "must be a text"],
     [[{ kind: "add" }], "tx.schedule(...jobs)"],
-  ])("%j is refused, even without an await", async (job, remedy) => {
-    await expect(run((tx) => void tx.schedule(job))).rejects.toThrow(remedy);
-  });
+  ])(
+    "rejects the invalid job %j, even if schedule is not awaited",
+    async (job, remedy) => {
+      await expect(run((tx) => void tx.schedule(job))).rejects.toThrow(remedy);
+    },
+  );
 
-  it("that 1.0.0 has stored with a text as its time runs", async () => {
+  it("a job that 1.0.0 stored with a string as dueAt still runs", async () => {
     await schedule({ kind: "add", key: "old", dueAt, data: { id: "old" } });
     await broker.backbone
       .database("shop")
@@ -175,7 +181,7 @@ describe("a job", () => {
     expect([await waitForCount("old"), await waitForCount("new")]).toEqual([2, 2]);
   });
 
-  it("ends although its retryAfter is async or wrong, and a misspelled kind is named", async () => {
+  it("jobs finish even if retryAfter is async or returns NaN, and a misspelled job type causes a warning", async () => {
     const warnings = await collectWarnings(async () => {
       await schedule({ kind: "async" }, { kind: "nan" }, { kind: "ad" });
       expect([await waitForCount("async"), await waitForCount("nan")]).toEqual([1, 1]);
@@ -184,7 +190,7 @@ describe("a job", () => {
   });
 });
 
-it("a handler's misspelled option is named, and an async condition is refused", async () => {
+it("a misspelled handler option causes a warning, and an async `when` is rejected", async () => {
   const declare = async (options) =>
     create().createService({
       name: "other",

@@ -31,8 +31,8 @@ async function startUntilWaiting(options) {
   return { broker, start };
 }
 
-describe("a start", () => {
-  it("waits for RabbitMQ on a port whose number contains the code of a refused login", async () => {
+describe("starting while a server is down", () => {
+  it("keeps waiting for RabbitMQ even if the port number contains 403, the code of a refused login", async () => {
     const port = await claimPort(24_030);
     const real = new URL(ground.options.amqpUrl);
     const amqpUrl = Object.assign(new URL(real), { host: `127.0.0.1:${port}` }).href;
@@ -48,7 +48,7 @@ describe("a start", () => {
     await broker.stop();
   });
 
-  it("that waits for MongoDB ends with the stop", async () => {
+  it("a stop ends a start that is waiting for MongoDB", async () => {
     const proxy = await TcpProxy.to(ground.options.mongoUrl, 27_017);
     defer(() => proxy.close());
     proxy.cut();
@@ -60,7 +60,7 @@ describe("a start", () => {
   });
 });
 
-describe("a start during which MongoDB refuses a command", () => {
+describe("starting while MongoDB rejects createIndexes", () => {
   const STEPPED_DOWN = 189;
   const UNAUTHORIZED = 13;
 
@@ -82,29 +82,32 @@ describe("a start during which MongoDB refuses a command", () => {
     return { service, done };
   }
 
-  it.each(["outbox", "jobs"])("on %s goes on, and its jobs run", async (collection) => {
-    const { service, done } = await startWithFailingIndex(
-      `after-${collection}`,
-      collection,
-      { times: 2 },
-      STEPPED_DOWN,
-    );
-    await service.transaction(null, (tx) =>
-      tx.schedule({ kind: "confirm", key: "a", data: "a" }),
-    );
-    await waitFor(() => done.length > 0, { message: "the job to run" });
-    expect(done).toEqual(["a"]);
-  });
+  it.each(["outbox", "jobs"])(
+    "retries after a step-down while indexing %s, and then runs jobs",
+    async (collection) => {
+      const { service, done } = await startWithFailingIndex(
+        `after-${collection}`,
+        collection,
+        { times: 2 },
+        STEPPED_DOWN,
+      );
+      await service.transaction(null, (tx) =>
+        tx.schedule({ kind: "confirm", key: "a", data: "a" }),
+      );
+      await waitFor(() => done.length > 0, { message: "the job to run" });
+      expect(done).toEqual(["a"]);
+    },
+  );
 
-  it("ends at the first missing permission", async () => {
+  it("fails immediately if a permission is missing", async () => {
     await expect(
       startWithFailingIndex("forbidden", "jobs", { times: 1 }, UNAUTHORIZED),
     ).rejects.toMatchObject({ code: UNAUTHORIZED });
   });
 });
 
-describe("a connection", () => {
-  it("stops although RabbitMQ no longer reads, and no heartbeat tells", async () => {
+describe("stopping a RabbitMQ connection", () => {
+  it("the stop completes even if RabbitMQ has stopped responding and no heartbeat has noticed it", async () => {
     const proxy = await TcpProxy.to(ground.options.amqpUrl, 5672);
     defer(() => proxy.close());
     const connection = new EventConnection({

@@ -41,14 +41,14 @@ const start = async (strict) => {
 };
 const ENTRY_POINTS = ["action", "group", "committing", "handler", "job"];
 
-it("shows every effect beside tx twice, and commits once", async () => {
+it("strict mode repeats every side effect outside tx, and commits once", async () => {
   const { mails, ...stored } = await start(true);
   expect(stored).toEqual({ rows: ENTRY_POINTS, events: ENTRY_POINTS });
   for (const name of ENTRY_POINTS)
     expect(mails.filter((mail) => mail === name).length).toBeGreaterThan(1);
 });
 
-it("is off by default", async () => {
+it("strict mode is off by default", async () => {
   const { mails } = await start(undefined);
   // "committing" is left out. It runs twice even without strict mode, because it uses the session after a deferred
   // insert.
@@ -76,7 +76,7 @@ describe("with restoreInput: false", () => {
     return { run, rows: shop.db.collection("rows") };
   };
 
-  it("refuses a function that changes its input, but not an inserted id, a looked-up value or a call", async () => {
+  it("strict mode rejects a function that changes its input, but allows inserted ids, cached values and calls", async () => {
     const { run, rows } = await startShop(true);
     const store = async (ctx, tx) => {
       ctx.locals.clerk ??= await ctx.call("shop.note");
@@ -91,7 +91,7 @@ describe("with restoreInput: false", () => {
     expect(await rows.distinct("amount")).toEqual([7]);
   });
 
-  it("is the only reason to read the input", async () => {
+  it("the library does not read the input unless strict mode is on", async () => {
     const { run } = await startShop(false);
     const get = jest.fn();
     const row = Object.defineProperty({}, "amount", { get, enumerable: true });

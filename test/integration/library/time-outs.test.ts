@@ -107,7 +107,7 @@ function delaySearches(hold) {
   defer(() => spy.mockRestore());
 }
 
-it("waits for an event in the queue of a paused consumer, without a failure, while other timers run", async () => {
+it("a timer waits without failing for an event in a paused consumer's queue, while other timers run", async () => {
   const { ground, broker, pay, passRows, readAnHourLater } = await startShop();
   await whilePaused(broker, "orders", async () => {
     await pay("a");
@@ -122,13 +122,13 @@ it("waits for an event in the queue of a paused consumer, without a failure, whi
   expect(await ground.all("orders", "jobs")).toEqual([]);
 });
 
-it("waits for an event that no relay has published", async () => {
+it("a timer waits for an event that is still in the outbox", async () => {
   const { pay, readAnHourLater } = await startShop({ relay: false });
   await pay("b");
   expect(await readAnHourLater()).toEqual({ a: "expired", c: "expired" });
 });
 
-it("waits for a dead letter until it is replayed or discarded", async () => {
+it("a timer waits for a dead-lettered event until it is replayed or discarded", async () => {
   const { ground, broker, release, pay, passRows, readAnHourLater } = await startShop();
   release.isBroken = true;
   const eventIds = [await pay("a"), await pay("b")];
@@ -153,7 +153,7 @@ it("waits for a dead letter until it is replayed or discarded", async () => {
   expect(await readAnHourLater()).toEqual({ a: "paid", b: "expired", c: "expired" });
 });
 
-it("does not wait for a dead letter that was compensated", async () => {
+it("a timer does not wait for a dead letter that onDeadLetter has compensated", async () => {
   const { ground, release, pay, readAnHourLater } = await startShop({
     onDeadLetter: async () => {},
   });
@@ -163,7 +163,7 @@ it("does not wait for a dead letter that was compensated", async () => {
   expect(await readAnHourLater()).toEqual({ a: "expired", b: "expired", c: "expired" });
 });
 
-it("does not count the search against the time limit, but its own function", async () => {
+it("the job's timeout covers the waitsFor function, but not the search for the event", async () => {
   const waitsFor = ({ data }) =>
     data.id === "c"
       ? new Promise(() => {})
@@ -178,7 +178,7 @@ it("does not count the search against the time limit, but its own function", asy
   ]);
 });
 
-it("does not run if it was unscheduled during the search", async () => {
+it("a timer does not run if it is unscheduled during the search for its event", async () => {
   const begun = [];
   const { ground, broker, readAnHourLater } = await startShop({
     kind: { run: async ({ data }) => void begun.push(data.id) },
@@ -200,7 +200,7 @@ it("does not run if it was unscheduled during the search", async () => {
   expect(begun.sort()).toEqual(["b", "c"]);
 });
 
-it("is put off by a throttle that begins during the search", async () => {
+it("a timer is postponed by a throttle that begins during the search for its event", async () => {
   const throttled = Promise.withResolvers();
   const waitsFor = jest.fn(async (_, { throttle }) => {
     if (waitsFor.mock.calls.length === 3) throttled.resolve(await throttle(HOUR));
@@ -218,7 +218,7 @@ it.each([
   [{ eventType: "paymnet.succeeded" }, "the exact name of an event"],
   [{ eventType: "payment.*" }, "the exact name of an event"],
   [{ where: undefined }, "does not say which event"],
-])("fails with a remedy if it gives %o", async (awaited, message) => {
+])("a timer fails with a remedy if waitsFor returns %o", async (awaited, message) => {
   const { ground, readAnHourLater } = await startShop({ awaited, relay: false });
   expect(await readAnHourLater()).toEqual({});
   const [{ lastError }] = await ground.all("orders", "jobs");

@@ -28,7 +28,7 @@ const peer = await setUp(async (defer) => {
   return peer;
 });
 
-describe("text messages by Twilio", () => {
+describe("SMS through Twilio", () => {
   const settings = (overrides: Partial<TwilioSettings> = {}): TwilioSettings => ({
     url: peer.url,
     accountSid: ACCOUNT.sid,
@@ -42,7 +42,7 @@ describe("text messages by Twilio", () => {
     peer.taken.length = 0;
   });
 
-  it("go out from the number, or by the messaging service", async () => {
+  it("sends from the configured number or through a messaging service", async () => {
     const sent = message("+4930100001");
     await twilioSender(settings()).send(sent);
     await twilioSender(settings({ from: `MG${"a".repeat(32)}` })).send(
@@ -69,20 +69,23 @@ describe("text messages by Twilio", () => {
     ["busy", "429", ThrottledError],
     ["down", "503", ChannelUnavailableError],
     ["cut", "no answer", ChannelUnavailableError],
-  ] as const)("%s (%s)", async (response, _, errorClass) => {
-    peer.plan("+4930100003", response);
-    await expect(
-      twilioSender(settings()).send(message("+4930100003")),
-    ).rejects.toBeInstanceOf(errorClass);
-  });
+  ] as const)(
+    'throws the matching error class for the response "%s" (%s)',
+    async (response, _, errorClass) => {
+      peer.plan("+4930100003", response);
+      await expect(
+        twilioSender(settings()).send(message("+4930100003")),
+      ).rejects.toBeInstanceOf(errorClass);
+    },
+  );
 
-  it("go out under a name, also if it begins like a messaging service", async () => {
+  it("sends under an alphanumeric sender name, even if it starts like a messaging service id", async () => {
     await twilioSender(settings({ from: "MG Homes" })).send(message("+4930100001"));
     expect(peer.taken).toMatchObject([{ from: "MG Homes", messaging_service_sid: null }]);
   });
 
   it.each([21612, 21702, 21705, 99999])(
-    "%i is not known to be the recipient's fault",
+    "treats the error code %i as an outage instead of blaming the recipient",
     async (error_code) => {
       const sender = twilioSender(settings());
       peer.plan("+4930100009", { status: "failed", error_code });
@@ -93,21 +96,21 @@ describe("text messages by Twilio", () => {
     },
   );
 
-  it("429 names the wait", async () => {
+  it("a 429 response gives the time to wait", async () => {
     peer.plan("+4930100004", "busy");
     await expect(
       twilioSender(settings()).send(message("+4930100004")),
     ).rejects.toMatchObject({ retryAfterMs: 1_000 });
   });
 
-  it("a wrong token of ours is not the number's fault", async () => {
+  it("treats a wrong auth token as an outage instead of blaming the recipient", async () => {
     const wrong = twilioSender(settings({ authToken: "wrong" }));
     await expect(wrong.send(message("+4930100005"))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
     );
   });
 
-  it("a repeat asks first: what was taken before the answer was lost is not sent again", async () => {
+  it("a retry does not resend an SMS that Twilio accepted before its response was lost", async () => {
     const sender = twilioSender(settings());
     const sent = message("+4930100006");
     peer.plan("+4930100006", "cut");
@@ -118,7 +121,7 @@ describe("text messages by Twilio", () => {
     expect(peer.taken.filter(({ to }) => to === "+4930100006")).toHaveLength(2);
   });
 
-  it("a repeat is sent if the earlier message has failed", async () => {
+  it("a retry is sent if the earlier SMS has failed", async () => {
     const sender = twilioSender(settings());
     const sent = message("+4930100008");
     peer.plan("+4930100008", { status: "failed", error_code: 30002 });
@@ -126,7 +129,7 @@ describe("text messages by Twilio", () => {
     expect(await sender.send({ ...sent, repeated: true })).not.toBe(first);
   });
 
-  it("what was taken before this one was due is another one", async () => {
+  it("a retry ignores an identical SMS that was sent before this one was due", async () => {
     const sender = twilioSender(settings());
     const sent = message("+4930100007");
     await sender.send(sent);
@@ -143,7 +146,7 @@ const pushPeer = await setUp(async (defer) => {
   return pushPeer;
 });
 
-describe("push to browsers", () => {
+describe("Web Push", () => {
   const sender = (overrides: object = {}) =>
     webPushSender({
       ...vapid,
@@ -158,7 +161,7 @@ describe("push to browsers", () => {
     overrides: Partial<Message> = {},
   ) => message(endpoint, { address: { to: endpoint, keys }, ...overrides });
 
-  it("only the browser can read it; who sends, and how urgent it is, the service sees", async () => {
+  it("the browser can decrypt the message, and the push service gets the sender and the urgency", async () => {
     const browser = pushPeer.subscribe();
     const subject = { type: "ticket", id: newId() };
     const sent = buildPushMessage(browser, {
@@ -183,7 +186,7 @@ describe("push to browsers", () => {
     ]);
   });
 
-  it("a repeat has the topic of the first, so that it takes its place; another message has another", async () => {
+  it("a retry has the same topic so that it replaces the first message, and other messages do not", async () => {
     const browser = pushPeer.subscribe();
     const sent = buildPushMessage(browser);
     for (const pushMessage of [
@@ -203,16 +206,19 @@ describe("push to browsers", () => {
     [400, ChannelUnavailableError],
     [413, RefusedError],
     [500, ChannelUnavailableError],
-  ])("%s", async (status, errorClass) => {
-    const browser = pushPeer.subscribe();
-    browser.statuses.push(status);
-    await expect(sender().send(buildPushMessage(browser))).rejects.toBeInstanceOf(
-      errorClass,
-    );
-    expect(browser.received).toEqual([]);
-  });
+  ])(
+    "throws the matching error class for the HTTP status %s",
+    async (status, errorClass) => {
+      const browser = pushPeer.subscribe();
+      browser.statuses.push(status);
+      await expect(sender().send(buildPushMessage(browser))).rejects.toBeInstanceOf(
+        errorClass,
+      );
+      expect(browser.received).toEqual([]);
+    },
+  );
 
-  it("the keys of another server are refused by the service", async () => {
+  it("treats the rejection of wrong VAPID keys as an outage", async () => {
     const browser = pushPeer.subscribe();
     await expect(
       sender(webPush.generateVAPIDKeys()).send(buildPushMessage(browser)),
@@ -220,7 +226,7 @@ describe("push to browsers", () => {
     expect(browser.received).toEqual([]);
   });
 
-  it("a host that is no longer trusted is not called", async () => {
+  it("does not call a push host that is not on the allowed list", async () => {
     const browser = pushPeer.subscribe();
     await expect(
       sender({ hosts: ["fcm.googleapis.com"] }).send(buildPushMessage(browser)),
@@ -228,7 +234,7 @@ describe("push to browsers", () => {
     expect(browser.received).toEqual([]);
   });
 
-  it("the longest text fits", async () => {
+  it("a message of maximum length fits in a push payload", async () => {
     const browser = pushPeer.subscribe();
     await sender().send(
       buildPushMessage(browser, { subject: "Щ".repeat(500), text: "Щ".repeat(500) }),

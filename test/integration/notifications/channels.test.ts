@@ -34,8 +34,8 @@ const world = await setUp(async (defer) => {
   return world;
 });
 
-describe("what is only kept", () => {
-  it("is kept once, however often it is sent, and with it what came in the same moment", async () => {
+describe("embedded sender", () => {
+  it("stores a resent message once, without losing the messages sent at the same time", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_notifications`);
     await ensureIndexes(db, 365);
     const sender = embeddedSender(db, "email");
@@ -54,7 +54,7 @@ describe("what is only kept", () => {
     ]);
   });
 
-  it("fails where it can't be kept", async () => {
+  it("fails if MongoDB is unreachable", async () => {
     const client = new MongoClient("mongodb://127.0.0.1:9/?serverSelectionTimeoutMS=100");
     await expect(
       embeddedSender(client.db("none"), "email").send(message("dan@example.com")),
@@ -75,8 +75,8 @@ const { peer, sender } = await setUp(async (defer) => {
   return { peer, sender };
 });
 
-describe("e-mail by SMTP", () => {
-  it("arrives whole, in any script, as nobody's own writing", async () => {
+describe("SMTP sender", () => {
+  it("delivers non-ASCII text intact, with headers that mark the e-mail as automatic", async () => {
     const sent = message("ann@example.com");
     await sender.send(sent);
     const [mail] = peer.to("ann@example.com") as [Mail];
@@ -89,7 +89,7 @@ describe("e-mail by SMTP", () => {
     expect(headerOf(mail, "list-unsubscribe")).toBeUndefined();
   });
 
-  it("has an HTML part beside the text, in which nothing that people write is markup", async () => {
+  it("adds an HTML part that escapes user text and links only to our own URLs", async () => {
     const text =
       "Hello <b>Ned</b> & co\n\nhttps://evil.example/\nhttps://app.example.com/tickets/1";
     const ownUrls = ["https://app.example.com/"];
@@ -109,7 +109,7 @@ describe("e-mail by SMTP", () => {
   });
 
   it.each(["o'brien+test@example.com", "a,b@example.com"])(
-    "%s is one address, as it is",
+    "passes %s to the server as one unchanged address",
     async (to) => {
       const quoted = to.includes(",") ? '"a,b"@example.com' : to;
       await sender.send(message(quoted));
@@ -117,7 +117,7 @@ describe("e-mail by SMTP", () => {
     },
   );
 
-  it("a second try has the Message-ID of the first", async () => {
+  it("a retry has the same Message-ID as the first attempt", async () => {
     const sent = message("bea@example.com");
     await sender.send(sent);
     await sender.send({ ...sent, repeated: true });
@@ -128,7 +128,7 @@ describe("e-mail by SMTP", () => {
     ]);
   });
 
-  it("what can be ended can be ended by one click (RFC 8058)", async () => {
+  it("an e-mail with an unsubscribe URL has one-click unsubscribe headers (RFC 8058)", async () => {
     await sender.send(
       message("cid@example.com", {
         unsubscribeUrl: "https://api.example.com/u?token=abc",
@@ -141,7 +141,7 @@ describe("e-mail by SMTP", () => {
     expect(headerOf(mail, "list-unsubscribe-post")).toBe("List-Unsubscribe=One-Click");
   });
 
-  it("a subject makes no header", async () => {
+  it("a line break in the subject can't inject a header", async () => {
     await sender.send(
       message("eva@example.com", { subject: "Hello\r\nBcc: everybody@example.com" }),
     );
@@ -158,14 +158,17 @@ describe("e-mail by SMTP", () => {
     ["relayed", { code: 550, text: "relay not permitted" }, ChannelUnavailableError],
     ["grey", { code: 451, text: "4.7.1 Greylisted" }, ChannelUnavailableError],
     ["fast", { code: 450, text: "4.7.28 Too many messages" }, ThrottledError],
-  ])("%s: %j", async (name, answer, errorClass) => {
-    peer.onRecipient = (to) => (to.startsWith(`${name}@`) ? answer : undefined);
-    await expect(sender.send(message(`${name}@example.com`))).rejects.toBeInstanceOf(
-      errorClass,
-    );
-  });
+  ])(
+    'throws the matching error class when the recipient "%s" is rejected with %j',
+    async (name, answer, errorClass) => {
+      peer.onRecipient = (to) => (to.startsWith(`${name}@`) ? answer : undefined);
+      await expect(sender.send(message(`${name}@example.com`))).rejects.toBeInstanceOf(
+        errorClass,
+      );
+    },
+  );
 
-  it("a message that is refused once it has come is refused, not its address", async () => {
+  it("a rejection after the message body blames the message, not the address", async () => {
     peer.onMessage = ({ to }) =>
       to === "large@example.com"
         ? { code: 552, text: "5.3.4 Message too big" }
@@ -175,7 +178,7 @@ describe("e-mail by SMTP", () => {
     );
   });
 
-  it("a server without TLS gets the login on this machine only", async () => {
+  it("sends credentials without TLS only to a server on the same machine", async () => {
     const sendAs = async (user: string, query: string): Promise<void> => {
       const url = `${peer.url.replace("//", `//${user}:secret@`)}${query}`;
       const smtp = smtpSender({ url, from: "x@example.com", perSecond: 1 });
@@ -188,7 +191,7 @@ describe("e-mail by SMTP", () => {
     expect(peer.logins).toEqual(["near"]);
   });
 
-  it("an e-mail is unconfirmed if the server gets all of it, and has not responded at the time limit", async () => {
+  it("an e-mail is unconfirmed if the server received all of it but did not respond in time", async () => {
     const limit = new AbortController();
     using timeout = jest.spyOn(AbortSignal, "timeout").mockReturnValue(limit.signal);
     peer.isSilent = true;
@@ -202,7 +205,7 @@ describe("e-mail by SMTP", () => {
     expect(options.socketTimeout).toBe(45_000);
   });
 
-  it("a time limit that passes before the server has the e-mail is an outage, and nothing is sent later", async () => {
+  it("a timeout before the server has the e-mail counts as an outage, and the e-mail is not sent later", async () => {
     const limit = new AbortController();
     jest.spyOn(AbortSignal, "timeout").mockReturnValueOnce(limit.signal);
     peer.onRecipient = () => void limit.abort();
@@ -216,7 +219,7 @@ describe("e-mail by SMTP", () => {
     expect(peer.to("early@example.com")).toEqual([]);
   });
 
-  it("an e-mail that the server gets whole and rejects for now is an outage, not unconfirmed", async () => {
+  it("a temporary rejection after the message body counts as an outage, not as unconfirmed", async () => {
     peer.onMessage = () => ({ code: 451, text: "greylisted" });
     const error = await sender
       .send(message("grey@example.com"))
@@ -225,7 +228,7 @@ describe("e-mail by SMTP", () => {
     expect(error).toBeInstanceOf(ChannelUnavailableError);
   });
 
-  it("an unconfirmed e-mail is sent again twice, and one that met an outage more often", () => {
+  it("an unconfirmed e-mail is retried twice, and one that hit an outage more often", () => {
     const now = new Date();
     const listDelays = (error) =>
       [1, 2, 3].map((failures) => retryAfter(failures, error, now, now));
@@ -235,7 +238,7 @@ describe("e-mail by SMTP", () => {
     ]);
   });
 
-  it("a server that is away is away", async () => {
+  it("an unreachable server counts as an outage", async () => {
     const unreachableSender = smtpSender({
       url: "smtp://127.0.0.1:1",
       from: "x@example.com",

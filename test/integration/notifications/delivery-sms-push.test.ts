@@ -10,8 +10,8 @@ import type { Browser } from "../../support/peers/push.ts";
 const { twilio, push, broker, db, ask, someone, assign, told, ends, factsOf, inbox } =
   await setUpDelivery();
 
-describe("delivery", () => {
-  describe("text messages", () => {
+describe("notification delivery", () => {
+  describe("SMS", () => {
     const texts = { tickets: { email: false, push: false, sms: true } };
     const withPhone = async () => {
       const phone = `+49301${String(Math.floor(Math.random() * 1e7)).padStart(7, "0")}`;
@@ -20,7 +20,7 @@ describe("delivery", () => {
       return { person, phone };
     };
 
-    it("go to who wants them, short; an invalid number is taken out, and told of in the app", async () => {
+    it("sends a short SMS to a user who opted in, and disables an invalid number with an in-app notice", async () => {
       const { person, phone } = await withPhone();
       await ends(await assign(person, 5), "sms");
       expect(
@@ -52,7 +52,7 @@ describe("delivery", () => {
       expect((await ends(await assign(person), "sms")).status).toBe("sent");
     });
 
-    it("429 makes the channel wait, and costs no try", async () => {
+    it("a 429 from Twilio postpones the SMS without using an attempt", async () => {
       const { person, phone } = await withPhone();
       twilio.plan(phone, "busy");
       const event = await assign(person);
@@ -69,7 +69,7 @@ describe("delivery", () => {
       expect(twilio.taken.filter(({ to }) => to === phone)).toHaveLength(1);
     });
 
-    it("an answer that is lost makes no second message", async () => {
+    it("a lost response from Twilio does not cause a second SMS", async () => {
       const { person, phone } = await withPhone();
       twilio.plan(phone, "cut");
       const { lists } = twilio;
@@ -90,7 +90,7 @@ describe("delivery", () => {
       return { person, browsers: browsers as [Browser, Browser] };
     };
 
-    it("goes to every browser once, also when one of them needs a second try", async () => {
+    it("each browser gets the push once, even if one of them needs a retry", async () => {
       const { person, browsers } = await withBrowsers(2);
       browsers[0].statuses.push(500);
       expect((await ends(await assign(person, 8), "push")).status).toBe("sent");
@@ -99,7 +99,7 @@ describe("delivery", () => {
       ).toEqual([["Ticket 8 was assigned to you"], ["Ticket 8 was assigned to you"]]);
     });
 
-    it("goes to all of them side by side", async () => {
+    it("sends to all of a user's browsers in parallel", async () => {
       const { person, browsers } = await withBrowsers(3);
       let callCount = 0;
       let release = () => {};
@@ -116,7 +116,7 @@ describe("delivery", () => {
       expect(browsers.map(({ received }) => received.length)).toEqual([1, 1, 1]);
     });
 
-    it("has been told when one browser has it and the other takes nothing until it is too late", async () => {
+    it("a push counts as sent if one browser got it and the other kept failing until the deadline", async () => {
       const { person, browsers } = await withBrowsers(2);
       browsers[1].statuses.push(500, 500, 500);
       const event = await assign(person);
@@ -142,7 +142,7 @@ describe("delivery", () => {
       expect(browsers.map(({ received }) => received.length)).toEqual([1, 0]);
     });
 
-    it("a browser that is gone is taken out at once, also when another one has to be tried again", async () => {
+    it("an expired subscription is removed immediately, even while another browser is being retried", async () => {
       const { person, browsers } = await withBrowsers(2);
       browsers[0].statuses.push(410);
       browsers[1].statuses.push(500, 500);
@@ -160,7 +160,7 @@ describe("delivery", () => {
       ).toHaveLength(1);
     });
 
-    it("a browser that is gone is taken out, told of in the app, and the others still get it", async () => {
+    it("an expired subscription is removed with an in-app notice, and the other browsers still get the push", async () => {
       const { person, browsers } = await withBrowsers(2);
       browsers[0].statuses.push(410);
       expect((await ends(await assign(person), "push")).status).toBe("sent");

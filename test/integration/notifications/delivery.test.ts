@@ -13,8 +13,8 @@ import { headerOf, type Mail, textOf } from "../../support/peers/smtp.ts";
 const { smtp, broker, db, ask, someone, assign, told, ends, factsOf, inbox } =
   await setUpDelivery();
 
-describe("delivery", () => {
-  it("an e-mail can be ended by one click, and says so at its end; security's can't", async () => {
+describe("e-mail delivery", () => {
+  it("sends an e-mail in the user's language, with a one-click unsubscribe link in its header and text", async () => {
     const person = await someone({ locale: "de-AT" });
     const event = await assign(person, 17);
     const doc = await ends(event, "email");
@@ -31,7 +31,7 @@ describe("delivery", () => {
     expect(await factsOf(doc._id)).toEqual([["notification.sent", "v2", undefined]]);
   });
 
-  it("an address that bounces is told of in the app, and never tried again until the person restores it", async () => {
+  it("a bouncing address is disabled with an in-app notice until the user restores it", async () => {
     const person = await someone();
     smtp.onRecipient = (to) =>
       to === person.email ? { code: 550, text: "5.1.1 No such user" } : undefined;
@@ -61,7 +61,7 @@ describe("delivery", () => {
     });
   });
 
-  it("quiet hours that have begun since it was planned are kept, and cost no try", async () => {
+  it("quiet hours that begin after an e-mail was queued postpone it until they end", async () => {
     const person = await someone();
     smtp.onRecipient = (to) =>
       to === person.email ? { code: 451, text: "4.3.0 Try again later" } : undefined;
@@ -92,7 +92,7 @@ describe("delivery", () => {
     expect((await ends(event, "email")).status).toBe("sent");
   });
 
-  it("what is refused for good is not the address's end", async () => {
+  it("a permanently rejected e-mail does not disable the address", async () => {
     const person = await someone();
     smtp.onMessage = ({ to }) =>
       to === person.email ? { code: 552, text: "5.2.2 Mailbox full" } : undefined;
@@ -103,7 +103,7 @@ describe("delivery", () => {
     expect(await inbox(person)).not.toContain("address_dead");
   });
 
-  it("a mail server that is away for a while loses nothing and doubles nothing", async () => {
+  it("an e-mail is delivered exactly once after temporary server errors", async () => {
     const person = await someone();
     let refusals = 2;
     smtp.onRecipient = (to) =>
@@ -118,7 +118,7 @@ describe("delivery", () => {
     smtp.onRecipient = () => undefined;
   });
 
-  it("an emergency's e-mails go out at the provider's rate, and let somebody's new password through", async () => {
+  it("emergency e-mails respect the provider's rate limit, and a password reset does not wait for all of them", async () => {
     const buildingId = newId();
     const residents = await neighbours(broker, 150);
     await moveAllIn(broker, residents, buildingId);

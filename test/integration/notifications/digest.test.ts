@@ -47,8 +47,8 @@ const { broker, db } = await setUp(async (defer) => {
 
 const afterTest = deferPerTest();
 
-describe("the digest", () => {
-  it("waits for the end of quiet hours, and loses none: what was planned for it and commits while it is being sent goes out in one more", async () => {
+describe("e-mail digest", () => {
+  it("waits for quiet hours to end, and sends notifications that arrive during sending in a second digest", async () => {
     const { backbone } = broker;
     const logger = broker.getLogger("TEST");
     const pools = [{ concurrency: 1, lanes: { "email:bulk": 1 } }];

@@ -25,7 +25,7 @@ const { world, broker } = await setUp(async (defer) => {
   return { world, broker };
 });
 
-describe("forgetting a person", () => {
+describe("erasing a deleted person's notifications", () => {
   const db = () => broker.backbone.database("notifications");
   const notificationCollection = () => db().collection<NotificationDoc>("notifications");
   const people = () => db().collection<{ _id: string; deleted: boolean }>("people");
@@ -44,7 +44,7 @@ describe("forgetting a person", () => {
     return person;
   }
 
-  it("takes away what was being sent in that moment", async () => {
+  it("deletes a delivery that was being sent at the time of the deletion", async () => {
     const { id: userId } = await createDeletedPerson();
     const notificationId = newId();
     const sent = {
@@ -84,7 +84,7 @@ describe("forgetting a person", () => {
       { "subject.type": "post", "subject.id": newId(), template: { $nin: ["welcome"] } },
     ],
     ["notifications", "comment", { commentId: newId(), status: "queued" }],
-  ])("in %s the index %s is used", async (collection, index, where) => {
+  ])("a cleanup query on %s uses the index %s", async (collection, index, where) => {
     const plan = JSON.stringify(
       await db().collection(collection).find(where).explain("queryPlanner"),
     );
@@ -92,7 +92,7 @@ describe("forgetting a person", () => {
     expect(plan).not.toContain("COLLSCAN");
   });
 
-  it("looks once more, when no transaction is left that knew the person", async () => {
+  it("a second cleanup runs after the maximum transaction lifetime, and deletes late notifications", async () => {
     const { id: userId } = await createDeletedPerson();
     const job = await jobs().findOne({ kind: "forget", "data.userId": userId } as object);
     const inMs = (job?.dueAt.getTime() ?? 0) - Date.now();

@@ -42,7 +42,7 @@ const {
   commentBecomes,
 } = await setUpObsolete();
 
-it("a hidden post loses its e-mails and its text in the inboxes, and its author is told", async () => {
+it("hiding a post drops its queued e-mails, blanks its in-app notifications, and notifies its author", async () => {
   const { postId, event } = await post();
   await world.settled();
   expect(await of(event, "email")).toHaveLength(2);
@@ -97,7 +97,7 @@ it("a hidden post loses its e-mails and its text in the inboxes, and its author 
   );
 });
 
-it("a removed comment loses its text and its queued e-mails; notifications of its post stay", async () => {
+it("removing a comment drops its queued e-mails and blanks its text, but keeps the post's notifications", async () => {
   const [reader, other] = house;
   const preferences = defaultPreferences(reader.id, new Date());
   const types = { comments: { email: true } };
@@ -155,7 +155,7 @@ it("a removed comment loses its text and its queued e-mails; notifications of it
   });
 });
 
-it("a hidden message loses its text in the inbox, and only its author is told", async () => {
+it("hiding a message blanks its in-app notification, and notifies only its author", async () => {
   const [reader, author] = house;
   const ids = { messageId: newId(), conversationId: newId(), buildingId };
   const [sent] = (await publishEvents(broker, "community", "message.sent", [
@@ -186,7 +186,7 @@ it("a hidden message loses its text in the inbox, and only its author is told", 
   expect((await of(sent, "in_app"))[0]?.variables).toMatchObject({ text: "" });
 });
 
-it("a comment whose removal arrives first notifies nobody; one on a restored post does", async () => {
+it("a comment whose removal event arrives first notifies nobody, while one on a restored post does", async () => {
   const [reader] = house;
   const { commentId, ...rest } = comment(newId(), newId(), reader.id);
   await handled(await commentBecomes(commentId, rest.postId, reader.id));
@@ -208,7 +208,7 @@ it("a comment whose removal arrives first notifies nobody; one on a restored pos
   expect(await of(visibleCommentEvent, "in_app")).toHaveLength(1);
 });
 
-it("a post that has expired while its e-mail waited is not mailed", async () => {
+it("a post that expires while its e-mail is queued is not e-mailed", async () => {
   const [reader] = (await neighbours(broker, 1)) as [Neighbour];
   const buildingId = newId();
   await moveAllIn(broker, [reader], buildingId);

@@ -28,10 +28,10 @@ const loadAddressState = async (person: Neighbour, channel: string): Promise<str
 const expectCounted = (channel: string, outcome: string): void =>
   expect(countedMetrics).toContainEqual(["channel.attempts.total", { channel, outcome }]);
 
-describe("a mail server that does not relay for us", () => {
+describe("a mail server that refuses to relay", () => {
   const refuse = () => ({ code: 550, text: "relay not permitted" });
 
-  it("sends the message once it does, to an address that was never disabled", async () => {
+  it("the e-mail stays queued, and is sent once the server relays again", async () => {
     const person = await someone();
     smtp.onRecipient = refuse;
     const event = await assign(person);
@@ -43,7 +43,7 @@ describe("a mail server that does not relay for us", () => {
     expectCounted("email", "sent");
   });
 
-  it("is given up after a day, and the address stays", async () => {
+  it("the e-mail fails after a day, and the address stays enabled", async () => {
     const person = await someone();
     smtp.onRecipient = refuse;
     const event = await assign(person);
@@ -53,7 +53,7 @@ describe("a mail server that does not relay for us", () => {
   });
 });
 
-describe("administrators", () => {
+describe("disabled addresses", () => {
   const roles = [{ role: "admin", buildingId: null }];
   const actor = { userId: newId(), sessionId: "test", roles, memberships: [] };
   const call = (action: string, params: object): Promise<unknown> =>
@@ -63,7 +63,7 @@ describe("administrators", () => {
       { meta: { actor } },
     );
 
-  it("list disabled addresses, and restore one or those since a time", async () => {
+  it("an administrator can list them, and restore one address or all disabled since a given time", async () => {
     smtp.onRecipient = () => ({ code: 550, text: "5.1.1 No such user" });
     const [early, late] = [await someone(), await someone()];
     await statusAfter(HOUR_MS, await assign(early), "email");
@@ -81,7 +81,7 @@ describe("administrators", () => {
   });
 });
 
-describe("a text message", () => {
+describe("SMS delivery status", () => {
   let numbers = 0;
   async function assignWithSms(...responses: Fate[]) {
     const phone = `+4915100000${100 + numbers++}`;
@@ -97,7 +97,7 @@ describe("a text message", () => {
     };
   }
 
-  it("is queued until Twilio has delivered it", async () => {
+  it("an SMS stays queued until Twilio reports it as delivered", async () => {
     const sms = await assignWithSms({ status: "queued" });
     expect(await sms.statusAfter(2 * HOUR_MS)).toBe("queued");
     (sms.taken()[0] as Sms).status = "delivered";
@@ -105,7 +105,7 @@ describe("a text message", () => {
     expect(sms.taken()).toHaveLength(1);
   });
 
-  it("counts as sent if the carrier has it and reports nothing for an hour", async () => {
+  it("an SMS counts as sent if the carrier has accepted it and reports nothing for an hour", async () => {
     const sms = await assignWithSms({ status: "sent" });
     expect(await sms.statusAfter(MINUTE_MS)).toBe("queued");
     expect(await sms.statusAfter(HOUR_MS)).toBe("sent");
@@ -114,23 +114,26 @@ describe("a text message", () => {
   it.each([
     ["undelivered", 30003, "failed REFUSED", "ok"],
     ["failed", 21610, "failed ADDRESS_DEAD", "dead"],
-  ])("has failed if it ends as %s with %s", async (status, error_code, end, state) => {
-    const sms = await assignWithSms({ status, error_code });
-    expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
-    expect(await loadAddressState(sms.person, "sms")).toBe(state);
-  });
+  ])(
+    "an SMS fails permanently if Twilio reports %s with the error %s",
+    async (status, error_code, end, state) => {
+      const sms = await assignWithSms({ status, error_code });
+      expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
+      expect(await loadAddressState(sms.person, "sms")).toBe(state);
+    },
+  );
 
   it.each([
     ["undelivered", "which Twilio bills, twice", "failed CHANNEL_AWAY", 3],
     ["failed", "until it arrives", "sent", 5],
-  ])("is sent again after %s, %s", async (status, _, end, count) => {
+  ])("an SMS is resent after the status %s, %s", async (status, _, end, count) => {
     const sms = await assignWithSms(...Array(4).fill({ status, error_code: 30008 }));
     for (let step = 0; step < 10; step++) await clock.advance(HOUR_MS);
     expect(await sms.statusAfter(MINUTE_MS)).toBe(end);
     expect(sms.taken()).toHaveLength(count);
   });
 
-  it("is sent again after errors about our sender, at once or later", async () => {
+  it("an SMS is resent after immediate or delayed errors about our sender number", async () => {
     const sms = await assignWithSms("sender", { status: "failed", error_code: 21704 });
     for (let step = 0; step < 3; step++) await clock.advance(MINUTE_MS);
     expect(await sms.statusAfter(MINUTE_MS)).toBe("sent");
@@ -139,7 +142,7 @@ describe("a text message", () => {
   });
 
   it.each([{ status: "queued" }, { status: "failed", error_code: 30002 }])(
-    "is given up after a day of %j",
+    "an SMS fails permanently after a day with the status %j",
     async (response) => {
       const sms = await assignWithSms(...Array.from({ length: 20 }, () => response));
       await sms.statusAfter(DAY_MS + MINUTE_MS);
@@ -147,7 +150,7 @@ describe("a text message", () => {
     },
   );
 
-  it("is given up after a day in which Twilio does not know it", async () => {
+  it("an SMS fails permanently if Twilio can't find it for a day", async () => {
     const sms = await assignWithSms({ status: "queued" });
     await sms.statusAfter(0);
     twilio.taken.length = 0;

@@ -13,7 +13,7 @@ const { known, type, paste, tab, json } = await setUpRepl();
  */
 const WHOLE_ID = /0[0-9a-f]{7}-[0-9a-f-]{27}/;
 
-describe("the REPL's commands", () => {
+describe("REPL commands", () => {
   it.each([
     ["outbox", /service +pending/],
     ["outbox failed", /All events can be published\./],
@@ -53,13 +53,13 @@ describe("the REPL's commands", () => {
       /\(NOT_FOUND\): The booking, job or house fee was not found\./,
     ],
     ["health", /dead letters +look +2 open of 2 causes/],
-  ])("`%s` answers with a table of at most 100 columns", async (line, expected) => {
+  ])("`%s` prints the expected output within 100 columns", async (line, expected) => {
     const text = await type(line);
     expect(text).toMatch(expected);
     expect(widest(text)).toBeLessThanOrEqual(COLUMNS);
   });
 
-  it("show one letter within 100 columns, whole ids included", async () => {
+  it("`dlq show` prints a dead letter within 100 columns, with its full id", async () => {
     const text = await type(`dlq show ${known.id}`);
     expect(text).toContain(known.id);
     expect(text).toMatch(/failed +LAB_BROKEN: no/);
@@ -67,7 +67,7 @@ describe("the REPL's commands", () => {
     expect(widest(text)).toBeLessThanOrEqual(COLUMNS);
   });
 
-  it("run one after the other if they are pasted together", async () => {
+  it("pasted commands run one after the other", async () => {
     expect(await paste(["user admin@example.com", "user nobody"])).toMatch(
       /admin@example\.com, verified[\s\S]*nobody is not an e-mail address/,
     );
@@ -76,13 +76,13 @@ describe("the REPL's commands", () => {
   it.each([
     ["relay one two three", "too many arguments"],
     ["outbox republish --from", "argument missing"],
-  ])("explain the mistake in `%s` without a stack trace", async (line, mistake) => {
+  ])("`%s` prints a usage error without a stack trace", async (line, mistake) => {
     const output = await type(line);
     expect(output).toContain(mistake);
     expect(output).not.toMatch(/CommanderError|node_modules/);
   });
 
-  it("filter by options", async () => {
+  it("`dlq list` applies its filter options", async () => {
     const { items } = await json(
       "dlq list --consumer lab --event-type thing.made --fingerprint 'lab|LAB_BROKEN|thing.made' --limit 5",
     );
@@ -90,7 +90,7 @@ describe("the REPL's commands", () => {
     expect(await type("dlq list --status discarded")).toBe("No dead letters.");
   });
 
-  it("discard, restore, try, mend and replay; the audit names the operator", async () => {
+  it("an operator can discard, restore, dry-run, edit and replay a dead letter, and the audit names them", async () => {
     expect(await type(`dlq discard ${known.second}`)).toContain("needs --reason");
     expect(await type(`dlq discard ${known.second} --reason 'by mistake'`)).toMatch(
       /status +discarded \(by mistake\)/,
@@ -129,7 +129,7 @@ describe("the REPL's commands", () => {
     ]);
   });
 
-  it("count a selection, replay it once the number is confirmed, and tell refusals by reason", async () => {
+  it("a bulk replay first shows the count, and runs only when that number is confirmed", async () => {
     expect(await type("dlq replay")).toContain("needs an id, or a filter");
     const counted = await type("dlq replay --consumer lab --event-type thing.made");
     expect(counted).toMatch(
@@ -155,7 +155,7 @@ describe("the REPL's commands", () => {
     expect(await type("dlq restore --consumer lab")).toBe("No dead letter matches.");
   });
 
-  it("count what would be sent again", async () => {
+  it("`outbox republish --dry-run` counts the events that would be resent", async () => {
     // The rows come from the replays of earlier tests.
     const text = await waitFor(
       async () => {
@@ -171,7 +171,7 @@ describe("the REPL's commands", () => {
     expect(items).toEqual([{ service: "lab", found: 0, republished: 0 }]);
   });
 
-  it("tell an event's history", async () => {
+  it("`event` prints an event's history", async () => {
     // Waits, because the replay from an earlier test may still be in progress.
     const text = await waitFor(
       async () => {
@@ -219,7 +219,7 @@ describe("the REPL's commands", () => {
     ],
     ["dlq list --consumer nobody", /A consumer named nobody was not found/],
     ["event rubbish", /rubbish is not an event id/],
-  ])("answer `%s` with a clear error and no stack", async (line, expected) => {
+  ])("`%s` prints a clear error without a stack trace", async (line, expected) => {
     const text = await type(line);
     expect(text).toMatch(expected);
     expect(text).not.toMatch(/\n\s+at /);
@@ -235,13 +235,13 @@ describe("the REPL's commands", () => {
     ["outbox rep", /outbox republish/],
     ["event 0", WHOLE_ID],
     ["call ops.q", /ops\.queues/],
-  ])("complete `%s` at a tab", async (line, expected) => {
+  ])("Tab completes `%s`", async (line, expected) => {
     await tab(line, expected);
     await waitFor(async () => (await type("")) === "", { message: "an empty line" });
   });
 
   it.each(["outbox", "relay", "queues", "dlq", "event", "health", "user"])(
-    "explain `%s` with an example",
+    "`%s --help` shows an example and the --json option",
     async (name) => {
       const text = await type(`${name} --help`);
       expect(text.replace(/\s+/g, " ")).toMatch(new RegExp(`For example: ${name}`));
@@ -261,12 +261,12 @@ describe("the commands in docs/operators/operations.md", () => {
   const names = [...checks.map((line) => line.split(" ")[0]), "user"].join("|");
   const lines = findInRunbook(new RegExp(`(?<=\`)(${names})( [^\`]+)?(?=\`)`, "g"));
 
-  it.each(checks)("`%s` runs", async (line) => {
+  it.each(checks)("the check command `%s` runs without an error", async (line) => {
     expect(await type(line)).not.toMatch(/^$|(^|\n)\W*(error|unknown)/i);
   });
 
   const others = lines.filter((line) => !checks.includes(line));
-  it.each(others)("`%s` exists, with its verb and options", async (line) => {
+  it.each(others)("the command `%s` exists, with its verb and options", async (line) => {
     const [name, ...words] = line.replace(/'[^']*'/g, "").split(" ");
     const help = await type(`${name} --help`);
     expect(help).toMatch(new RegExp(`Usage:.* ${name} `));

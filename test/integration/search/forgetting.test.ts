@@ -18,7 +18,7 @@ const { world, broker } = await setUp(async (defer) => {
   return { world, broker };
 });
 
-it("search looks once more, when no transaction is left that knew the person", async () => {
+it("a second cleanup after the maximum transaction lifetime removes a deleted author from late documents", async () => {
   const userId = newId();
   await publishEvents(broker, "iam", "user.deleted", [{ userId, version: 2 }]);
   const db = broker.backbone.database("search");

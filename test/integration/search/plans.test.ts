@@ -72,7 +72,7 @@ const db = await setUp(async (defer) => {
   return db;
 });
 
-describe("the plans of a search", () => {
+describe("search query plans", () => {
   const everywhere = { filters: [{ shelf: { $ne: null } }], vocabularies: ["*"] };
   const manyShelves = {
     filters: [{ shelf: { $in: BUILDINGS.map((id) => `home:${id}`) } }],
@@ -108,7 +108,7 @@ describe("the plans of a search", () => {
     ["everywhere", everywhere],
     ["in thirty buildings", manyShelves],
   ])(
-    "a beginning of ninety words is read in the order of the hits, %s",
+    "a prefix that matches 90 words is read from an index without a sort stage, %s",
     async (_, allowed) => {
       const { found, reads } = await profileSearch(allowed, "heat");
       expect(found.length).toBeGreaterThanOrEqual(500);
@@ -118,7 +118,7 @@ describe("the plans of a search", () => {
     },
   );
 
-  it("somebody's own documents are found without reading the index of everybody's", async () => {
+  it("a user's own documents are found without scanning other users' index entries", async () => {
     const actor = { userId: "owner7", roles: [], memberships: [{ buildingId: "b7" }] };
     const { filters, vocabularies } = buildSearchAccess(actor as unknown as Actor, []);
     const ownAccess = { filters: filters.slice(-1), vocabularies };
@@ -128,7 +128,7 @@ describe("the plans of a search", () => {
     expect(reads[0]?.keysExamined).toBeLessThanOrEqual(DOCUMENTS / OWNERS + 1);
   });
 
-  it("a hit that is hidden before its text is read is not shown", async () => {
+  it("a hit that is hidden before its text is loaded is left out", async () => {
     const search = { db, allowed: everywhere, languages: LANGUAGES };
     const hits = (await find(search, "usual")).slice(0, 2);
     const [first, second] = await loadHitTexts(search, hits);
@@ -146,7 +146,7 @@ describe("the plans of a search", () => {
   });
 
   it.each(["common seldom", "seldom common", "usual common seldom"])(
-    "of %p the rarest word is looked up",
+    "the query %p reads only the documents with the rarest word",
     async (query) => {
       const { found, reads } = await profileSearch(everywhere, query);
       const rare = DOCUMENTS / RARE_EVERY;

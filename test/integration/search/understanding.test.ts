@@ -49,7 +49,7 @@ function expectDocumentedScore(
 }
 
 it.each(SETS.filter(({ searches }) => searches.length > 0))(
-  "search finds as much of the $house set as the docs say",
+  "search reaches the documented scores on the $house set",
   async ({ house, searches }) => {
     const found: boolean[] = [];
     const empty: boolean[] = [];
@@ -68,7 +68,7 @@ it.each(SETS.filter(({ searches }) => searches.length > 0))(
 );
 
 it.each(SETS)(
-  "the rules answer as much of the $house set as the docs say",
+  "rule-based answers reach the documented scores on the $house set",
   async ({ house, questions }) => {
     const asking = askRules(searchIn(house));
     const right: boolean[] = [];

@@ -117,7 +117,7 @@ const db = await setUp(async (defer) => {
   return db;
 });
 
-describe("the plans of the desk", () => {
+describe("query plans of the ticket list", () => {
   const later = new Date(NOW.getTime() + 30 * 24 * 3_600_000);
 
   async function profileReads(runQuery: () => Promise<unknown>): Promise<Profile[]> {
@@ -135,12 +135,12 @@ describe("the plans of the desk", () => {
     ["a building", manager, HOUSE],
     ["all of a manager's buildings", manager, undefined],
     ["the whole platform", admin, undefined],
-  ] as const)("of %s", (_, actor, buildingId) => {
+  ] as const)("tickets of %s", (_, actor, buildingId) => {
     const question = (filter: DeskFilter) =>
       buildDeskQuery(actor, { ...filter, ...(buildingId && { buildingId }) }, later);
 
     it.each(FILTERS)(
-      "with %s every order is an index's, and only what is shown is read",
+      "filtering by %s uses an index for every sort order, and reads only the returned tickets",
       async (_name, filter) => {
         const reads = await profileReads(async () => {
           for (const sort of SORTS) {
@@ -182,7 +182,7 @@ describe("the plans of the desk", () => {
       expect(desk.filter(({ docsExamined }) => docsExamined > 0)).toEqual([]);
     });
 
-    it("a word is looked up", async () => {
+    it("a text search reads only the tickets that contain the word", async () => {
       const reads = await profileReads(() =>
         pageOfTickets(db, { ...question({ text: "seldom" }), sort: "due", limit: 5 }),
       );
@@ -192,7 +192,7 @@ describe("the plans of the desk", () => {
       expect(desk?.docsExamined).toBeLessThanOrEqual(TICKETS / 100);
     });
 
-    it("of several words the rarest is looked up; where all are common, few tickets are read", async () => {
+    it("a text search starts with the rarest word, and reads few tickets if all words are common", async () => {
       const countExamined = async (text: string) => {
         const reads = await profileReads(() =>
           pageOfTickets(db, { ...question({ text }), sort: "due", limit: 5 }),
