@@ -1,4 +1,7 @@
-/** Code that must not compile. Each line after `@ts-expect-error` must fail with the error code named there, and everything else must compile. registry.test.ts checks both. This file is never run. */
+/**
+ * Code that must not compile. Each line after `@ts-expect-error` must fail with the error code named there, and
+ * everything else must compile. registry.test.ts checks both. This file is never run.
+ */
 import type { Call, HandlersOf, Tx } from "#backbone";
 import { domain } from "#shared/domain/domain";
 import type { ActionContext } from "#shared/domain/implement";
