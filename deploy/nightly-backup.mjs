@@ -5,7 +5,7 @@
 import { fork } from "node:child_process";
 import { listFolders } from "../cli/backup/folder.ts";
 import { isBackupDue } from "../cli/backup/schedule.ts";
-import { fetchReadiness, servesAll } from "../cli/supervisor/readiness.ts";
+import { canServeAllRequests, fetchReadiness } from "../cli/supervisor/readiness.ts";
 
 const MINUTE = 60_000;
 const { BACKUP_FOLDER: folder, BACKUP_KEEP: keep, GATEWAY_URL: gateway } = process.env;
@@ -21,7 +21,7 @@ const isTooEarly = async () =>
   gateway &&
   listFolders(folder).length === 0 &&
   performance.now() < 30 * MINUTE &&
-  !servesAll(await fetchReadiness(gateway));
+  !canServeAllRequests(await fetchReadiness(gateway));
 
 async function backUpIfDue() {
   if ((await isTooEarly()) || backup || Date.now() < notBefore || !wasDue(0)) return;

@@ -5,7 +5,7 @@
 import type { MongoClient } from "mongodb";
 import { ERASED, type ErasedDoc } from "#backbone/support";
 import { DELETE_AGAIN_JOB } from "../../services/iam/contract.ts";
-import { writeAs } from "../installation/transaction.ts";
+import { runTransactionAs } from "../installation/transaction.ts";
 
 /**
  * Returns the ids of the users whose accounts were deleted since `backupTime`. Call it before the restore replaces the
@@ -37,7 +37,7 @@ export async function scheduleAccountDeletions(
   userIds: readonly string[],
 ): Promise<void> {
   for (const userId of userIds)
-    await writeAs({ client, prefix }, "iam", "system:restore", (tx) =>
+    await runTransactionAs({ client, prefix }, "iam", "system:restore", (tx) =>
       tx.schedule({ kind: DELETE_AGAIN_JOB, key: userId, data: { userId } }),
     );
 }

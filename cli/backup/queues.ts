@@ -18,7 +18,7 @@ const CONNECT_TIMEOUT_MS = 5_000;
  * Returns the services that are running, judged by whether one of their queues has a consumer. Each function in
  * `queueNamers` gives the name of one queue to check.
  */
-export const consumedAmong = (
+export const findRunningServices = (
   amqpUrl: string,
   services: readonly string[],
   queueNamers: readonly ((service: string) => string)[] = [mainQueueName],

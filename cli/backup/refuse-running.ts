@@ -10,7 +10,7 @@ import {
   mainQueueName,
 } from "#backbone/operations";
 import { StartError, warn } from "../terminal/say.ts";
-import { consumedAmong } from "./queues.ts";
+import { findRunningServices } from "./queues.ts";
 
 export interface RestoreTarget {
   client: MongoClient;
@@ -33,7 +33,7 @@ export async function assertServicesStopped(target: RestoreTarget): Promise<void
   // its dead letters.
   const queueNamers = [mainQueueName, deadLetterQueueName];
   if (amqpUrl)
-    runningServices.push(...(await consumedAmong(amqpUrl, services, queueNamers)));
+    runningServices.push(...(await findRunningServices(amqpUrl, services, queueNamers)));
   else
     warn(
       "AMQP_URL is not set, so only the relay can be detected; make sure that no other node runs these services",

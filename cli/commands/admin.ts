@@ -10,8 +10,8 @@ import { hashPassword } from "../../services/iam/passwords/hash.ts";
 import { users } from "../../services/iam/repository.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { generatePassword } from "../installation/secrets.ts";
-import { writeAs } from "../installation/transaction.ts";
-import { reachMongo } from "../servers/connect.ts";
+import { runTransactionAs } from "../installation/transaction.ts";
+import { connectToMongo } from "../servers/connect.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 
 run(async () => {
@@ -37,7 +37,7 @@ run(async () => {
 
 async function changeAccount(email: string, password: string, reset: boolean) {
   const login = { email, passwordHash: await hashPassword(password) };
-  const target = await reachMongo({ mayBeNew: false });
+  const target = await connectToMongo({ mayBeNew: false });
   try {
     if (!(await users(target.client.db(`${target.prefix}_iam`)).findOne()))
       throw new StartError(
@@ -45,7 +45,7 @@ async function changeAccount(email: string, password: string, reset: boolean) {
         "check MONGO_URL and DB_PREFIX; the first start makes the first administrator",
       );
     const actorId = operatorId();
-    return await writeAs(target, "iam", actorId, async (tx) =>
+    return await runTransactionAs(target, "iam", actorId, async (tx) =>
       reset ? resetLogin(tx, login) : makeAdmin(tx, login, actorId),
     );
   } finally {

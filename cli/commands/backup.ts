@@ -14,7 +14,7 @@ import { removeOldBackups } from "../backup/prune.ts";
 import { takeBackup } from "../backup/take.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { CANCEL_BACKUP_SIGNAL } from "../installation/run-file.ts";
-import { reachMongo } from "../servers/connect.ts";
+import { connectToMongo } from "../servers/connect.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
 import { describeFailure, run, StartError, say, warn } from "../terminal/say.ts";
 
@@ -45,7 +45,7 @@ async function backUp(
   mayDelete: boolean,
   signal: AbortSignal,
 ): Promise<void> {
-  const { client, prefix, close } = await reachMongo({ mayBeNew: false });
+  const { client, prefix, close } = await connectToMongo({ mayBeNew: false });
   const opsDb = client.db(`${prefix}_ops`);
   try {
     const { folder, manifest } = await takeBackup({

@@ -24,9 +24,9 @@ import { contracts } from "../../services/contracts.ts";
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
-import { intoEnvironment } from "../installation/load-settings.ts";
+import { loadIntoEnvironment } from "../installation/load-settings.ts";
 import { readRunFile } from "../installation/run-file.ts";
-import { type Management, managementOf } from "../teams/management.ts";
+import { createManagementClient, type ManagementClient } from "../teams/management.ts";
 import { run, StartError, say, warn } from "../terminal/say.ts";
 
 run(async () => {
@@ -42,7 +42,7 @@ run(async () => {
 });
 
 async function listStale(
-  api: Management,
+  api: ManagementClient,
   relayDb: Db | undefined,
   remove: boolean,
 ): Promise<void> {
@@ -99,8 +99,8 @@ async function retireRemovedServices(
       await retireService(relayDb, service);
 }
 
-function createClients(): { api: Management; relayDb: Db | undefined } {
-  intoEnvironment(WORK_DIR, [
+function createClients(): { api: ManagementClient; relayDb: Db | undefined } {
+  loadIntoEnvironment(WORK_DIR, [
     "RABBITMQ_ROOT_URL",
     "EVENTS_VHOST",
     "DATA_DIR",
@@ -113,7 +113,7 @@ function createClients(): { api: Management; relayDb: Db | undefined } {
   const runFile = RABBITMQ_ROOT_URL ? undefined : readRunFile(dataDir);
   const url = MONGO_URL || runFile?.mongoUrl;
   return {
-    api: managementOf(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
+    api: createManagementClient(process.env, dataDir, URL.parse(runFile?.amqpUrl ?? "")),
     relayDb: url
       ? new MongoClient(url, loadMongoTlsFiles(url)).db(`${env.DB_PREFIX}_relay`)
       : undefined,

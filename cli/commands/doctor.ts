@@ -1,4 +1,7 @@
-/** `residents doctor`: checks an installation without joining its cluster, so it also works when that is broken. */
+/**
+ * `residents doctor` checks an installation and prints a remedy for each fault. It does not join the Moleculer cluster,
+ * so it also works when the cluster is broken.
+ */
 import { existsSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
@@ -21,7 +24,7 @@ import { commandLine, serviceCommand } from "../installation/command-line.ts";
 import { findPauses } from "../installation/find-pauses.ts";
 import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { isInstallation } from "../installation/installation.ts";
-import { addressOf } from "../installation/listen.ts";
+import { toClientHost } from "../installation/listen.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { findRunning, findStartTime, type RunFile } from "../installation/run-file.ts";
 import { checkMongo } from "../servers/mongo-check.ts";
@@ -30,22 +33,25 @@ import { findUpdates } from "../servers/updates.ts";
 import type { Program } from "../servers/versions.ts";
 import {
   areNodesReady,
+  canServeAllRequests,
   describeReadiness,
   fetchReadiness,
   listProblems,
-  READY_MS,
-  servesAll,
+  READY_TIMEOUT_MS,
 } from "../supervisor/readiness.ts";
-import { becomesReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/becomes-ready.ts";
 import { Advice, Report } from "../terminal/report.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 
-const CHECK_MS = 60_000;
-/** A start loads its code before it leaves any trace in the data directory. */
-const LAUNCH_MS = 5_000;
-const AT_ONCE = { waits: false };
+const CHECK_TIMEOUT_MS = 60_000;
+/**
+ * How long to wait for a sign that the service is starting. A new process must load its code before it writes anything
+ * to the data directory.
+ */
+const LAUNCH_TIMEOUT_MS = 5_000;
+const WITHOUT_WAITING = { waits: false };
 
-const runs = ({ SERVICES }: Env, service: string): boolean =>
+const runsService = ({ SERVICES }: Env, service: string): boolean =>
   SERVICES.length === 0 || SERVICES.includes(service);
 
 const isFirstNodeReady = ({ metricsUrl }: RunFile): Promise<boolean> =>
@@ -60,23 +66,23 @@ run(async () => {
   const env = loadSettings(WORK_DIR);
   const dataDir = resolve(WORK_DIR, env.DATA_DIR);
   await waitForStart(env, dataDir);
-  const running = findRunning(dataDir);
-  const report = new Report(CHECK_MS);
+  const runFile = findRunning(dataDir);
+  const report = new Report(CHECK_TIMEOUT_MS);
   await report.check("settings", () => checkSettings(env, findStartTime(dataDir)));
   await report.check("disk", () => checkDisk(existsSync(dataDir) ? dataDir : WORK_DIR));
   const url =
     process.env.GATEWAY_URL ||
-    running?.url ||
-    `http://${addressOf(env.HOST)}:${env.PORT}`;
+    runFile?.url ||
+    `http://${toClientHost(env.HOST)}:${env.PORT}`;
   const readiness = await fetchReadiness(url);
-  await report.check("service", () => checkService(env, url, running, readiness));
-  // Pauses have a check of their own.
+  await report.check("service", () => checkService(env, url, runFile, readiness));
+  // Pauses are left out here, because `checkServers` reports them separately.
   const problems = listProblems(readiness).filter(({ code }) => code !== "paused");
   for (const { message, remedy } of problems)
     await report.check("progress", () => {
       throw new StartError(message, remedy);
     });
-  await checkServers(report, env, running);
+  await checkServers(report, env, runFile);
   await report.check("mail", () => checkMail(env, mailTo));
   await checkProxy(report, env);
   console.log(
@@ -85,21 +91,32 @@ run(async () => {
   process.exit(report.faults === 0 ? 0 : 1);
 });
 
-/** `systemctl start` returns long before the servers answer. */
+/**
+ * Waits for the service if it has only just been started. `systemctl start` returns long before the servers respond, so
+ * the checks would otherwise report false faults.
+ */
 async function waitForStart(env: Env, dataDir: string): Promise<void> {
   if (isInstallation(WORK_DIR))
-    await becomesReady(LAUNCH_MS, async () => findStartTime(dataDir) !== undefined);
-  const isOver = async (): Promise<boolean> => {
-    const age = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
-    if (age > READY_MS) return true;
-    const running = findRunning(dataDir);
-    if (running && !runs(env, "gateway")) return isFirstNodeReady(running);
-    const readiness = running && (await fetchReadiness(running.url));
-    return servesAll(readiness) && (readiness.status === "ready" || age > CHECK_MS);
+    await waitUntilReady(
+      LAUNCH_TIMEOUT_MS,
+      async () => findStartTime(dataDir) !== undefined,
+    );
+  const hasStartEnded = async (): Promise<boolean> => {
+    const uptimeMs = Date.now() - (findStartTime(dataDir)?.getTime() ?? 0);
+    if (uptimeMs > READY_TIMEOUT_MS) return true;
+    const runFile = findRunning(dataDir);
+    if (runFile && !runsService(env, "gateway")) return isFirstNodeReady(runFile);
+    const readiness = runFile && (await fetchReadiness(runFile.url));
+    return (
+      canServeAllRequests(readiness) &&
+      (readiness.status === "ready" || uptimeMs > CHECK_TIMEOUT_MS)
+    );
   };
-  if (await isOver()) return;
-  say(`the service has just been started; waiting up to ${READY_MS / 1_000} s for it`);
-  await becomesReady(READY_MS, isOver);
+  if (await hasStartEnded()) return;
+  say(
+    `the service has just been started; waiting up to ${READY_TIMEOUT_MS / 1_000} s for it`,
+  );
+  await waitUntilReady(READY_TIMEOUT_MS, hasStartEnded);
 }
 
 function checkSettings(env: Env, startedAt: Date | undefined): string {
@@ -108,13 +125,13 @@ function checkSettings(env: Env, startedAt: Date | undefined): string {
       `NODE_ENV is ${env.NODE_ENV}`,
       `before real people use it, set up production with \`${commandLine("init")}\``,
     );
-  const file = statSync(join(WORK_DIR, ".env"), { throwIfNoEntry: false });
-  if (file && file.mode & 0o006)
+  const envFile = statSync(join(WORK_DIR, ".env"), { throwIfNoEntry: false });
+  if (envFile && envFile.mode & 0o006)
     throw new StartError(
       "Other users may open .env, which holds secrets",
       "chmod 600 .env",
     );
-  if (file && startedAt && file.mtime > startedAt)
+  if (envFile && startedAt && envFile.mtime > startedAt)
     throw new Advice(
       ".env has changed since the service started",
       "sudo systemctl restart residents",
@@ -130,23 +147,24 @@ function checkSettings(env: Env, startedAt: Date | undefined): string {
 async function checkService(
   env: Env,
   url: string,
-  running?: RunFile,
+  runFile?: RunFile,
   readiness?: Health,
 ): Promise<string> {
   const { MONGO_URL } = process.env;
-  if (!running && (!MONGO_URL || isInstallation(WORK_DIR)))
+  if (!runFile && (!MONGO_URL || isInstallation(WORK_DIR)))
     throw new StartError(
       `Nothing is running in ${WORK_DIR}${MONGO_URL ? "" : ", so servers, events and backup are not checked"}`,
       `${serviceCommand("start")}; if it does not stay up, see ${REMEDIES.logs}`,
     );
-  // Another machine's gateway is ready without this one.
-  if (running && !runs(env, "gateway") && !(await isFirstNodeReady(running)))
+  // Without a local gateway, the local node is checked directly, because a gateway on another machine can be ready
+  // while this node is down.
+  if (runFile && !runsService(env, "gateway") && !(await isFirstNodeReady(runFile)))
     throw new StartError(
       "The node on this machine is not ready",
       `mend the findings below, or see ${REMEDIES.logs}`,
     );
   if (readiness?.status === "ready") return `${url} is ready`;
-  if (!readiness && !runs(env, "gateway") && !process.env.GATEWAY_URL)
+  if (!readiness && !runsService(env, "gateway") && !process.env.GATEWAY_URL)
     throw new Advice(
       "No gateway runs here, so readiness and progress are not checked",
       "run this beside a gateway, or set GATEWAY_URL to the address of one",
@@ -157,29 +175,32 @@ async function checkService(
   );
 }
 
-/** Leaves out the checks whose server does not answer. */
+/**
+ * Checks RabbitMQ and MongoDB, and then everything that depends on them. A check is skipped if a server that it needs
+ * does not respond.
+ */
 async function checkServers(
   report: Report,
   env: Env,
-  running: RunFile | undefined,
+  runFile: RunFile | undefined,
 ): Promise<void> {
-  const mongoUrl = process.env.MONGO_URL ? env.MONGO_URL : running?.mongoUrl;
+  const mongoUrl = process.env.MONGO_URL ? env.MONGO_URL : runFile?.mongoUrl;
   const rabbit = process.env.AMQP_URL
     ? { amqpUrl: env.AMQP_URL, transporterUrl: env.TRANSPORTER_URL }
-    : running;
+    : runFile;
   const versions = new Map<Program, string>();
   const hasRabbit =
     rabbit &&
     (await report.check("RabbitMQ", async () => {
-      const version = await checkRabbit(rabbit.amqpUrl, "AMQP_URL", AT_ONCE);
-      await checkRabbit(rabbit.transporterUrl, "TRANSPORTER_URL", AT_ONCE);
+      const version = await checkRabbit(rabbit.amqpUrl, "AMQP_URL", WITHOUT_WAITING);
+      await checkRabbit(rabbit.transporterUrl, "TRANSPORTER_URL", WITHOUT_WAITING);
       versions.set("RabbitMQ", version);
       return `version ${version}`;
     }));
   const hasMongo =
     mongoUrl &&
     (await report.check("MongoDB", async () => {
-      const { version } = await checkMongo(mongoUrl, "MONGO_URL", AT_ONCE);
+      const { version } = await checkMongo(mongoUrl, "MONGO_URL", WITHOUT_WAITING);
       versions.set("MongoDB", version);
       return `version ${version}`;
     }));
@@ -190,7 +211,7 @@ async function checkServers(
   const client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
   const databases = { client, prefix: env.DB_PREFIX };
   await report.check("access control", () => checkAccessControl(mongoUrl, env.DB_PREFIX));
-  await report.check("rights", () => checkRights(databases, runs(env, "relay")));
+  await report.check("rights", () => checkRights(databases, runsService(env, "relay")));
   await report.check("pauses", async () => checkPauses(await findPauses(databases)));
   if (
     hasRabbit &&

@@ -23,7 +23,7 @@ import { BACKUP_TIMER, renderBackupService, renderService } from "../init/system
 import { commandLine, formatEnableCommand } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import { checkUserAndFolder, SERVICE_UNIT } from "../installation/installation.ts";
-import { addressOf } from "../installation/listen.ts";
+import { toClientHost } from "../installation/listen.ts";
 import { loadSettings, readCommandSettings } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
 import { printIfModelMissing } from "../model/folder.ts";
@@ -97,7 +97,7 @@ function makePlan(
   const node = toSafePath(process.execPath);
   return {
     url: new URL(env.PUBLIC_URL),
-    upstream: `${addressOf(env.HOST)}:${env.PORT}`,
+    upstream: `${toClientHost(env.HOST)}:${env.PORT}`,
     listen,
     tls:
       certificate && key

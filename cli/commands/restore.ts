@@ -33,7 +33,7 @@ import { assertServicesStopped } from "../backup/refuse-running.ts";
 import { type RestoreOptions, restoreServices } from "../backup/restore.ts";
 import { verifyFiles } from "../backup/verify.ts";
 import { commandLine, serviceCommand } from "../installation/command-line.ts";
-import { type MongoConnection, reachMongo } from "../servers/connect.ts";
+import { connectToMongo, type MongoConnection } from "../servers/connect.ts";
 import { rabbitFolder } from "../servers/rabbitmq.ts";
 import { isLater } from "../servers/versions.ts";
 import { stopLeftovers } from "../system/leftovers.ts";
@@ -74,7 +74,7 @@ async function restore(
   request: Omit<RestoreOptions, "client" | "prefix" | "beforeFinish">,
   selectedServices: readonly string[] | undefined,
 ): Promise<void> {
-  const target = await reachMongo({ mayBeNew: true });
+  const target = await connectToMongo({ mayBeNew: true });
   let pauses: string[];
   try {
     if (target.source === "running")

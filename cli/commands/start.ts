@@ -12,13 +12,13 @@ import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
 import { getServerUrl } from "#shared/settings/addresses";
 import type { Env } from "#shared/settings/env";
 import { needsFirstAdmin } from "../../services/iam/accounts/first-admin.ts";
-import { demoSettings, runDemo } from "../demo/start.ts";
+import { buildDemoSettings, runDemo } from "../demo/start.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, IS_BUILT, ROOT, WORK_DIR } from "../installation/folders.ts";
 import {
-  addressOf,
   assertLocalAddresses,
   claimGatewayPort,
+  toClientHost,
 } from "../installation/listen.ts";
 import { loadSettings } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
@@ -140,7 +140,7 @@ async function supervise(
   const sandbox = await startSandboxIfNeeded(
     env,
     dataDir,
-    `http://${addressOf(env.HOST)}:${port}`,
+    `http://${toClientHost(env.HOST)}:${port}`,
   );
   const metricsPorts = await claimPorts(
     plan.length,
@@ -149,7 +149,7 @@ async function supervise(
     env.METRICS_HOST,
   );
   const nodeUrls = metricsPorts.map(
-    (metricsPort) => `http://${addressOf(env.METRICS_HOST)}:${metricsPort}`,
+    (metricsPort) => `http://${toClientHost(env.METRICS_HOST)}:${metricsPort}`,
   );
   if (env.SERVICES.length > 0) endpoints.nodeUrls = nodeUrls;
   const adminPassword = ensureAdminPassword(env, dataDir);
@@ -161,7 +161,7 @@ async function supervise(
       port,
       metricsPort: metricsPorts[index] as number,
       adminPassword,
-      extraEnv: { ...sandbox?.settings, ...demoSettings(env, dataDir) },
+      extraEnv: { ...sandbox?.settings, ...buildDemoSettings(env, dataDir) },
     }),
   }));
   const stopMs = env.DRAIN_NOTICE_MS + NODE_STOP_TIMEOUT_MS;

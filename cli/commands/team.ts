@@ -16,11 +16,18 @@ import { contracts } from "../../services/contracts.ts";
 import { listTeamQueues, teamCollection } from "../../services/ops/teams/team.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
-import { intoEnvironment } from "../installation/load-settings.ts";
-import { reachMongo } from "../servers/connect.ts";
-import { admit, checkVhost, declare, dismiss, hasLogin, userOf } from "../teams/grant.ts";
-import { type Management, managementOf } from "../teams/management.ts";
-import { checkName, planOf, type Team } from "../teams/plan.ts";
+import { loadIntoEnvironment } from "../installation/load-settings.ts";
+import { connectToMongo } from "../servers/connect.ts";
+import {
+  buildUserName,
+  checkVhost,
+  declareTopology,
+  grantAccess,
+  hasLogin,
+  revokeAccess,
+} from "../teams/grant.ts";
+import { createManagementClient, type ManagementClient } from "../teams/management.ts";
+import { buildTeamPlan, checkName, type Team } from "../teams/plan.ts";
 import { run, StartError, say, warn } from "../terminal/say.ts";
 
 const registry = createRegistry(contracts);
@@ -29,35 +36,35 @@ run(async () => {
   const { team, remove, newPassword } = readArguments();
   const { name } = team;
   checkName(name, registry);
-  const plan = remove ? undefined : planOf(team, registry);
-  intoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST"]);
-  const mongo = await reachMongo({ mayBeNew: false });
+  const plan = remove ? undefined : buildTeamPlan(team, registry);
+  loadIntoEnvironment(WORK_DIR, ["RABBITMQ_ROOT_URL", "EVENTS_VHOST"]);
+  const mongo = await connectToMongo({ mayBeNew: false });
   try {
     const teams = teamCollection(mongo.client.db(`${mongo.prefix}_ops`));
     const servers = mongo.amqpUrl
       ? parseAmqpUrls(mongo.amqpUrl).map((url) => new URL(url))
       : [];
-    const api = managementOf(process.env, mongo.dataDir, servers[0] ?? null);
+    const api = createManagementClient(process.env, mongo.dataDir, servers[0] ?? null);
     await checkVhost(api);
     if (!plan) {
       if (!(await teams.findOne({ _id: name })))
         throw new StartError(`there is no team ${name}`, "correct the name");
-      await dismiss(api, name);
+      await revokeAccess(api, name);
       await teams.updateOne({ _id: name }, { $set: { isActive: false } });
       say(`${name} has no login and no bindings any more`);
       return say(
         `delete its queues once they are empty: ${listTeamQueues(name).join(", ")}`,
       );
     }
-    await declare(api, name, plan);
+    await declareTopology(api, name, plan);
     await teams.updateOne({ _id: name }, { $set: { isActive: true } }, { upsert: true });
-    const isNew = newPassword || !(await hasLogin(api, name));
-    const password = isNew ? randomBytes(24).toString("hex") : undefined;
-    await admit(api, name, plan, password);
-    report(team);
+    const needsPassword = newPassword || !(await hasLogin(api, name));
+    const password = needsPassword ? randomBytes(24).toString("hex") : undefined;
+    await grantAccess(api, name, plan, password);
+    printTeam(team);
     if (password === undefined)
       say("the password is unchanged; --new-password replaces it");
-    else reportLogin(api, name, password, servers);
+    else printLogin(api, name, password, servers);
   } finally {
     await mongo.close();
   }
@@ -73,27 +80,27 @@ function readArguments(): { team: Team; remove: boolean; newPassword: boolean } 
       remove: { type: "boolean", default: false },
     },
   });
-  const [name, ...more] = positionals;
-  if (name === undefined || more.length > 0)
+  const [name, ...extraArguments] = positionals;
+  if (name === undefined || extraArguments.length > 0)
     throw new StartError(
       "the command needs one name of a service",
       commandLine("team", "visits --consumes 'ticket.created' --publishes 'visit.*'"),
     );
-  const listOf = (texts: string[]): string[] => [
-    ...new Set(texts.flatMap((text) => text.split(",")).map((one) => one.trim())),
+  const parseList = (texts: string[]): string[] => [
+    ...new Set(texts.flatMap((text) => text.split(",")).map((item) => item.trim())),
   ];
   return {
     team: {
       name,
-      consumes: listOf(values.consumes),
-      publishes: listOf(values.publishes),
+      consumes: parseList(values.consumes),
+      publishes: parseList(values.publishes),
     },
     remove: values.remove,
     newPassword: values["new-password"],
   };
 }
 
-function report({ name, consumes, publishes }: Team): void {
+function printTeam({ name, consumes, publishes }: Team): void {
   say(`queues: ${listTeamQueues(name).join(", ")}`);
   say(`consumes: ${consumes.join(", ") || "nothing"}`);
   say(`publishes: ${publishes.join(", ") || "nothing"}`);
@@ -105,16 +112,17 @@ function report({ name, consumes, publishes }: Team): void {
 }
 
 /**
- * Prints the team's URLs. `AMQP_URL` is always one plain URL, because most clients accept no list.
- * @param servers the URLs by which the product reaches RabbitMQ, if they are known
+ * Prints the URLs with which the team connects to RabbitMQ. `AMQP_URL` names only the first host, because most clients
+ * don't accept a list.
+ * @param servers the URLs that Residents itself uses for RabbitMQ, or an empty list if they are unknown
  */
-function reportLogin(
-  api: Management,
+function printLogin(
+  api: ManagementClient,
   team: string,
   password: string,
   servers: readonly URL[],
 ): void {
-  const user = encodeURIComponent(userOf(team, api));
+  const user = encodeURIComponent(buildUserName(team, api));
   const urls = (
     servers.length > 0 ? servers : [{ protocol: "amqp:", host: api.hostname }]
   ).map(

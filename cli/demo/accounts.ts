@@ -1,8 +1,8 @@
-/** The demo's accounts. They share a password that is generated once per data directory. */
+/** The demo's user accounts. They all have the same password, which is generated once per data directory. */
 import { join } from "node:path";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import type { Account, Client } from "./client.ts";
-import { eventually } from "./repeat.ts";
+import { waitForValue } from "./repeat.ts";
 
 export interface Person {
   email: string;
@@ -21,39 +21,46 @@ export const PROVIDERS = {
   handyman: { email: "hugo.handy@example.com", displayName: "Hugo Handy" },
 } as const;
 
-/** The accounts of the console, by role. */
+/** The accounts that can log in to the operators' console, by role. */
 export const OPERATORS = {
   observer: { email: "otis.observer@example.com", displayName: "Otis Observer" },
   admin: { email: "olga.operator@example.com", displayName: "Olga Operator" },
 } as const;
 
-export const demoPassword = (dataDir: string): string =>
+export const ensureDemoPassword = (dataDir: string): string =>
   ensureSecret(join(dataDir, "demo-password"), generatePassword);
 
-/** What it takes to make an account. */
-export interface Registrar {
+/**
+ * What is needed to register a demo account: an API client, the logged-in administrator (`root`), and the shared
+ * password.
+ */
+export interface RegistrationContext {
   client: Client;
   root: Account;
   password: string;
 }
 
-/** Does only what is missing, because these routes take no idempotency key. @returns the account's id */
+/**
+ * Registers an account and verifies its e-mail address. It skips what an earlier run has done, because these routes
+ * don't support idempotency keys.
+ * @returns the account's id
+ */
 export async function register(
-  { client, root, password }: Registrar,
+  { client, root, password }: RegistrationContext,
   person: Person,
 ): Promise<string> {
-  const [known] = (
+  const [existingUser] = (
     await root.call("GET", `/users?email=${encodeURIComponent(person.email)}`)
   ).items;
-  if (known?.emailVerified) return known.id;
-  if (!known) await client.post("/auth/register", { ...person, password });
+  if (existingUser?.emailVerified) return existingUser.id;
+  if (!existingUser) await client.post("/auth/register", { ...person, password });
   const token = await findMailedToken(root, person.email);
   return (await client.post("/auth/verify-email", { token })).id;
 }
 
-/** It can be repeated. */
+/** Creates an account with the token from the person's invitation e-mail. It is safe to call again. */
 export async function acceptInvitation(
-  { client, root, password }: Registrar,
+  { client, root, password }: RegistrationContext,
   { email, displayName }: Person,
 ): Promise<void> {
   const token = await findMailedToken(root, email);
@@ -61,7 +68,7 @@ export async function acceptInvitation(
 }
 
 const findMailedToken = (root: Account, email: string): Promise<string> =>
-  eventually(`An e-mail with a token for ${email}`, async () => {
+  waitForValue(`An e-mail with a token for ${email}`, async () => {
     const path = `/ops/deliveries?to=${encodeURIComponent(email)}`;
     const { items } = await root.call("GET", path);
     const texts = items.map(({ text }: { text: string }) => text).join("\n");

@@ -1,18 +1,19 @@
-/** Resources of the demo building, bookings with different statuses, a waiting list, a series and a calendar feed. */
+/**
+ * Creates the demo building's bookable resources, bookings with different statuses, a waiting list, a series and a
+ * calendar feed.
+ */
 
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
-import { draw } from "./drawings.ts";
-import type { Stage } from "./stage.ts";
+import { renderPicture } from "./drawings.ts";
+import type { DemoContext } from "./stage.ts";
 
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 const ZONE = "Europe/Berlin";
 
-/** A date in the building as `YYYY-MM-DD`, this many days from today. */
-const day = (ahead: number): string =>
-  new Intl.DateTimeFormat("en-CA", { timeZone: ZONE }).format(
-    Date.now() + ahead * DAY_MS,
-  );
+/** Returns the date that is `days` days from today in the building's time zone, as `YYYY-MM-DD`. */
+const dateInDays = (days: number): string =>
+  new Intl.DateTimeFormat("en-CA", { timeZone: ZONE }).format(Date.now() + days * DAY_MS);
 
 const RESOURCES = {
   sauna: {
@@ -63,48 +64,63 @@ const COURT = {
 };
 
 async function createResource(
-  { manager, buildingId }: Stage,
+  { manager, buildingId }: DemoContext,
   rules: object,
   drawing: string,
 ): Promise<string> {
   const { id } = await manager.call("POST", `/buildings/${buildingId}/resources`, rules);
-  await manager.call("PUT", `/resources/${id}/picture`, await draw(drawing));
+  await manager.call("PUT", `/resources/${id}/picture`, await renderPicture(drawing));
   return id;
 }
 
 const book = (
-  by: Account,
+  account: Account,
   resourceId: string,
   from: string,
   to: string,
-): Promise<{ id: string }> => by.call("POST", "/bookings", { resourceId, from, to });
+): Promise<{ id: string }> => account.call("POST", "/bookings", { resourceId, from, to });
 
-/** The only resource with a price. */
-export async function court(stage: Stage): Promise<void> {
-  const id = await createResource(stage, COURT, "court");
-  await book(stage.neighbour, id, `${day(3)}T10:00`, `${day(3)}T11:00`);
+/**
+ * Creates the tennis court and books it. This is a separate step, because the court has a price and so needs the
+ * billing service.
+ */
+export async function seedCourt(demo: DemoContext): Promise<void> {
+  const id = await createResource(demo, COURT, "court");
+  await book(demo.neighbour, id, `${dateInDays(3)}T10:00`, `${dateInDays(3)}T11:00`);
 }
 
-export async function bookings(stage: Stage): Promise<void> {
-  const { manager, resident, neighbour } = stage;
-  const sauna = await createResource(stage, RESOURCES.sauna, "sauna");
-  const partyRoom = await createResource(stage, RESOURCES.partyRoom, "party");
-  const desks = await createResource(stage, RESOURCES.desks, "desks");
-  await book(resident, sauna, `${day(1)}T18:00`, `${day(1)}T20:00`);
-  const early = await book(neighbour, sauna, `${day(2)}T09:00`, `${day(2)}T10:00`);
-  await neighbour.call("POST", `/bookings/${early.id}/cancel`, { reason: "Visitors." });
-  await book(resident, partyRoom, `${day(5)}T15:00`, `${day(5)}T22:00`);
-  const brunch = await book(neighbour, partyRoom, `${day(6)}T09:00`, `${day(6)}T15:00`);
+export async function seedBookings(demo: DemoContext): Promise<void> {
+  const { manager, resident, neighbour } = demo;
+  const sauna = await createResource(demo, RESOURCES.sauna, "sauna");
+  const partyRoom = await createResource(demo, RESOURCES.partyRoom, "party");
+  const desks = await createResource(demo, RESOURCES.desks, "desks");
+  await book(resident, sauna, `${dateInDays(1)}T18:00`, `${dateInDays(1)}T20:00`);
+  const earlyBooking = await book(
+    neighbour,
+    sauna,
+    `${dateInDays(2)}T09:00`,
+    `${dateInDays(2)}T10:00`,
+  );
+  await neighbour.call("POST", `/bookings/${earlyBooking.id}/cancel`, {
+    reason: "Visitors.",
+  });
+  await book(resident, partyRoom, `${dateInDays(5)}T15:00`, `${dateInDays(5)}T22:00`);
+  const brunch = await book(
+    neighbour,
+    partyRoom,
+    `${dateInDays(6)}T09:00`,
+    `${dateInDays(6)}T15:00`,
+  );
   await manager.call("POST", `/bookings/${brunch.id}/approve`);
-  await book(neighbour, desks, `${day(1)}T07:00`, `${day(3)}T20:00`);
+  await book(neighbour, desks, `${dateInDays(1)}T07:00`, `${dateInDays(3)}T20:00`);
   await neighbour.call("POST", `/resources/${sauna}/waiting`, {
-    from: `${day(1)}T18:00`,
-    to: `${day(1)}T20:00`,
+    from: `${dateInDays(1)}T18:00`,
+    to: `${dateInDays(1)}T20:00`,
   });
   await resident.call("POST", "/booking-series", {
     resourceId: desks,
-    from: `${day(4)}T07:00`,
-    to: `${day(4)}T20:00`,
+    from: `${dateInDays(4)}T07:00`,
+    to: `${dateInDays(4)}T20:00`,
     every: "week",
     count: 3,
   });

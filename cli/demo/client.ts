@@ -1,6 +1,9 @@
-/** REST API client of the demo accounts. They have no special access. It repeats what is refused for the moment. */
+/**
+ * The REST client with which the demo's accounts call the public API, like any other user. It retries requests that
+ * fail temporarily.
+ */
 import type { Progress } from "./progress.ts";
-import { repeat } from "./repeat.ts";
+import { retry } from "./repeat.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: any response of the API
 type Json = any;
@@ -8,8 +11,10 @@ type Json = any;
 export interface Account {
   id: string;
   /**
-   * A POST takes effect once, however often its step runs. It returns undefined if its answer was a secret and got lost.
-   * @param body sent as JSON; bytes are sent unchanged
+   * Sends a request as this user, and returns the parsed response. A POST gets an idempotency key, so it takes effect
+   * only once even if the demo repeats it. A repeated POST returns undefined if the API shows its response only once,
+   * as for a new API key.
+   * @param body an object is sent as JSON, and a Buffer is sent unchanged
    */
   call: (method: string, path: string, body?: object) => Promise<Json>;
 }
@@ -22,7 +27,7 @@ interface Request {
 }
 
 const TIMEOUT_MS = 30_000;
-const TIME = /\d{4}-\d\d-\d\dT[\d:.]+/g;
+const TIMESTAMP_PATTERN = /\d{4}-\d\d-\d\dT[\d:.]+/g;
 
 export class ApiError extends Error {
   readonly status: number;
@@ -35,8 +40,11 @@ export class ApiError extends Error {
   }
 }
 
-/** False if the same request may succeed later, or may have succeeded unseen. */
-export function isRefusal(error: unknown): error is ApiError {
+/**
+ * Returns whether the API has rejected a request permanently. It is false if the same request may succeed later, or may
+ * have succeeded without our seeing the response.
+ */
+export function isPermanentRejection(error: unknown): error is ApiError {
   if (!(error instanceof ApiError)) return false;
   const { status, code } = error;
   if (code === "PAYMENTS_OFF" || code === "TOO_MANY_TRIES") return true;
@@ -49,12 +57,18 @@ function createRequest(method: string, path: string, body?: object): Request {
   return { method, path, headers, body: Buffer.from(body ? JSON.stringify(body) : "") };
 }
 
-/** Tells a command from the others of its step. Files and times are left out, because they differ between runs. */
-const nameCommand = (email: string, { path, headers, body }: Request): string =>
-  `${email} ${path} ${headers["content-type"] ? String(body).replace(TIME, "") : ""}`;
+/**
+ * Returns a name that identifies a POST request within a step of the demo. Uploaded files and timestamps are left out,
+ * because the name must be the same when the step runs again.
+ */
+const buildCommandName = (email: string, { path, headers, body }: Request): string =>
+  `${email} ${path} ${headers["content-type"] ? String(body).replace(TIMESTAMP_PATTERN, "") : ""}`;
 
 export class Client {
-  /** Without it, commands have no idempotency key. */
+  /**
+   * Records the POST requests, so that an interrupted demo can continue. If it is undefined, requests get no
+   * idempotency key.
+   */
   progress: Progress | undefined;
   readonly #url: string;
   readonly #signal: AbortSignal | undefined;
@@ -64,7 +78,7 @@ export class Client {
     this.#signal = signal;
   }
 
-  /** For the routes that need no login. They take no idempotency key. */
+  /** Sends a POST to a route that needs no login. These routes don't support idempotency keys. */
   post(path: string, body: object): Promise<Json> {
     return this.#send(createRequest("POST", path, body));
   }
@@ -74,28 +88,29 @@ export class Client {
       `Bearer ${(await this.post("/auth/login", { email, password })).accessToken}`;
     let authorization = await openSession();
     const send = (request: Request, headers = {}): Promise<Json> => {
-      const signed = () =>
+      const sendWithToken = () =>
         this.#send({
           ...request,
           headers: { ...request.headers, ...headers, authorization },
         });
-      return signed().catch(async (error: unknown) => {
-        if (!isRefusal(error)) throw error;
+      return sendWithToken().catch(async (error: unknown) => {
+        if (!isPermanentRejection(error)) throw error;
         if (error.code === "IDEMPOTENCY_ANSWER_SHOWN_ONCE") return undefined;
         if (error.status !== 401) throw error;
-        // The token has expired, or a new role has ended the session.
+        // Logs in again, because the token has expired or a change of the user's roles has ended the session.
         authorization = await openSession();
-        return signed();
+        return sendWithToken();
       });
     };
     const call: Account["call"] = (method, path, body) => {
       const request = createRequest(method, path, body);
       if (method !== "POST" || !this.progress) return send(request);
       return this.progress.sendOnce(
-        nameCommand(email, request),
+        buildCommandName(email, request),
         request.body,
-        (key, sent) => send({ ...request, body: sent }, { "idempotency-key": key }),
-        isRefusal,
+        (key, recordedBody) =>
+          send({ ...request, body: recordedBody }, { "idempotency-key": key }),
+        isPermanentRejection,
       );
     };
     return { id: (await call("GET", "/users/me")).id, call };
@@ -103,7 +118,7 @@ export class Client {
 
   #send(request: Request): Promise<Json> {
     const { method, path, headers, body } = request;
-    return repeat(
+    return retry(
       async () => {
         const response = await fetch(`${this.#url}/api/v1${path}`, {
           method,
@@ -115,7 +130,7 @@ export class Client {
         if (!response.ok) throw new ApiError(request, response.status, text);
         return text === "" ? undefined : JSON.parse(text);
       },
-      { signal: this.#signal, isTransient: (error) => !isRefusal(error) },
+      { signal: this.#signal, isTransient: (error) => !isPermanentRejection(error) },
     );
   }
 }

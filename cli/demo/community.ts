@@ -1,10 +1,10 @@
-/** Notices, files, posts with comments, a report and a conversation in the demo building. */
+/** Creates announcements, documents, posts with comments, a spam report and a conversation in the demo building. */
 
 import { drawPdf } from "#shared/documents/pdf";
 import type { Account } from "./client.ts";
-import { draw } from "./drawings.ts";
-import { eventually } from "./repeat.ts";
-import type { Stage } from "./stage.ts";
+import { renderPicture } from "./drawings.ts";
+import { waitForValue } from "./repeat.ts";
+import type { DemoContext } from "./stage.ts";
 
 const HOUSE_RULES = `House rules
 
@@ -20,56 +20,60 @@ const WORK_PLAN = `Work on the pipes
 9:00 The water is turned off.
 13:00 The water is back. Let it run until it is clear.`;
 
-const pdf = (title: string, text: string) =>
+const buildPdf = (title: string, text: string) =>
   drawPdf({ title, language: "en" }, (sheet) => {
     sheet.addPage().font("regular").text(text);
   });
 
-export async function community({
+export async function seedCommunity({
   manager,
   staff,
   resident,
   neighbour,
   buildingId,
-}: Stage): Promise<void> {
-  const write = (by: Account, fields: object): Promise<{ id: string }> =>
-    by.call("POST", "/posts", { buildingId, ...fields });
-  const comment = (by: Account, { id }: { id: string }, fields: object) =>
-    by.call("POST", `/posts/${id}/comments`, fields);
-  const upload = async (by: Account, name: string): Promise<string[]> => [
-    (await by.call("POST", `/files?name=${name}.png`, await draw(name))).id,
+}: DemoContext): Promise<void> {
+  const createPost = (account: Account, fields: object): Promise<{ id: string }> =>
+    account.call("POST", "/posts", { buildingId, ...fields });
+  const comment = (account: Account, { id }: { id: string }, fields: object) =>
+    account.call("POST", `/posts/${id}/comments`, fields);
+  const upload = async (account: Account, name: string): Promise<string[]> => [
+    (await account.call("POST", `/files?name=${name}.png`, await renderPicture(name))).id,
   ];
-  await manager.call("PUT", "/users/me/avatar", await draw("mara"));
-  await resident.call("PUT", "/users/me/avatar", await draw("rita"));
+  await manager.call("PUT", "/users/me/avatar", await renderPicture("mara"));
+  await resident.call("PUT", "/users/me/avatar", await renderPicture("rita"));
   const plan = await manager.call(
     "POST",
     "/files?name=work-plan.pdf",
-    await pdf("Work plan", WORK_PLAN),
+    await buildPdf("Work plan", WORK_PLAN),
   );
-  await write(manager, {
+  await createPost(manager, {
     kind: "announcement",
     fileIds: [plan.id],
     public: true,
     title: "Water is turned off on Thursday",
     body: "The pipes in the cellar are replaced on Thursday between 9:00 and 13:00. Please keep some water ready.",
   });
-  await write(manager, {
+  await createPost(manager, {
     audience: { type: "role", roles: ["staff"] },
     title: "Keys of the party room",
     body: "The second key hangs in the office now.",
   });
-  const rules = await pdf("House rules", HOUSE_RULES);
-  const about = "title=House%20rules&kind=house_rules&name=rules.pdf";
-  await manager.call("POST", `/buildings/${buildingId}/documents?${about}`, rules);
-  // The directory learns about people through events.
-  await eventually("The directory", async () => {
+  const rules = await buildPdf("House rules", HOUSE_RULES);
+  const documentQuery = "title=House%20rules&kind=house_rules&name=rules.pdf";
+  await manager.call(
+    "POST",
+    `/buildings/${buildingId}/documents?${documentQuery}`,
+    rules,
+  );
+  // Waits until the member directory lists the four demo users. The directory is filled from events, so it lags behind.
+  await waitForValue("The directory", async () => {
     const { items } = await manager.call(
       "GET",
       `/members?buildingId=${buildingId}&limit=100`,
     );
     return items.length >= 4 ? items : undefined;
   });
-  const bikes = await write(resident, {
+  const bikes = await createPost(resident, {
     title: "Bikes in the cellar",
     body: "Six bikes without a name stand in front of the laundry. Whose are they?",
     fileIds: await upload(resident, "bikes"),
@@ -81,7 +85,7 @@ export async function community({
   await comment(staff, bikes, {
     body: "What has no name by the end of the month goes to the attic.",
   });
-  const couch = await write(neighbour, {
+  const couch = await createPost(neighbour, {
     title: "Couch for sale",
     body: "Like new, 80 euros, call me at any time!!!",
     fileIds: await upload(neighbour, "couch"),
@@ -90,12 +94,12 @@ export async function community({
     reason: "spam",
     note: "Third time this week.",
   });
-  const talk = await resident.call("POST", "/conversations", {
+  const conversation = await resident.call("POST", "/conversations", {
     participantIds: [neighbour.id],
   });
-  for (const [by, body] of [
+  for (const [account, body] of [
     [resident, "Would you water my plants next week?"],
     [neighbour, "Gladly. Leave the key with me?"],
   ] as const)
-    await by.call("POST", `/conversations/${talk.id}/messages`, { body });
+    await account.call("POST", `/conversations/${conversation.id}/messages`, { body });
 }

@@ -1,28 +1,32 @@
-/** Completes the demo. Its history loads several domains, so `start` runs it as a process that gives the memory back. */
+/**
+ * A script that runs the demo's remaining steps, including its three months of history. That loads the code of several
+ * services, so `npm start` runs it in a child process, whose memory is freed at the end.
+ */
 import { readEnv } from "../../services/settings.ts";
-import { demoPassword } from "./accounts.ts";
+import { ensureDemoPassword } from "./accounts.ts";
 import { seedDemo } from "./demo.ts";
-import { openPast } from "./past.ts";
+import { startBackdater } from "./past.ts";
 
-/** Time for the request that is on its way. */
-const STOP_MS = 2_000;
+/** How long a request in progress may still take after a stop signal. */
+const STOP_GRACE_MS = 2_000;
 
 const [url = "", dataDir = ""] = process.argv.slice(2);
-const stopping = new AbortController();
+const stopController = new AbortController();
 function stop(): void {
-  stopping.abort();
-  setTimeout(() => process.exit(0), STOP_MS);
+  stopController.abort();
+  setTimeout(() => process.exit(0), STOP_GRACE_MS);
 }
 process.on("SIGINT", stop).on("SIGTERM", stop);
-// The pipe closes if `start` is killed. The next start must be the only one to continue.
+// stdin closes if the parent process is killed. This process then stops too, so that it does not work on the demo at
+// the same time as the next `npm start`.
 process.stdin.on("close", stop).resume();
 
-const { signal } = stopping;
+const { signal } = stopController;
 try {
   const env = readEnv();
   const admin = { email: env.ADMIN_EMAIL, password: env.ADMIN_PASSWORD };
-  const password = demoPassword(dataDir);
-  await using past = await openPast(env);
+  const password = ensureDemoPassword(dataDir);
+  await using backdater = await startBackdater(env);
   const services = env.OPTIONAL_SERVICES;
   await seedDemo({
     url,
@@ -31,7 +35,7 @@ try {
     dataDir,
     services,
     hasHistory: true,
-    past,
+    past: backdater,
     signal,
   });
 } catch (error) {

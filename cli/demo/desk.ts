@@ -1,7 +1,14 @@
-/** Staff of the demo building: service hours, a team with its categories, a common area and a shared view. */
-import type { Stage } from "./stage.ts";
+/**
+ * Sets up how the demo building handles tickets: its service hours, a team of caretakers, a common area and a shared
+ * ticket view.
+ */
+import type { DemoContext } from "./stage.ts";
 
-export async function desk({ manager, staff, buildingId }: Stage): Promise<void> {
+export async function seedServiceDesk({
+  manager,
+  staff,
+  buildingId,
+}: DemoContext): Promise<void> {
   await manager.call("PATCH", `/buildings/${buildingId}/service`, {
     week: [
       { days: [1, 2, 3, 4, 5], from: "08:00", to: "18:00" },

@@ -1,12 +1,15 @@
-/** The flats of the demo's history, and its notifications. */
+/**
+ * Two steps of the demo's history: importing the flats with their owners, and marking the resulting notifications as
+ * read.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Account } from "./client.ts";
-import { type House, WITHOUT_EMAIL } from "./houses.ts";
-import type { Stage } from "./stage.ts";
+import { type House, OWNERS_WITHOUT_EMAIL } from "./houses.ts";
+import type { DemoContext } from "./stage.ts";
 
 const BUILT_ON = "2015-01-01";
 
-export async function importOwners({ manager, buildingIds }: Stage): Promise<void> {
+export async function importOwners({ manager, buildingIds }: DemoContext): Promise<void> {
   for (const [house, id] of buildingIds) await importHouse(manager, house, id);
 }
 
@@ -21,26 +24,30 @@ async function importHouse(
     share,
     name,
     relation: "owner",
-    ...(!WITHOUT_EMAIL.includes(name) && {
+    ...(!OWNERS_WITHOUT_EMAIL.includes(name) && {
       email: `${name.toLowerCase().replace(" ", ".")}@example.com`,
     }),
   }));
-  const building = `/buildings/${buildingId}`;
-  // Without a first day, a flat would be owed for only from the day on which it was entered.
+  const buildingPath = `/buildings/${buildingId}`;
+  // Backdates the existing flats. A flat without a first day is charged only from the day of its creation, so it would
+  // get no invoices for the past months.
   for (const { id, firstDay } of (
-    await manager.call("GET", `${building}/units?limit=100`)
+    await manager.call("GET", `${buildingPath}/units?limit=100`)
   ).items)
     if (!firstDay) await manager.call("PATCH", `/units/${id}`, { firstDay: BUILT_ON });
-  await manager.call("POST", `${building}/import?validFrom=${BUILT_ON}`, { rows });
+  await manager.call("POST", `${buildingPath}/import?validFrom=${BUILT_ON}`, { rows });
 }
 
-/** People would have read them when they came. It ends when no more have come for a while. */
+/**
+ * Marks the demo users' notifications as read, because real users would have read those of the past months. New ones
+ * may still be arriving, so it repeats until none has arrived for 1.5 s, at most 20 times.
+ */
 export async function readNotifications({
   manager,
   staff,
   resident,
   neighbour,
-}: Stage): Promise<void> {
+}: DemoContext): Promise<void> {
   const people = [manager, staff, resident, neighbour];
   for (let tries = 0; tries < 20; tries++) {
     await Promise.all(people.map(({ call }) => call("POST", "/notifications/read-all")));

@@ -1,29 +1,37 @@
-/** The two buildings of the demo. */
+/** The data from which one of the demo's two buildings is created. */
 export interface House {
   place: { name: string; address: string; timeZone: string; contact: string };
-  /** Flat, share and owner. */
+  /** One row per flat: the flat's name, its share of the building's costs, and its owner's name. */
   owners: readonly (readonly [string, number, string])[];
   iban: string;
   prefix: string;
-  /** Amounts are in cents. */
+  /** The bank account's balance at the start of the history. This and all other amounts are in cents. */
   openingBalance: number;
   monthlyFee: number;
-  /** How many of the last three months are charged. */
+  /** The number of months for which fees are charged, starting two months ago. With 3, the current month is included. */
   months: number;
-  /** Brings this debt along, and pays nothing. */
+  /** An owner who starts with a debt of `amount`, and never pays an invoice. */
   debtor: { unit: string; name: string; amount: number };
-  /** In the last charged month these payers quote no reference, so their transfers wait for the manager. */
+  /**
+   * The text that these payers put on their last bank transfer instead of the invoice's reference, by payer name. The
+   * manager must then match these transfers by hand.
+   */
   vagueTexts: Readonly<Record<string, string>>;
 }
 
-const FIRM = {
+const SHARED_FIELDS = {
   timeZone: "Europe/Berlin",
   contact: "Linden Property Management, +49 30 901820",
 };
 
 export const LINDEN: House = {
-  place: { name: "Linden Court", address: "12 Linden Street, 10969 Berlin", ...FIRM },
-  // A 1.01 and A 2.01 have their owners already, and A 1.02 and A 2.02 are let.
+  place: {
+    name: "Linden Court",
+    address: "12 Linden Street, 10969 Berlin",
+    ...SHARED_FIELDS,
+  },
+  // A 1.01 and A 2.01 are missing here, because other steps create their owners. Those steps also give A 1.02 and A
+  // 2.02 their tenants.
   owners: [
     ["A 0.01", 280, "Helga Brandt"],
     ["A 0.02", 170, "Yusuf Demir"],
@@ -54,7 +62,7 @@ export const LINDEN: House = {
 };
 
 export const BIRCH: House = {
-  place: { name: "Birch House", address: "5 Birch Road, 10559 Berlin", ...FIRM },
+  place: { name: "Birch House", address: "5 Birch Road, 10559 Berlin", ...SHARED_FIELDS },
   owners: [
     ["1", 120, "Ingrid Dörfler"],
     ["2", 130, "Mehmet Aydin"],
@@ -74,5 +82,5 @@ export const BIRCH: House = {
   vagueTexts: { "Marco Conti": "Fee" },
 };
 
-/** They get letters. */
-export const WITHOUT_EMAIL = ["Helga Brandt", "Karl Vogel", "Ingrid Dörfler"];
+/** These owners have no e-mail address, so the demo also has invoices that must be sent by post. */
+export const OWNERS_WITHOUT_EMAIL = ["Helga Brandt", "Karl Vogel", "Ingrid Dörfler"];

@@ -1,10 +1,10 @@
-/** Two providers in the demo building: one with an open offer, one with a completed job. */
+/** Creates two tradespeople in the demo building's marketplace. One has an open offer, and the other a completed job. */
 
 import { PROVIDERS, register } from "./accounts.ts";
-import { type Account, isRefusal } from "./client.ts";
-import { draw } from "./drawings.ts";
-import { eventually } from "./repeat.ts";
-import type { Stage } from "./stage.ts";
+import { type Account, isPermanentRejection } from "./client.ts";
+import { renderPicture } from "./drawings.ts";
+import { waitForValue } from "./repeat.ts";
+import type { DemoContext } from "./stage.ts";
 
 const FIRMS = {
   provider: {
@@ -44,42 +44,51 @@ const FIRMS = {
   },
 } as const;
 
-const QUARTER_MS = 15 * 60_000;
-const HOUR_MS = 4 * QUARTER_MS;
+const QUARTER_HOUR_MS = 15 * 60_000;
+const HOUR_MS = 4 * QUARTER_HOUR_MS;
 
-/** Two hours, this many days from now. */
-function workTime(days: number): { from: string; to: string } {
-  const from = Math.ceil(Date.now() / QUARTER_MS) * QUARTER_MS + days * 24 * HOUR_MS;
+/** Returns a period of two hours that begins `days` days from now, rounded up to a quarter of an hour. */
+function buildWorkPeriod(days: number): { from: string; to: string } {
+  const from =
+    Math.ceil(Date.now() / QUARTER_HOUR_MS) * QUARTER_HOUR_MS + days * 24 * HOUR_MS;
   return {
     from: new Date(from).toISOString(),
     to: new Date(from + 2 * HOUR_MS).toISOString(),
   };
 }
 
-export async function market(stage: Stage): Promise<void> {
-  const { resident, neighbour } = stage;
-  const clara = await settle(stage, "provider");
-  const hugo = await settle(stage, "handyman");
-  const shelf = await ask(
+export async function seedMarketplace(demo: DemoContext): Promise<void> {
+  const { resident, neighbour } = demo;
+  const clara = await createProvider(demo, "provider");
+  const hugo = await createProvider(demo, "handyman");
+  const shelf = await requestQuote(
     neighbour,
     hugo,
     "A shelf of two metres, and a lamp in the hall.",
   );
-  await offer(hugo, shelf, "Shelf and lamp", 6_000, 4);
-  const windows = await ask(resident, clara, "Six windows on the first floor.");
-  await offer(clara, windows, "Six windows", 8_000, 2);
+  await makeOffer(hugo, shelf, "Shelf and lamp", 6_000, 4);
+  const windows = await requestQuote(resident, clara, "Six windows on the first floor.");
+  await makeOffer(clara, windows, "Six windows", 8_000, 2);
 }
 
-/** The resident accepts the offer for her windows, and pays with a test card. */
-export async function paidJob({ client, password, resident }: Stage): Promise<void> {
+/**
+ * Lets the resident accept the offer for cleaning her windows, and pay with a test card. The job is then completed and
+ * reviewed.
+ */
+export async function seedPaidJob({
+  client,
+  password,
+  resident,
+}: DemoContext): Promise<void> {
   const quote = (await resident.call("GET", "/quotes?limit=100")).items.at(-1);
-  // Where billing was added later, the offer may have been answered, or have expired.
+  // If the billing service was enabled later, this step runs long after the offer was made. It is skipped if the offer
+  // has meanwhile been declined or has expired.
   if (!["offered", "accepted"].includes(quote?.status)) return;
   const { jobId } = await resident.call("POST", `/quotes/${quote.id}/accept`, {
     offerVersion: 1,
   });
   if (!(await pay(resident, quote.id))) return;
-  await eventually("The job", async () => {
+  await waitForValue("The job", async () => {
     const { status } = await resident.call("GET", `/jobs/${jobId}`);
     return status === "payment_pending" ? undefined : status;
   });
@@ -93,17 +102,20 @@ export async function paidJob({ client, password, resident }: Stage): Promise<vo
   await clara.call("POST", `/jobs/${jobId}/reviews`, { stars: 5 });
 }
 
-interface Firm {
+interface DemoProvider {
   person: Account;
   listingId: string;
 }
 
-/** Registers a provider, has it verified by the manager, and publishes a service. */
-async function settle(stage: Stage, who: keyof typeof PROVIDERS): Promise<Firm> {
-  const { client, password, manager, buildingId } = stage;
-  await register(stage, PROVIDERS[who]);
-  const person = await client.login(PROVIDERS[who].email, password);
-  const { profile, listing, drawing } = FIRMS[who];
+/** Registers a tradesperson, lets the manager verify them, and publishes their listing. */
+async function createProvider(
+  demo: DemoContext,
+  providerKey: keyof typeof PROVIDERS,
+): Promise<DemoProvider> {
+  const { client, password, manager, buildingId } = demo;
+  await register(demo, PROVIDERS[providerKey]);
+  const person = await client.login(PROVIDERS[providerKey].email, password);
+  const { profile, listing, drawing } = FIRMS[providerKey];
   const { id } = await person.call("POST", "/providers", {
     ...profile,
     buildingIds: [buildingId],
@@ -114,20 +126,20 @@ async function settle(stage: Stage, who: keyof typeof PROVIDERS): Promise<Firm> 
   await person.call(
     "POST",
     `/listings/${listingId}/photos?name=${drawing}.png`,
-    await draw(drawing),
+    await renderPicture(drawing),
   );
   return { person, listingId };
 }
 
-const ask = async (
+const requestQuote = async (
   customer: Account,
-  { listingId }: Firm,
+  { listingId }: DemoProvider,
   description: string,
 ): Promise<string> =>
   (await customer.call("POST", "/quotes", { listingId, description })).id;
 
-const offer = (
-  { person }: Firm,
+const makeOffer = (
+  { person }: DemoProvider,
   quoteId: string,
   text: string,
   amount: number,
@@ -135,23 +147,26 @@ const offer = (
 ) =>
   person.call("POST", `/quotes/${quoteId}/offers`, {
     lines: [{ text, amount }],
-    ...workTime(inDays),
+    ...buildWorkPeriod(inDays),
   });
 
-/** @returns false if payments are disabled, or this one has expired between two starts */
+/**
+ * Pays for a quote with a test card.
+ * @returns false if payments are disabled, or if the payment has expired while the demo was interrupted
+ */
 async function pay(payer: Account, quoteId: string): Promise<boolean> {
-  const asked = async () =>
+  const findPayment = async () =>
     (await payer.call("GET", `/payments?subjectId=${quoteId}`)).items[0];
-  const { id, status } = await eventually("The payment", asked);
+  const { id, status } = await waitForValue("The payment", findPayment);
   if (["succeeded", "failed", "cancelled"].includes(status))
     return status === "succeeded";
-  const confirmed = await payer
+  const confirmedPayment = await payer
     .call("POST", `/payments/${id}/confirm`)
     .catch((error: unknown) => {
-      if (!isRefusal(error)) throw error;
+      if (!isPermanentRejection(error)) throw error;
     });
-  if (!confirmed?.payUrl) return false;
+  if (!confirmedPayment?.payUrl) return false;
   const card = new URLSearchParams({ number: "4242424242424242", do: "pay" });
-  await fetch(confirmed.payUrl, { method: "POST", body: card });
+  await fetch(confirmedPayment.payUrl, { method: "POST", body: card });
   return true;
 }

@@ -1,23 +1,23 @@
-/** Three months of house fees and bank statements in a building of the demo. */
+/** Creates up to three months of house fees and bank statements for each of the demo's buildings. */
 import type { DateTime } from "luxon";
 import { PEOPLE } from "./accounts.ts";
 import type { Account } from "./client.ts";
 import type { House } from "./houses.ts";
-import type { Past } from "./past.ts";
-import { eventually } from "./repeat.ts";
-import type { Stage } from "./stage.ts";
+import type { Backdater } from "./past.ts";
+import { waitForValue } from "./repeat.ts";
+import type { DemoContext } from "./stage.ts";
 
 const PLAN = { name: "House fee", basis: "share", interval: "month", dueDay: 10 };
 
-/** With their shares of the monthly fee. */
+/** The building's monthly expenses. Each amount is the fraction `share` of the building's total monthly fee. */
 const EXPENSES = [
   { day: 8, name: "City Utilities", text: "Heating and water", share: 0.482 },
   { day: 15, name: "Spree Insurance", text: "Building insurance", share: 0.0885 },
   { day: 31, name: "Linden Property Management", text: "Management", share: 0.116 },
 ];
 
-interface Books {
-  past: Past;
+interface BookkeepingContext {
+  past: Backdater;
   manager: Account;
   house: House;
   buildingId: string;
@@ -39,19 +39,25 @@ interface BankEntry {
 }
 
 export async function seedMoney({
-  past,
+  past: backdater,
   manager,
   buildingIds,
   today,
-}: Stage & { past: Past }): Promise<void> {
+}: DemoContext & { past: Backdater }): Promise<void> {
   for (const [house, buildingId] of buildingIds)
-    await seedBooks({ past, manager, house, buildingId }, today);
+    await seedBooks({ past: backdater, manager, house, buildingId }, today);
 }
 
-/** It waits for the running nodes to book the statements, so that nobody who has paid is reminded. */
-export async function startReminders({ manager, buildingIds }: Stage): Promise<void> {
+/**
+ * Turns on payment reminders. It first waits until the imported bank transfers have been processed, so that nobody who
+ * has paid is reminded.
+ */
+export async function startReminders({
+  manager,
+  buildingIds,
+}: DemoContext): Promise<void> {
   for (const id of buildingIds.values()) {
-    await eventually("The booking of the statements", async () => {
+    await waitForValue("The booking of the statements", async () => {
       const { items } = await manager.call(
         "GET",
         `/buildings/${id}/transfers?status=new`,
@@ -62,104 +68,136 @@ export async function startReminders({ manager, buildingIds }: Stage): Promise<v
   }
 }
 
-/** Adds only what is missing. */
-async function seedBooks(books: Books, today: DateTime): Promise<void> {
-  const { past, manager, house, buildingId } = books;
-  const building = `/buildings/${buildingId}`;
-  const first = today.startOf("month").minus({ months: 2 });
-  const planId = await ensurePlan(books, first.toFormat("yyyy-MM-dd"));
-  const { items: uploaded } = await manager.call("GET", `${building}/statements`);
+/**
+ * Charges a building's fees and imports a bank statement for each month. It skips what an interrupted run has already
+ * created.
+ */
+async function seedBooks(context: BookkeepingContext, today: DateTime): Promise<void> {
+  const { past: backdater, manager, house, buildingId } = context;
+  const buildingPath = `/buildings/${buildingId}`;
+  const firstMonth = today.startOf("month").minus({ months: 2 });
+  const planId = await ensurePlan(context, firstMonth.toFormat("yyyy-MM-dd"));
+  const { items: uploadedStatements } = await manager.call(
+    "GET",
+    `${buildingPath}/statements`,
+  );
   let balance = house.openingBalance;
-  for (let months = 0; months < house.months; months++) {
-    const month = first.plus({ months });
+  for (let monthIndex = 0; monthIndex < house.months; monthIndex++) {
+    const month = firstMonth.plus({ months: monthIndex });
     const isCurrent = month.hasSame(today, "month");
     const lastDay = (isCurrent ? today : month.endOf("month")).day;
-    const invoices = await chargeFees(books, planId, month);
+    const invoices = await chargeFees(context, planId, month);
     const lines = ["day;name;text;amount;balance"];
     for (const { day, name, text, amount } of listEntries(
       house,
       invoices,
-      months === house.months - 1,
+      monthIndex === house.months - 1,
     )) {
       balance += amount;
       const date = month.set({ day: Math.min(day, lastDay) }).toISODate();
       lines.push([date, name, text, formatEuros(amount), formatEuros(balance)].join(";"));
     }
     const name = `statement-${month.toFormat("yyyy-MM")}.csv`;
-    if (uploaded.some((one: { name: string }) => one.name === name)) continue;
-    const at = month.plus({ months: 1, hours: 8 });
+    if (uploadedStatements.some((statement: { name: string }) => statement.name === name))
+      continue;
+    const importedAt = month.plus({ months: 1, hours: 8 });
     const file = Buffer.from(lines.join("\n"));
-    await past.call({ at, by: manager, file }, "billing.importStatement", {
-      id: buildingId,
-      name,
-    });
+    await backdater.call(
+      { at: importedAt, by: manager, file },
+      "billing.importStatement",
+      {
+        id: buildingId,
+        name,
+      },
+    );
   }
 }
 
 const formatEuros = (cents: number): string => (cents / 100).toFixed(2).replace(".", ",");
 
-/** The plan is made last, so where it exists, the books are set up. @returns its id */
+/**
+ * Sets up the building's billing and creates its charge plan, unless the plan exists. The plan is created last, so its
+ * existence shows that the whole setup is done.
+ * @returns the plan's id
+ */
 async function ensurePlan(
-  { manager: { call }, house, buildingId }: Books,
+  { manager: { call }, house, buildingId }: BookkeepingContext,
   firstDay: string,
 ): Promise<string> {
-  const building = `/buildings/${buildingId}`;
-  const { items } = await call("GET", `${building}/charge-plans`);
-  const known = items.find(({ name }: typeof PLAN) => name === PLAN.name);
-  if (known) return known.id;
-  const { place, iban, prefix, openingBalance, debtor, monthlyFee: amount } = house;
-  await call("PATCH", `${building}/billing`, {
-    ownerName: `${place.name} Owners`,
+  const buildingPath = `/buildings/${buildingId}`;
+  const { items } = await call("GET", `${buildingPath}/charge-plans`);
+  const existingPlan = items.find(({ name }: typeof PLAN) => name === PLAN.name);
+  if (existingPlan) return existingPlan.id;
+  const {
+    place: profile,
+    iban,
+    prefix,
+    openingBalance,
+    debtor,
+    monthlyFee: amount,
+  } = house;
+  await call("PATCH", `${buildingPath}/billing`, {
+    ownerName: `${profile.name} Owners`,
     country: "DE",
     currency: "EUR",
     iban,
     prefix,
   });
-  await call("PUT", `${building}/bank-account`, { firstDay, openingBalance });
-  await call("POST", `${building}/opening-balances/import?day=${firstDay}`, {
+  await call("PUT", `${buildingPath}/bank-account`, { firstDay, openingBalance });
+  await call("POST", `${buildingPath}/opening-balances/import?day=${firstDay}`, {
     rows: [debtor],
   });
   return (
-    await call("POST", `${building}/charge-plans`, { ...PLAN, amount, from: firstDay })
+    await call("POST", `${buildingPath}/charge-plans`, {
+      ...PLAN,
+      amount,
+      from: firstDay,
+    })
   ).id;
 }
 
-/** One by one, because the job that issues a whole run belongs to the running nodes, whose day is today. */
+/**
+ * Creates one month's invoices, dated on the first of that month. They are issued one by one, because issuing a whole
+ * run is a background job, which would give them today's date.
+ */
 async function chargeFees(
-  { past, manager, buildingId }: Books,
+  { past: backdater, manager, buildingId }: BookkeepingContext,
   planId: string,
   month: DateTime,
 ): Promise<Invoice[]> {
-  const when = { at: month.plus({ hours: 9 }), by: manager };
-  const run = await past.call(when, "billing.createRun", {
+  const callOptions = { at: month.plus({ hours: 9 }), by: manager };
+  const run = await backdater.call(callOptions, "billing.createRun", {
     id: planId,
     period: month.toFormat("yyyy-MM"),
   });
-  const list = async (): Promise<Invoice[]> =>
+  const listInvoices = async (): Promise<Invoice[]> =>
     (
       await manager.call(
         "GET",
         `/invoices?buildingId=${buildingId}&runId=${run.id}&limit=100`,
       )
     ).items;
-  for (const { id, status } of (await list()).toReversed())
-    if (status === "draft") await past.call(when, "billing.issueInvoice", { id });
-  return list();
+  for (const { id, status } of (await listInvoices()).toReversed())
+    if (status === "draft")
+      await backdater.call(callOptions, "billing.issueInvoice", { id });
+  return listInvoices();
 }
 
 function listEntries(
-  { debtor, vagueTexts, monthlyFee }: House,
+  { debtor, vagueTexts: unclearTransferTexts, monthlyFee }: House,
   invoices: readonly Invoice[],
-  isLast: boolean,
+  isLastMonth: boolean,
 ): BankEntry[] {
-  // The resident's newest invoice is left for whoever tries the demo to pay.
-  const unpaid = isLast ? [debtor.name, PEOPLE.resident.displayName] : [debtor.name];
+  // The demo resident's newest invoice stays unpaid, so that somebody who tries the demo can pay it.
+  const nonPayers = isLastMonth
+    ? [debtor.name, PEOPLE.resident.displayName]
+    : [debtor.name];
   const payments = invoices
-    .filter(({ buyer }) => !unpaid.includes(buyer.name))
+    .filter(({ buyer }) => !nonPayers.includes(buyer.name))
     .map(({ buyer: { name }, total, reference }, index) => ({
       day: 2 + Math.floor(index / 4),
       name,
-      text: (isLast && vagueTexts[name]) || reference,
+      text: (isLastMonth && unclearTransferTexts[name]) || reference,
       amount: total,
     }));
   const expenses = EXPENSES.map(({ share, ...entry }) => ({

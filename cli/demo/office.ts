@@ -1,11 +1,17 @@
-/** The manager's office in the demo building: the look of e-mails, an import, invitations, a silence and an API key. */
+/**
+ * Creates examples of a manager's work in the demo building: the sender name of e-mails, imported flats, invitations,
+ * an API key, and a tenant who is temporarily banned from writing ("silenced").
+ */
 import { DAY_MS } from "#backbone/basics";
 import { acceptInvitation } from "./accounts.ts";
-import { eventually } from "./repeat.ts";
-import type { Stage } from "./stage.ts";
+import { waitForValue } from "./repeat.ts";
+import type { DemoContext } from "./stage.ts";
 
-/** He is not among the printed accounts, so that all of those can write. */
-const LEO = { email: "leo.loud@example.com", displayName: "Leo Loud" };
+/**
+ * The tenant whom the manager bans from writing. He has an extra account, so that the demo accounts on the login page
+ * can all write.
+ */
+const SILENCED_TENANT = { email: "leo.loud@example.com", displayName: "Leo Loud" };
 const SECOND_FLOOR = [
   {
     unit: "A 2.01",
@@ -19,39 +25,42 @@ const SECOND_FLOOR = [
     unit: "A 2.02",
     floor: 2,
     share: 190,
-    name: LEO.displayName,
-    email: LEO.email,
+    name: SILENCED_TENANT.displayName,
+    email: SILENCED_TENANT.email,
     relation: "tenant",
   },
 ];
 
-export async function office(stage: Stage): Promise<void> {
-  const { manager, buildingId } = stage;
-  const building = `/buildings/${buildingId}`;
-  await manager.call("PUT", `${building}/mail-appearance`, {
+export async function seedManagerData(demo: DemoContext): Promise<void> {
+  const { manager, buildingId } = demo;
+  const buildingPath = `/buildings/${buildingId}`;
+  await manager.call("PUT", `${buildingPath}/mail-appearance`, {
     senderName: "Linden Property Management",
   });
-  await manager.call("POST", `${building}/import`, { rows: SECOND_FLOOR });
-  await manager.call("POST", `${building}/invitations`, {});
-  await manager.call("POST", `${building}/staff-invitations`, {
+  await manager.call("POST", `${buildingPath}/import`, { rows: SECOND_FLOOR });
+  await manager.call("POST", `${buildingPath}/invitations`, {});
+  await manager.call("POST", `${buildingPath}/staff-invitations`, {
     email: "carl.caretaker@example.com",
     role: "staff",
   });
-  // The key itself is shown once and not kept, so nobody can use it.
+  // The API returns the key's secret only once, and the demo discards it, so nobody can use this key.
   await manager.call("POST", "/api-keys", {
     name: "Screen in the lobby",
     buildingIds: [buildingId],
     scopes: ["resources:read", "bookings:read"],
   });
-  await acceptInvitation(stage, LEO);
-  const leo = await eventually("The new member", async () => {
+  await acceptInvitation(demo, SILENCED_TENANT);
+  const silencedMember = await waitForValue("The new member", async () => {
     const { items } = await manager.call(
       "GET",
       `/members?buildingId=${buildingId}&limit=100`,
     );
-    return items.find(({ displayName }: typeof LEO) => displayName === LEO.displayName);
+    return items.find(
+      ({ displayName }: typeof SILENCED_TENANT) =>
+        displayName === SILENCED_TENANT.displayName,
+    );
   });
-  await manager.call("PUT", `${building}/silences/${leo.userId}`, {
+  await manager.call("PUT", `${buildingPath}/silences/${silencedMember.userId}`, {
     until: new Date(Date.now() + 7 * DAY_MS).toISOString(),
     reason: "Insults in private messages, after a warning.",
   });

@@ -1,7 +1,7 @@
 /**
- * Runs actions at an earlier time, for the demo's past. No route and no setting can backdate anything: this hosts the
- * domains itself, on their databases and with a clock of its own. The running nodes publish and handle its events,
- * and run its jobs.
+ * Runs actions as if at an earlier time, to create the demo's history. The API can't backdate anything, so this starts
+ * its own broker with a few services, on the real databases but with a clock that is set back. The installation's
+ * normal nodes publish and handle the resulting events, and run the jobs.
  */
 import { hash } from "node:crypto";
 import { Readable } from "node:stream";
@@ -21,39 +21,48 @@ import residency from "../../services/residency/residency.service.ts";
 import tickets from "../../services/tickets/tickets.service.ts";
 import type { Account } from "./client.ts";
 
-export interface Past extends AsyncDisposable {
-  /** One call at a time, because they share the clock. A time that has not come yet is taken as now. */
+export interface Backdater extends AsyncDisposable {
+  /**
+   * Calls an action as the user `by`, with the clock set back to `at`. A future time is treated as now. Calls must not
+   * overlap, because they share the clock.
+   */
   call<K extends ActionName>(
-    when: { at: DateTime; by: Account; file?: Buffer },
+    options: { at: DateTime; by: Account; file?: Buffer },
     action: K,
     params: Omit<ParamsOf<K>, "sha256">,
   ): Promise<ResultOf<K>>;
 }
 
-/** Workers begin on the event `$broker.started`. Here they would take everybody's jobs, and give them the demo's time. */
+/**
+ * Removes a service's Moleculer event handlers, so that `$broker.started` does not start its job workers. Otherwise
+ * they would run the installation's real jobs with the backdated clock.
+ */
 const withoutWorkers = <S extends Partial<ServiceSchema>>(schema: S): S => ({
   ...schema,
   events: {},
   mixins: schema.mixins?.map(withoutWorkers) ?? [],
 });
 
-/** @throws Error in production */
-export async function openPast(env: Env): Promise<Past> {
+/**
+ * Starts the broker that runs the backdated actions.
+ * @throws Error in production
+ */
+export async function startBackdater(env: Env): Promise<Backdater> {
   if (env.NODE_ENV === "production") throw new Error("Production has no demo.");
-  let behindMs = 0;
-  const clock = (): Date => new Date(Date.now() - behindMs);
+  let clockOffsetMs = 0;
+  const clock = (): Date => new Date(Date.now() - clockOffsetMs);
   const options = backboneOptions({ env, registry: createRegistry(contracts), clock });
-  const settings = asMiddleware({
+  const settingsMiddleware = asMiddleware({
     name: "Settings",
-    created(own: ServiceBroker) {
-      own.backbone.env = env;
+    created(startingBroker: ServiceBroker) {
+      startingBroker.backbone.env = env;
     },
   });
   const broker = new ServiceBroker({
     logger: false,
     skipProcessEventRegistration: true,
     validator: new TypeBoxValidator(),
-    middlewares: [backbone({ ...options, amqpUrl: false }), settings],
+    middlewares: [backbone({ ...options, amqpUrl: false }), settingsMiddleware],
   } as BrokerOptions);
   for (const schema of [iam, residency, tickets, billing])
     if (broker.backbone.registry.contract(schema.name))
@@ -62,7 +71,7 @@ export async function openPast(env: Env): Promise<Past> {
   return {
     async call({ at, by, file }, action, params) {
       const actor = await broker.call("iam.getActor", { userId: by.id });
-      behindMs = Math.max(0, Date.now() - at.toMillis());
+      clockOffsetMs = Math.max(0, Date.now() - at.toMillis());
       try {
         return await broker.call(
           action,
@@ -70,7 +79,7 @@ export async function openPast(env: Env): Promise<Past> {
           { meta: { actor }, ...(file && { stream: Readable.from([file]) }) },
         );
       } finally {
-        behindMs = 0;
+        clockOffsetMs = 0;
       }
     },
     [Symbol.asyncDispose]: () => broker.stop(),

@@ -1,31 +1,44 @@
 /**
- * Records how far the demo has come, so that a start can continue it. A step that was interrupted runs again from its
- * beginning: the commands that it had finished return their recorded answers, and the one that was on its way is sent
- * again with the same idempotency key.
+ * Records the demo's progress in a file, so that the next start can continue an interrupted demo. The interrupted step
+ * runs again from its beginning. Its finished requests return their recorded responses, and the unfinished request is
+ * sent again with the same idempotency key.
  */
 import { hash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 
 interface Command {
-  /** In base64. A key is refused with another body, and one with today's date or a new PDF would differ. */
+  /**
+   * The request's body in base64. A retry must send exactly these bytes, because the API rejects a known idempotency
+   * key with a different body, such as one with a newer date.
+   */
   body: string;
   outcome?: { answer: unknown };
 }
 
 export interface ProgressRecord {
-  /** Identifies the database, which may be replaced while the file stays. */
+  /**
+   * The administrator's user id. It shows whether this record belongs to the current database, because the database can
+   * be replaced while the file stays.
+   */
   adminId: string;
-  /** A later start continues with the same months. */
+  /**
+   * When the demo was first started. The history's dates are computed from it, so they stay the same if a later start
+   * continues.
+   */
   begunAt: string;
+  /** The names of the completed steps. */
   done: string[];
-  /** Those of the unfinished step, by idempotency key. */
+  /** The POST requests of the unfinished step, by idempotency key. */
   commands: Record<string, Command>;
 }
 
 export const readProgress = (file: string | undefined): ProgressRecord | undefined =>
   file && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : undefined;
 
-/** A reader finds the old content or the new one. Both files of the demo hold secrets. */
+/**
+ * Replaces a file atomically, so that a reader never sees partial content. Only the owner may read the file, because
+ * the demo's files hold secrets.
+ */
 export function replaceFile(file: string, content: string): void {
   writeFileSync(`${file}.new`, content, { mode: 0o600, flush: true });
   renameSync(`${file}.new`, file);
@@ -35,10 +48,13 @@ export class Progress {
   readonly #record: ProgressRecord;
   readonly #file: string | undefined;
   #step = "";
-  /** How often this run of the step has sent each command. */
+  /**
+   * How often the current run of the step has sent each request, by name. The count gives identical requests different
+   * idempotency keys.
+   */
   readonly #counts = new Map<string, number>();
 
-  /** @param file undefined: nothing outlives this process */
+  /** If `file` is undefined, the progress is kept only in memory. */
   constructor(record: ProgressRecord, file: string | undefined) {
     this.#record = record;
     this.#file = file;
@@ -53,7 +69,7 @@ export class Progress {
     return this.#record.done.includes(step);
   }
 
-  /** One step at a time. */
+  /** Runs a step, and records it as done. Steps must not run concurrently. */
   async runStep(step: string, work: () => Promise<unknown>): Promise<void> {
     this.#step = step;
     this.#counts.clear();
@@ -64,14 +80,16 @@ export class Progress {
   }
 
   /**
-   * @param name the same in each run of the step
-   * @param isRefusal whether an error of `send` proves that nothing has changed
+   * Sends a request with an idempotency key and records the response. If an earlier run of the step has recorded a
+   * response, it returns that instead.
+   * @param name identifies the request, and must be the same in each run of the step
+   * @param isPermanentRejection returns whether an error of `send` proves that the request had no effect
    */
   async sendOnce(
     name: string,
     body: Buffer,
     send: (key: string, body: Buffer) => Promise<unknown>,
-    isRefusal: (error: unknown) => boolean,
+    isPermanentRejection: (error: unknown) => boolean,
   ): Promise<unknown> {
     const count = (this.#counts.get(name) ?? 0) + 1;
     this.#counts.set(name, count);
@@ -82,12 +100,13 @@ export class Progress {
     commands[key] = command;
     this.#save();
     try {
-      const answer = await send(key, Buffer.from(command.body, "base64"));
-      command.outcome = { answer };
-      return answer;
+      const response = await send(key, Buffer.from(command.body, "base64"));
+      command.outcome = { answer: response };
+      return response;
     } catch (error) {
-      // The next run sends a new body, because the dates in this one may have passed.
-      if (isRefusal(error)) delete commands[key];
+      // Forgets a rejected request, so that the next run sends a fresh body. The dates in the recorded body may be in
+      // the past by then.
+      if (isPermanentRejection(error)) delete commands[key];
       throw error;
     } finally {
       this.#save();

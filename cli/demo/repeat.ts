@@ -1,26 +1,29 @@
-/** The demo's ways to wait. Each has an end. */
+/** Helpers with which the demo retries and polls, each with a time limit. */
 import { setTimeout as delay } from "node:timers/promises";
 
-/** How long the demo waits for an overloaded machine. */
-export const PATIENCE_MS = 60_000;
+/** How long the demo retries by default. The time is generous, because the machine may be overloaded. */
+export const DEFAULT_RETRY_MS = 60_000;
 const FIRST_PAUSE_MS = 50;
-const LONGEST_PAUSE_MS = 2_000;
+const MAX_PAUSE_MS = 2_000;
 
-export interface RepeatOptions {
-  /** Ends the pauses. Work that has begun is not cut off, so that its answer is recorded. */
+export interface RetryOptions {
+  /** Stops the retries. An attempt in progress is not interrupted, so that its response can still be recorded. */
   signal: AbortSignal | undefined;
-  /** Counted from the first failure. */
+  /** How long to keep retrying, counted from the first failure. */
   forMs?: number;
   isTransient?: (error: unknown) => boolean;
 }
 
-/** Repeats `work` with growing pauses until it succeeds. @throws its last error */
-export async function repeat<T>(
+/**
+ * Calls `work` until it succeeds, and doubles the pause after each failure.
+ * @throws the last error, if it is not transient or the time has run out
+ */
+export async function retry<T>(
   work: () => Promise<T>,
-  { signal, forMs = PATIENCE_MS, isTransient = () => true }: RepeatOptions,
+  { signal, forMs = DEFAULT_RETRY_MS, isTransient = () => true }: RetryOptions,
 ): Promise<T> {
   let deadline: number | undefined;
-  for (let pause = FIRST_PAUSE_MS; ; pause = Math.min(2 * pause, LONGEST_PAUSE_MS)) {
+  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
     signal?.throwIfAborted();
     try {
       return await work();
@@ -28,23 +31,26 @@ export async function repeat<T>(
       deadline ??= performance.now() + forMs;
       if (!isTransient(error) || performance.now() > deadline) throw error;
     }
-    await delay(pause, undefined, signal && { signal });
+    await delay(pauseMs, undefined, signal && { signal });
   }
 }
 
 class NotYetError extends Error {}
 
-/** Asks until there is an answer. @throws Error if none comes, and those of `ask` */
-export const eventually = <T>(
-  what: string,
-  ask: () => Promise<T | undefined>,
+/**
+ * Calls `fetchValue` until it returns something other than undefined, and returns that value.
+ * @throws Error if there is no value after a minute, or if `fetchValue` throws
+ */
+export const waitForValue = <T>(
+  description: string,
+  fetchValue: () => Promise<T | undefined>,
 ): Promise<T> =>
-  repeat(
+  retry(
     async () => {
-      const answer = await ask();
-      if (answer === undefined) throw new NotYetError(`${what} has not come.`);
-      return answer;
+      const value = await fetchValue();
+      if (value === undefined) throw new NotYetError(`${description} has not come.`);
+      return value;
     },
-    // A stop reaches it through the requests of `ask`.
+    // No signal is needed here, because the API requests in `fetchValue` throw when the demo is stopped.
     { signal: undefined, isTransient: (error) => error instanceof NotYetError },
   );

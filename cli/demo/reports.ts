@@ -1,24 +1,24 @@
-/** A quarter's worth of repairs in the demo's buildings. */
+/** The tickets of the demo's history, which cover about three months. */
 import type { ParamsOf } from "#shared/contract";
 import { BIRCH, type House } from "./houses.ts";
 
 export const STATUSES = ["open", "in_progress", "resolved", "closed"] as const;
 
-export interface Report
+export interface DemoTicket
   extends Pick<
     ParamsOf<"tickets.create">,
     "category" | "title" | "description" | "priority"
   > {
   daysAgo: number;
-  /** Default: Linden Court. */
+  /** The ticket's building. The default is Linden Court. */
   house?: House;
-  /** A flat, or else a common area. */
+  /** The name of a flat, such as "B 0.02", or of a common area, such as "Yard". */
   place: string;
   status: (typeof STATUSES)[number];
   resolution?: string;
 }
 
-export const REPORTS: readonly Report[] = [
+export const DEMO_TICKETS: readonly DemoTicket[] = [
   {
     daysAgo: 74,
     place: "B 0.02",

@@ -1,14 +1,14 @@
-/** The first two flats of the demo building, and who lives there. */
+/** Creates the first two flats of the demo building, and their residents. */
 import type { Account } from "./client.ts";
-import { eventually } from "./repeat.ts";
-import type { Stage } from "./stage.ts";
+import { waitForValue } from "./repeat.ts";
+import type { DemoContext } from "./stage.ts";
 
-export async function residents(stage: Stage): Promise<void> {
-  const { manager, resident, neighbour } = stage;
-  await moveIn(stage, { name: "A 1.01", floor: 1, share: 310 }, resident, "owner");
+export async function seedResidents(demo: DemoContext): Promise<void> {
+  const { manager, resident, neighbour } = demo;
+  await moveIn(demo, { name: "A 1.01", floor: 1, share: 310 }, resident, "owner");
   const unit = { name: "A 1.02", floor: 1, share: 190 };
-  const unitId = await moveIn(stage, unit, neighbour, "tenant");
-  // This person has no account yet. The flat is offered to whoever verifies the address.
+  const unitId = await moveIn(demo, unit, neighbour, "tenant");
+  // A contact without a user account. Whoever registers and verifies this e-mail address is invited to join the flat.
   await manager.call("POST", `/units/${unitId}/contacts`, {
     name: "Nora Newcomer",
     email: "nora.newcomer@example.com",
@@ -16,19 +16,20 @@ export async function residents(stage: Stage): Promise<void> {
 }
 
 async function moveIn(
-  { manager, buildingId }: Stage,
+  { manager, buildingId }: DemoContext,
   unit: { name: string; floor: number; share: number },
   person: Account,
   relation: string,
 ): Promise<string> {
   const { id } = await manager.call("POST", `/buildings/${buildingId}/units`, unit);
-  // A code whose answer was lost can't be shown again, so this asks for another.
-  const { code } = await eventually("A code", () =>
+  // The API shows a flat's join code only once. If an interrupted run has lost the response, the call returns
+  // undefined, and a new code is requested.
+  const { code } = await waitForValue("A code", () =>
     manager.call("POST", `/units/${id}/codes`, {}),
   );
   await person.call("POST", "/residencies", { relation, code });
-  // Other services learn about residents through events.
-  await eventually(
+  // Waits until the person can see the building, because other services learn of the residency through an event.
+  await waitForValue(
     "The membership",
     async () => (await person.call("GET", "/buildings")).items[0],
   );

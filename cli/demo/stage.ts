@@ -1,38 +1,43 @@
-/** The demo's people and buildings, which all its other steps use. */
+/** Creates and loads the demo's users and buildings, which all later steps of the demo need. */
 import { DateTime } from "luxon";
-import { OPERATORS, PEOPLE, type Registrar, register } from "./accounts.ts";
+import { OPERATORS, PEOPLE, type RegistrationContext, register } from "./accounts.ts";
 import type { Account } from "./client.ts";
 import { BIRCH, type House, LINDEN } from "./houses.ts";
 
 export type People = Record<keyof typeof PEOPLE, Account>;
 
-export interface Stage extends Registrar, People {
-  /** Of Linden Court. */
+export interface DemoContext extends RegistrationContext, People {
+  /** The id of the main demo building, Linden Court. */
   buildingId: string;
-  /** A demo without a history, or one that an earlier release has begun, has one building. */
+  /**
+   * The ids of all demo buildings. There is only one if the demo has no history, or was started by an earlier release.
+   */
   buildingIds: ReadonlyMap<House, string>;
-  /** When the demo was begun, in the buildings' time zone. */
+  /** The time at which the demo was first started, in the buildings' time zone. */
   today: DateTime;
 }
 
-/** @param hasHistory adds the second building, and the accounts of the console */
-export async function createStage(
-  registrar: Registrar,
+/**
+ * Registers the demo's users, creates the buildings, and assigns the roles.
+ * @param hasHistory also creates the second building, and the accounts for the operators' console
+ */
+export async function createPeopleAndBuildings(
+  registration: RegistrationContext,
   hasHistory: boolean,
 ): Promise<void> {
-  const { root } = registrar;
-  const managerId = await register(registrar, PEOPLE.manager);
-  const staffId = await register(registrar, PEOPLE.staff);
-  await register(registrar, PEOPLE.resident);
-  await register(registrar, PEOPLE.neighbour);
+  const { root } = registration;
+  const managerId = await register(registration, PEOPLE.manager);
+  const staffId = await register(registration, PEOPLE.staff);
+  await register(registration, PEOPLE.resident);
+  await register(registration, PEOPLE.neighbour);
   for (const [role, person] of Object.entries(hasHistory ? OPERATORS : {}))
-    await root.call("POST", `/users/${await register(registrar, person)}/roles`, {
+    await root.call("POST", `/users/${await register(registration, person)}/roles`, {
       role,
     });
-  // Linden Court is last, because lists and the portal begin with the newest building.
-  for (const { place } of hasHistory ? [BIRCH, LINDEN] : [LINDEN]) {
+  // Linden Court is created last, because lists and the portal show the newest building first.
+  for (const { place: profile } of hasHistory ? [BIRCH, LINDEN] : [LINDEN]) {
     const { id: buildingId } = await root.call("POST", "/buildings", {
-      ...place,
+      ...profile,
       managerId,
     });
     await root.call("POST", `/users/${managerId}/roles`, { role: "manager", buildingId });
@@ -40,22 +45,28 @@ export async function createStage(
   }
 }
 
-/** @throws Error if Linden Court is gone */
-export async function loadStage(registrar: Registrar, begunAt: string): Promise<Stage> {
+/**
+ * Logs the demo's users in, and looks up the ids of the buildings.
+ * @throws Error if there is no building named Linden Court
+ */
+export async function loadDemoContext(
+  registration: RegistrationContext,
+  begunAt: string,
+): Promise<DemoContext> {
   const people = {} as People;
   for (const [role, { email }] of Object.entries(PEOPLE))
-    people[role as keyof People] = await registrar.client.login(
+    people[role as keyof People] = await registration.client.login(
       email,
-      registrar.password,
+      registration.password,
     );
   const { items } = await people.manager.call("GET", "/buildings?limit=100");
   const buildingIds = new Map<House, string>();
   for (const house of [LINDEN, BIRCH]) {
-    const found = items.find(({ name }: House["place"]) => name === house.place.name);
-    if (found) buildingIds.set(house, found.id);
+    const building = items.find(({ name }: House["place"]) => name === house.place.name);
+    if (building) buildingIds.set(house, building.id);
   }
   const buildingId = buildingIds.get(LINDEN);
   if (!buildingId) throw new Error(`There is no building named ${LINDEN.place.name}.`);
   const today = DateTime.fromISO(begunAt, { zone: LINDEN.place.timeZone });
-  return { ...registrar, ...people, buildingId, buildingIds, today };
+  return { ...registration, ...people, buildingId, buildingIds, today };
 }

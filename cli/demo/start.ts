@@ -1,4 +1,4 @@
-/** The demo's part of a start. */
+/** Creates or continues the demo during `npm start`, and prints its accounts. */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -7,65 +7,75 @@ import { getField } from "#backbone/basics";
 import { messageOfError } from "#backbone/support";
 import type { Env } from "#shared/settings/env";
 import { say, warn } from "../terminal/say.ts";
-import { demoPassword } from "./accounts.ts";
+import { ensureDemoPassword } from "./accounts.ts";
 import { Client } from "./client.ts";
 import { isUnfinished, PROGRESS_FILE, seedDemo } from "./demo.ts";
-import { updateOffer } from "./offer.ts";
+import { updateLoginsFile } from "./offer.ts";
 
-const OFFER_FILE = "demo-logins.json";
+const LOGINS_FILE = "demo-logins.json";
 
-/** The demo accounts are verified with the stored e-mails, so there must be no mail server. */
+/**
+ * Returns whether this start creates the demo. There must be no mail server, because the demo reads its accounts'
+ * verification tokens from e-mails that are stored instead of sent.
+ */
 const hasDemo = (env: Env): boolean =>
   env.NODE_ENV === "development" && env.SEED_DEMO && !env.SMTP_URL;
 
-/** For the nodes. */
-export const demoSettings = (env: Env, dataDir: string): NodeJS.ProcessEnv =>
-  hasDemo(env) ? { DEMO_LOGINS_PATH: join(dataDir, OFFER_FILE) } : {};
+/** Returns the environment variable that tells the gateway where the demo's accounts are listed. */
+export const buildDemoSettings = (env: Env, dataDir: string): NodeJS.ProcessEnv =>
+  hasDemo(env) ? { DEMO_LOGINS_PATH: join(dataDir, LOGINS_FILE) } : {};
 
-export interface DemoStart {
+export interface DemoStartOptions {
   env: Env;
   url: string;
   dataDir: string;
   adminPassword: string;
-  /** How a node is started; its environment names the servers. */
+  /**
+   * The Node.js flags and the environment with which the cluster's nodes are started. The child process that creates
+   * the history uses them to reach the same servers.
+   */
   node: { flags: readonly string[]; env: NodeJS.ProcessEnv | undefined };
-  /** Aborted by Ctrl-C. */
+  /** Aborted when the user presses Ctrl-C. */
   signal: AbortSignal;
 }
 
 /**
- * Makes what is missing of the demo. A failure is only reported, because the product runs without it.
- * @param onReady called before the history is made, with the accounts that work as rows to print
+ * Runs the demo's remaining steps. A failure only prints a warning, because Residents works without the demo.
+ * @param onReady called before the slow history is created, with one printable row for each usable account
  */
 export async function runDemo(
-  start: DemoStart,
+  options: DemoStartOptions,
   onReady: (accounts: string[][]) => void,
 ): Promise<void> {
-  const { env, url, dataDir, signal } = start;
+  const { env, url, dataDir, signal } = options;
   if (!hasDemo(env)) return onReady([]);
-  const report = (what: string) => (error: unknown) => {
-    // Ctrl-C reaches the process of the history too, and perhaps first.
+  const warnOnFailure = (message: string) => (error: unknown) => {
+    // Ctrl-C is not reported as a failure. It may end the child process with SIGINT before `signal` is aborted here.
     if (!signal.aborted && getField(error, "signal") !== "SIGINT")
-      warn(`${what}: ${messageOfError(getField(error, "stderr") || error).trim()}`);
+      warn(`${message}: ${messageOfError(getField(error, "stderr") || error).trim()}`);
     return undefined;
   };
-  const offer = (isChanged: boolean) =>
-    offerAccounts(start, isChanged).catch(report("The demo accounts were not checked"));
+  const refreshLogins = (isChanged: boolean) =>
+    listUsableLogins(options, isChanged).catch(
+      warnOnFailure("The demo accounts were not checked"),
+    );
 
   const hasStepsLeft = (): boolean => isUnfinished(dataDir, env.OPTIONAL_SERVICES);
   const wasUnfinished = hasStepsLeft();
-  const isBegun = await begin(start).catch(report("The demo building is not ready"));
-  const accounts = await offer(wasUnfinished || hasStepsLeft());
+  const hasRunFirstSteps = await runFirstSteps(options).catch(
+    warnOnFailure("The demo building is not ready"),
+  );
+  const accounts = await refreshLogins(wasUnfinished || hasStepsLeft());
   if (signal.aborted) return;
   onReady(accounts ?? []);
   if (!hasStepsLeft()) return;
-  await complete(start).catch(
-    report(
+  await runRemainingSteps(options).catch(
+    warnOnFailure(
       `The demo building is incomplete. The next start continues it, unless you delete ${join(dataDir, PROGRESS_FILE)}. The cause`,
     ),
   );
   if (hasStepsLeft()) return;
-  const logins = isBegun && accounts ? accounts : await offer(true);
+  const logins = hasRunFirstSteps && accounts ? accounts : await refreshLogins(true);
   if (logins !== accounts) for (const row of logins ?? []) say(row.join(": "));
   say("demo building: complete, with a second one and three months of history");
   say(`the way of a ticket's event: ${url}/console?demo#/newest/ticket.created`);
@@ -73,15 +83,15 @@ export async function runDemo(
     say(`retries and a dead letter: ${url}/console?demo#/failing-event`);
 }
 
-async function begin({
+async function runFirstSteps({
   env,
   url,
   dataDir,
   adminPassword,
   signal,
-}: DemoStart): Promise<true> {
+}: DemoStartOptions): Promise<true> {
   const admin = { email: env.ADMIN_EMAIL, password: adminPassword };
-  const password = demoPassword(dataDir);
+  const password = ensureDemoPassword(dataDir);
   const services = env.OPTIONAL_SERVICES;
   if (
     await seedDemo({ url, admin, password, dataDir, services, hasHistory: true, signal })
@@ -90,7 +100,12 @@ async function begin({
   return true;
 }
 
-async function complete({ url, dataDir, node, signal }: DemoStart): Promise<void> {
+async function runRemainingSteps({
+  url,
+  dataDir,
+  node,
+  signal,
+}: DemoStartOptions): Promise<void> {
   const script = fileURLToPath(new URL("./complete.ts", import.meta.url));
   await promisify(execFile)(process.execPath, [...node.flags, script, url, dataDir], {
     env: node.env,
@@ -98,13 +113,13 @@ async function complete({ url, dataDir, node, signal }: DemoStart): Promise<void
   });
 }
 
-async function offerAccounts(
-  { url, dataDir, signal }: DemoStart,
+async function listUsableLogins(
+  { url, dataDir, signal }: DemoStartOptions,
   isChanged: boolean,
 ): Promise<string[][]> {
-  const file = join(dataDir, OFFER_FILE);
-  const password = demoPassword(dataDir);
-  const logins = await updateOffer(new Client(url, signal), {
+  const file = join(dataDir, LOGINS_FILE);
+  const password = ensureDemoPassword(dataDir);
+  const logins = await updateLoginsFile(new Client(url, signal), {
     file,
     password,
     isChanged,

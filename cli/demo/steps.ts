@@ -1,39 +1,44 @@
-/** What the demo does once it has its people and buildings, in this order. */
-import { bookings, court } from "./bookings.ts";
-import { community } from "./community.ts";
-import { desk } from "./desk.ts";
+/** The steps that fill the demo with data once its users and buildings exist, in the order in which they run. */
+import { seedBookings, seedCourt } from "./bookings.ts";
+import { seedCommunity } from "./community.ts";
+import { seedServiceDesk } from "./desk.ts";
 import { importOwners, readNotifications } from "./history.ts";
-import { market, paidJob } from "./market.ts";
+import { seedMarketplace, seedPaidJob } from "./market.ts";
 import { seedMoney, startReminders } from "./money.ts";
-import { office } from "./office.ts";
-import type { Past } from "./past.ts";
-import { residents } from "./residents.ts";
-import type { Stage } from "./stage.ts";
+import { seedManagerData } from "./office.ts";
+import type { Backdater } from "./past.ts";
+import { seedResidents } from "./residents.ts";
+import type { DemoContext } from "./stage.ts";
 import { seedTickets } from "./tickets.ts";
-import { reportToday } from "./today.ts";
+import { seedTodaysTickets } from "./today.ts";
 
-export interface Step<S = Stage> {
-  /** Stored in the progress, so it must not change. */
+export interface Step<S = DemoContext> {
+  /** The progress file stores this name, so renaming a step would make it run again. */
   name: string;
-  /** Services that an installation may lack. The step waits for a start that has them. */
+  /** The optional services that the step needs. If one is missing, the step is skipped until a later start has it. */
   needs?: readonly string[];
-  /** It runs again after a failure. Only its POST requests are remembered, so all else must be repeatable. */
-  run(stage: S): Promise<void>;
+  /**
+   * Runs the step, and is called again after a failure. POST requests take effect only once, but everything else must
+   * be safe to repeat.
+   */
+  run(demo: S): Promise<void>;
 }
 
 export const FIRST_STEPS: readonly Step[] = [
-  { name: "residents", run: residents },
-  { name: "desk", run: desk },
-  { name: "bookings", run: bookings },
-  { name: "court", needs: ["billing"], run: court },
-  { name: "community", run: community },
-  { name: "market", needs: ["marketplace"], run: market },
-  { name: "paid job", needs: ["marketplace", "billing"], run: paidJob },
-  { name: "office", run: office },
+  { name: "residents", run: seedResidents },
+  { name: "desk", run: seedServiceDesk },
+  { name: "bookings", run: seedBookings },
+  { name: "court", needs: ["billing"], run: seedCourt },
+  { name: "community", run: seedCommunity },
+  { name: "market", needs: ["marketplace"], run: seedMarketplace },
+  { name: "paid job", needs: ["marketplace", "billing"], run: seedPaidJob },
+  { name: "office", run: seedManagerData },
 ];
 
-/** After `ready`, because they take longer. */
-export const HISTORY_STEPS: readonly Step<Stage & { past: Past }>[] = [
+/**
+ * The steps that create the demo's history. They are slow, so they run after `npm start` has reported that it is ready.
+ */
+export const HISTORY_STEPS: readonly Step<DemoContext & { past: Backdater }>[] = [
   { name: "owners", run: importOwners },
   { name: "past tickets", run: seedTickets },
   { name: "money", needs: ["billing"], run: seedMoney },
@@ -41,5 +46,5 @@ export const HISTORY_STEPS: readonly Step<Stage & { past: Past }>[] = [
   { name: "read notifications", run: readNotifications },
 ];
 
-/** After a history, so that these tickets have the highest numbers. */
-export const LAST_STEP: Step = { name: "today", run: reportToday };
+/** Creates today's tickets. It runs after the history, so that these tickets get the highest numbers. */
+export const LAST_STEP: Step = { name: "today", run: seedTodaysTickets };

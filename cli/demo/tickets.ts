@@ -1,15 +1,15 @@
-/** Enters the demo's repairs on their days. */
+/** Creates the tickets of the demo's history, each backdated to its day. */
 import type { DateTime } from "luxon";
 import { getField } from "#backbone/basics";
 import type { Account } from "./client.ts";
 import { type House, LINDEN } from "./houses.ts";
-import type { Past } from "./past.ts";
-import { REPORTS, type Report, STATUSES } from "./reports.ts";
-import type { People, Stage } from "./stage.ts";
+import type { Backdater } from "./past.ts";
+import { DEMO_TICKETS, type DemoTicket, STATUSES } from "./reports.ts";
+import type { DemoContext, People } from "./stage.ts";
 import { loadPlaces } from "./today.ts";
 
-/** Hours from the report to each status. */
-const HOURS = { in_progress: 2, resolved: 25, closed: 73 };
+/** How many hours after its creation a demo ticket reaches each status. */
+const HOURS_UNTIL_STATUS = { in_progress: 2, resolved: 25, closed: 73 };
 
 interface Ticket {
   id: string;
@@ -18,61 +18,88 @@ interface Ticket {
   assigneeId: string | null;
 }
 
-/** Adds only the tickets and steps that are missing, the oldest first. */
-export async function seedTickets(stage: Stage & { past: Past }): Promise<void> {
-  const { past, manager, staff, buildingIds, today } = stage;
+/**
+ * Creates the tickets, oldest first, and moves each to its final status. It skips what an interrupted run has already
+ * done.
+ */
+export async function seedTickets(
+  demo: DemoContext & { past: Backdater },
+): Promise<void> {
+  const { past: backdater, manager, staff, buildingIds, today } = demo;
   const places = new Map<House, Map<string, string>>();
   for (const [house, id] of buildingIds)
     places.set(house, await ensurePlaces(manager, house, id));
-  const known: Ticket[] = (await manager.call("GET", "/tickets?limit=100")).items;
-  const inOrder = REPORTS.toSorted((a, b) => b.daysAgo - a.daysAgo);
-  for (const [index, report] of inOrder.entries()) {
-    const { daysAgo, house = LINDEN, place, status: _, resolution: __, ...text } = report;
+  const existingTickets: Ticket[] = (await manager.call("GET", "/tickets?limit=100"))
+    .items;
+  const oldestFirst = DEMO_TICKETS.toSorted((a, b) => b.daysAgo - a.daysAgo);
+  for (const [index, demoTicket] of oldestFirst.entries()) {
+    const {
+      daysAgo,
+      house = LINDEN,
+      place,
+      status: _,
+      resolution: __,
+      ...ticketFields
+    } = demoTicket;
     const unitId = places.get(house)?.get(place);
     if (!unitId) continue;
-    const at = today
+    const createdAt = today
       .minus({ days: daysAgo })
       .set({ hour: 8 })
       .plus({ minutes: 17 * index });
     const name = house.owners.find(([unit]) => unit === place)?.[2];
     const caller = name && { name, phone: `030 23125 ${100 + index}` };
     const ticket =
-      known.find(({ title }) => title === text.title) ??
-      (await past.call({ at, by: caller ? manager : staff }, "tickets.create", {
-        ...text,
-        unitId,
-        ...(caller && { caller }),
-      }));
-    await advance(past, stage, ticket, report, at);
+      existingTickets.find(({ title }) => title === ticketFields.title) ??
+      (await backdater.call(
+        { at: createdAt, by: caller ? manager : staff },
+        "tickets.create",
+        {
+          ...ticketFields,
+          unitId,
+          ...(caller && { caller }),
+        },
+      ));
+    await advanceStatus(backdater, demo, ticket, demoTicket, createdAt);
   }
 }
 
-async function advance(
-  past: Past,
+async function advanceStatus(
+  backdater: Backdater,
   { manager, staff }: People,
   { id, status, assigneeId }: Ticket,
-  report: Report,
+  demoTicket: DemoTicket,
   reportedAt: DateTime,
 ): Promise<void> {
-  const reached = STATUSES.indexOf(status as Report["status"]);
-  // Somebody has deferred or cancelled it.
-  if (reached < 0) return;
-  for (const to of STATUSES.slice(reached + 1, STATUSES.indexOf(report.status) + 1)) {
-    const at = reportedAt.plus({ hours: HOURS[to as keyof typeof HOURS] });
+  const statusIndex = STATUSES.indexOf(status as DemoTicket["status"]);
+  // The ticket has a status that the demo does not use, because a user has deferred or cancelled it. It is left alone.
+  if (statusIndex < 0) return;
+  for (const to of STATUSES.slice(
+    statusIndex + 1,
+    STATUSES.indexOf(demoTicket.status) + 1,
+  )) {
+    const changedAt = reportedAt.plus({
+      hours: HOURS_UNTIL_STATUS[to as keyof typeof HOURS_UNTIL_STATUS],
+    });
     if (to === "in_progress" && !assigneeId)
-      await past.call({ at, by: manager }, "tickets.assign", {
+      await backdater.call({ at: changedAt, by: manager }, "tickets.assign", {
         id,
         assigneeId: staff.id,
       });
-    const step = {
+    const transition = {
       id,
       to,
-      ...(to === "resolved" && { resolution: report.resolution ?? "" }),
+      ...(to === "resolved" && { resolution: demoTicket.resolution ?? "" }),
     };
-    await past
-      .call({ at, by: to === "closed" ? manager : staff }, "tickets.transition", step)
+    await backdater
+      .call(
+        { at: changedAt, by: to === "closed" ? manager : staff },
+        "tickets.transition",
+        transition,
+      )
       .catch((error: unknown) => {
-        // The running nodes close an old resolved ticket by themselves.
+        // A conflict on closing is ignored, because the running nodes close old resolved tickets automatically and may
+        // have been faster.
         if (to !== "closed" || getField(error, "status") !== 409) throw error;
       });
   }
@@ -84,8 +111,8 @@ async function ensurePlaces(
   buildingId: string,
 ): Promise<Map<string, string>> {
   const places = await loadPlaces(manager, buildingId);
-  for (const { place: name, house: own = LINDEN } of REPORTS) {
-    if (own !== house || places.has(name)) continue;
+  for (const { place: name, house: ticketHouse = LINDEN } of DEMO_TICKETS) {
+    if (ticketHouse !== house || places.has(name)) continue;
     const { id } = await manager.call("POST", `/buildings/${buildingId}/common-areas`, {
       name,
     });

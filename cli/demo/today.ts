@@ -1,11 +1,11 @@
-/** The tickets of the day on which the demo begins. */
+/** Creates the tickets of the day on which the demo is started. */
 
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
-import { draw } from "./drawings.ts";
-import type { Stage } from "./stage.ts";
+import { renderPicture } from "./drawings.ts";
+import type { DemoContext } from "./stage.ts";
 
-/** @returns the ids of flats and common areas, by name */
+/** Returns the ids of a building's flats and common areas, by name. */
 export async function loadPlaces(
   { call }: Account,
   buildingId: string,
@@ -18,32 +18,36 @@ export async function loadPlaces(
   return places;
 }
 
-export async function reportToday({
+export async function seedTodaysTickets({
   manager,
   staff,
   resident,
   neighbour,
   buildingId,
-}: Stage): Promise<void> {
+}: DemoContext): Promise<void> {
   const places = await loadPlaces(manager, buildingId);
-  const report = (by: Account, place: string, fields: object): Promise<{ id: string }> =>
-    by.call("POST", "/tickets", { unitId: places.get(place), ...fields });
-  const step = (by: Account, { id }: { id: string }, body: object) =>
-    by.call("POST", `/tickets/${id}/transitions`, body);
+  const createTicket = (
+    account: Account,
+    place: string,
+    fields: object,
+  ): Promise<{ id: string }> =>
+    account.call("POST", "/tickets", { unitId: places.get(place), ...fields });
+  const changeStatus = (account: Account, { id }: { id: string }, body: object) =>
+    account.call("POST", `/tickets/${id}/transitions`, body);
   const attach = async ({ id }: { id: string }, name: string) =>
     resident.call(
       "POST",
       `/tickets/${id}/attachments?name=${name}.png`,
-      await draw(name),
+      await renderPicture(name),
     );
-  const tap = await report(resident, "A 1.01", {
+  const tap = await createTicket(resident, "A 1.01", {
     category: "plumbing",
     title: "Leaking tap in the kitchen",
     description: "Water drips under the sink, more at night.",
   });
   await attach(tap, "tap");
   await manager.call("POST", `/tickets/${tap.id}/assign`, { assigneeId: staff.id });
-  await step(staff, tap, { to: "in_progress" });
+  await changeStatus(staff, tap, { to: "in_progress" });
   await staff.call("POST", `/tickets/${tap.id}/comments`, {
     body: "It is probably the seal. Could you empty the cupboard under the sink?",
   });
@@ -52,25 +56,28 @@ export async function reportToday({
   await resident.call("POST", `/tickets/${tap.id}/comments`, {
     body: "Yes, I will. Please ring twice.",
   });
-  const radiator = await report(neighbour, "A 1.02", {
+  const radiator = await createTicket(neighbour, "A 1.02", {
     category: "heating",
     priority: "high",
     title: "Radiator stays cold",
     description: "The radiator in the bedroom does not get warm any more.",
   });
   await manager.call("POST", `/tickets/${radiator.id}/assign`, { assigneeId: staff.id });
-  await step(staff, radiator, { to: "in_progress" });
+  await changeStatus(staff, radiator, { to: "in_progress" });
   await staff.call("POST", `/buildings/${buildingId}/incidents`, {
     title: "The heating is weak",
     text: "A pump in the boiler room has failed. The spare part is ordered.",
     ticketIds: [radiator.id],
   });
-  const lamp = await report(resident, "Stairway", {
+  const lamp = await createTicket(resident, "Stairway", {
     category: "electrical",
     title: "Lamp in the stairway is broken",
     description: "First floor, next to the elevator.",
   });
   await attach(lamp, "lamp");
-  await step(staff, lamp, { to: "in_progress" });
-  await step(staff, lamp, { to: "resolved", resolution: "The lamp was replaced." });
+  await changeStatus(staff, lamp, { to: "in_progress" });
+  await changeStatus(staff, lamp, {
+    to: "resolved",
+    resolution: "The lamp was replaced.",
+  });
 }

@@ -1,18 +1,24 @@
-/** Checks that MongoDB asks for a login. Without access control it accepts the password in a URL, but also clients that have none. */
+/**
+ * Checks that MongoDB requires a login. A password in the URL does not prove that, because a server without access
+ * control accepts clients both with and without one.
+ */
 import { MongoClient } from "mongodb";
 import { isUnauthorized, loadMongoTlsFiles, messageOfError } from "#backbone/support";
 import { Advice } from "../terminal/report.ts";
 
 const TIMEOUT_MS = 10_000;
 
-/** Keeps the hosts and the TLS options. */
+/** Returns the MongoDB URL without its user, password and `auth…` options. The hosts and TLS options stay. */
 export function removeLogin(url: string): string {
   const [address = "", query = ""] = url.replace(/^([^/]*\/\/)[^/]*@/, "$1").split("?");
-  const options = query.split("&").filter((one) => one && !/^auth/i.test(one));
+  const options = query.split("&").filter((option) => option && !/^auth/i.test(option));
   return options.length > 0 ? `${address}?${options.join("&")}` : address;
 }
 
-/** @throws Advice only, so it never changes the exit code */
+/**
+ * Tries to read a user account from MongoDB without logging in.
+ * @throws Advice, which is only a warning, if the read succeeds or the check can't be made
+ */
 export async function checkAccessControl(url: string, prefix: string): Promise<string> {
   try {
     await using client = new MongoClient(removeLogin(url), {

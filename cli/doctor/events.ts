@@ -1,21 +1,24 @@
-/** Checks what events need: rights in MongoDB, the relay, queues and consumers. */
+/**
+ * Checks what the delivery of events depends on: the MongoDB user's privileges, the relay that publishes the outboxes,
+ * and the queues with their consumers.
+ */
 import { newId } from "#backbone/basics";
 import { mainQueueName, readReleases } from "#backbone/operations";
 import { listOmitted } from "#shared/installation/optional-services";
 import { events } from "../../services/analytics/repository.ts";
 import { contracts } from "../../services/contracts.ts";
 import { teamCollection } from "../../services/ops/teams/team.ts";
-import { consumedAmong, findUnreadQueues } from "../backup/queues.ts";
+import { findRunningServices, findUnreadQueues } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
-import { type Databases, writeAs } from "../installation/transaction.ts";
+import { type Databases, runTransactionAs } from "../installation/transaction.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
-import { becomesReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/becomes-ready.ts";
 import { Advice } from "../terminal/report.ts";
 import { StartError, seconds } from "../terminal/say.ts";
 import { listPausedConsumers } from "./pauses.ts";
 
-const ARRIVAL_MS = 15_000;
-const ACTIONS = ["find", "insert", "update", "remove", "createIndex", "collMod"];
+const ARRIVAL_TIMEOUT_MS = 15_000;
+const REQUIRED_ACTIONS = ["find", "insert", "update", "remove", "createIndex", "collMod"];
 
 interface Privilege {
   resource: { db?: string; collection?: string; anyResource?: true };
@@ -40,75 +43,88 @@ export async function checkRights(
     );
   const remedy = `use the user ${prefix}-relay that deploy/users.mjs makes, or grant the same`;
   for (const { service } of contracts) {
-    const missing = ACTIONS.filter(
+    const missingActions = REQUIRED_ACTIONS.filter(
       (action) => !isGranted(`${prefix}_${service}`, action),
     );
-    if (missing.length > 0)
+    if (missingActions.length > 0)
       throw new StartError(
-        `MongoDB's user lacks ${missing.join(", ")} on ${prefix}_${service}`,
+        `MongoDB's user lacks ${missingActions.join(", ")} on ${prefix}_${service}`,
         remedy,
       );
   }
   if (!runsRelay) return "MongoDB's user may write all databases";
-  const refusal = await findStreamRefusal(client);
-  if (refusal) throw new StartError(refusal, remedy);
+  const rejection = await findStreamRefusal(client);
+  if (rejection) throw new StartError(rejection, remedy);
   return "MongoDB's user may write all databases and follow their changes";
 }
 
-/** Publishes a real event, which has no effect but its entry in the event log. */
+/** Publishes a real test event, and waits until it appears in the event log. The event has no other effect. */
 export async function checkDelivery(databases: Databases): Promise<string> {
   if ((await listPausedConsumers(databases)).includes("analytics"))
     throw new Advice(
       "No test event is sent while analytics is paused",
       "resume it first",
     );
-  const since = performance.now();
+  const startedAt = performance.now();
   const checkupId = newId();
-  const eventId = await writeAs(databases, "ops", "system:doctor", async (tx) =>
+  const eventId = await runTransactionAs(databases, "ops", "system:doctor", async (tx) =>
     tx.publish(
       "checkup.started",
       { checkupId },
       { aggregateId: checkupId, aggregateVersion: 1 },
     ),
   );
-  const log = events(databases.client.db(`${databases.prefix}_analytics`));
+  const eventLog = events(databases.client.db(`${databases.prefix}_analytics`));
   if (
-    await becomesReady(
-      ARRIVAL_MS,
-      async () => (await log.findOne({ _id: eventId })) !== null,
+    await waitUntilReady(
+      ARRIVAL_TIMEOUT_MS,
+      async () => (await eventLog.findOne({ _id: eventId })) !== null,
     )
   )
-    return `a test event has passed outbox, relay, RabbitMQ and consumer in ${seconds(since)}`;
+    return `a test event has passed outbox, relay, RabbitMQ and consumer in ${seconds(startedAt)}`;
   throw new StartError(
-    `A test event has not arrived within ${ARRIVAL_MS / 1_000} s`,
+    `A test event has not arrived within ${ARRIVAL_TIMEOUT_MS / 1_000} s`,
     `\`event ${eventId}\` in \`${commandLine("repl")}\` shows where it waits, and why`,
   );
 }
 
-/** The record tells which optional services there are, because the nodes may have other settings than this command. */
+/**
+ * Checks that each service's queue has a consumer, unless the service is paused. The enabled optional services are read
+ * from the database, because the nodes may run with different settings than this command.
+ */
 export async function checkConsumers(
   amqpUrl: string,
   databases: Databases,
 ): Promise<string> {
   const { client, prefix } = databases;
   const releases = await readReleases(client.db(`${prefix}_relay`));
-  const omitted = listOmitted({ OPTIONAL_SERVICES: releases.map((one) => one.service) });
-  const paused = await listPausedConsumers(databases);
-  const expected = contracts.flatMap(({ service, consumes }) =>
-    consumes.length > 0 && ![...omitted, ...paused].includes(service) ? service : [],
+  const omittedServices = listOmitted({
+    OPTIONAL_SERVICES: releases.map((release) => release.service),
+  });
+  const pausedServices = await listPausedConsumers(databases);
+  const expectedServices = contracts.flatMap(({ service, consumes }) =>
+    consumes.length > 0 && ![...omittedServices, ...pausedServices].includes(service)
+      ? service
+      : [],
   );
-  const consumed = await consumedAmong(amqpUrl, expected);
-  const idle = expected.filter((service) => !consumed.includes(service));
-  if (idle.length > 0)
+  const runningServices = await findRunningServices(amqpUrl, expectedServices);
+  const stoppedServices = expectedServices.filter(
+    (service) => !runningServices.includes(service),
+  );
+  if (stoppedServices.length > 0)
     throw new StartError(
-      `Nobody consumes the events of ${idle.join(", ")}`,
+      `Nobody consumes the events of ${stoppedServices.join(", ")}`,
       "check SERVICES, and see the logs of the nodes",
     );
   await checkTeamQueues(amqpUrl, databases);
-  return `all ${expected.length} queues${paused.length > 0 ? " without a pause" : ""} are consumed`;
+  return `all ${expectedServices.length} queues${pausedServices.length > 0 ? " without a pause" : ""} are consumed`;
 }
 
-/** A team's service is not part of this installation, so its absence is advice, and no fault. @throws Advice */
+/**
+ * Checks that the queues of other teams' services are being read. Those services are not part of this installation, so
+ * an unread queue is only a warning.
+ * @throws Advice if a queue has messages but no consumer
+ */
 async function checkTeamQueues(
   amqpUrl: string,
   { client, prefix }: Databases,
@@ -117,13 +133,13 @@ async function checkTeamQueues(
     isActive: true,
   });
   if (teams.length === 0) return;
-  const unread = await findUnreadQueues(
+  const unreadQueues = await findUnreadQueues(
     amqpUrl,
     teams.map((team) => mainQueueName(team)),
   );
-  if (unread.length > 0)
+  if (unreadQueues.length > 0)
     throw new Advice(
-      `The queues of Residents are consumed, but nobody reads the messages in ${unread.join(", ")}`,
+      `The queues of Residents are consumed, but nobody reads the messages in ${unreadQueues.join(", ")}`,
       "ask the team whether its service is running, and whether it tries every RabbitMQ host",
     );
 }

@@ -1,4 +1,6 @@
-/** Counts the work that has failed for good or keeps failing, and waits for an operator. */
+/**
+ * Counts the dead letters, jobs and events that need an operator, because they have failed permanently or keep failing.
+ */
 import {
   DEAD_LETTERS,
   FAILED_ROWS,
@@ -12,7 +14,7 @@ import { contracts } from "../../services/contracts.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { Advice } from "../terminal/report.ts";
 
-const KINDS = {
+const LABELS = {
   dead_letters: "open dead letters",
   failed_jobs: "jobs that were given up",
   failing_jobs: "jobs that keep failing",
@@ -20,7 +22,7 @@ const KINDS = {
 };
 
 export interface FailedWork {
-  code: keyof typeof KINDS;
+  code: keyof typeof LABELS;
   service: string;
   count: number;
 }
@@ -29,33 +31,38 @@ export async function countFailedWork({
   client,
   prefix,
 }: Databases): Promise<FailedWork[]> {
-  const all: FailedWork[] = [];
+  const counts: FailedWork[] = [];
   for (const { service } of contracts) {
     const db = client.db(`${prefix}_${service}`);
-    const letters = await db.collection(DEAD_LETTERS).countDocuments({ status: "open" });
+    const deadLetterCount = await db
+      .collection(DEAD_LETTERS)
+      .countDocuments({ status: "open" });
     const jobs = await loadJobsState(db, service, new Date());
-    const givenUp = jobs.reduce((sum, { failed = 0 }) => sum + failed, 0);
-    const events = await db.collection<OutboxRow>(OUTBOX).countDocuments(FAILED_ROWS);
-    const failing = jobs.some((kind) => kind.failing > 0)
+    const failedJobCount = jobs.reduce((sum, { failed = 0 }) => sum + failed, 0);
+    const failedEventCount = await db
+      .collection<OutboxRow>(OUTBOX)
+      .countDocuments(FAILED_ROWS);
+    const failingJobCount = jobs.some((kind) => kind.failing > 0)
       ? await db
           .collection(JOBS)
           .countDocuments({ failures: { $gte: TOO_MANY_FAILURES } })
       : 0;
-    all.push(
-      { code: "dead_letters", service, count: letters },
-      { code: "failed_jobs", service, count: givenUp },
-      { code: "failing_jobs", service, count: failing },
-      { code: "failed_events", service, count: events },
+    counts.push(
+      { code: "dead_letters", service, count: deadLetterCount },
+      { code: "failed_jobs", service, count: failedJobCount },
+      { code: "failing_jobs", service, count: failingJobCount },
+      { code: "failed_events", service, count: failedEventCount },
     );
   }
-  return all.filter(({ count }) => count > 0);
+  return counts.filter(({ count }) => count > 0);
 }
 
-export function checkFailedWork(found: readonly FailedWork[]): string {
-  if (found.length === 0) return "no dead letter, job or event waits for an operator";
+export function checkFailedWork(failedWork: readonly FailedWork[]): string {
+  if (failedWork.length === 0)
+    return "no dead letter, job or event waits for an operator";
   throw new Advice(
-    found
-      .map(({ code, service, count }) => `${service} has ${KINDS[code]}: ${count}`)
+    failedWork
+      .map(({ code, service, count }) => `${service} has ${LABELS[code]}: ${count}`)
       .join(", "),
     "see their errors, and retry or discard them at /console (docs/operators/dead-letters.md)",
   );

@@ -5,16 +5,19 @@ import type { SmtpFailure } from "../../services/notifications/channels/smtp-ver
 import { Advice } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
 
-/** By nodemailer's code. */
+/** What the operator should do about each of nodemailer's error codes. */
 const REMEDIES: Readonly<Record<string, string>> = {
   EAUTH: "correct user and password in SMTP_URL, with special characters as %xx",
   EENVELOPE: "check the recipient, and that the login of SMTP_URL may send as SMTP_FROM",
   EMESSAGE: "ask the mail provider why it refuses messages of SMTP_FROM",
 };
-const CONNECTION =
+const CONNECTION_REMEDY =
   "check host and port in SMTP_URL (smtps:// for 465, smtp:// for 587), the server's certificate, and that your hoster does not block the port";
 
-/** Connects as the nodes do. @param to who gets a test e-mail */
+/**
+ * Connects to the mail server with the same settings as the nodes.
+ * @param to if it is given, a test e-mail is sent to this address
+ */
 export async function checkMail(env: Env, to: string | undefined): Promise<string> {
   if (!env.SMTP_URL)
     throw new (to ? StartError : Advice)(
@@ -35,7 +38,7 @@ export async function checkMail(env: Env, to: string | undefined): Promise<strin
     const { code = "", message = "" } = error as SmtpFailure;
     throw new StartError(
       `Mail can't be sent (${message.trim()})`,
-      REMEDIES[code] ?? CONNECTION,
+      REMEDIES[code] ?? CONNECTION_REMEDY,
     );
   } finally {
     transport.close();

@@ -1,4 +1,7 @@
-/** Tells what operators have paused. That is no fault, but it explains why work waits. */
+/**
+ * Reports the consumers and jobs that operators have paused. A pause is only a warning, but it explains why work is
+ * waiting.
+ */
 import { describePause, type PauseDoc } from "#backbone/operations";
 import { commandLine } from "../installation/command-line.ts";
 import { findPauses } from "../installation/find-pauses.ts";

@@ -1,4 +1,4 @@
-/** Checks the public address from this machine, as a browser would reach it. */
+/** Checks TLS and the reverse proxy by requesting the installation's public URL, as a browser would. */
 import { once } from "node:events";
 import { request } from "node:https";
 import { isIP } from "node:net";
@@ -12,10 +12,13 @@ import { Advice, type Report } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
 import { REMEDIES } from "./remedies.ts";
 
-const ANSWER_MS = 15_000;
-const RENEW_DAYS = 10;
-/** Sent as X-Forwarded-For. A proxy must put the real address after it, or in its place. */
-const CLAIMED = "claimed-by-client";
+const RESPONSE_TIMEOUT_MS = 15_000;
+const MIN_CERTIFICATE_DAYS = 10;
+/**
+ * The check sends this value as X-Forwarded-For. A correct proxy replaces it or appends the real address, so the
+ * gateway must not report it as the client's address.
+ */
+const FAKE_CLIENT_ADDRESS = "claimed-by-client";
 
 export async function checkProxy(report: Report, env: Env): Promise<void> {
   const url = getServerUrl(env);
@@ -48,17 +51,17 @@ async function checkTls({ hostname, port, origin }: URL): Promise<string> {
     ALPNProtocols: ["h2", "http/1.1"],
   });
   try {
-    await once(socket, "secureConnect", { signal: AbortSignal.timeout(ANSWER_MS) }).catch(
-      (error: NodeJS.ErrnoException) => {
-        throw new StartError(
-          `${origin} can't be reached (${error.name === "AbortError" ? "no answer" : error.message || error.code})`,
-          socket.authorizationError
-            ? "give the proxy a valid certificate for this name, with its chain; for a private CA, set NODE_EXTRA_CA_CERTS"
-            : `${REMEDIES.startProxy}, and check its log, the DNS record and the firewall`,
-        );
-      },
-    );
-    const days = Math.floor(
+    await once(socket, "secureConnect", {
+      signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
+    }).catch((error: NodeJS.ErrnoException) => {
+      throw new StartError(
+        `${origin} can't be reached (${error.name === "AbortError" ? "no answer" : error.message || error.code})`,
+        socket.authorizationError
+          ? "give the proxy a valid certificate for this name, with its chain; for a private CA, set NODE_EXTRA_CA_CERTS"
+          : `${REMEDIES.startProxy}, and check its log, the DNS record and the firewall`,
+      );
+    });
+    const daysLeft = Math.floor(
       (Date.parse(socket.getPeerCertificate().valid_to) - Date.now()) / DAY_MS,
     );
     if (socket.alpnProtocol !== "h2")
@@ -66,47 +69,47 @@ async function checkTls({ hostname, port, origin }: URL): Promise<string> {
         "The proxy does not offer HTTP/2, so a few open tabs use up a browser's connections",
         "enable it",
       );
-    if (days < RENEW_DAYS)
+    if (daysLeft < MIN_CERTIFICATE_DAYS)
       throw new Advice(
-        `The certificate expires within ${days + 1} days`,
+        `The certificate expires within ${daysLeft + 1} days`,
         "renew it, and reload the proxy",
       );
-    return `HTTP/2, and a certificate for another ${days} days`;
+    return `HTTP/2, and a certificate for another ${daysLeft} days`;
   } finally {
     socket.destroy();
   }
 }
 
-/** @returns the first piece of the stream that arrives */
+/** Requests the gateway's test stream through the proxy, and returns the first chunk that arrives. */
 async function readProbe(url: string, { HOST, PORT }: Env): Promise<string> {
   const response = await fetch(`${url}${PROXY_PROBE_PATH}`, {
-    headers: { "x-forwarded-for": CLAIMED },
+    headers: { "x-forwarded-for": FAKE_CLIENT_ADDRESS },
     redirect: "manual",
-    signal: AbortSignal.timeout(ANSWER_MS),
+    signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
   });
   if (response.headers.get("content-type")?.startsWith("text/event-stream"))
-    for await (const piece of response.body ?? []) return Buffer.from(piece).toString();
+    for await (const chunk of response.body ?? []) return Buffer.from(chunk).toString();
   throw new StartError(
     `${url} does not lead to the gateway (HTTP ${response.status})`,
     `the service must run, and the proxy must pass all paths to ${HOST}:${PORT}`,
   );
 }
 
-function checkStream(firstPiece: string): string {
-  if (!firstPiece.includes("event: end")) return "changes are passed on at once";
+function checkStream(firstChunk: string): string {
+  if (!firstChunk.includes("event: end")) return "changes are passed on at once";
   throw new StartError(
     "The proxy holds streams back, so the portal shows no live changes",
     "turn its buffering and compression off for text/event-stream",
   );
 }
 
-function checkAddress(firstPiece: string, { TRUST_PROXY }: Env): string {
+function checkAddress(firstChunk: string, { TRUST_PROXY }: Env): string {
   if (!TRUST_PROXY)
     throw new StartError(
       "All visitors share the proxy's rate limits",
       "set TRUST_PROXY=true",
     );
-  if (firstPiece.includes(CLAIMED))
+  if (firstChunk.includes(FAKE_CLIENT_ADDRESS))
     throw new StartError(
       "The proxy does not name the client, so visitors share their rate limits or can evade them",
       "let it set X-Forwarded-For (nginx: proxy_set_header X-Forwarded-For $remote_addr)",
@@ -114,17 +117,20 @@ function checkAddress(firstPiece: string, { TRUST_PROXY }: Env): string {
   return "the proxy names the client";
 }
 
-/** Only announces the size, because no route takes such a file without a login. */
+/**
+ * Checks that the proxy allows the largest upload. The request only announces that size with `Expect: 100-continue`,
+ * because no route accepts such a file without a login.
+ */
 async function checkUpload(url: string): Promise<string> {
-  const announcement = request(`${url}/health/live`, {
+  const uploadRequest = request(`${url}/health/live`, {
     method: "POST",
     headers: { "content-length": LARGEST_UPLOAD, expect: "100-continue" },
-    signal: AbortSignal.timeout(ANSWER_MS),
+    signal: AbortSignal.timeout(RESPONSE_TIMEOUT_MS),
   });
   const status = await new Promise((resolve, reject) => {
-    announcement.on("continue", resolve).on("error", reject);
-    announcement.on("response", ({ statusCode }) => resolve(statusCode));
-  }).finally(() => announcement.destroy());
+    uploadRequest.on("continue", resolve).on("error", reject);
+    uploadRequest.on("response", ({ statusCode }) => resolve(statusCode));
+  }).finally(() => uploadRequest.destroy());
   const size = `${Math.ceil(LARGEST_UPLOAD / 2 ** 20)} MiB`;
   if (status !== 413) return `the proxy does not refuse a request that announces ${size}`;
   throw new StartError(

@@ -1,5 +1,5 @@
-/** The parts of remedies that depend on who runs the product: systemd, or a container engine. */
-const SYSTEMD = {
+/** The phrases in the doctor's advice that depend on whether Residents runs under systemd or in containers. */
+const SYSTEMD_REMEDIES = {
   logs: "journalctl -u residents",
   backupLogs: "journalctl -u residents-backup",
   backUp: "sudo systemctl start residents-backup",
@@ -7,7 +7,7 @@ const SYSTEMD = {
   startProxy: "start the proxy with its file from etc/",
 };
 
-const CONTAINER: typeof SYSTEMD = {
+const CONTAINER_REMEDIES: typeof SYSTEMD_REMEDIES = {
   logs: "the logs of the containers",
   backupLogs: "the log of the container backup",
   backUp: "residents backup, in the container backup",
@@ -15,5 +15,7 @@ const CONTAINER: typeof SYSTEMD = {
   startProxy: "start the proxy",
 };
 
-/** The Dockerfile sets IN_CONTAINER. */
-export const REMEDIES: typeof SYSTEMD = process.env.IN_CONTAINER ? CONTAINER : SYSTEMD;
+/** The phrases for this installation. The Dockerfile sets IN_CONTAINER, so every container gets the container phrases. */
+export const REMEDIES: typeof SYSTEMD_REMEDIES = process.env.IN_CONTAINER
+  ? CONTAINER_REMEDIES
+  : SYSTEMD_REMEDIES;

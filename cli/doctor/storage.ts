@@ -1,4 +1,4 @@
-/** Checks disks and backups. */
+/** Checks the free disk space and the latest backup. */
 import { statfsSync } from "node:fs";
 import { hostname } from "node:os";
 import { HOUR_MS } from "#backbone/basics";
@@ -9,26 +9,32 @@ import { Advice } from "../terminal/report.ts";
 import { StartError } from "../terminal/say.ts";
 import { REMEDIES } from "./remedies.ts";
 
-/** As in the alert BackupOld. */
-export const MAX_AGE_HOURS = 26;
+/** A backup that is older than this is overdue. The Prometheus alert BackupOld uses the same limit. */
+export const MAX_BACKUP_AGE_HOURS = 26;
 const GB = 1e9;
 
-/** RabbitMQ stops accepting events at 0.2 GB, and MongoDB exits at none. */
-export const isFilling = ({ bavail, blocks, bsize }: DiskSpace): boolean =>
+/**
+ * Returns whether less than 1 GB or less than 10 % of the disk is free. That leaves time to act: RabbitMQ stops
+ * accepting events at 0.2 GB, and MongoDB exits when the disk is full.
+ */
+export const isAlmostFull = ({ bavail, blocks, bsize }: DiskSpace): boolean =>
   bavail * bsize < GB || bavail < blocks / 10;
 
 export function checkDisk(folder: string, space: DiskSpace = statfsSync(folder)): string {
   const { bavail, blocks, bsize } = space;
-  const free = `${((bavail * bsize) / GB).toFixed(1)} GB (${Math.round((100 * bavail) / blocks)} %) are free in ${folder}`;
+  const freeSpaceText = `${((bavail * bsize) / GB).toFixed(1)} GB (${Math.round((100 * bavail) / blocks)} %) are free in ${folder}`;
   const remedy = "free some space, keep fewer backups there, or enlarge the disk";
-  if (isFilling(space))
-    throw new (bavail * bsize < GB ? StartError : Advice)(`Only ${free}`, remedy);
-  return free;
+  if (isAlmostFull(space))
+    throw new (bavail * bsize < GB ? StartError : Advice)(
+      `Only ${freeSpaceText}`,
+      remedy,
+    );
+  return freeSpaceText;
 }
 
 export function checkBackup(latest: BackupDoc | null, now: Date): string {
-  const hours = (now.getTime() - (latest?.at ?? now).getTime()) / HOUR_MS;
-  const isOverdue = hours > MAX_AGE_HOURS;
+  const ageHours = (now.getTime() - (latest?.at ?? now).getTime()) / HOUR_MS;
+  const isOverdue = ageHours > MAX_BACKUP_AGE_HOURS;
   const remedy = `take one (${REMEDIES.backUp}), and check that ${REMEDIES.backsUpNightly}`;
   if (latest?.failure)
     throw new StartError(
@@ -38,7 +44,7 @@ export function checkBackup(latest: BackupDoc | null, now: Date): string {
   if (!latest?.place)
     throw new (isOverdue ? StartError : Advice)("No backup has been taken yet", remedy);
   const { host, folder } = latest.place;
-  const age = `${Math.floor(hours)} h old`;
+  const age = `${Math.floor(ageHours)} h old`;
   if (isOverdue)
     throw new StartError(
       `The latest backup is ${age}`,

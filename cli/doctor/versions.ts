@@ -1,11 +1,15 @@
-/** Checks that the servers have their security updates. */
+/** Checks that MongoDB and RabbitMQ have their security updates. */
 import type { Update } from "../servers/install.ts";
 import { findPatch, LATEST, type Program } from "../servers/versions.ts";
 import { Advice } from "../terminal/report.ts";
 
-/** @param running the versions of the servers that have answered @param updates of our own downloads */
+/**
+ * Warns if a server is older than the latest patch that this release knows.
+ * @param runningVersions the version of each server that has responded
+ * @param updates the pending updates of the servers that Residents has downloaded itself
+ */
 export function checkVersions(
-  running: ReadonlyMap<Program, string>,
+  runningVersions: ReadonlyMap<Program, string>,
   updates: readonly Pick<Update, "finding">[],
 ): string {
   if (updates.length > 0)
@@ -13,13 +17,13 @@ export function checkVersions(
       updates.map(({ finding }) => finding).join(", "),
       "restart the service, which installs the update; if this stays, journalctl -u residents says why",
     );
-  const behind = [...running].flatMap(([program, version]) => {
+  const outdatedServers = [...runningVersions].flatMap(([program, version]) => {
     const patch = findPatch(program, version, LATEST);
     return patch ? `${program} ${version} is behind ${patch}` : [];
   });
-  if (behind.length > 0)
+  if (outdatedServers.length > 0)
     throw new Advice(
-      behind.join(", "),
+      outdatedServers.join(", "),
       "update it the way it was installed, and restart it; for a server that the start has downloaded, see docs/operators/upgrades.md#the-private-servers",
     );
   return "this release knows no later patch of the servers";

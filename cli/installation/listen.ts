@@ -38,7 +38,7 @@ export async function assertLocalAddresses(env: Env): Promise<void> {
  * Returns the host for a URL with which a client on this machine reaches a server that listens on `host`. For example,
  * `0.0.0.0` gives `127.0.0.1`.
  */
-export function addressOf(host: string): string {
+export function toClientHost(host: string): string {
   if (host === "0.0.0.0" || host === "::") return "127.0.0.1";
   return isIP(host) === 6 ? `[${host}]` : host;
 }

@@ -13,7 +13,7 @@ const SETTING_NAMES = Object.keys(SETTINGS);
  * @throws SettingsError if a setting is invalid
  */
 export function loadSettings(root: string): Env {
-  intoEnvironment(root, SETTING_NAMES);
+  loadIntoEnvironment(root, SETTING_NAMES);
   return readCommandSettings(process.env);
 }
 
@@ -37,7 +37,7 @@ export function readCommandSettings(settings: Source): Env {
  * @throws SettingsError if `.env` or a setting's file is invalid
  * @throws StartError if the command runs as the wrong user or in the wrong folder
  */
-export function intoEnvironment(root: string, names: readonly string[]): void {
+export function loadIntoEnvironment(root: string, names: readonly string[]): void {
   checkUserAndFolder(root);
   // A variable in the environment takes precedence over the same setting in `.env`.
   const settings = { ...readEnvFile(join(root, ".env"), SETTING_NAMES), ...process.env };

@@ -16,7 +16,7 @@ const registry = createRegistry(contracts);
  * Runs `work` in a transaction on a service's database, on behalf of `actorId`. No Moleculer node needs to run: the
  * events and jobs that `work` creates are stored, and are processed once a node runs.
  */
-export const writeAs = <S extends string, R>(
+export const runTransactionAs = <S extends string, R>(
   { client, prefix }: Databases,
   service: S,
   actorId: string,

@@ -4,7 +4,7 @@ import { findModelFolder, isInstalled } from "../../services/ai/encoder/files.ts
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { WORK_DIR } from "../installation/folders.ts";
-import { intoEnvironment } from "../installation/load-settings.ts";
+import { loadIntoEnvironment } from "../installation/load-settings.ts";
 import { StartError, say } from "../terminal/say.ts";
 
 /**
@@ -13,7 +13,7 @@ import { StartError, say } from "../terminal/say.ts";
  * @throws StartError if the model is turned off
  */
 export function loadModelFolder(): string {
-  intoEnvironment(WORK_DIR, ["AI_MODEL_DIR", "DATA_DIR"]);
+  loadIntoEnvironment(WORK_DIR, ["AI_MODEL_DIR", "DATA_DIR"]);
   const { AI_MODEL_DIR, DATA_DIR } = process.env;
   const folder = findModelFolder(readEnv({ AI_MODEL_DIR, DATA_DIR }), WORK_DIR);
   if (folder === null)

@@ -12,7 +12,7 @@ import { type BackupDoc, findLatestBackup } from "../../services/ops/backups.ts"
 import type { Fault } from "../../services/ops/self-check.ts";
 import { countFailedWork } from "../doctor/failed-work.ts";
 import { checkMail } from "../doctor/mail.ts";
-import { isFilling, MAX_AGE_HOURS } from "../doctor/storage.ts";
+import { isAlmostFull, MAX_BACKUP_AGE_HOURS } from "../doctor/storage.ts";
 import type { Databases } from "../installation/transaction.ts";
 import { findUpdates } from "../servers/updates.ts";
 import {
@@ -179,7 +179,9 @@ const toFault = (code: Fault["code"], problem: Problem): Fault => ({
 function findDiskFaults(folder: string): Fault[] {
   const space = statfsSync(folder);
   const freeGb = Math.floor((space.bavail * space.bsize) / 1e8) / 10;
-  return isFilling(space) ? [{ code: "disk_low", subject: folder, amount: freeGb }] : [];
+  return isAlmostFull(space)
+    ? [{ code: "disk_low", subject: folder, amount: freeGb }]
+    : [];
 }
 
 export function findBackupFaults({ at, failure }: BackupDoc, now: number): Fault[] {
@@ -187,7 +189,7 @@ export function findBackupFaults({ at, failure }: BackupDoc, now: number): Fault
   const faults: Fault[] = [];
   if (failure)
     faults.push({ code: "backup_failed", subject: "", detail: failure.reason });
-  if (hours > MAX_AGE_HOURS)
+  if (hours > MAX_BACKUP_AGE_HOURS)
     faults.push({ code: "backup_old", subject: "", amount: Math.floor(hours) });
   return faults;
 }

@@ -11,10 +11,10 @@ import type { Env } from "#shared/settings/env";
 import { readEnv } from "../../services/settings.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
-import { intoEnvironment } from "../installation/load-settings.ts";
+import { loadIntoEnvironment } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
 import { claimDataDir, findRunning, findStartTime } from "../installation/run-file.ts";
-import { becomesReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/becomes-ready.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import { mongoFolder, startMongod } from "./mongod.ts";
@@ -40,7 +40,7 @@ export interface MongoConnection {
  * that a node requires.
  */
 export function loadDataSettings(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
-  intoEnvironment(WORK_DIR, [
+  loadIntoEnvironment(WORK_DIR, [
     "DB_PREFIX",
     "DATA_DIR",
     "MONGO_URL",
@@ -56,7 +56,7 @@ export function loadDataSettings(): Pick<Env, "DB_PREFIX" | "DATA_DIR"> {
  * @param mayBeNew whether MongoDB may be started on a data directory that has no data yet
  * @throws StartError if there are no data, or the server can't be used
  */
-export async function reachMongo({
+export async function connectToMongo({
   mayBeNew,
 }: {
   mayBeNew: boolean;
@@ -111,5 +111,5 @@ async function waitForServers(dataDir: string): Promise<void> {
     !findStartTime(dataDir) || findRunning(dataDir) !== undefined;
   if (await isStartFinished()) return;
   say("the service is starting; waiting for its MongoDB");
-  await becomesReady(SERVER_START_TIMEOUT_MS, isStartFinished);
+  await waitUntilReady(SERVER_START_TIMEOUT_MS, isStartFinished);
 }

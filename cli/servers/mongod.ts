@@ -8,7 +8,7 @@ import { mkdirSync } from "node:fs";
 import { totalmem } from "node:os";
 import { join } from "node:path";
 import { MongoClient, MongoServerError } from "mongodb";
-import { becomesReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/becomes-ready.ts";
 import { buildFolderMarker, stopLeftovers } from "../system/leftovers.ts";
 import { claimPort, isListening } from "../system/ports.ts";
 import { isAlive, readLastLines, startServer } from "../system/processes.ts";
@@ -218,7 +218,7 @@ async function waitForPrimary(
   log: string,
   login?: MongodLogin,
 ): Promise<void> {
-  const isReady = await becomesReady(READY_TIMEOUT_MS, async () => {
+  const isReady = await waitUntilReady(READY_TIMEOUT_MS, async () => {
     if (!isAlive(pid)) throw createCrashError(log);
     return (await isListening(port)) && isPrimary(`127.0.0.1:${port}`, login);
   });

@@ -3,7 +3,7 @@
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { becomesReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/becomes-ready.ts";
 import { buildFolderMarker } from "../system/leftovers.ts";
 import { isListening } from "../system/ports.ts";
 import { isAlive, readLastLines, runProgram, startServer } from "../system/processes.ts";
@@ -115,7 +115,7 @@ export async function waitForRabbit(
   pid: number,
 ): Promise<void> {
   const authorization = `Basic ${Buffer.from(`${RABBIT_USER}:${password}`).toString("base64")}`;
-  const isReady = await becomesReady(READY_TIMEOUT_MS, async (remainingMs) => {
+  const isReady = await waitUntilReady(READY_TIMEOUT_MS, async (remainingMs) => {
     if (!isAlive(pid)) throw createCrashError(log);
     const response = await fetch(
       `http://127.0.0.1:${ports.management}/api/vhosts/transporter`,

@@ -7,7 +7,7 @@ import { classify, type Health, type Problem } from "#backbone/operations";
 import { commandLine } from "../installation/command-line.ts";
 import { StartError, warnOnce } from "../terminal/say.ts";
 
-export const READY_MS = 180_000;
+export const READY_TIMEOUT_MS = 180_000;
 const POLL_INTERVAL_MS = 200;
 const REQUEST_TIMEOUT_MS = 30_000;
 /**
@@ -62,7 +62,7 @@ export const isOutage = (problem: Problem): boolean => classify(problem) === "ou
  * Returns whether the cluster can serve all requests, which means that MongoDB accepts writes and every service is
  * running.
  */
-export const servesAll = (readiness: Health | undefined): readiness is Health =>
+export const canServeAllRequests = (readiness: Health | undefined): readiness is Health =>
   ["ready", "degraded"].includes(readiness?.status ?? "") &&
   !listProblems(readiness).some(({ code }) => code === "no_service");
 
@@ -71,7 +71,7 @@ export const servesAll = (readiness: Health | undefined): readiness is Health =>
  * such as jobs that no node takes, is ignored, because it can outlast a restart and would block the start.
  */
 export function hasStarted(readiness: Health | undefined): boolean {
-  if (!servesAll(readiness)) return false;
+  if (!canServeAllRequests(readiness)) return false;
   const { rabbitmq, relay } = readiness.dependencies;
   return rabbitmq.state === "up" && relay.state === "up";
 }
@@ -98,7 +98,10 @@ async function checkStart(
   if (!urls.url) return isUp ? { isUp } : { isUp, waitingFor: NODE_NOT_READY };
   const readiness = await fetchReadiness(urls.url);
   if (hasStarted(readiness)) return { isUp: true };
-  return { isUp: isUp || servesAll(readiness), waitingFor: describeReadiness(readiness) };
+  return {
+    isUp: isUp || canServeAllRequests(readiness),
+    waitingFor: describeReadiness(readiness),
+  };
 }
 
 /**
@@ -113,7 +116,7 @@ export async function waitUntilReady(
   urls: HealthUrls,
   findFault?: () => Promise<string | undefined>,
 ): Promise<true> {
-  const deadline = performance.now() + READY_MS;
+  const deadline = performance.now() + READY_TIMEOUT_MS;
   let upSince: number | undefined;
   for (;;) {
     const { isUp, waitingFor } = await checkStart(urls);
@@ -123,7 +126,7 @@ export async function waitUntilReady(
     if (isUp) upSince ??= now;
     if (upSince === undefined && now > deadline)
       throw new StartError(
-        `Not ready after ${READY_MS / 1000} s (${reason})`,
+        `Not ready after ${READY_TIMEOUT_MS / 1000} s (${reason})`,
         "check the logs of the nodes",
       );
     if (now - (upSince ?? now) > DEGRADED_WARNING_DELAY_MS)

@@ -8,7 +8,7 @@ const POLL_INTERVAL_MS = 100;
  * @param isReady receives the remaining time to use as its own timeout, because on a busy machine a single check may
  * take seconds
  */
-export async function becomesReady(
+export async function waitUntilReady(
   timeoutMs: number,
   isReady: (remainingMs: number) => Promise<boolean>,
 ): Promise<boolean> {

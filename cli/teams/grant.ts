@@ -1,19 +1,27 @@
-/** Gives a team its queues and its login in RabbitMQ, or takes the login away. Both can be repeated. */
+/**
+ * Creates the queues and the RabbitMQ user for another team's service, or revokes its access. Both are safe to repeat.
+ */
 import { EVENTS_EXCHANGE, mainQueueName } from "#backbone/operations";
 import { getDirectExchange } from "../../services/ops/teams/team.ts";
 import { StartError } from "../terminal/say.ts";
-import type { Management } from "./management.ts";
-import type { Plan } from "./plan.ts";
+import type { ManagementClient } from "./management.ts";
+import type { TeamPlan } from "./plan.ts";
 
-/** Users belong to the whole broker, which may serve several installations. */
-export const userOf = (team: string, { vhost }: Management): string =>
+/**
+ * Returns the name of a team's RabbitMQ user. It includes the vhost, because users are global in RabbitMQ, and one
+ * broker may serve several installations.
+ */
+export const buildUserName = (team: string, { vhost }: ManagementClient): string =>
   `team-${team}-${vhost}`;
 
-export const hasLogin = async (api: Management, team: string): Promise<boolean> =>
-  (await api.get(["users", userOf(team, api)])) !== undefined;
+export const hasLogin = async (api: ManagementClient, team: string): Promise<boolean> =>
+  (await api.get(["users", buildUserName(team, api)])) !== undefined;
 
-/** @throws StartError */
-export async function checkVhost(api: Management): Promise<void> {
+/**
+ * Checks that the vhost has the exchange for events.
+ * @throws StartError if the exchange is missing
+ */
+export async function checkVhost(api: ManagementClient): Promise<void> {
   if (await api.get(["exchanges", api.vhost, EVENTS_EXCHANGE])) return;
   throw new StartError(
     `the vhost ${api.vhost} has no exchange ${EVENTS_EXCHANGE}`,
@@ -21,8 +29,15 @@ export async function checkVhost(api: Management): Promise<void> {
   );
 }
 
-/** Makes the team's bindings those of the plan. New ones come first, so that no event falls between two patterns. */
-export async function declare(api: Management, team: string, plan: Plan): Promise<void> {
+/**
+ * Creates the team's queues, exchange and bindings, and then deletes the event bindings that the plan does not list. In
+ * this order, no event is missed while one pattern replaces another.
+ */
+export async function declareTopology(
+  api: ManagementClient,
+  team: string,
+  plan: TeamPlan,
+): Promise<void> {
   const { vhost } = api;
   for (const queue of plan.queues)
     await api.write("PUT", ["queues", vhost, queue.name], {
@@ -34,56 +49,61 @@ export async function declare(api: Management, team: string, plan: Plan): Promis
     durable: true,
   });
   for (const { exchange, queue, key } of plan.bindings)
-    await api.write("POST", bindingsOf(api, exchange, queue), { routing_key: key });
-  const wanted = plan.bindings.filter(
+    await api.write("POST", buildBindingsPath(api, exchange, queue), {
+      routing_key: key,
+    });
+  const eventBindings = plan.bindings.filter(
     ({ exchange, queue }) =>
       exchange === EVENTS_EXCHANGE && queue === mainQueueName(team),
   );
   await unbindExcept(
     api,
     team,
-    wanted.map(({ key }) => key),
+    eventBindings.map(({ key }) => key),
   );
 }
 
-/** @param password undefined: the login exists and keeps its password */
-export async function admit(
-  api: Management,
+/**
+ * Sets the permissions of the team's RabbitMQ user.
+ * @param password creates the user or replaces its password. If it is undefined, the user must exist already.
+ */
+export async function grantAccess(
+  api: ManagementClient,
   team: string,
-  { topics, permissions }: Plan,
+  { topics, permissions }: TeamPlan,
   password: string | undefined,
 ): Promise<void> {
-  const user = userOf(team, api);
+  const user = buildUserName(team, api);
   if (password !== undefined)
     await api.write("PUT", ["users", user], { password, tags: "" });
-  // In this order, because a login without topic permissions may publish every key.
+  // The topic permissions are set first, because a user without any may publish with every routing key.
   await api.write("PUT", ["topic-permissions", api.vhost, user], topics);
   await api.write("PUT", ["permissions", api.vhost, user], permissions);
 }
 
-/** RabbitMQ closes the connections of a deleted user. The queues keep what they hold. */
-export async function dismiss(api: Management, team: string): Promise<void> {
-  await api.delete(["users", userOf(team, api)]);
+/**
+ * Deletes the team's user, exchange and event bindings. RabbitMQ then closes the user's connections. The queues and
+ * their messages stay.
+ */
+export async function revokeAccess(api: ManagementClient, team: string): Promise<void> {
+  await api.delete(["users", buildUserName(team, api)]);
   await api.delete(["exchanges", api.vhost, getDirectExchange(team)]);
   await unbindExcept(api, team, []);
 }
 
-const bindingsOf = ({ vhost }: Management, exchange: string, queue: string): string[] => [
-  "bindings",
-  vhost,
-  "e",
-  exchange,
-  "q",
-  queue,
-];
+const buildBindingsPath = (
+  { vhost }: ManagementClient,
+  exchange: string,
+  queue: string,
+): string[] => ["bindings", vhost, "e", exchange, "q", queue];
 
 async function unbindExcept(
-  api: Management,
+  api: ManagementClient,
   team: string,
   patterns: readonly string[],
 ): Promise<void> {
-  const path = bindingsOf(api, EVENTS_EXCHANGE, mainQueueName(team));
-  const found = await api.get<{ routing_key: string; properties_key: string }[]>(path);
-  for (const { routing_key, properties_key } of found ?? [])
+  const path = buildBindingsPath(api, EVENTS_EXCHANGE, mainQueueName(team));
+  const bindings = await api.get<{ routing_key: string; properties_key: string }[]>(path);
+  for (const { routing_key, properties_key } of bindings ?? [])
     if (!patterns.includes(routing_key)) await api.delete([...path, properties_key]);
 }

@@ -1,4 +1,4 @@
-/** Decides what a team gets in RabbitMQ: queues, bindings and the permissions of its login. */
+/** Computes what another team's service gets in RabbitMQ: its queues, its bindings and its user's permissions. */
 
 import type { Registry } from "#backbone/contracts";
 import {
@@ -20,9 +20,9 @@ import { StartError } from "../terminal/say.ts";
 
 export interface Team {
   name: string;
-  /** Binding patterns of its queue. */
+  /** The patterns with which the team's queue is bound to the exchange for events, such as `payment.*`. */
   consumes: readonly string[];
-  /** Routing keys: `visit.planned`, or `visit.*`. */
+  /** The routing keys that the team may publish, such as `visit.planned` or `visit.*`. */
   publishes: readonly string[];
 }
 
@@ -32,45 +32,60 @@ export interface Binding {
   key: string;
 }
 
-export interface Plan {
+export interface TeamPlan {
   queues: QueueSpec[];
   bindings: Binding[];
-  /** Regular expressions for names of queues and exchanges. */
+  /**
+   * RabbitMQ permissions: regular expressions for the queues and exchanges that the team may configure, write to and
+   * read from.
+   */
   permissions: { configure: string; write: string; read: string };
-  /** Regular expressions for routing keys on the exchange for events. */
+  /**
+   * RabbitMQ topic permissions: regular expressions for the routing keys that the team may use on the exchange for
+   * events.
+   */
   topics: { exchange: string; write: string; read: string };
 }
 
-/** Only such names match the permissions that deploy/users.mjs gives the nodes. */
-const NAME = /^[a-z]{2,30}$/;
-const RESERVED = ["amq", "parked", "teams"];
-const PATTERN = /^([a-z][a-z0-9_]*|\*|#)(\.([a-z][a-z0-9_]*|\*|#))*$/;
-const KEY = /^[a-z][a-z0-9_]*\.([a-z][a-z0-9_]*|\*)$/;
+/**
+ * A team's name must consist of lower-case letters. Otherwise its queues would not match the RabbitMQ permissions that
+ * deploy/users.mjs gives our nodes.
+ */
+const NAME_PATTERN = /^[a-z]{2,30}$/;
+const RESERVED_NAMES = ["amq", "parked", "teams"];
+const BINDING_PATTERN = /^([a-z][a-z0-9_]*|\*|#)(\.([a-z][a-z0-9_]*|\*|#))*$/;
+const ROUTING_KEY_PATTERN = /^[a-z][a-z0-9_]*\.([a-z][a-z0-9_]*|\*)$/;
 /** AMQP's limit for a routing key, in bytes. */
-const MAX_KEY = 255;
-/** Unlike `^$`, it does not even match the empty routing key. */
-const NOTHING = "(?!)";
+const MAX_KEY_BYTES = 255;
+/** A regular expression that never matches. `^$` would not do, because it matches the empty routing key. */
+const MATCH_NOTHING = "(?!)";
 
-/** @throws StartError */
+/**
+ * Checks the name of a team's service.
+ * @throws StartError if the name is invalid, or is used by Residents itself
+ */
 export function checkName(name: string, registry: Registry): void {
-  if (!NAME.test(name))
+  if (!NAME_PATTERN.test(name))
     throw new StartError(
       `"${name}" is no name for a team's service`,
       "use 2 to 30 letters from a to z",
     );
-  if (registry.contract(name) || RESERVED.includes(name))
+  if (registry.contract(name) || RESERVED_NAMES.includes(name))
     throw new StartError(`the name ${name} belongs to this product`, "choose another");
 }
 
-/** @throws StartError */
-export function planOf(team: Team, registry: Registry): Plan {
+/**
+ * Returns the queues, bindings and permissions that a team needs.
+ * @throws StartError if the team's name, patterns or routing keys are invalid
+ */
+export function buildTeamPlan(team: Team, registry: Registry): TeamPlan {
   checkName(team.name, registry);
   checkKeys(team, registry);
   const { name, consumes, publishes } = team;
-  const own = buildQueueSpecs(name);
-  const direct = getDirectExchange(name);
-  const erasing = registry.events().filter(({ def }) => def.erases !== undefined);
-  const fromEvents = (queue: string, key: string): Binding => ({
+  const teamQueues = buildQueueSpecs(name);
+  const directExchange = getDirectExchange(name);
+  const erasureEvents = registry.events().filter(({ def }) => def.erases !== undefined);
+  const bindToEvents = (queue: string, key: string): Binding => ({
     exchange: EVENTS_EXCHANGE,
     queue,
     key,
@@ -78,34 +93,50 @@ export function planOf(team: Team, registry: Registry): Plan {
   return {
     queues: [
       { name: PARKED_QUEUE, arguments: QUORUM },
-      // Like a dead letter, what fails there again and again is parked.
-      { name: TEAMS_QUEUE, arguments: (own[0] as QueueSpec).arguments },
-      // The mark keeps `npm run bindings` from taking them for the queues of an earlier version.
-      ...own.map((queue) => ({
+      // All teams share this queue. It has the arguments of a dead-letter queue, so a message that keeps failing is
+      // moved to the parked queue.
+      { name: TEAMS_QUEUE, arguments: (teamQueues[0] as QueueSpec).arguments },
+      // `x-team` marks these queues as a team's, so that `npm run bindings` does not treat them as leftovers of an
+      // earlier release.
+      ...teamQueues.map((queue) => ({
         name: queue.name,
         arguments: { ...queue.arguments, "x-team": name },
       })),
     ],
     bindings: [
-      ...erasing.map(({ type }) => fromEvents(TEAMS_QUEUE, type)),
-      { exchange: direct, queue: TEAMS_QUEUE, key: HANDLED_KEY },
-      ...listTeamQueues(name).map((queue) => ({ exchange: direct, queue, key: queue })),
-      ...consumes.map((pattern) => fromEvents(mainQueueName(name), pattern)),
+      ...erasureEvents.map(({ type }) => bindToEvents(TEAMS_QUEUE, type)),
+      { exchange: directExchange, queue: TEAMS_QUEUE, key: HANDLED_KEY },
+      ...listTeamQueues(name).map((queue) => ({
+        exchange: directExchange,
+        queue,
+        key: queue,
+      })),
+      ...consumes.map((pattern) => bindToEvents(mainQueueName(name), pattern)),
     ],
     permissions: {
-      // Whoever may declare or bind can route other teams' events to themselves, or their own to others.
-      configure: NOTHING,
-      write: anyOf(publishes.length > 0 ? [direct, EVENTS_EXCHANGE] : [direct]),
-      read: anyOf([mainQueueName(name)]),
+      // The team may not declare or bind anything, because it could then route any event to itself, or its own messages
+      // to other services' queues.
+      configure: MATCH_NOTHING,
+      write: toPermissionPattern(
+        publishes.length > 0 ? [directExchange, EVENTS_EXCHANGE] : [directExchange],
+      ),
+      read: toPermissionPattern([mainQueueName(name)]),
     },
-    topics: { exchange: EVENTS_EXCHANGE, write: anyOf(publishes), read: NOTHING },
+    topics: {
+      exchange: EVENTS_EXCHANGE,
+      write: toPermissionPattern(publishes),
+      read: MATCH_NOTHING,
+    },
   };
 }
 
-/** `\z`, because `$` also matches before a final line break. */
-const anyOf = (names: readonly string[]): string =>
+/**
+ * Returns a regular expression that matches exactly the given names, in which `*` stands for one word. It ends in `\z`,
+ * because `$` would also allow a trailing line break.
+ */
+const toPermissionPattern = (names: readonly string[]): string =>
   names.length === 0
-    ? NOTHING
+    ? MATCH_NOTHING
     : `^(${names.join("|").replaceAll(".", "\\.").replaceAll("*", "[^.]+")})\\z`;
 
 function checkKeys({ consumes, publishes }: Team, registry: Registry): void {
@@ -115,21 +146,21 @@ function checkKeys({ consumes, publishes }: Team, registry: Registry): void {
       "name its events with --consumes or --publishes",
     );
   for (const pattern of consumes)
-    if (!PATTERN.test(pattern) || pattern.length > MAX_KEY)
+    if (!BINDING_PATTERN.test(pattern) || pattern.length > MAX_KEY_BYTES)
       throw new StartError(
         `--consumes "${pattern}" is no binding pattern`,
         "write it like ticket.created, payment.* or *.created",
       );
   for (const key of publishes) {
-    if (!KEY.test(key) || key.length > MAX_KEY)
+    if (!ROUTING_KEY_PATTERN.test(key) || key.length > MAX_KEY_BYTES)
       throw new StartError(
         `--publishes "${key}" is no routing key`,
         "write it like visit.planned or visit.*",
       );
-    const taken = registry.events().find(({ type }) => matches(key, type));
-    if (taken && taken.type !== key)
+    const productEvent = registry.events().find(({ type }) => matches(key, type));
+    if (productEvent && productEvent.type !== key)
       throw new StartError(
-        `--publishes "${key}" includes ${taken.type}, an event of ${taken.owner}`,
+        `--publishes "${key}" includes ${productEvent.type}, an event of ${productEvent.owner}`,
         "name each event that the team may publish",
       );
   }

@@ -1,7 +1,7 @@
 /** Runs a cluster node as a separate process, as a container would. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { getCompileCacheDir } from "../../cli/supervisor/nodes.ts";
-import { fetchReadiness, servesAll } from "../../cli/supervisor/readiness.ts";
+import { canServeAllRequests, fetchReadiness } from "../../cli/supervisor/readiness.ts";
 import { claimRandomPort } from "../../cli/system/ports.ts";
 import type { World } from "./cluster.ts";
 import { IMAGE_ENV, IMAGE_FLAGS } from "./deployed.ts";
@@ -72,7 +72,7 @@ export async function startNode(
     });
   const exited = new Promise<number | null>((resolve) => child.once("exit", resolve));
   const rest = new Rest(`http://127.0.0.1:${port}`);
-  const isUp = async () => servesAll(await fetchReadiness(rest.url));
+  const isUp = async () => canServeAllRequests(await fetchReadiness(rest.url));
   return {
     child,
     rest,

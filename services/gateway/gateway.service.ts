@@ -22,7 +22,7 @@ import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
 import { createPathHandler, type PathHandler } from "./api.ts";
 import { drain, InFlight } from "./drain.ts";
 import { logUnexpected } from "./log.ts";
-import { pageHandler, pages } from "./pages/pages.ts";
+import { buildPages, createPageHandler } from "./pages/pages.ts";
 import type { ApiRequest } from "./requests/api-request.ts";
 import { getOrCreateRequestId } from "./requests/request.ts";
 import { setCommonHeaders } from "./responses/headers.ts";
@@ -205,8 +205,8 @@ function buildAliases(
 ): Record<string, (req: ApiRequest, res: ServerResponse) => Promise<void>> {
   const { broker, gateway, limiter, inFlight, streams, overview } = service;
   const handlers: [string, PathHandler][] = [
-    ...pages({ broker, isStopping: () => inFlight.stopping }),
-  ].map(([path, page]) => [path, pageHandler(page, gateway) as PathHandler]);
+    ...buildPages({ broker, isStopping: () => inFlight.stopping }),
+  ].map(([path, page]) => [path, createPageHandler(page, gateway) as PathHandler]);
   // Services that this installation runs without also get their routes, so that a request is told why it is rejected.
   const { contracts, omitted } = broker.backbone.registry;
   for (const group of groupByPath(buildRoutes([...contracts, ...omitted]))) {

@@ -8,10 +8,10 @@ import type { Actor } from "#shared/actor";
 import { type Firm, loadFirm } from "#shared/firm";
 import { isInstalled } from "#shared/installation/optional-services";
 import { getAppUrl, getServerUrl } from "#shared/settings/addresses";
-import { OUTSIDE } from "./channels/schemas.ts";
-import { type Senders, sendersOf } from "./channels/senders.ts";
+import { EXTERNAL_CHANNELS } from "./channels/schemas.ts";
+import { createSenders, type Senders } from "./channels/senders.ts";
 import { FOLLOW_LANE } from "./delivery/follow-job.ts";
-import { counted } from "./delivery/metrics.ts";
+import { withAttemptMetrics } from "./delivery/metrics.ts";
 import { INVITATION_LANE } from "./letters/invitation.ts";
 import { createLinks, type Links } from "./mail/links.ts";
 import { BROADCAST_LANES } from "./planning/broadcast.ts";
@@ -62,7 +62,7 @@ const STORE_BATCH_SIZE = 200;
  * pool, so that a slow or unavailable provider does not delay the other channels.
  */
 export function buildJobPools({ senders }: NotificationDeps): PoolOptions[] {
-  const channelPools = OUTSIDE.flatMap((channel): PoolOptions[] => {
+  const channelPools = EXTERNAL_CHANNELS.flatMap((channel): PoolOptions[] => {
     const lanes = Object.fromEntries(
       LANES.map((lane) => [laneName(channel, lane), LANE_WEIGHTS[lane]]),
     );
@@ -99,8 +99,10 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
   const { backbone } = broker;
   const { env, clock, metrics } = backbone;
   const db = backbone.database("notifications");
-  const adapters = sendersOf(backbone, db);
-  const senders = buildRecord(OUTSIDE, (channel) => counted(adapters[channel], metrics));
+  const adapters = createSenders(backbone, db);
+  const senders = buildRecord(EXTERNAL_CHANNELS, (channel) =>
+    withAttemptMetrics(adapters[channel], metrics),
+  );
   let secretPromise: Promise<Buffer> | undefined;
   const secret = (): Promise<Buffer> => {
     secretPromise ??= loadSecret(db).catch((error: unknown) => {
@@ -132,5 +134,5 @@ export function createDeps(broker: ServiceBroker): NotificationDeps {
 }
 
 export function closeDeps({ senders }: NotificationDeps): void {
-  for (const channel of OUTSIDE) senders[channel].close?.();
+  for (const channel of EXTERNAL_CHANNELS) senders[channel].close?.();
 }

@@ -1,7 +1,7 @@
 /** The stored form of notifications and deliveries, and their form in API responses. */
 
 import { viewOf } from "#shared/view";
-import type { Channel, OutsideChannel } from "./channels/schemas.ts";
+import type { Channel, ExternalChannel } from "./channels/schemas.ts";
 import { DeliverySchema } from "./schemas.ts";
 import type { NotificationStatus } from "./states.ts";
 import { render } from "./templates/render.ts";
@@ -95,7 +95,7 @@ export interface DeliveryDoc {
   notificationId: string;
   userId?: string;
   namedId?: string | null;
-  channel: OutsideChannel;
+  channel: ExternalChannel;
   to: string;
   subject: string;
   text: string;

@@ -5,7 +5,7 @@ import { dropIndexes, makeIndexes, toTtlSeconds } from "#backbone/support";
 import { createIdLoader } from "#shared/mongo/by-id";
 import { declareCollection } from "#shared/mongo/collection";
 import { revise } from "#shared/revise";
-import { PERSONAL } from "./channels/schemas.ts";
+import { PROFILE_CHANNELS } from "./channels/schemas.ts";
 import { ensureFailureIndexes } from "./delivery/failures.ts";
 import { buildings, ensureDirectoryIndexes } from "./directory/directory.ts";
 import type { PersonDoc } from "./directory/people.ts";
@@ -136,7 +136,10 @@ export async function ensureIndexes(db: Db, retentionDays: number): Promise<void
     ]),
     makeIndexes(
       people(db),
-      PERSONAL.map((channel) => ({ key: { [`dead.${channel}.at`]: 1 }, sparse: true })),
+      PROFILE_CHANNELS.map((channel) => ({
+        key: { [`dead.${channel}.at`]: 1 },
+        sparse: true,
+      })),
     ),
     ensureDirectoryIndexes(db),
     ensureFailureIndexes(db),

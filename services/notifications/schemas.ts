@@ -11,12 +11,12 @@ import {
   patterned,
   Time,
 } from "#shared/fields";
-import { CHANNELS, OUTSIDE, PERSONAL } from "./channels/schemas.ts";
+import { CHANNELS, EXTERNAL_CHANNELS, PROFILE_CHANNELS } from "./channels/schemas.ts";
 import { OPTIONAL_TOPICS, TOPIC_NAMES } from "./topics.ts";
 
 export const ChannelSchema = oneOfThese(CHANNELS);
-export const ExternalChannelSchema = oneOfThese(OUTSIDE);
-export const ProfileChannelSchema = oneOfThese(PERSONAL);
+export const ExternalChannelSchema = oneOfThese(EXTERNAL_CHANNELS);
+export const ProfileChannelSchema = oneOfThese(PROFILE_CHANNELS);
 const TopicSchema = oneOfThese(TOPIC_NAMES);
 
 export const NotificationSchema = Type.Object({
@@ -121,7 +121,7 @@ export const PreferencesSchema = Type.Object({
   quietHours: nullable(Type.Object(quietHoursFields)),
   digestAt: DigestAt,
   addresses: Type.Object({
-    ...buildRecord(PERSONAL, () => AddressSchema),
+    ...buildRecord(PROFILE_CHANNELS, () => AddressSchema),
     push: Type.Integer({
       description: "The number of devices that are registered for push messages.",
     }),

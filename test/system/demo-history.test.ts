@@ -7,8 +7,8 @@ import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
 import { Client } from "../../cli/demo/client.ts";
 import { isUnfinished, PROGRESS_FILE, seedDemo } from "../../cli/demo/demo.ts";
-import { updateOffer } from "../../cli/demo/offer.ts";
-import { openPast } from "../../cli/demo/past.ts";
+import { updateLoginsFile } from "../../cli/demo/offer.ts";
+import { startBackdater } from "../../cli/demo/past.ts";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -23,7 +23,7 @@ const { rest, env, past, dataDir } = await setUp(async (defer) => {
   const world = await createProductWorld({ RATE_LIMIT_AUTH_PER_MINUTE: 0 });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  const past = await openPast(world.env);
+  const past = await startBackdater(world.env);
   defer(() => past[Symbol.asyncDispose]());
   const folder = mkdtempDisposableSync(join(tmpdir(), "residents-demo-"));
   defer(() => folder.remove());
@@ -42,7 +42,7 @@ const seed = (more = {}) =>
   });
 const offer = async () => {
   const options = { file: join(dataDir, "offer"), password, isChanged: true };
-  return (await updateOffer(new Client(rest.url), options)).map(({ role }) => role);
+  return (await updateLoginsFile(new Client(rest.url), options)).map(({ role }) => role);
 };
 const send = fetch;
 
@@ -158,4 +158,6 @@ it("leaves alone a demo that 1.2.0 has finished, and continues one that it has b
 });
 
 it("has no past in production", () =>
-  expect(openPast({ ...env, NODE_ENV: "production" })).rejects.toThrow("Production"));
+  expect(startBackdater({ ...env, NODE_ENV: "production" })).rejects.toThrow(
+    "Production",
+  ));

@@ -3,12 +3,15 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_SLOT_WAIT_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
-import { retryAfterMs } from "../../services/notifications/channels/channel.ts";
-import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
-import { MAX_AGE_MS, retryAfter } from "../../services/notifications/delivery/deliver.ts";
+import { parseRetryAfter } from "../../services/notifications/channels/channel.ts";
+import { classifySmtpFailure } from "../../services/notifications/channels/smtp-verdict.ts";
+import {
+  computeRetry,
+  MAX_AGE_MS,
+} from "../../services/notifications/delivery/deliver.ts";
 import {
   SEND_DEADLINE_MS,
-  within,
+  withSendTimeout,
 } from "../../services/notifications/delivery/send-to-addresses.ts";
 import {
   AddressDeadError,
@@ -34,19 +37,19 @@ const userId = newId();
 describe("a delivery attempt", () => {
   it("an attempt times out well before its job's lease expires", async () => {
     expect(SEND_DEADLINE_MS + MAX_SLOT_WAIT_MS).toBeLessThan(LEASE_MS * 0.75);
-    await expect(within(5, new Promise(() => {}))).rejects.toBeInstanceOf(
+    await expect(withSendTimeout(5, new Promise(() => {}))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
     );
     await expect(
-      within(5_000, Promise.reject(new RefusedError("no"))),
+      withSendTimeout(5_000, Promise.reject(new RefusedError("no"))),
     ).rejects.toBeInstanceOf(RefusedError);
-    await within(5_000, Promise.resolve());
+    await withSendTimeout(5_000, Promise.resolve());
   });
 
   it("waiting for the end of quiet hours costs no attempt, however old the message is", () => {
     const until = new Date(now.getTime() + 3_600_000);
     const since = new Date(now.getTime() - 2 * MAX_AGE_MS);
-    expect(retryAfter(3, new QuietHoursError(until), since, now)).toEqual({
+    expect(computeRetry(3, new QuietHoursError(until), since, now)).toEqual({
       inMs: 3_600_000,
       free: true,
     });
@@ -121,7 +124,7 @@ describe("classification of SMTP errors", () => {
     ],
     [{}, ChannelUnavailableError],
   ])("maps the SMTP response %j to the right error class", (failure, expectedError) =>
-    expect(verdictOf(failure)).toBeInstanceOf(expectedError),
+    expect(classifySmtpFailure(failure)).toBeInstanceOf(expectedError),
   );
 });
 
@@ -130,18 +133,23 @@ describe("delivery retries", () => {
   it("retries with backoff for up to a day", () => {
     expect(
       [1, 2, 3, 4, 5, 6, 7, 20].map((attempt) =>
-        retryAfter(attempt, unavailableError, now, now),
+        computeRetry(attempt, unavailableError, now, now),
       ),
     ).toEqual([1_000, 5_000, 30_000, 120_000, 600_000, 3_600_000, 3_600_000, 3_600_000]);
     expect(
-      retryAfter(30, unavailableError, now, new Date(now.getTime() + MAX_AGE_MS - 1_000)),
+      computeRetry(
+        30,
+        unavailableError,
+        now,
+        new Date(now.getTime() + MAX_AGE_MS - 1_000),
+      ),
     ).toBeNull();
   });
 
   it("does not retry a permanent failure, and throttling costs no attempt", () => {
-    expect(retryAfter(1, new RefusedError("no"), now, now)).toBeNull();
-    expect(retryAfter(1, new AddressDeadError("gone"), now, now)).toBeNull();
-    expect(retryAfter(1, new ThrottledError(7_000), now, now)).toEqual({
+    expect(computeRetry(1, new RefusedError("no"), now, now)).toBeNull();
+    expect(computeRetry(1, new AddressDeadError("gone"), now, now)).toBeNull();
+    expect(computeRetry(1, new ThrottledError(7_000), now, now)).toEqual({
       inMs: 7_000,
       free: true,
     });
@@ -155,7 +163,7 @@ describe("delivery retries", () => {
     ["soon", 30_000],
     [null, 30_000],
   ])("converts the Retry-After header %s to a bounded delay", (header, ms) =>
-    expect(retryAfterMs(header, now)).toBe(ms),
+    expect(parseRetryAfter(header, now)).toBe(ms),
   );
 });
 

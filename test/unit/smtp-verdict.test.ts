@@ -1,11 +1,11 @@
 /** Tests how a mail server's rejections are classified, and when an SMTP login requires TLS. */
 import { describe, expect, it } from "@jest/globals";
 import { getErrorCode } from "#backbone/support";
-import { withLoginProtected } from "../../services/notifications/channels/smtp.ts";
-import { verdictOf } from "../../services/notifications/channels/smtp-verdict.ts";
+import { requireTlsForLogin } from "../../services/notifications/channels/smtp.ts";
+import { classifySmtpFailure } from "../../services/notifications/channels/smtp-verdict.ts";
 
 const classify = (command: string, response: string): Error =>
-  verdictOf({ command, response, responseCode: Number(response.slice(0, 3)) });
+  classifySmtpFailure({ command, response, responseCode: Number(response.slice(0, 3)) });
 
 describe("SMTP rejections", () => {
   it.each([
@@ -60,7 +60,8 @@ describe("SMTP rejections", () => {
       classify("AUTH PLAIN", "535 5.7.8 we@example.com is locked").message,
     ).toContain("[address] is locked");
     expect(
-      verdictOf({ code: "ESOCKET", message: "certificate has expired" }).message,
+      classifySmtpFailure({ code: "ESOCKET", message: "certificate has expired" })
+        .message,
     ).toContain("ESOCKET certificate has expired");
   });
 });
@@ -72,7 +73,7 @@ describe("SMTP login", () => {
     "smtp://we:s%23cret@127.0.0.1.example.com",
     "smtp://we:s%23cret@localhost?service=gmail",
   ])("requires TLS for a login on another machine: %s", (url) => {
-    const { searchParams, password } = new URL(withLoginProtected(url));
+    const { searchParams, password } = new URL(requireTlsForLogin(url));
     expect([searchParams.getAll("requireTLS"), password]).toEqual([["true"], "s%23cret"]);
   });
 
@@ -83,6 +84,6 @@ describe("SMTP login", () => {
     "smtps://we:secret@mail.example.com",
     "smtp://mail.example.com",
   ])("does not force STARTTLS for %s", (url) =>
-    expect(withLoginProtected(url)).toBe(url),
+    expect(requireTlsForLogin(url)).toBe(url),
   );
 });

@@ -1,12 +1,15 @@
 /** Tests which requests `npm run team` rejects before it changes anything. */
 import { expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
-import { planOf, type Team } from "../../cli/teams/plan.ts";
+import { buildTeamPlan, type Team } from "../../cli/teams/plan.ts";
 import { contracts } from "../../services/contracts.ts";
 
 const registry = createRegistry(contracts);
 const plan = (team: Partial<Team>) =>
-  planOf({ name: "crm", consumes: ["ticket.*"], publishes: [], ...team }, registry);
+  buildTeamPlan(
+    { name: "crm", consumes: ["ticket.*"], publishes: [], ...team },
+    registry,
+  );
 
 it.each<[Partial<Team>, RegExp]>([
   [{ name: "billing" }, /belongs to this product/],

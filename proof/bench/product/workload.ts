@@ -4,7 +4,7 @@
  */
 import pLimit from "p-limit";
 import { JOBS } from "#backbone/operations";
-import { DELIVER } from "../../../services/notifications/delivery/deliver.ts";
+import { DELIVER_JOB_KIND } from "../../../services/notifications/delivery/deliver.ts";
 import { documentsName } from "../../../services/search/generation.ts";
 import { TokenRefresher } from "../lib/access-token.ts";
 import { post, runAtSteadyRate } from "../lib/load.ts";
@@ -137,7 +137,7 @@ export class Workload {
         getCollection("search", documentsName(1)).estimatedDocumentCount(),
         getCollection("ai", "results").estimatedDocumentCount(),
         getCollection("notifications", JOBS).findOne({
-          kind: DELIVER,
+          kind: DELIVER_JOB_KIND,
           dueAt: { $lte: new Date() },
         }),
       ]);

@@ -1,20 +1,26 @@
-/** Puts the firm into the portal's files, so that showing it costs no call. Pure. */
+/**
+ * Inserts the management firm's name and logo into the portal's static files, so that the portal needs no API call to
+ * show them.
+ */
 import type { Firm } from "#shared/firm";
 import { escapeHtml } from "#shared/text/html";
 
-/** @param built undefined if the build has no such file @returns what to serve under that name */
+/**
+ * Returns the content to serve for one of the portal's files, with the firm's branding applied.
+ * @param builtFile the file's content in the portal's build, or undefined if the build has no such file
+ */
 export function brandFile(
   { logo, ...texts }: Firm,
   name: string,
-  built: Buffer | undefined,
+  builtFile: Buffer | undefined,
 ): Buffer | string | undefined {
   const logoName = logo && `logo.${logo.hash}.webp`;
   const title = texts.name || "Residents";
   if (name === logoName) return logo?.webp;
-  if (built && name === "app.webmanifest")
-    return JSON.stringify({ ...JSON.parse(built.toString()), name: title });
-  if (name !== "index.html") return built;
+  if (builtFile && name === "app.webmanifest")
+    return JSON.stringify({ ...JSON.parse(builtFile.toString()), name: title });
+  if (name !== "index.html") return builtFile;
   const data = JSON.stringify({ ...texts, logoUrl: logo && `/app/assets/${logoName}` });
-  const head = `<title>${escapeHtml(title)}</title><meta name="firm" content="${escapeHtml(data)}">`;
-  return built?.toString().replace("<title>Residents</title>", () => head);
+  const headTags = `<title>${escapeHtml(title)}</title><meta name="firm" content="${escapeHtml(data)}">`;
+  return builtFile?.toString().replace("<title>Residents</title>", () => headTags);
 }

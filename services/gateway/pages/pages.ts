@@ -1,4 +1,4 @@
-/** Pages without authentication: health checks, API documents and web pages. */
+/** The gateway's routes that need no authentication: health checks, API documents and web pages. */
 
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -20,7 +20,7 @@ import { answerOptions, PAGE_CSP } from "../responses/headers.ts";
 import { HTML_TYPE, sendBody, sendJson } from "../responses/respond.ts";
 import { API_PREFIX } from "../routes.ts";
 import type { GatewaySettings } from "../settings.ts";
-import { portalPages, withOmitted } from "./portal.ts";
+import { addOmittedServicesTag, portalPages } from "./portal.ts";
 import { PROXY_PROBE_PATH, sendProxyProbe } from "./proxy-probe.ts";
 
 type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
@@ -30,12 +30,13 @@ export interface PagesOptions {
   isStopping: () => boolean;
 }
 
-const CSS = "text/css; charset=utf-8";
-const SCRIPT = "text/javascript; charset=utf-8";
+const CSS_TYPE = "text/css; charset=utf-8";
+const SCRIPT_TYPE = "text/javascript; charset=utf-8";
 
 /**
- * 503 removes this node from the load balancer, so it is used only if the node can serve nothing. While MongoDB only
- * confirms no writes, all nodes are alike, so the others could do no better.
+ * Returns whether the load balancer should keep sending requests to this node, which it should unless the node can
+ * serve nothing. If MongoDB is `stalled` (reachable, but confirming no writes), the node counts as serving, because the
+ * other nodes have the same problem.
  */
 const isServing = ({ status, dependencies: { mongodb, services } }: Health): boolean =>
   status === "unavailable"
@@ -43,18 +44,18 @@ const isServing = ({ status, dependencies: { mongodb, services } }: Health): boo
       Object.values(services).some(({ state }) => state === "up")
     : status !== "stopping";
 
-/** Who has paused something, and why, is for operators. */
-const forAnybody = (health: Health): Health => ({
+/** Returns the health report without who paused something and why, because only operators may see that. */
+const toPublicHealth = (health: Health): Health => ({
   ...health,
-  problems: health.problems.map((one) =>
-    one.code === "paused"
-      ? { ...one, message: `An operator has paused ${one.subject}` }
-      : one,
+  problems: health.problems.map((problem) =>
+    problem.code === "paused"
+      ? { ...problem, message: `An operator has paused ${problem.subject}` }
+      : problem,
   ),
 });
 
-/** Pages by path, for GET and HEAD. */
-export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
+/** Returns the handler of each page, by its path. */
+export function buildPages({ broker, isStopping }: PagesOptions): Map<string, Page> {
   const { registry, env } = broker.backbone;
   return new Map<string, Page>([
     ["/health/live", (req, res) => sendJson(req, res, 200, { status: "live" })],
@@ -62,14 +63,16 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     [
       "/health/ready",
       async (req, res) => {
-        const state = await checkHealth(broker, isStopping());
-        // Until then, it may not know the nodes that it has to call.
-        if (!isReady(broker) && state.status !== "stopping") state.status = "unavailable";
+        const health = await checkHealth(broker, isStopping());
+        // A node that is still starting reports "unavailable", because it may not have discovered the nodes that it
+        // must call.
+        if (!isReady(broker) && health.status !== "stopping")
+          health.status = "unavailable";
         sendJson(
           req,
           res,
-          isReady(broker) && isServing(state) ? 200 : 503,
-          forAnybody(state),
+          isReady(broker) && isServing(health) ? 200 : 503,
+          toPublicHealth(health),
         );
       },
     ],
@@ -83,57 +86,61 @@ export function pages({ broker, isStopping }: PagesOptions): Map<string, Page> {
     ],
     [
       `${API_PREFIX}/openapi.json`,
-      fixed("application/json; charset=utf-8", () =>
+      cachedPage("application/json; charset=utf-8", () =>
         JSON.stringify(buildOpenApiDocument(registry.contracts)),
       ),
     ],
     [`${API_PREFIX}/asyncapi.json`, asyncApiPage(registry, env.AMQP_URL)],
-    ["/docs", asset(HTML_TYPE, "docs.html")],
-    ["/docs/assets/docs.js", asset(SCRIPT, "docs.js")],
-    ["/docs/assets/events.js", asset(SCRIPT, "events.js")],
-    ["/docs/assets/pages.css", asset(CSS, "pages.css")],
-    ["/docs/assets/swagger-ui.css", swagger(CSS, "swagger-ui.css")],
-    ["/docs/assets/swagger-ui-bundle.js", swagger(SCRIPT, "swagger-ui-bundle.js")],
+    ["/docs", assetPage(HTML_TYPE, "docs.html")],
+    ["/docs/assets/docs.js", assetPage(SCRIPT_TYPE, "docs.js")],
+    ["/docs/assets/events.js", assetPage(SCRIPT_TYPE, "events.js")],
+    ["/docs/assets/pages.css", assetPage(CSS_TYPE, "pages.css")],
+    ["/docs/assets/swagger-ui.css", swaggerPage(CSS_TYPE, "swagger-ui.css")],
+    [
+      "/docs/assets/swagger-ui-bundle.js",
+      swaggerPage(SCRIPT_TYPE, "swagger-ui-bundle.js"),
+    ],
     ["/docs/mails", mailsPage(broker)],
-    ["/docs/events", fixed(HTML_TYPE, () => renderEventsPage(registry.contracts))],
+    ["/docs/events", cachedPage(HTML_TYPE, () => renderEventsPage(registry.contracts))],
     ...consolePages(env),
     ...portalPages(env),
   ]);
 }
 
-/** Previews of all messages in the language of `?locale=`. */
+/** The page that previews all notification texts, in the language given by `?locale=`. */
 const mailsPage =
   (broker: ServiceBroker): Page =>
   async (req, res) => {
-    const asked =
+    const requestedLocale =
       new URL(req.url ?? "/", "http://gateway").searchParams.get("locale") ?? "en";
-    const locale = LANGUAGE_CODES.find((one) => one === asked);
+    const locale = LANGUAGE_CODES.find((code) => code === requestedLocale);
     if (!locale) throw new NotFoundError("A page in that language");
     const { html } = await createCall(broker)("notifications.showPreviews", { locale });
     res.setHeader("Content-Security-Policy", PAGE_CSP);
     sendBody(req, res, 200, HTML_TYPE, html);
   };
 
-/** Adds the common behaviour of all pages. */
-export const pageHandler =
+/** Wraps a page so that it answers OPTIONS requests, and rejects all other methods except GET and HEAD. */
+export const createPageHandler =
   (page: Page, settings: GatewaySettings): Page =>
   async (req, res) => {
-    const allow = ["GET", "HEAD"];
-    if (req.method === "OPTIONS") return answerOptions(req, res, allow, settings);
-    if (!allow.includes(req.method ?? ""))
-      throw new MethodNotAllowedError(req.method ?? "", allow);
+    const allowedMethods = ["GET", "HEAD"];
+    if (req.method === "OPTIONS")
+      return answerOptions(req, res, allowedMethods, settings);
+    if (!allowedMethods.includes(req.method ?? ""))
+      throw new MethodNotAllowedError(req.method ?? "", allowedMethods);
     await page(req, res);
   };
 
-/** Created at the first request, then cached. */
-function fixed(
+/** Returns a page whose content is built on the first request and then kept in memory. */
+function cachedPage(
   type: string,
-  make: () => string | Buffer | Promise<string | Buffer>,
+  buildContent: () => string | Buffer | Promise<string | Buffer>,
 ): Page {
   let content: Promise<string | Buffer> | undefined;
   return async (req, res) => {
-    content ??= Promise.resolve(make()).catch((error: unknown) => {
-      // The next request tries again.
+    content ??= Promise.resolve(buildContent()).catch((error: unknown) => {
+      // A failure is not cached, so that the next request tries again.
       content = undefined;
       throw error;
     });
@@ -145,44 +152,52 @@ function fixed(
   };
 }
 
-/** Static files of the console. It gets its data from the API with an administrator's or observer's token. */
+/**
+ * Returns the static files of the operators' console. They need no login, because the console loads all its data from
+ * the API with an administrator's or observer's token.
+ */
 function consolePages(env: Env): [string, Page][] {
   const files = [...listConsoleFiles(new URL("../console/", import.meta.url))].map(
     ([name, { type, path }]): [string, Page] =>
       name === "index.html"
-        ? ["/console", fixed(type, async () => withOmitted(await readFile(path), env))]
-        : [`/console/${name}`, fixed(type, () => readFile(path))],
+        ? [
+            "/console",
+            cachedPage(type, async () =>
+              addOmittedServicesTag(await readFile(path), env),
+            ),
+          ]
+        : [`/console/${name}`, cachedPage(type, () => readFile(path))],
   );
   return [
-    ["/console/uplot.js", packaged(SCRIPT, "uplot", "dist/uPlot.esm.js")],
-    ["/console/uplot.css", packaged(CSS, "uplot", "dist/uPlot.min.css")],
+    ["/console/uplot.js", packageFilePage(SCRIPT_TYPE, "uplot", "dist/uPlot.esm.js")],
+    ["/console/uplot.css", packageFilePage(CSS_TYPE, "uplot", "dist/uPlot.min.css")],
     ...files,
   ];
 }
 
-const packageFile = (name: string, file: string): string =>
+const resolvePackageFile = (name: string, file: string): string =>
   join(dirname(findPackageJSON(name, import.meta.url) as string), file);
 
-const asset = (type: string, name: string): Page =>
-  fixed(type, () => readFile(new URL(`../assets/${name}`, import.meta.url)));
-const packaged = (type: string, name: string, file: string): Page =>
-  fixed(type, () => readFile(packageFile(name, file)));
-const swagger = (type: string, name: string): Page =>
-  packaged(type, "swagger-ui-dist", name);
+const assetPage = (type: string, name: string): Page =>
+  cachedPage(type, () => readFile(new URL(`../assets/${name}`, import.meta.url)));
+const packageFilePage = (type: string, name: string, file: string): Page =>
+  cachedPage(type, () => readFile(resolvePackageFile(name, file)));
+const swaggerPage = (type: string, name: string): Page =>
+  packageFilePage(type, "swagger-ui-dist", name);
 
-/** The complete document, or with `?service=` the part for one service. */
+/** The page that serves the AsyncAPI document. With `?service=tickets`, it serves only the part about that service. */
 function asyncApiPage({ contracts }: Registry, amqpUrl: string): Page {
-  const [first = ""] = parseAmqpUrls(amqpUrl);
-  const vhost = decodeURIComponent(new URL(first).pathname.slice(1)) || "/";
-  const made = new Map<string, string>();
+  const [firstUrl = ""] = parseAmqpUrls(amqpUrl);
+  const vhost = decodeURIComponent(new URL(firstUrl).pathname.slice(1)) || "/";
+  const documentsByService = new Map<string, string>();
   return (req, res) => {
     const service = new URL(req.url ?? "/", "http://gateway").searchParams.get("service");
     if (service !== null && !contracts.some((contract) => contract.service === service))
       throw new NotFoundError("A service with that name");
     const body =
-      made.get(service ?? "") ??
+      documentsByService.get(service ?? "") ??
       JSON.stringify(buildAsyncApiDocument(contracts, service ?? undefined, vhost));
-    made.set(service ?? "", body);
+    documentsByService.set(service ?? "", body);
     sendBody(req, res, 200, "application/json; charset=utf-8", body);
   };
 }

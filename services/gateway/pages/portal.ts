@@ -1,4 +1,4 @@
-/** Serves the build of `portal/` at /app. */
+/** Serves the portal, the web app that is built from `portal/`, at /app. */
 
 import { readFile } from "node:fs/promises";
 import type { IncomingMessage, ServerResponse } from "node:http";
@@ -13,8 +13,8 @@ import { listDemoLogins } from "./demo-logins.ts";
 
 type Page = (req: IncomingMessage, res: ServerResponse) => void | Promise<void>;
 
-const BUILT = new URL("../../../portal/built/", import.meta.url);
-const TYPES: Readonly<Record<string, string>> = {
+const BUILD_DIR = new URL("../../../portal/built/", import.meta.url);
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   ".js": "text/javascript; charset=utf-8",
   ".css": "text/css; charset=utf-8",
   ".json": "application/json; charset=utf-8",
@@ -24,58 +24,66 @@ const TYPES: Readonly<Record<string, string>> = {
   ".txt": "text/plain; charset=utf-8",
   ".webmanifest": "application/manifest+json",
 };
-const FILE_NAME = /^\w[\w.-]{0,99}$/;
-const HASHED = /\.[0-9a-f]{8}\.\w+$/;
-/** Where links in earlier e-mails and on printed code sheets lead. Browsers keep the fragment with its token. */
-const MOVED = ["/verify-email", "/reset-password", "/confirm-email", "/join"];
+const FILE_NAME_PATTERN = /^\w[\w.-]{0,99}$/;
+const HASHED_NAME_PATTERN = /\.[0-9a-f]{8}\.\w+$/;
+/**
+ * Paths that e-mails and printed code sheets of earlier releases link to. They redirect to the same path under /app.
+ * Browsers keep the URL's fragment, which holds the token, across the redirect.
+ */
+const LEGACY_PATHS = ["/verify-email", "/reset-password", "/confirm-email", "/join"];
 
-/** By path pattern; the more exact come first. */
+/** Returns the portal's handlers by path pattern. More specific patterns come first. */
 export function portalPages(env: Env): [string, Page][] {
-  const policy = policyOf(env);
+  const policy = buildContentSecurityPolicy(env);
   const readBranded = async (name: string) =>
-    brandFile(await loadFirm(env), name, await read(name));
-  const start: Page = async (req, res) => {
+    brandFile(await loadFirm(env), name, await readBuiltFile(name));
+  const serveIndex: Page = async (req, res) => {
     const page = await readBranded("index.html");
     if (!page) throw new NotFoundError("The portal's build (`npm run portal` makes it)");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Cache-Control", "no-cache");
-    sendBody(req, res, 200, HTML_TYPE, withOmitted(page, env));
+    sendBody(req, res, 200, HTML_TYPE, addOmittedServicesTag(page, env));
   };
-  const asset: Page = async (req, res) => {
+  const serveAsset: Page = async (req, res) => {
     const name =
       new URL(req.url ?? "/", "http://gateway").pathname.split("/").at(-1) ?? "";
-    const type = TYPES[extname(name)];
-    const content = type && FILE_NAME.test(name) ? await readBranded(name) : undefined;
+    const type = CONTENT_TYPES[extname(name)];
+    const content =
+      type && FILE_NAME_PATTERN.test(name) ? await readBranded(name) : undefined;
     if (!type || !content) throw new NotFoundError("A file with that name");
     res.setHeader("Content-Security-Policy", policy);
     res.setHeader("Service-Worker-Allowed", "/app/");
     res.setHeader(
       "Cache-Control",
-      HASHED.test(name) ? "public, max-age=31536000, immutable" : "no-cache",
+      HASHED_NAME_PATTERN.test(name) ? "public, max-age=31536000, immutable" : "no-cache",
     );
     sendBody(req, res, 200, type, content);
   };
   return [
     ["/", redirect("/app/")],
-    // Outside /app, where the service worker takes every page for the portal.
-    ["/LICENSES.txt", asset],
-    ...MOVED.map((path): [string, Page] => [path, redirect(`/app${path}`)]),
+    // This file is served outside /app, because the portal's service worker answers every page request under /app with
+    // the portal itself.
+    ["/LICENSES.txt", serveAsset],
+    ...LEGACY_PATHS.map((path): [string, Page] => [path, redirect(`/app${path}`)]),
     ["/app/demo.json", (req, res) => sendJson(req, res, 200, listDemoLogins(env, req))],
-    ["/app/assets/:name", asset],
-    ["/app", start],
-    ["/app/*view", start],
+    ["/app/assets/:name", serveAsset],
+    ["/app", serveIndex],
+    ["/app/*view", serveIndex],
   ];
 }
 
-/** Tells the portal or the console what not to offer. */
-export const withOmitted = (page: Buffer | string, env: Env): string =>
+/**
+ * Adds a meta tag that lists the optional services that this installation does not run, so that the portal or console
+ * can hide their features.
+ */
+export const addOmittedServicesTag = (page: Buffer | string, env: Env): string =>
   String(page).replace(
     "</head>",
     `<meta name="omitted-services" content="${listOmitted(env).join()}"></head>`,
   );
 
-const read = (name: string): Promise<Buffer | undefined> =>
-  readFile(new URL(name, BUILT)).catch((error: NodeJS.ErrnoException) => {
+const readBuiltFile = (name: string): Promise<Buffer | undefined> =>
+  readFile(new URL(name, BUILD_DIR)).catch((error: NodeJS.ErrnoException) => {
     if (error.code === "ENOENT") return undefined;
     throw error;
   });
@@ -86,21 +94,28 @@ const redirect =
     res.writeHead(302, { Location: to, "Content-Length": 0 }).end();
   };
 
-/** Nothing inline, and nothing from other hosts but what Stripe.js needs. */
-function policyOf({ STRIPE_SECRET_KEY, STRIPE_PUBLISHABLE_KEY }: Env): string {
-  // A gateway that runs apart from billing needs no secret key.
+/**
+ * Returns the portal's Content-Security-Policy. It forbids inline code and all other hosts, except those that Stripe.js
+ * needs if Stripe is configured.
+ */
+function buildContentSecurityPolicy({
+  STRIPE_SECRET_KEY,
+  STRIPE_PUBLISHABLE_KEY,
+}: Env): string {
+  // Either key shows that Stripe is in use, because a gateway on a different node than billing may have only the
+  // publishable key.
   const hasStripe = STRIPE_SECRET_KEY || STRIPE_PUBLISHABLE_KEY;
-  const stripe = (...hosts: string[]): string =>
+  const stripeSources = (...hosts: string[]): string =>
     hasStripe ? hosts.map((host) => ` https://${host}`).join("") : "";
   // Link is Stripe's wallet. The payment form offers it if the Stripe account has it enabled.
-  const link = ["link.com", "*.link.com"];
+  const linkHosts = ["link.com", "*.link.com"];
   return [
     "default-src 'none'",
-    `script-src 'self'${stripe("js.stripe.com", "*.js.stripe.com")}`,
-    `connect-src 'self'${stripe("api.stripe.com", ...link)}`,
-    `frame-src 'self'${stripe("js.stripe.com", "*.js.stripe.com", "hooks.stripe.com", ...link)}`,
+    `script-src 'self'${stripeSources("js.stripe.com", "*.js.stripe.com")}`,
+    `connect-src 'self'${stripeSources("api.stripe.com", ...linkHosts)}`,
+    `frame-src 'self'${stripeSources("js.stripe.com", "*.js.stripe.com", "hooks.stripe.com", ...linkHosts)}`,
     "style-src 'self'",
-    `img-src 'self' data: blob:${stripe("*.link.com")}`,
+    `img-src 'self' data: blob:${stripeSources("*.link.com")}`,
     "manifest-src 'self'",
     "worker-src 'self'",
     "base-uri 'none'",

@@ -1,9 +1,12 @@
-/** A stream of two events, from which `residents doctor` learns what a proxy does to streams and to the client's address. */
+/**
+ * A test stream of two server-sent events. `residents doctor` requests it to check that a reverse proxy does not buffer
+ * streams, and passes on the client's IP address.
+ */
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { getClientIp } from "../requests/request.ts";
 
 export const PROXY_PROBE_PATH = "/health/proxy";
-/** A proxy that buffers delivers both events together. */
+/** The pause between the two events. If they still arrive together, the proxy buffers the stream. */
 const PAUSE_MS = 3_000;
 
 export function sendProxyProbe(

@@ -1,83 +1,102 @@
 /**
- * The interface of external channels. Each has an adapter for its provider, and a built-in one that stores messages
- * instead.
+ * The interface that the senders of e-mail, SMS and push messages implement. Each channel has one sender for its real
+ * provider, and a built-in sender that only stores the messages.
  */
 import type { Urgency } from "../topics.ts";
-import type { OutsideChannel } from "./schemas.ts";
+import type { ExternalChannel } from "./schemas.ts";
 
 export interface Address {
   /** E-mail address, phone number (E.164) or push endpoint. */
   to: string;
-  /** For push subscriptions. */
+  /** The browser's keys, with which push messages are encrypted. Other channels have no keys. */
   keys?: { p256dh: string; auth: string };
 }
 
 /** The branding of a building's e-mails. */
-export interface House {
+export interface BuildingBrand {
   name: string;
-  /** null: the platform's name. */
+  /** The name in the From header. If it is null, the platform's default name is used. */
   senderName: string | null;
-  /** PNG. */
+  /** The building's logo as a PNG image, or null if it has none. */
   logo: Buffer | null;
 }
-/** Content id of the logo in the HTML part (RFC 2392). */
+/** The content id with which an e-mail's HTML refers to the attached logo (RFC 2392). */
 export const LOGO_ID = "logo";
 
 export interface Message {
-  /** The same for every attempt, for use as idempotency key. */
+  /** The id stays the same in every attempt, so a sender can use it as an idempotency key. */
   notificationId: string;
   userId: string;
   address: Address;
   subject: string;
   text: string;
-  /** Only for e-mails. */
+  /** The HTML version of `text`. Only e-mails have one. */
   html?: string;
-  /** Only for e-mails: the building in whose name it is sent. */
-  house: House | null;
+  /** The name and logo of the building in whose name an e-mail is sent. It is null for all other messages. */
+  house: BuildingBrand | null;
   urgency: Urgency;
-  /** A POST to this URL unsubscribes from this kind of e-mail (RFC 8058). null: not possible. */
+  /**
+   * A POST to this URL unsubscribes from this kind of e-mail (RFC 8058). It is null if the recipient can't unsubscribe.
+   */
   unsubscribeUrl: string | null;
-  /** For the app that opens a push message. */
+  /** Extra data for a push message, which tell the portal what to open when the user taps the message. */
   data: {
     template: string;
     subject: { type: string; id: string } | null;
     link?: string | null;
   };
-  /** Another person named in the text. */
+  /**
+   * The id of another user whom the text names or quotes. A stored copy keeps it, so that the copy can be found if that
+   * user deletes their account.
+   */
   namedId: string | null;
-  /** An earlier attempt may have succeeded although its response was lost. */
+  /** True if this is a retry. An earlier attempt may have succeeded although its response was lost. */
   repeated: boolean;
-  /** Earliest possible time of the first attempt. */
+  /**
+   * No attempt to send this message was made before this time. A retry uses it to search the provider for an earlier
+   * copy.
+   */
   since: Date;
 }
 
-/** The provider's id of a message. */
-export type Receipt = string;
+/** The id that a provider, such as Twilio, gives to a message that it has queued. */
+export type ProviderMessageId = string;
 
-export type Progress =
-  /** `forwarded`: the carrier has it, and may never report more. */
+export type DeliveryProgress =
+  /**
+   * `waiting`: the provider has not sent the message yet. `forwarded`: the mobile carrier has the message, and may
+   * never confirm its delivery.
+   */
   | { status: "waiting" | "forwarded" | "delivered" }
-  /** `error` means the same as one that `send` throws. `isBilled`: the provider charges for the message all the same. */
+  /**
+   * `error` is one of the errors that a sender's `send` throws. `isBilled` is true if the provider charges for the
+   * message although it failed.
+   */
   | { status: "failed"; error: Error; to: string; isBilled?: boolean };
 
 export interface Sender {
-  readonly channel: OutsideChannel;
-  /** The provider's limit in messages per second. 0: no limit. null: there is no provider. */
+  readonly channel: ExternalChannel;
+  /** The provider's limit in messages per second. It is 0 if there is no limit, and null if no provider is configured. */
   readonly perSecond: number | null;
   /**
-   * @returns a receipt if the provider has only queued the message; `progressOf` then tells what becomes of it
-   * @throws RefusedError, AddressDeadError (final), ThrottledError; after any other error the message is sent again
+   * Sends one message. If it throws an error other than those below, the caller tries again later.
+   * @returns the provider's id if the provider has only queued the message. Pass that id to `fetchProgress` later.
+   * @throws RefusedError or AddressDeadError if the message has failed permanently
+   * @throws ThrottledError if the provider asks us to slow down
    */
-  send(message: Message): Promise<Receipt> | Promise<void>;
-  /** @throws if the provider can't be asked, which says nothing about the message */
-  progressOf?(receipt: Receipt): Promise<Progress>;
+  send(message: Message): Promise<ProviderMessageId> | Promise<void>;
+  /**
+   * Asks the provider for the status of a message that it has queued.
+   * @throws if the request to the provider fails. The message itself may still be delivered.
+   */
+  progressOf?(receipt: ProviderMessageId): Promise<DeliveryProgress>;
   close?(): void;
 }
 
-const MAX_WAIT_MS = 3_600_000;
+const MAX_RETRY_AFTER_MS = 3_600_000;
 
 /** Converts `Retry-After` (seconds or a date) to milliseconds. Returns `fallback` if it is unusable. */
-export function retryAfterMs(
+export function parseRetryAfter(
   header: string | null,
   now: Date,
   fallback = 30_000,
@@ -87,5 +106,7 @@ export function retryAfterMs(
   const ms = Number.isFinite(seconds)
     ? seconds * 1000
     : Date.parse(header) - now.getTime();
-  return Number.isFinite(ms) ? Math.min(MAX_WAIT_MS, Math.max(1_000, ms)) : fallback;
+  return Number.isFinite(ms)
+    ? Math.min(MAX_RETRY_AFTER_MS, Math.max(1_000, ms))
+    : fallback;
 }

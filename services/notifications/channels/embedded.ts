@@ -1,14 +1,17 @@
-/** Stores messages instead of sending them, for development and trials. GET /ops/deliveries shows them. */
+/**
+ * A sender that stores messages in MongoDB instead of sending them, for development and trials. `GET /ops/deliveries`
+ * lists the stored messages.
+ */
 import DataLoader from "dataloader";
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { isAllDuplicateKeys } from "#backbone/support";
 import { deliveries } from "../repository.ts";
 import type { Message, Sender } from "./channel.ts";
-import type { OutsideChannel } from "./schemas.ts";
+import type { ExternalChannel } from "./schemas.ts";
 
-export function embeddedSender(db: Db, channel: OutsideChannel): Sender {
-  const delivery = (message: Message) => {
+export function embeddedSender(db: Db, channel: ExternalChannel): Sender {
+  const toDeliveryDoc = (message: Message) => {
     const {
       notificationId,
       userId,
@@ -17,25 +20,26 @@ export function embeddedSender(db: Db, channel: OutsideChannel): Sender {
       subject,
       text,
       unsubscribeUrl,
-      house,
+      house: brand,
     } = message;
     const { to } = address;
-    const about = {
+    const messageFields = {
       userId,
       namedId,
       channel,
       subject,
       text,
       unsubscribeUrl,
-      senderName: house?.senderName ?? null,
+      senderName: brand?.senderName ?? null,
     };
-    return { _id: newId(), notificationId, to, ...about, at: new Date() };
+    return { _id: newId(), notificationId, to, ...messageFields, at: new Date() };
   };
-  // Combines all messages of one event-loop turn into a single write. Existing ones are skipped.
-  const outbox = new DataLoader<Message, void>(
+  // Combines all messages of one event-loop turn into a single insert. Duplicate-key errors are ignored, because they
+  // mean that an earlier attempt has already stored the message.
+  const batchWriter = new DataLoader<Message, void>(
     async (messages) => {
       await deliveries(db)
-        .insertMany(messages.map(delivery), { ordered: false })
+        .insertMany(messages.map(toDeliveryDoc), { ordered: false })
         .catch((error: unknown) =>
           isAllDuplicateKeys(error) ? undefined : Promise.reject(error),
         );
@@ -43,5 +47,5 @@ export function embeddedSender(db: Db, channel: OutsideChannel): Sender {
     },
     { cache: false },
   );
-  return { channel, perSecond: null, send: (message) => outbox.load(message) };
+  return { channel, perSecond: null, send: (message) => batchWriter.load(message) };
 }

@@ -1,33 +1,39 @@
-/** The notification channels. docs/contributors/recipes.md has the recipe for a new one. */
+/** Lists the channels through which notifications are delivered. docs/contributors/recipes.md explains how to add one. */
 import { typedKeys } from "#backbone/basics";
 
-/** Where each channel's addresses are stored: in a field of the person, or with the subscribed devices. */
-const ADDRESSES = {
-  /** Shown in the app itself, so it needs no address. */
+/**
+ * Where each channel finds a user's address: in a field of the user's profile (`email`, `phone`), or in the push
+ * subscriptions of the user's devices.
+ */
+const ADDRESS_SOURCES = {
+  /** In-app notifications are shown in the portal, so they need no address. */
   in_app: null,
   email: "email",
   sms: "phone",
   push: "devices",
 } as const;
 
-/** The channels in each earlier version of `notification.sent` and `notification.failed`. */
+/**
+ * The channels that each earlier version of the events `notification.sent` and `notification.failed` allows. Adding a
+ * channel needs a new version of these events.
+ */
 export const EARLIER_CHANNELS: readonly (readonly Channel[])[] = [
   ["in_app", "email"], // v1
 ];
 
-export type Channel = keyof typeof ADDRESSES;
+export type Channel = keyof typeof ADDRESS_SOURCES;
 /** Channels that send messages outside the app. */
-export type OutsideChannel = Exclude<Channel, "in_app">;
-/** Channels whose address is a field of the person. */
-export type PersonalChannel = {
-  [C in Channel]: (typeof ADDRESSES)[C] extends null | "devices" ? never : C;
+export type ExternalChannel = Exclude<Channel, "in_app">;
+/** The channels whose address is a field of the user's profile: e-mail and SMS. */
+export type ProfileChannel = {
+  [C in Channel]: (typeof ADDRESS_SOURCES)[C] extends null | "devices" ? never : C;
 }[Channel];
 
-export const CHANNELS = typedKeys(ADDRESSES);
-export const OUTSIDE = CHANNELS.filter(
-  (channel): channel is OutsideChannel => channel !== "in_app",
+export const CHANNELS = typedKeys(ADDRESS_SOURCES);
+export const EXTERNAL_CHANNELS = CHANNELS.filter(
+  (channel): channel is ExternalChannel => channel !== "in_app",
 );
-export const isPersonal = (channel: Channel): channel is PersonalChannel =>
-  ADDRESSES[channel] !== null && ADDRESSES[channel] !== "devices";
-export const PERSONAL = CHANNELS.filter(isPersonal);
-export const fieldOf = (channel: PersonalChannel) => ADDRESSES[channel];
+export const isProfileChannel = (channel: Channel): channel is ProfileChannel =>
+  ADDRESS_SOURCES[channel] !== null && ADDRESS_SOURCES[channel] !== "devices";
+export const PROFILE_CHANNELS = CHANNELS.filter(isProfileChannel);
+export const getAddressField = (channel: ProfileChannel) => ADDRESS_SOURCES[channel];

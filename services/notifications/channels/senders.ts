@@ -1,16 +1,18 @@
-/** Selects the adapter of each channel: that of the configured provider, or the built-in one. */
+/**
+ * Creates the sender of each channel. If no provider is configured for a channel, its sender only stores the messages.
+ */
 import type { Db } from "mongodb";
 import type { Backbone } from "#backbone";
 import type { Sender } from "./channel.ts";
 import { embeddedSender } from "./embedded.ts";
-import type { OutsideChannel } from "./schemas.ts";
+import type { ExternalChannel } from "./schemas.ts";
 import { smtpSender } from "./smtp.ts";
 import { twilioSender } from "./twilio.ts";
 import { webPushSender } from "./web-push.ts";
 
-export type Senders = Readonly<Record<OutsideChannel, Sender>>;
+export type Senders = Readonly<Record<ExternalChannel, Sender>>;
 
-export function sendersOf(
+export function createSenders(
   { env, clock }: Pick<Backbone, "env" | "clock">,
   db: Db,
 ): Senders {

@@ -1,6 +1,7 @@
 /**
- * Decides whom a mail server's refusal concerns: us, the message or the address. Servers use 550 for all three, and
- * many send no enhanced code (RFC 3463), so their words count too. In doubt it is an outage, which loses nothing. Pure.
+ * Classifies a mail server's rejection as an outage (such as a wrong login), a rejected message, or an invalid address.
+ * Servers use the code 550 for all three, and many send no enhanced status code (RFC 3463), so the response's text is
+ * checked too. An unclear case counts as an outage, because the e-mail is then retried and not lost.
  */
 import {
   AddressDeadError,
@@ -10,7 +11,7 @@ import {
 } from "../errors.ts";
 
 export interface SmtpFailure {
-  /** nodemailer's kind of failure, such as ESOCKET. */
+  /** nodemailer's error code, such as ESOCKET. */
   code?: string;
   message?: string;
   responseCode?: number;
@@ -19,56 +20,78 @@ export interface SmtpFailure {
   response?: string;
 }
 
-/** Used when a mail server asks to slow down, because it gives no time. */
-const THROTTLE_MS = 30_000;
-/** Too many messages, connections or recipients. */
-const THROTTLED = ["4.7.0", "4.5.3", "4.3.2", "4.7.28"];
-/** The mailbox is unknown, moved or disabled. */
-const DEAD = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"];
-const DEAD_WORDS = [
+/** How long to pause when a mail server asks us to slow down. An SMTP response does not say how long to wait. */
+const THROTTLE_PAUSE_MS = 30_000;
+/** The enhanced status codes (RFC 3463) that mean too many messages, connections or recipients. */
+const THROTTLING_CODES = ["4.7.0", "4.5.3", "4.3.2", "4.7.28"];
+/** The enhanced status codes that mean that the recipient's mailbox is unknown, moved or disabled. */
+const DEAD_ADDRESS_CODES = ["5.1.1", "5.1.2", "5.1.3", "5.1.6", "5.1.10", "5.2.1"];
+const DEAD_ADDRESS_PHRASES = [
   ...["no such user", "no such recipient", "no such mailbox", "does not exist"],
   ...["unknown user", "user unknown", "unknown recipient", "recipient unknown"],
   ...["user not found", "recipient not found", "mailbox not found", "user not local"],
   ...["invalid recipient", "mailbox unavailable", "mailbox name not allowed"],
 ];
-/** The mailbox is full, or the message is too large. */
-const NO_ROOM = ["5.2.2", "5.2.3", "5.3.4"];
-const FULL_WORDS = ["mailbox full", "mailbox is full", "over quota"];
-/** Our sender address, the state of the server, our quota (5.4.5 at Gmail), our login. */
-const OURS = ["5.1.7", "5.1.8", "5.3.1", "5.3.2", "5.3.5", "5.4.5", "5.7.8", "5.7.27"];
-const OUR_WORDS = [
+/** The enhanced status codes that mean that the recipient's mailbox is full, or that the message is too large. */
+const SIZE_LIMIT_CODES = ["5.2.2", "5.2.3", "5.3.4"];
+const FULL_MAILBOX_PHRASES = ["mailbox full", "mailbox is full", "over quota"];
+/**
+ * The enhanced status codes of problems that affect all e-mails: our sender address, the mail server's state, our quota
+ * (5.4.5 at Gmail) or our login.
+ */
+const OUTAGE_CODES = [
+  "5.1.7",
+  "5.1.8",
+  "5.3.1",
+  "5.3.2",
+  "5.3.5",
+  "5.4.5",
+  "5.7.8",
+  "5.7.27",
+];
+const OUTAGE_PHRASES = [
   ...["relay", "client host", "authenticat", "verified"],
   ...["quota", "daily", "sending limit", "rate limit", "too many messages"],
 ];
 
-const BEFORE_RECIPIENT = /^(CONN|EHLO|HELO|STARTTLS|AUTH|MAIL FROM)/;
-const CAUSES = [
+const COMMANDS_BEFORE_RECIPIENT = /^(CONN|EHLO|HELO|STARTTLS|AUTH|MAIL FROM)/;
+const LOGGABLE_KEYWORDS = [
   ...["relay", "sender", "client host", "authentication", "not verified", "quota"],
   ...["limit", "spam", "spf", "dkim", "dmarc", "blocked", "blacklist", "greylist"],
 ];
 
-export function verdictOf(failure: SmtpFailure): Error {
+export function classifySmtpFailure(failure: SmtpFailure): Error {
   const { responseCode, command, response = "" } = failure;
   if (responseCode === undefined)
     return new ChannelUnavailableError(
       `The mail server does not respond, or TLS has failed: ${maskAddresses([failure.code, failure.message].join(" "))}`,
     );
-  const enhanced = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? "";
-  if ([421, 450, 451, 452].includes(responseCode) && THROTTLED.includes(enhanced))
-    return new ThrottledError(THROTTLE_MS);
-  const Verdict =
+  const enhancedCode = /^\d{3}[ -]([245]\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? "";
+  if (
+    [421, 450, 451, 452].includes(responseCode) &&
+    THROTTLING_CODES.includes(enhancedCode)
+  )
+    return new ThrottledError(THROTTLE_PAUSE_MS);
+  const ErrorClass =
     responseCode < 500
       ? ChannelUnavailableError
-      : finalVerdict(responseCode, command, enhanced, wordsOf(response));
-  const codes = ["SMTP", responseCode, enhanced, command].filter(Boolean).join(" ");
-  // Once the server knows the recipient, its text may name them in any form, so only our own keywords are repeated.
-  const cause = BEFORE_RECIPIENT.test(command ?? "")
+      : classifyRejection(
+          responseCode,
+          command,
+          enhancedCode,
+          normalizeResponse(response),
+        );
+  const codes = ["SMTP", responseCode, enhancedCode, command].filter(Boolean).join(" ");
+  // After `RCPT TO`, the server's response may contain the recipient's name or address, which must not be logged. So
+  // from then on, the error message only repeats keywords from a fixed list.
+  const cause = COMMANDS_BEFORE_RECIPIENT.test(command ?? "")
     ? maskAddresses(response)
-    : CAUSES.filter(
-        (words) =>
-          Verdict === ChannelUnavailableError && wordsOf(response).includes(words),
+    : LOGGABLE_KEYWORDS.filter(
+        (keyword) =>
+          ErrorClass === ChannelUnavailableError &&
+          normalizeResponse(response).includes(keyword),
       ).join(", ");
-  return new Verdict(cause ? `${codes}: ${cause}` : codes);
+  return new ErrorClass(cause ? `${codes}: ${cause}` : codes);
 }
 
 const maskAddresses = (text: string): string =>
@@ -79,36 +102,48 @@ const maskAddresses = (text: string): string =>
     .join(" ")
     .slice(0, 300);
 
-/** Without addresses and links, so that relay@example.com is an address like any other. */
-const wordsOf = (response: string): string =>
+/**
+ * Returns the response in lower case, without e-mail addresses and links. Otherwise an address such as
+ * relay@example.com would match the keyword "relay".
+ */
+const normalizeResponse = (response: string): string =>
   response
     .toLowerCase()
     .split(/\s/)
     .filter((word) => !word.includes("@") && !word.includes("://"))
     .join(" ");
 
-function finalVerdict(
+function classifyRejection(
   code: number,
   command: string | undefined,
-  enhanced: string,
+  enhancedCode: string,
   text: string,
 ) {
-  const says = (words: readonly string[]): boolean =>
-    words.some((word) => text.includes(word));
-  // 552: the message is too large.
+  const mentionsAny = (phrases: readonly string[]): boolean =>
+    phrases.some((phrase) => text.includes(phrase));
+  // The code 552 means that the message is too large.
   if (command === "MAIL FROM" && code === 552) return RefusedError;
-  const isOfRecipient = command === "RCPT TO";
-  // Until then, the server knows neither the recipient nor the message.
-  if (!isOfRecipient && command !== "DATA") return ChannelUnavailableError;
-  // Postfix and Exim check the sender only once they are given a recipient, and call it an unknown user too.
-  if ([530, 535].includes(code) || OURS.includes(enhanced) || says(["sender"]))
+  const isRecipientCommand = command === "RCPT TO";
+  // Before `RCPT TO`, the server knows neither the recipient nor the message, so neither can be the cause.
+  if (!isRecipientCommand && command !== "DATA") return ChannelUnavailableError;
+  // A problem with our sender address or login is an outage. This is checked first, because Postfix and Exim reject a
+  // bad sender only at `RCPT TO`, with the same words as for an unknown recipient.
+  if (
+    [530, 535].includes(code) ||
+    OUTAGE_CODES.includes(enhancedCode) ||
+    mentionsAny(["sender"])
+  )
     return ChannelUnavailableError;
-  if (DEAD.includes(enhanced)) return AddressDeadError;
-  // Exchange reports a full mailbox of the sender with the same code, after the message.
-  if (!isOfRecipient && says(["submission"])) return ChannelUnavailableError;
-  if (NO_ROOM.includes(enhanced) || (isOfRecipient && says(FULL_WORDS)))
+  if (DEAD_ADDRESS_CODES.includes(enhancedCode)) return AddressDeadError;
+  // Exchange rejects a "submission" after `DATA` if our own mailbox is full. That is an outage, although the code is
+  // the same as for a recipient's full mailbox.
+  if (!isRecipientCommand && mentionsAny(["submission"])) return ChannelUnavailableError;
+  if (
+    SIZE_LIMIT_CODES.includes(enhancedCode) ||
+    (isRecipientCommand && mentionsAny(FULL_MAILBOX_PHRASES))
+  )
     return RefusedError;
-  if (says(OUR_WORDS) || !isOfRecipient || enhanced !== "")
+  if (mentionsAny(OUTAGE_PHRASES) || !isRecipientCommand || enhancedCode !== "")
     return ChannelUnavailableError;
-  return says(DEAD_WORDS) ? AddressDeadError : ChannelUnavailableError;
+  return mentionsAny(DEAD_ADDRESS_PHRASES) ? AddressDeadError : ChannelUnavailableError;
 }

@@ -5,17 +5,18 @@ import { requirePackage } from "#shared/flow/lazy";
 import { canonicalEmail } from "#shared/formats/email";
 import { UnconfirmedError } from "../errors.ts";
 import { LOGO_ID, type Message, type Sender } from "./channel.ts";
-import { type SmtpFailure, verdictOf } from "./smtp-verdict.ts";
+import { classifySmtpFailure, type SmtpFailure } from "./smtp-verdict.ts";
 
 const CONNECT_TIMEOUT_MS = 10_000;
 /**
- * The time limit for one e-mail. A server may scan a message before it confirms it, and giving up then causes duplicates
- * (RFC 5321, 4.5.3.2.6). So the limit is as long as `SEND_DEADLINE_MS` allows.
+ * The time limit for sending one e-mail. A mail server may scan a message before it confirms it, and a timeout during
+ * that scan causes a duplicate (RFC 5321, 4.5.3.2.6). So this limit is only just below the 48 s that `SEND_DEADLINE_MS`
+ * allows on any channel.
  */
 const SEND_TIMEOUT_MS = 45_000;
 
 export interface SmtpSettings {
-  /** smtp:// or smtps:// */
+  /** The mail server's URL, which begins with smtp:// or smtps://. */
   url: string;
   from: string;
   /** The sender's name if `from` is a bare address. */
@@ -23,21 +24,22 @@ export interface SmtpSettings {
   perSecond: number;
 }
 
-const isThisMachine = ({ hostname, searchParams }: URL): boolean =>
-  // With these options nodemailer connects to another host than the URL names.
+const isLocalServer = ({ hostname, searchParams }: URL): boolean =>
+  // With the option `service` or `proxy`, nodemailer connects to a host other than the one in the URL.
   !searchParams.has("service") &&
   !searchParams.has("proxy") &&
   (["localhost", "[::1]"].includes(hostname.toLowerCase()) ||
     (isIPv4(hostname) && hostname.startsWith("127.")));
 
 /**
- * Demands STARTTLS before a login leaves this machine; otherwise nodemailer sends it in clear text to a server that
- * offers none. The demand is put into the URL, because options there win over all others. Pure.
+ * Returns the SMTP URL with `requireTLS=true` if it contains a login for another machine and is not smtps://. Otherwise
+ * nodemailer would send the password in clear text to a server that offers no STARTTLS. The option is put into the URL,
+ * because options in the URL override all others.
  */
-export function withLoginProtected(url: string): string {
+export function requireTlsForLogin(url: string): string {
   const parsed = new URL(url);
   const hasLogin = parsed.username !== "" || parsed.password !== "";
-  if (!hasLogin || parsed.protocol === "smtps:" || isThisMachine(parsed)) return url;
+  if (!hasLogin || parsed.protocol === "smtps:" || isLocalServer(parsed)) return url;
   parsed.searchParams.set("requireTLS", "true");
   return parsed.href;
 }
@@ -46,7 +48,7 @@ export function createSmtpTransport(url: string, from: string) {
   const { createTransport } = requirePackage<typeof import("nodemailer")>("nodemailer");
   return createTransport(
     {
-      url: withLoginProtected(url),
+      url: requireTlsForLogin(url),
       pool: true,
       connectionTimeout: CONNECT_TIMEOUT_MS,
       greetingTimeout: CONNECT_TIMEOUT_MS,
@@ -58,51 +60,54 @@ export function createSmtpTransport(url: string, from: string) {
 
 export function smtpSender({ url, from, defaultName, perSecond }: SmtpSettings): Sender {
   const transport = createSmtpTransport(url, from);
-  /** The attempts, by their signals, whose message has been written to the server up to its end. */
-  const transmitted = new WeakSet<AbortSignal>();
+  /**
+   * The attempts whose message has been completely written to the server. Each attempt is identified by its abort
+   * signal.
+   */
+  const transmittedAttempts = new WeakSet<AbortSignal>();
   transport.use("stream", ({ message, data }, done) => {
-    const markTransmitted = () => transmitted.add(data.signal as AbortSignal);
+    const markTransmitted = () => transmittedAttempts.add(data.signal as AbortSignal);
     message.processFunc((stream) => stream.once("end", markTransmitted));
     done();
   });
-  const domain = domainOf(from);
+  const domain = extractDomain(from);
   return {
     channel: "email",
     perSecond,
     async send(message) {
-      const { notificationId, address, subject, text, html, house } = message;
+      const { notificationId, address, subject, text, html, house: brand } = message;
       const signal = AbortSignal.timeout(SEND_TIMEOUT_MS);
       try {
         // Repeated attempts have the same Message-ID, so that mail servers can drop duplicates.
         const messageId = `<${notificationId}@${domain}>`;
-        // An object, because nodemailer would parse a string as a list of addresses.
+        // The recipient is passed as an object, because nodemailer would parse a string as a list of addresses.
         const to = { name: "", address: address.to };
         const logo = {
           cid: LOGO_ID,
           filename: "logo.png",
           contentType: "image/png",
-          content: house?.logo ?? "",
+          content: brand?.logo ?? "",
         };
-        const name = house?.senderName || (!from.includes("<") && defaultName);
+        const name = brand?.senderName || (!from.includes("<") && defaultName);
         const parts = {
           subject,
           text,
           ...(html !== undefined && { html }),
-          ...(name && { from: { name, address: addressIn(from) } }),
-          ...(house?.logo && { attachments: [logo] }),
+          ...(name && { from: { name, address: extractAddress(from) } }),
+          ...(brand?.logo && { attachments: [logo] }),
         };
         await transport.sendMail({
           to,
           ...parts,
           messageId,
-          headers: headersOf(message),
+          headers: buildHeaders(message),
           signal,
         });
       } catch (error) {
         const failure = error as SmtpFailure;
-        if (transmitted.has(signal) && failure.responseCode === undefined)
+        if (transmittedAttempts.has(signal) && failure.responseCode === undefined)
           throw new UnconfirmedError("The mail server has not confirmed the message.");
-        throw verdictOf(failure);
+        throw classifySmtpFailure(failure);
       }
     },
     close: () => transport.close(),
@@ -110,22 +115,25 @@ export function smtpSender({ url, from, defaultName, perSecond }: SmtpSettings):
 }
 
 /** Returns `no-reply@example.com` from `Residents <no-reply@example.com>`. */
-const addressIn = (from: string): string =>
+const extractAddress = (from: string): string =>
   /<([^<>]+)>\s*$/.exec(from)?.[1] ?? from.trim();
 
 /** Returns `example.com` from `Residents <no-reply@example.com>`, and international domains in their ASCII form. */
-const domainOf = (from: string): string =>
-  canonicalEmail(addressIn(from)).replace(/^.*@/, "");
+const extractDomain = (from: string): string =>
+  canonicalEmail(extractAddress(from)).replace(/^.*@/, "");
 
-/** Adds the unsubscribe button of mail programs (RFC 8058), and prevents automatic replies. */
-function headersOf({ unsubscribeUrl }: Message): Record<string, string> {
-  const automatic = {
+/**
+ * Returns the headers that suppress automatic replies and, if there is an unsubscribe URL, make mail programs show an
+ * unsubscribe button (RFC 8058).
+ */
+function buildHeaders({ unsubscribeUrl }: Message): Record<string, string> {
+  const autoReplyHeaders = {
     "Auto-Submitted": "auto-generated",
     "X-Auto-Response-Suppress": "All",
   };
-  if (unsubscribeUrl === null) return automatic;
+  if (unsubscribeUrl === null) return autoReplyHeaders;
   return {
-    ...automatic,
+    ...autoReplyHeaders,
     "List-Unsubscribe": `<${unsubscribeUrl}>`,
     "List-Unsubscribe-Post": "List-Unsubscribe=One-Click",
   };

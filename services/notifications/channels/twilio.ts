@@ -1,5 +1,5 @@
 /**
- * Sends text messages with Twilio's REST API. Their npm package would add 20 MB for a single request.
+ * Sends text messages through Twilio's REST API. It uses `fetch`, because Twilio's npm package would add 20 MB.
  * https://www.twilio.com/docs/messaging/api/message-resource
  */
 import type { Clock } from "#backbone/basics";
@@ -10,17 +10,17 @@ import {
   ThrottledError,
 } from "../errors.ts";
 import {
+  type DeliveryProgress,
   type Message,
-  type Progress,
-  type Receipt,
-  retryAfterMs,
+  type ProviderMessageId,
+  parseRetryAfter,
   type Sender,
 } from "./channel.ts";
 
 const TIMEOUT_MS = 10_000;
 
 export interface TwilioSettings {
-  /** https://api.twilio.com */
+  /** The base URL of the API, normally https://api.twilio.com. */
   url: string;
   accountSid: string;
   authToken: string;
@@ -30,27 +30,36 @@ export interface TwilioSettings {
   clock: Clock;
 }
 
-/** Invalid, unreachable, a short code, our own, a landline, or the owner has replied STOP. */
-const DEAD = new Set([21211, 21214, 21217, 21265, 21266, 21610, 21614, 21635]);
 /**
- * Final for this message. After any other code of https://www.twilio.com/docs/api/errors, it waits until an operator has
- * corrected the settings or the account.
+ * Twilio's error codes for a number that can't receive our messages: it is invalid, unreachable, a short code, our own
+ * number or a landline, or its owner has replied STOP.
  */
-const REFUSED = new Set([
+const DEAD_NUMBER_CODES = new Set([
+  21211, 21214, 21217, 21265, 21266, 21610, 21614, 21635,
+]);
+/**
+ * Twilio's error codes with which one message fails permanently. Unlisted codes
+ * (https://www.twilio.com/docs/api/errors) count as an outage, so the message is retried while an operator fixes the
+ * settings or the account.
+ */
+const REJECTED_MESSAGE_CODES = new Set([
   // The phone is switched off, blocks messages, is unknown or a landline, or its carrier filters the message.
   ...[30003, 30004, 30005, 30006, 30007],
   // The text is too long.
   ...[21617, 30019],
 ]);
-/** A sender's name can begin with MG too. */
-const SERVICE_SID = /^MG[0-9a-f]{32}$/;
-const FAILED = ["failed", "undelivered", "canceled"];
+/**
+ * Matches the id of a Twilio messaging service. Checking the prefix is not enough, because a sender's name can begin
+ * with MG too.
+ */
+const SERVICE_SID_PATTERN = /^MG[0-9a-f]{32}$/;
+const FAILED_STATUSES = ["failed", "undelivered", "canceled"];
 
 export function twilioSender(settings: TwilioSettings): Sender {
   const { url, accountSid, authToken, from, perSecond, clock } = settings;
-  const messages = `${url}/2010-04-01/Accounts/${accountSid}/Messages`;
+  const messagesUrl = `${url}/2010-04-01/Accounts/${accountSid}/Messages`;
   const authorization = `Basic ${Buffer.from(`${accountSid}:${authToken}`).toString("base64")}`;
-  const ask = async (target: string, init: RequestInit): Promise<Response> => {
+  const callTwilio = async (target: string, init: RequestInit): Promise<Response> => {
     try {
       return await fetch(target, {
         ...init,
@@ -63,34 +72,39 @@ export function twilioSender(settings: TwilioSettings): Sender {
     }
   };
 
-  /** Twilio does not support idempotency keys, so before a repeated attempt we search for the message there. */
-  async function earlierOf({
+  /**
+   * Searches Twilio for a copy of the message that an earlier attempt has sent, and returns its id. This prevents
+   * duplicates, because Twilio does not support idempotency keys.
+   */
+  async function findEarlierCopy({
     address,
     text,
     since,
-  }: Message): Promise<Receipt | undefined> {
-    // Not by `DateSent`, which a message lacks while it is queued.
+  }: Message): Promise<ProviderMessageId | undefined> {
+    // The query does not filter by `DateSent`, because a message that is still queued has no such date.
     const query = new URLSearchParams({ To: address.to, PageSize: "100" });
-    const response = await ask(`${messages}.json?${query}`, { method: "GET" });
-    if (!response.ok) throw await verdictOf(response, clock());
-    const { messages: found = [] } = (await response.json()) as {
+    const response = await callTwilio(`${messagesUrl}.json?${query}`, { method: "GET" });
+    if (!response.ok) throw await classifyResponse(response, clock());
+    const { messages: recentMessages = [] } = (await response.json()) as {
       messages?: TwilioMessage[];
     };
-    // Twilio's times have a precision of one second.
-    const from = Math.floor(since.getTime() / 1000) * 1000;
-    return found.find(
+    // Rounded down, because Twilio's times have a precision of one second.
+    const earliestMs = Math.floor(since.getTime() / 1000) * 1000;
+    return recentMessages.find(
       ({ body, status, date_created }) =>
-        body === text && !FAILED.includes(status) && Date.parse(date_created) >= from,
+        body === text &&
+        !FAILED_STATUSES.includes(status) &&
+        Date.parse(date_created) >= earliestMs,
     )?.sid;
   }
 
   return {
     channel: "sms",
     perSecond,
-    async send(message): Promise<Receipt> {
-      const earlier = message.repeated ? await earlierOf(message) : undefined;
-      if (earlier !== undefined) return earlier;
-      const sender = SERVICE_SID.test(from)
+    async send(message): Promise<ProviderMessageId> {
+      const earlierSid = message.repeated ? await findEarlierCopy(message) : undefined;
+      if (earlierSid !== undefined) return earlierSid;
+      const sender = SERVICE_SID_PATTERN.test(from)
         ? { MessagingServiceSid: from }
         : { From: from };
       const body = new URLSearchParams({
@@ -98,16 +112,19 @@ export function twilioSender(settings: TwilioSettings): Sender {
         ...sender,
         Body: message.text,
       });
-      const response = await ask(`${messages}.json`, { method: "POST", body });
-      if (!response.ok) throw await verdictOf(response, clock());
+      const response = await callTwilio(`${messagesUrl}.json`, { method: "POST", body });
+      if (!response.ok) throw await classifyResponse(response, clock());
       return ((await response.json()) as TwilioMessage).sid;
     },
     async progressOf(sid) {
-      const response = await ask(`${messages}/${encodeURIComponent(sid)}.json`, {
-        method: "GET",
-      });
-      if (!response.ok) throw await verdictOf(response, clock());
-      return progressIn((await response.json()) as TwilioMessage);
+      const response = await callTwilio(
+        `${messagesUrl}/${encodeURIComponent(sid)}.json`,
+        {
+          method: "GET",
+        },
+      );
+      if (!response.ok) throw await classifyResponse(response, clock());
+      return toProgress((await response.json()) as TwilioMessage);
     },
   };
 }
@@ -118,36 +135,39 @@ interface TwilioMessage {
   status: string;
   error_code: number | null;
   body: string;
-  /** RFC 2822. */
+  /** A date in the format of RFC 2822, such as `Thu, 24 Aug 2023 05:01:45 +0000`. */
   date_created: string;
 }
 
-function progressIn({ status, to, error_code: code }: TwilioMessage): Progress {
-  // Somebody has stopped it on purpose.
+function toProgress({ status, to, error_code: code }: TwilioMessage): DeliveryProgress {
+  // Somebody has cancelled the message at Twilio on purpose, so it is not retried.
   if (status === "canceled")
     return { status: "failed", to, error: new RefusedError("Twilio canceled") };
-  if (FAILED.includes(status))
+  if (FAILED_STATUSES.includes(status))
     return {
       status: "failed",
       to,
-      error: errorOf(code ?? 0, `Twilio ${status} ${code}`),
-      // Twilio charges once it has passed a message to the carrier (its support article 223181728).
+      error: classifyErrorCode(code ?? 0, `Twilio ${status} ${code}`),
+      // "undelivered" means that Twilio has passed the message to the mobile carrier, and so charges for it (Twilio's
+      // support article 223181728).
       isBilled: status === "undelivered",
     };
   if (status === "delivered" || status === "read") return { status: "delivered" };
   return { status: status === "sent" ? "forwarded" : "waiting" };
 }
 
-function errorOf(code: number, told: string): Error {
-  if (DEAD.has(code)) return new AddressDeadError(told);
-  return REFUSED.has(code) ? new RefusedError(told) : new ChannelUnavailableError(told);
+function classifyErrorCode(code: number, message: string): Error {
+  if (DEAD_NUMBER_CODES.has(code)) return new AddressDeadError(message);
+  return REJECTED_MESSAGE_CODES.has(code)
+    ? new RefusedError(message)
+    : new ChannelUnavailableError(message);
 }
 
-async function verdictOf(response: Response, now: Date): Promise<Error> {
+async function classifyResponse(response: Response, now: Date): Promise<Error> {
   const { status, headers } = response;
   const { code } = (await response.json().catch(() => ({}))) as { code?: number };
-  const told = `Twilio ${status}${code === undefined ? "" : ` ${code}`}`;
+  const message = `Twilio ${status}${code === undefined ? "" : ` ${code}`}`;
   if (status === 429)
-    return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
-  return errorOf(code ?? 0, told);
+    return new ThrottledError(parseRetryAfter(headers.get("retry-after"), now));
+  return classifyErrorCode(code ?? 0, message);
 }

@@ -1,4 +1,4 @@
-/** Sends push messages to browsers: RFC 8030, encrypted (RFC 8291) and signed (RFC 8292) with `web-push`. */
+/** Sends push messages to browsers (RFC 8030). The package `web-push` encrypts (RFC 8291) and signs (RFC 8292) them. */
 import { createHash } from "node:crypto";
 import { type Clock, excerpt } from "#backbone/basics";
 import { requirePackage } from "#shared/flow/lazy";
@@ -9,19 +9,19 @@ import {
   ThrottledError,
 } from "../errors.ts";
 import { isTrusted } from "../preferences/push-subscription.ts";
-import { type Message, retryAfterMs, type Sender } from "./channel.ts";
+import { type Message, parseRetryAfter, type Sender } from "./channel.ts";
 
 const TIMEOUT_MS = 10_000;
-/** Older messages are no longer useful. */
+/** How long a push service keeps a message for a device that is offline. An older message would not be useful. */
 const TTL_S = 24 * 3600;
-const URGENCY = { critical: "high", normal: "normal", low: "low" } as const;
+const PUSH_URGENCY = { critical: "high", normal: "normal", low: "low" } as const;
 
 export interface WebPushSettings {
   publicKey: string;
   privateKey: string;
-  /** mailto: or https:, for the operators of the push service. */
+  /** A mailto: or https: URL through which the operators of a push service can contact us. */
   subject: string;
-  /** Permitted push services. */
+  /** The hosts of the push services to which messages may be sent. */
   hosts: readonly string[];
   perSecond: number;
   clock: Clock;
@@ -41,7 +41,8 @@ export function webPushSender({
     perSecond,
     async send(message) {
       const { to: endpoint, keys } = message.address;
-      // The list may have changed since the subscription was stored.
+      // The endpoint is checked again here, because the permitted hosts may have changed since the subscription was
+      // stored.
       if (!keys || !isTrusted(endpoint, hosts))
         throw new RefusedError(
           "The endpoint does not belong to a permitted push service.",
@@ -49,12 +50,12 @@ export function webPushSender({
       const webPush = requirePackage<typeof import("web-push")>("web-push");
       const request = webPush.generateRequestDetails(
         { endpoint, keys },
-        payloadOf(message),
+        buildPayload(message),
         {
           vapidDetails,
           TTL: TTL_S,
-          urgency: URGENCY[message.urgency],
-          topic: topicOf(message),
+          urgency: PUSH_URGENCY[message.urgency],
+          topic: computeTopic(message),
           contentEncoding: "aes128gcm",
         },
       );
@@ -73,13 +74,13 @@ export function webPushSender({
         });
       });
       await response.body?.cancel();
-      if (!response.ok) throw verdictOf(response, clock());
+      if (!response.ok) throw classifyResponse(response, clock());
     },
   };
 }
 
-/** The content for the service worker. */
-const payloadOf = ({ notificationId, subject, text, data }: Message): string =>
+/** Returns the JSON that the portal's service worker receives and shows as a notification. */
+const buildPayload = ({ notificationId, subject, text, data }: Message): string =>
   JSON.stringify({
     id: notificationId,
     title: excerpt(subject, 200),
@@ -87,14 +88,17 @@ const payloadOf = ({ notificationId, subject, text, data }: Message): string =>
     ...data,
   });
 
-/** A repeated message with the same topic replaces the first one, so nobody sees it twice. */
-const topicOf = ({ notificationId }: Message): string =>
+/**
+ * Returns the value of the `Topic` header, which is the same in every attempt. A push service replaces a waiting
+ * message that has the same topic, so a retry causes no duplicate.
+ */
+const computeTopic = ({ notificationId }: Message): string =>
   createHash("sha256").update(notificationId).digest("base64url").slice(0, 32);
 
-function verdictOf({ status, headers }: Response, now: Date): Error {
+function classifyResponse({ status, headers }: Response, now: Date): Error {
   if (status === 404 || status === 410) return new AddressDeadError(`Push ${status}`);
   if (status === 429)
-    return new ThrottledError(retryAfterMs(headers.get("retry-after"), now));
-  // 413: the message is too large.
+    return new ThrottledError(parseRetryAfter(headers.get("retry-after"), now));
+  // The status 413 means that the message is too large, so a retry would not help.
   return new (status === 413 ? RefusedError : ChannelUnavailableError)(`Push ${status}`);
 }

@@ -1,4 +1,6 @@
-/** Administrators' actions for addresses that were disabled after failures. */
+/**
+ * The actions with which administrators list and restore addresses that were disabled because messages to them failed.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action } from "#shared/contract";
@@ -6,7 +8,7 @@ import { command, described, Id, Time } from "#shared/fields";
 import { ProfileChannelSchema } from "../schemas.ts";
 
 const path = "/ops/disabled-addresses/{channel}";
-const selection = {
+const filterParams = {
   channel: ProfileChannelSchema,
   userId: Type.Optional(described(Id, "Only the address of this person.")),
   since: Type.Optional(described(Time, "Only addresses disabled at this time or later.")),
@@ -16,7 +18,7 @@ export const addressActions = {
   listDisabledAddresses: action({
     summary: "List the addresses of a channel that were disabled after failures",
     access: "admin",
-    params: { ...selection, ...pagingParams },
+    params: { ...filterParams, ...pagingParams },
     result: pageOf(
       Type.Object({
         userId: Id,
@@ -30,7 +32,7 @@ export const addressActions = {
   restoreDisabledAddresses: action({
     summary: "Use disabled addresses again: one person's, those since a time, or all",
     access: "admin",
-    params: selection,
+    params: filterParams,
     result: Type.Object({ restored: Type.Integer() }),
     rest: command(`${path}/restore`),
   }),

@@ -1,3 +1,4 @@
+/** The job that sends one notification by e-mail, SMS or push. */
 import type { JobKind, JobTools, Retry } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
@@ -23,39 +24,48 @@ import { getCatalogue, render } from "../templates/render.ts";
 import { TEMPLATES, type TemplateVariables } from "../templates/templates.ts";
 import { isCritical, TOPICS } from "../topics.ts";
 import { findObsolete } from "../withdrawal/obsolete.ts";
-import { followJob } from "./follow-job.ts";
+import { buildFollowJob } from "./follow-job.ts";
 import {
+  type DeliveryResult,
   disableAddresses,
-  type Ending,
   type Outcome,
   recordOutcomes,
 } from "./outcomes.ts";
-import { type Sent, sendToAll } from "./send-to-addresses.ts";
+import { type SendResult, sendToAll } from "./send-to-addresses.ts";
 
-export const DELIVER = "deliver";
+export const DELIVER_JOB_KIND = "deliver";
 
 export interface DeliverData {
   notificationId: string;
-  /** First due time. */
+  /** When the message was first due. Retries end one day after this time. */
   since?: Date;
-  /** How often the provider has taken the message and then failed to send it. */
+  /** How often the message has been sent again because the provider accepted it, but later reported a failure. */
   resent?: number;
-  /** For jobs of earlier versions, whose notifications do not contain variables. */
+  /**
+   * The template's variables. Only jobs of earlier releases have them here, because those releases did not store them
+   * in the notification.
+   */
   variables?: object;
 }
 
 export type DeliverTools = JobTools<"notifications">;
 
 const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000, 600_000, 3_600_000] as const;
-/** Another run has already completed it. */
-const NOTHING: Ending = { ids: [], outcome: { status: "dropped" } };
-/** An e-mail that may have been delivered is sent again at most this often. Earlier failures of any kind count. */
+/** The result of a run that has nothing to record, for example because another run has already sent the notification. */
+const NO_RESULT: DeliveryResult = { ids: [], outcome: { status: "dropped" } };
+/**
+ * If the mail server has not confirmed an e-mail, a retry may deliver a duplicate. So such an e-mail is retried only if
+ * at most this many attempts have failed, for whatever reason.
+ */
 const MAX_UNCONFIRMED_RESENDS = 2;
-/** Older notifications are dropped. */
+/** How long after its due time a notification is still retried. */
 export const MAX_AGE_MS = DAY_MS;
 
-/** Retries until a day after the due time. Pauses requested by the provider and quiet hours do not count as attempts. */
-export function retryAfter(
+/**
+ * Returns when to retry a failed message, or null if it has failed permanently. Retries end one day after `since`.
+ * Waiting for the provider's rate limit or the recipient's quiet hours is `free`: it does not count as an attempt.
+ */
+export function computeRetry(
   failures: number,
   error: unknown,
   since: Date,
@@ -66,64 +76,66 @@ export function retryAfter(
     return null;
   if (error instanceof QuietHoursError)
     return { inMs: error.until.getTime() - now.getTime(), free: true };
-  const throttled = error instanceof ThrottledError;
-  const inMs = throttled
+  const isThrottled = error instanceof ThrottledError;
+  const delayMs = isThrottled
     ? error.retryAfterMs
     : (BACKOFF_MS[failures - 1] ?? BACKOFF_MS[5]);
-  if (now.getTime() + inMs - since.getTime() > MAX_AGE_MS) return null;
-  return throttled ? { inMs, free: true } : inMs;
+  if (now.getTime() + delayMs - since.getTime() > MAX_AGE_MS) return null;
+  return isThrottled ? { inMs: delayMs, free: true } : delayMs;
 }
 
-export const deliver: JobKind<"notifications", DeliverData, Ending> = {
-  kind: DELIVER,
+export const deliver: JobKind<"notifications", DeliverData, DeliveryResult> = {
+  kind: DELIVER_JOB_KIND,
   whilePaused:
     "No notification goes out by e-mail, text message or push, not even a password reset or an alarm.",
   async endTogether(ends) {
     for (const { tx, end } of ends) if (end.next) await tx.schedule(end.next);
     await recordOutcomes(ends);
   },
-  // An announcement is held back for a moment, in which its author may have undone it.
+  // An announcement is sent after a short delay, so that its author can undo it. The job therefore waits until any
+  // pending `post.status_changed` event about that post has been handled.
   async waitsFor({ data, isTimer }, { deps }) {
     const doc = isTimer ? await deps.read.notification(data.notificationId) : null;
     if (doc?.template !== "announcement" || !doc.subject) return undefined;
     const { id } = doc.subject;
     return { eventType: "post.status_changed", where: ({ postId }) => postId === id };
   },
-  run: (job, tools) => attempt(tools, job),
+  run: (job, tools) => attemptDelivery(tools, job),
   retryAfter: (failures, error, { data, dueAt }, now) =>
-    retryAfter(failures, error, data.since ?? dueAt, now),
+    computeRetry(failures, error, data.since ?? dueAt, now),
   giveUp: ({ data: { notificationId } }, error) => ({
     ids: [notificationId],
     outcome: { status: "failed", reason: getErrorCode(error), unlessReached: true },
   }),
 };
 
-async function attempt(
+async function attemptDelivery(
   tools: DeliverTools,
   { data, attempts }: JobDoc<DeliverData>,
-): Promise<Ending> {
+): Promise<DeliveryResult> {
   const { read, clock } = tools.deps;
   const { notificationId, resent = 0 } = data;
   const ids = [notificationId];
   const doc = await read.notification(notificationId);
-  if (doc?.status !== "queued" || doc.channel === "in_app") return NOTHING;
+  if (doc?.status !== "queued" || doc.channel === "in_app") return NO_RESULT;
   const [person, preferences] = await Promise.all([
     read.person(doc.userId),
     read.preferences(doc.userId),
   ]);
-  const unheard = !person || (person.email === "" && !person.deleted);
-  if (unheard)
+  const isAddressUnknown = !person || (person.email === "" && !person.deleted);
+  if (isAddressUnknown)
     throw new AddressUnknownError("This person has no address for this channel.");
-  if (!(await isWanted(tools, doc, person, preferences, clock())))
+  if (!(await shouldSend(tools, doc, person, preferences, clock())))
     return { ids, outcome: { status: "dropped" } };
-  const isAtOnce = isCritical(TEMPLATES[doc.template].topic);
-  if (!isAtOnce)
+  const ignoresQuietHours = isCritical(TEMPLATES[doc.template].topic);
+  if (!ignoresQuietHours)
     assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
-  // undefined: the notification is no longer needed.
-  const variables = await (secretsOf(doc, person, tools) ??
+  // The variables are undefined if the notification is no longer needed, for example because the address is already
+  // verified.
+  const variables = await (fetchSecretVariables(doc, person, tools) ??
     doc.variables ??
     data.variables);
-  const message = await messageOf(tools, doc, person, variables);
+  const message = await buildMessage(tools, doc, person, variables);
   if (!message) return { ids, outcome: { status: "dropped" } };
   const since = data.since ?? doc.createdAt;
   const result = await sendToAll(tools, doc, person, {
@@ -131,24 +143,28 @@ async function attempt(
     repeated: attempts > 1,
     since,
   });
-  const { dead, again, receipt } = result;
-  if (again !== undefined) {
+  const { dead, again: retryableError, receipt } = result;
+  if (retryableError !== undefined) {
     if (dead.length > 0) await tools.store.inTransaction(disableAddresses(dead, doc));
-    throw again;
+    throw retryableError;
   }
-  if (receipt === undefined) return { ids, outcome: outcomeOf(result), dead };
+  if (receipt === undefined) return { ids, outcome: toOutcome(result), dead };
   const takenAt = clock();
-  const taken = { notificationId, receipt, takenAt, since, resent };
-  return { ...NOTHING, next: followJob(taken, takenAt) };
+  const followData = { notificationId, receipt, takenAt, since, resent };
+  return { ...NO_RESULT, next: buildFollowJob(followData, takenAt) };
 }
 
-/** One reached address is enough. */
-function outcomeOf({ sent, dead, refused }: Sent): Outcome {
-  if (sent > 0) return { status: "sent" };
-  return { status: "failed", reason: refused ?? dead[0]?.reason ?? "NO_ADDRESS" };
+/** Returns `sent` if at least one of the recipient's addresses has received the message, and otherwise `failed`. */
+function toOutcome({
+  sent: reachedCount,
+  dead,
+  refused: rejectionCode,
+}: SendResult): Outcome {
+  if (reachedCount > 0) return { status: "sent" };
+  return { status: "failed", reason: rejectionCode ?? dead[0]?.reason ?? "NO_ADDRESS" };
 }
 
-async function isWanted(
+async function shouldSend(
   tools: DeliverTools,
   doc: NotificationDoc,
   person: PersonDoc,
@@ -167,8 +183,12 @@ async function isWanted(
   return (await findObsolete(tools, person, [doc], now)).size === 0;
 }
 
-/** Secrets are requested just before sending, and never stored. */
-function secretsOf(
+/**
+ * For an account e-mail that contains a token, such as a password reset, fetches the template's variables from the
+ * `iam` service. This happens just before sending, so that the notification need not store the token. Returns undefined
+ * for all other templates.
+ */
+function fetchSecretVariables(
   doc: NotificationDoc,
   { _id: userId, displayName, timeZone }: PersonDoc,
   { call, deps: { links } }: DeliverTools,
@@ -213,43 +233,47 @@ function secretsOf(
   return undefined;
 }
 
-type Draft = Omit<Message, "address" | "repeated" | "since">;
+type MessageDraft = Omit<Message, "address" | "repeated" | "since">;
 
-async function messageOf(
+/**
+ * Renders the message in the recipient's language. Returns undefined if it is no longer needed, such as a reminder for
+ * an invoice that has been paid.
+ */
+async function buildMessage(
   tools: DeliverTools,
   doc: NotificationDoc,
   person: PersonDoc,
   variables: object | undefined,
-): Promise<Draft | undefined> {
+): Promise<MessageDraft | undefined> {
   if (!variables) return undefined;
-  const { topic, greets } = TEMPLATES[doc.template];
-  const [found, house] =
+  const { topic, greets: includesGreeting } = TEMPLATES[doc.template];
+  const [mailDetails, brand] =
     doc.channel === "email"
       ? await Promise.all([
           loadDetails(tools, doc),
           loadBuildingBrand(tools.deps.read, doc.houseId),
         ])
       : [undefined, null];
-  if (found && isDebtPaid(doc.template, found.details)) return undefined;
+  if (mailDetails && isDebtPaid(doc.template, mailDetails.details)) return undefined;
   const { title, body } = render(
     doc.template,
     doc.channel,
     variables as never,
     person.locale,
     person.timeZone,
-    found?.details,
+    mailDetails?.details,
   );
-  const canEnd = doc.channel === "email" && !isCritical(topic);
-  const unsubscribeUrl = canEnd
+  const canUnsubscribe = doc.channel === "email" && !isCritical(topic);
+  const unsubscribeUrl = canUnsubscribe
     ? await tools.deps.unsubscribeUrl(person._id, topic)
     : null;
   const { links, firm } = tools.deps;
-  const link = links.subject(doc.subject) ?? (greets ? undefined : links.app);
-  const frame = { name: person.displayName, link, unsubscribeUrl };
-  const text = found
-    ? addGreetingAndLinks(doc.template, body, getCatalogue(person.locale), frame)
+  const link = links.subject(doc.subject) ?? (includesGreeting ? undefined : links.app);
+  const frameOptions = { name: person.displayName, link, unsubscribeUrl };
+  const text = mailDetails
+    ? addGreetingAndLinks(doc.template, body, getCatalogue(person.locale), frameOptions)
     : body;
-  const content = { subject: title, text, house };
+  const content = { subject: title, text, house: brand };
   return {
     notificationId: doc._id,
     userId: person._id,
@@ -259,6 +283,6 @@ async function messageOf(
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
     data: { template: doc.template, subject: doc.subject ?? null, link: link ?? null },
-    namedId: found?.quotedId ?? doc.namedId ?? null,
+    namedId: mailDetails?.quotedId ?? doc.namedId ?? null,
   };
 }

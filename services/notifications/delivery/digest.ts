@@ -1,4 +1,7 @@
-/** The job that sends several notifications in one e-mail: a day's low-priority ones, or those of one action. */
+/**
+ * The job that sends a digest, an e-mail that combines several notifications. These are either a day's low-priority
+ * notifications, or the notifications that one action has caused for the same recipient.
+ */
 import { createHash } from "node:crypto";
 import type { JobKind, NewJob, Settle } from "#backbone";
 import type { JobDoc } from "#backbone/operations";
@@ -20,23 +23,33 @@ import { TEMPLATES } from "../templates/templates.ts";
 import { joinParagraphs } from "../templates/words.ts";
 import { TOPICS, type Topic } from "../topics.ts";
 import { findObsolete } from "../withdrawal/obsolete.ts";
-import { DELIVER, type DeliverData, type DeliverTools, retryAfter } from "./deliver.ts";
+import {
+  computeRetry,
+  DELIVER_JOB_KIND,
+  type DeliverData,
+  type DeliverTools,
+} from "./deliver.ts";
 import { recordOutcome } from "./outcomes.ts";
-import { SEND_DEADLINE_MS, within } from "./send-to-addresses.ts";
+import { SEND_DEADLINE_MS, withSendTimeout } from "./send-to-addresses.ts";
 
-const DIGEST = "digest";
-/** Limit per e-mail. The app shows all of them. */
-const MAX_NEWS = 50;
-/** Up to this many e-mails of one action are joined with their whole texts. More become a list. */
-const MAX_WHOLE = 3;
+const DIGEST_JOB_KIND = "digest";
+/**
+ * The maximum number of notifications in one e-mail. The newest ones are kept, and the portal still shows all of them.
+ */
+const MAX_DIGEST_ENTRIES = 50;
+/**
+ * If one action causes up to this many notifications, the e-mail contains their full texts. More are shown as a short
+ * list.
+ */
+const MAX_FULL_TEXTS = 3;
 
 export interface DigestData {
   userId: string;
   digestAt: Date;
 }
 
-export const digestJob = (userId: string, digestAt: Date): NewJob<DigestData> => ({
-  kind: DIGEST,
+export const buildDigestJob = (userId: string, digestAt: Date): NewJob<DigestData> => ({
+  kind: DIGEST_JOB_KIND,
   key: `${userId}/${digestAt.getTime()}`,
   data: { userId, digestAt },
   dueAt: digestAt,
@@ -44,163 +57,185 @@ export const digestJob = (userId: string, digestAt: Date): NewJob<DigestData> =>
 });
 
 export const digest: JobKind<"notifications", DigestData> = {
-  kind: DIGEST,
-  run: async (job, tools) => both(await attempt(tools, job), late(job.data)),
+  kind: DIGEST_JOB_KIND,
+  run: async (job, tools) =>
+    combineWrites(await attemptDigest(tools, job), rescheduleIfMoreQueued(job.data)),
   retryAfter: (failures, error, { data }, now) =>
-    retryAfter(failures, error, data.digestAt, now),
+    computeRetry(failures, error, data.digestAt, now),
   giveUp:
     ({ data }, error) =>
     async (tx) => {
-      const docs = await notifications(tx).find(waiting(data)).toArray();
+      const docs = await notifications(tx).find(buildQueuedFilter(data)).toArray();
       const ids = docs.map(({ _id }) => _id);
       await recordOutcome(ids, { status: "failed", reason: getErrorCode(error) })(tx);
     },
 };
 
-const isLow = ({ template }: NotificationDoc): boolean =>
+const isLowPriority = ({ template }: NotificationDoc): boolean =>
   TOPICS[TEMPLATES[template].topic].urgency === "low";
 
-const waiting = ({ userId, digestAt }: DigestData) => ({
+const buildQueuedFilter = ({ userId, digestAt }: DigestData) => ({
   userId,
   digestAt,
   channel: "email" as const,
   status: "queued" as const,
 });
 
-/** Notifications that arrived during sending are included in another digest. */
-const late =
+/** Schedules another digest job if more notifications were queued while this digest was being sent. */
+const rescheduleIfMoreQueued =
   (data: DigestData): Settle<"notifications"> =>
   async (tx) => {
-    const left = await notifications(tx).findOne(waiting(data));
-    if (left) await tx.schedule(digestJob(data.userId, data.digestAt));
+    const queuedDoc = await notifications(tx).findOne(buildQueuedFilter(data));
+    if (queuedDoc) await tx.schedule(buildDigestJob(data.userId, data.digestAt));
   };
 
 /**
- * The same for a repeated attempt, but different if notifications were added, because mail servers drop duplicate ids.
+ * Derives the digest's Message-ID from the ids of its notifications. Mail servers drop an e-mail with a known id, so a
+ * plain retry causes no duplicate, while a retry with additional notifications is delivered.
  */
-const idOf = (ids: readonly string[]): string =>
+const computeDigestId = (ids: readonly string[]): string =>
   `digest-${createHash("sha256").update(ids.join()).digest("base64url").slice(0, 32)}`;
 
-async function attempt(
+async function attemptDigest(
   tools: DeliverTools,
   { data, attempts }: JobDoc<DigestData>,
 ): Promise<Settle<"notifications">> {
   const { db } = tools.store;
   const { read, senders, clock } = tools.deps;
-  const docs = await notifications(db).find(waiting(data)).sort({ _id: 1 }).toArray();
+  const docs = await notifications(db)
+    .find(buildQueuedFilter(data))
+    .sort({ _id: 1 })
+    .toArray();
   const [person, preferences] = await Promise.all([
     read.person(data.userId),
     read.preferences(data.userId),
   ]);
   if (person)
     assertNotQuietHours(preferences?.quietHours ?? null, person.timeZone, clock());
-  const obsolete = await findObsolete(tools, person, docs, clock());
-  const isWanted = (doc: NotificationDoc): boolean =>
+  const obsoleteDocs = await findObsolete(tools, person, docs, clock());
+  const shouldSend = (doc: NotificationDoc): boolean =>
     !doc.blank &&
-    !obsolete.has(doc) &&
+    !obsoleteDocs.has(doc) &&
     isChannelEnabled(preferences ?? undefined, TEMPLATES[doc.template].topic, "email");
-  const wanted = docs.filter(isWanted);
-  const [sent, rest] = [
-    wanted.slice(-MAX_NEWS),
-    docs.filter((doc) => !wanted.slice(-MAX_NEWS).includes(doc)),
+  const sendableDocs = docs.filter(shouldSend);
+  const [includedDocs, excludedDocs] = [
+    sendableDocs.slice(-MAX_DIGEST_ENTRIES),
+    docs.filter((doc) => !sendableDocs.slice(-MAX_DIGEST_ENTRIES).includes(doc)),
   ];
   const to = person && getUsableAddress(person, "email");
-  const [first] = sent;
-  const dropped = recordOutcome(
-    rest.map((doc) => doc._id),
+  const [firstDoc] = includedDocs;
+  const recordDropped = recordOutcome(
+    excludedDocs.map((doc) => doc._id),
     { status: "dropped" },
   );
-  if (!person || !to || !first)
+  if (!person || !to || !firstDoc)
     return recordOutcome(
       docs.map((doc) => doc._id),
       { status: "dropped" },
     );
-  if (sent.length === 1 && !isLow(first))
-    return both(dropped, sendAlone(first, data.digestAt));
-  const ids = sent.map((doc) => doc._id);
-  const { subject, text, unsubscribeUrl, house, urgency } = await digestOf(
-    tools,
-    person,
-    sent,
-  );
+  if (includedDocs.length === 1 && !isLowPriority(firstDoc))
+    return combineWrites(recordDropped, sendSeparately(firstDoc, data.digestAt));
+  const ids = includedDocs.map((doc) => doc._id);
+  const {
+    subject,
+    text,
+    unsubscribeUrl,
+    house: brand,
+    urgency,
+  } = await buildDigestMail(tools, person, includedDocs);
   try {
     const message: Message = {
-      notificationId: idOf(ids),
+      notificationId: computeDigestId(ids),
       userId: person._id,
       address: { to },
       ...brandMail(
-        { subject, text, locale: person.locale, house },
+        { subject, text, locale: person.locale, house: brand },
         await tools.deps.firm(),
         tools.deps.links.bases,
       ),
       unsubscribeUrl,
       urgency,
-      data: { template: DIGEST, subject: null },
+      data: { template: DIGEST_JOB_KIND, subject: null },
       namedId: null,
       repeated: attempts > 1,
       since: data.digestAt,
     };
-    await within(SEND_DEADLINE_MS, senders.email.send(message));
+    await withSendTimeout(SEND_DEADLINE_MS, senders.email.send(message));
   } catch (error) {
     if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     if (!(error instanceof AddressDeadError)) throw error;
     const reason = getErrorCode(error);
-    return both(
-      dropped,
+    return combineWrites(
+      recordDropped,
       recordOutcome(ids, { status: "failed", reason }, [
         { userId: person._id, channel: "email", address: to, reason },
       ]),
     );
   }
-  return both(dropped, recordOutcome(ids, { status: "sent" }));
+  return combineWrites(recordDropped, recordOutcome(ids, { status: "sent" }));
 }
 
-const both =
-  (one: Settle<"notifications">, two: Settle<"notifications">): Settle<"notifications"> =>
+const combineWrites =
+  (
+    firstWrite: Settle<"notifications">,
+    secondWrite: Settle<"notifications">,
+  ): Settle<"notifications"> =>
   async (tx) => {
-    await one(tx);
-    await two(tx);
+    await firstWrite(tx);
+    await secondWrite(tx);
   };
 
-/** An action on many objects has concerned this reader once, so they get the ordinary e-mail. */
-const sendAlone =
+/**
+ * Takes a notification out of its digest, and schedules an ordinary e-mail for it. It is used when the digest would
+ * contain only this notification.
+ */
+const sendSeparately =
   ({ _id }: NotificationDoc, since: Date): Settle<"notifications"> =>
   async (tx) => {
     await notifications(tx).updateOne({ _id }, { $unset: { digestAt: 1 } });
     const data: DeliverData = { notificationId: _id, since };
     await tx.schedule({
-      kind: DELIVER,
+      kind: DELIVER_JOB_KIND,
       key: _id,
       data,
       lane: laneName("email", "normal"),
     });
   };
 
-/** The stored copy of a joined e-mail names no author, so it would outlast the account of whom it quotes. */
-function unquoted(details: MailDetails): MailDetails {
+/**
+ * Removes the quoted text from a ticket's details. A stored digest does not record whom it quotes, so the quote could
+ * not be erased when its author deletes their account.
+ */
+function removeQuote(details: MailDetails): MailDetails {
   if (!details.ticket) return details;
   const { quote: _, ...ticket } = details.ticket;
   return { ...details, ticket };
 }
 
-async function digestOf(
+async function buildDigestMail(
   tools: DeliverTools,
   { _id: userId, displayName, locale, timeZone }: PersonDoc,
   docs: readonly NotificationDoc[],
 ) {
-  // A list would lack the bank account and the reference.
+  // Invoices always get their full texts, because the short list would lack the bank account and the payment reference.
   const hasInvoice = docs.some(({ subject }) => subject?.type === "invoice");
-  const isWhole = (docs.length <= MAX_WHOLE || hasInvoice) && !docs.some(isLow);
-  const [houseId, ...otherHouses] = new Set(docs.map((doc) => doc.houseId));
-  const { unsubscribeUrl: urlOf, links } = tools.deps;
-  const { digest: words, unsubscribe, mail, open } = getCatalogue(locale);
-  const { title, intro } = words(docs.length);
+  const usesFullTexts =
+    (docs.length <= MAX_FULL_TEXTS || hasInvoice) && !docs.some(isLowPriority);
+  const [houseId, ...otherHouseIds] = new Set(docs.map((doc) => doc.houseId));
+  const { unsubscribeUrl: buildUnsubscribeUrl, links } = tools.deps;
+  const {
+    digest: getDigestTexts,
+    unsubscribe,
+    mail,
+    open: openLinkLabel,
+  } = getCatalogue(locale);
+  const { title, intro } = getDigestTexts(docs.length);
   const notices = await Promise.all(
     docs.map(async (doc) => {
       const { template, variables, subject } = doc;
-      const details = unquoted((await loadDetails(tools, doc)).details);
-      const channel = isWhole ? "email" : "in_app";
-      const one = render(
+      const details = removeQuote((await loadDetails(tools, doc)).details);
+      const channel = usesFullTexts ? "email" : "in_app";
+      const rendered = render(
         template,
         channel,
         variables as never,
@@ -209,31 +244,39 @@ async function digestOf(
         details,
       );
       const link = links.subject(subject);
-      if (isWhole)
-        return { ...one, body: joinParagraphs(one.body, link && `${open}\n${link}`) };
+      if (usesFullTexts)
+        return {
+          ...rendered,
+          body: joinParagraphs(rendered.body, link && `${openLinkLabel}\n${link}`),
+        };
       const { ticket } = details;
-      const about = [ticket?.title, ticket?.place].filter(Boolean).join(", ");
-      const text = [one.title, about, one.body].filter(Boolean).join("\n");
+      const ticketSummary = [ticket?.title, ticket?.place].filter(Boolean).join(", ");
+      const text = [rendered.title, ticketSummary, rendered.body]
+        .filter(Boolean)
+        .join("\n");
       return {
-        ...one,
+        ...rendered,
         body: `* ${text.replaceAll("\n", "\n  ")}${link ? `\n${link}` : ""}`,
       };
     }),
   );
   const topic: Topic = TEMPLATES[(docs[0] as NotificationDoc).template].topic;
-  const unsubscribeUrl = await urlOf(userId, topic);
+  const unsubscribeUrl = await buildUnsubscribeUrl(userId, topic);
   const footer = `-- \n${unsubscribe(unsubscribeUrl)}`;
   const bodies = notices.map(({ body }) => body);
-  const news = isWhole ? [bodies.join("\n\n* * *\n\n")] : [intro, ...bodies];
-  const titles = [...new Set(notices.map((one) => one.title))].slice(0, MAX_WHOLE);
+  const sections = usesFullTexts ? [bodies.join("\n\n* * *\n\n")] : [intro, ...bodies];
+  const titles = [...new Set(notices.map((notice) => notice.title))].slice(
+    0,
+    MAX_FULL_TEXTS,
+  );
   return {
-    subject: isWhole ? titles.join(" · ") : title,
-    text: [mail.greeting(displayName), ...news, footer].join("\n\n"),
+    subject: usesFullTexts ? titles.join(" · ") : title,
+    text: [mail.greeting(displayName), ...sections, footer].join("\n\n"),
     unsubscribeUrl,
     house:
-      isWhole && otherHouses.length === 0
+      usesFullTexts && otherHouseIds.length === 0
         ? await loadBuildingBrand(tools.deps.read, houseId)
         : null,
-    urgency: isWhole ? ("normal" as const) : ("low" as const),
+    urgency: usesFullTexts ? ("normal" as const) : ("low" as const),
   };
 }

@@ -1,62 +1,68 @@
-/** Records of messages that have failed for good, from which an operator can send them again. */
+/** Stores a record of each message that has failed permanently, so that an operator can send it again. */
 import type { Db } from "mongodb";
 import type { NewJob, Settle } from "#backbone";
 import { DAY_S, newId } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
 import { getErrorCode, makeIndexes } from "#backbone/support";
 import { declareCollection } from "#shared/mongo/collection";
-import type { OutsideChannel } from "../channels/schemas.ts";
+import type { ExternalChannel } from "../channels/schemas.ts";
 import type { NotificationDoc } from "../model.ts";
 
 export const failures = declareCollection<FailureDoc>("failed_deliveries");
-/** As long as the log of webhooks. */
-const KEPT_DAYS = 14;
+/** How long a failure's record is kept. The log of webhook deliveries is kept equally long. */
+const RETENTION_DAYS = 14;
 
 export interface FailureDoc {
-  /** The id of the notification, if there is one. */
+  /** The id of the failed notification, or a new id for an e-mail that has no notification. */
   _id: string;
-  channel: OutsideChannel;
-  /** The template. */
+  channel: ExternalChannel;
+  /** The name of the message's template. */
   what: string;
   recipientId: string | null;
   cause: string;
   failedAt: Date;
-  /** For an e-mail without a notification: the job that sends it. */
+  /**
+   * The job that an operator's retry schedules again. It is set only for an e-mail that has no notification, such as an
+   * invitation.
+   */
   job?: NewJob;
 }
 
 export const ensureFailureIndexes = (db: Db) =>
   makeIndexes(failures(db), [
-    { key: { failedAt: 1 }, expireAfterSeconds: KEPT_DAYS * DAY_S },
+    { key: { failedAt: 1 }, expireAfterSeconds: RETENTION_DAYS * DAY_S },
     { key: { recipientId: 1 } },
   ]);
 
-export const failureOf = (
+export const buildFailureDoc = (
   { _id, channel, template, userId }: NotificationDoc,
   cause: string,
   failedAt: Date,
 ): FailureDoc => ({
   _id,
-  channel: channel as OutsideChannel,
+  channel: channel as ExternalChannel,
   what: template,
   recipientId: userId,
   cause,
   failedAt,
 });
 
-/** The end of a job that gives up an e-mail without a notification. */
-export const letterFailed =
+/**
+ * Returns the write that records the permanent failure of an e-mail that has no notification, such as an invitation.
+ * The record includes the job, so that an operator can retry it.
+ */
+export const recordDirectMailFailure =
   (
     { _id, kind, data, lane }: JobDoc,
     error: unknown,
-    what: string,
+    template: string,
     recipientId: string | null = null,
   ): Settle<"notifications"> =>
   async (tx) => {
     await failures(tx).insertOne({
       _id: newId(),
       channel: "email",
-      what,
+      what: template,
       recipientId,
       cause: getErrorCode(error),
       failedAt: tx.now,

@@ -1,32 +1,46 @@
-/** The job that asks the provider what has become of a message. Until that is known, the notification stays `queued`. */
+/**
+ * The job that polls a provider for the status of a message that the provider has queued. The notification stays
+ * `queued` until the result is known.
+ */
 import type { JobKind, Settle } from "#backbone";
 import { HOUR_MS, later } from "#backbone/basics";
 import { getErrorCode } from "#backbone/support";
-import type { Progress } from "../channels/channel.ts";
-import type { OutsideChannel } from "../channels/schemas.ts";
+import type { DeliveryProgress } from "../channels/channel.ts";
+import type { ExternalChannel } from "../channels/schemas.ts";
 import { AddressDeadError, ChannelUnavailableError } from "../errors.ts";
 import type { NotificationDoc } from "../model.ts";
 import { chooseLane, laneName } from "../planning/plan.ts";
 import {
-  DELIVER,
+  computeRetry,
+  DELIVER_JOB_KIND,
   type DeliverData,
   type DeliverTools,
   MAX_AGE_MS,
-  retryAfter,
 } from "./deliver.ts";
-import { FOLLOW, type FollowData, followJob, pauseMs } from "./follow-job.ts";
+import {
+  buildFollowJob,
+  computePollDelayMs,
+  FOLLOW_JOB_KIND,
+  type FollowData,
+} from "./follow-job.ts";
 import { countAttempt } from "./metrics.ts";
 import { type DeadAddress, recordOutcome } from "./outcomes.ts";
 
-/** Some carriers never confirm a delivery. If they report no failure in this time, the message counts as sent. */
-const SILENCE_MS = HOUR_MS;
-/** A billed failure is sent again only this often. Earlier resends of any kind count. */
+/**
+ * Some mobile carriers never confirm a delivery. So a message that the carrier has received counts as sent if no
+ * failure is reported within this time.
+ */
+const ASSUME_SENT_AFTER_MS = HOUR_MS;
+/**
+ * If the provider charges for a failed message, the message is sent again at most this often, to limit the cost.
+ * Resends after free failures count towards this limit too.
+ */
 const MAX_BILLED_RESENDS = 2;
 
-const ageOf = ({ takenAt }: FollowData, now: Date): number =>
+const computeAgeMs = ({ takenAt }: FollowData, now: Date): number =>
   now.getTime() - takenAt.getTime();
 
-const failed = (
+const recordFailure = (
   { notificationId }: FollowData,
   error: unknown,
   dead: readonly DeadAddress[] = [],
@@ -38,14 +52,14 @@ const failed = (
   );
 
 export const followDelivery: JobKind<"notifications", FollowData> = {
-  kind: FOLLOW,
-  run: ({ data }, tools) => look(data, tools),
+  kind: FOLLOW_JOB_KIND,
+  run: ({ data }, tools) => checkProgress(data, tools),
   retryAfter: (_failures, _error, { data }, now) =>
-    ageOf(data, now) > MAX_AGE_MS ? null : pauseMs(data, now),
-  giveUp: ({ data }, error) => failed(data, error),
+    computeAgeMs(data, now) > MAX_AGE_MS ? null : computePollDelayMs(data, now),
+  giveUp: ({ data }, error) => recordFailure(data, error),
 };
 
-async function look(
+async function checkProgress(
   data: FollowData,
   { deps: { read, senders, metrics, clock }, logger }: DeliverTools,
 ): Promise<Settle<"notifications">> {
@@ -59,40 +73,43 @@ async function look(
   if (progress.status === "failed") {
     countAttempt(metrics, channel, progress.error);
     logger.warn(`${channel} of notification ${doc._id}: ${progress.error.message}`);
-    return afterFailure(data, doc, channel, progress, now);
+    return handleFailure(data, doc, channel, progress, now);
   }
-  const age = ageOf(data, now);
+  const ageMs = computeAgeMs(data, now);
   if (
     progress.status === "delivered" ||
-    (progress.status === "forwarded" && age >= SILENCE_MS)
+    (progress.status === "forwarded" && ageMs >= ASSUME_SENT_AFTER_MS)
   ) {
     countAttempt(metrics, channel);
     return recordOutcome([doc._id], { status: "sent" });
   }
-  if (age > MAX_AGE_MS)
+  if (ageMs > MAX_AGE_MS)
     throw new ChannelUnavailableError("The provider has not sent it.");
-  return (tx) => tx.schedule(followJob(data, now));
+  return (tx) => tx.schedule(buildFollowJob(data, now));
 }
 
-/** The same as after a failure that the provider reports at once. */
-function afterFailure(
+/**
+ * Handles a failure that the provider reports after it has accepted the message. Schedules a retry if the error allows
+ * one. Otherwise it records the failure, and disables the address if that is invalid.
+ */
+function handleFailure(
   data: FollowData,
   { _id, userId, template }: NotificationDoc,
-  channel: OutsideChannel,
-  { error, to: address, isBilled }: Extract<Progress, { status: "failed" }>,
+  channel: ExternalChannel,
+  { error, to: address, isBilled }: Extract<DeliveryProgress, { status: "failed" }>,
   now: Date,
 ): Settle<"notifications"> {
   if (error instanceof AddressDeadError)
-    return failed(data, error, [
+    return recordFailure(data, error, [
       { userId, channel, address, reason: getErrorCode(error) },
     ]);
   const resent = data.resent + 1;
-  const retry = retryAfter(resent, error, data.since, now);
+  const retry = computeRetry(resent, error, data.since, now);
   if (retry === null || (isBilled && resent > MAX_BILLED_RESENDS))
-    return failed(data, error);
+    return recordFailure(data, error);
   return (tx) =>
     tx.schedule({
-      kind: DELIVER,
+      kind: DELIVER_JOB_KIND,
       key: _id,
       data: { notificationId: _id, since: data.since, resent } satisfies DeliverData,
       lane: laneName(channel, chooseLane(template, false)),

@@ -1,30 +1,37 @@
-/** The timer for the next look at a message that its provider has queued. Pure. */
+/** Builds the job that polls a provider for the status of a message that the provider has queued. */
 import type { NewJob } from "#backbone";
 import { later, MINUTE_MS } from "#backbone/basics";
-import type { Receipt } from "../channels/channel.ts";
+import type { ProviderMessageId } from "../channels/channel.ts";
 
-export const FOLLOW = "follow-delivery";
-/** Its own lane, because a look must not use up the rate at which messages are sent. */
+export const FOLLOW_JOB_KIND = "follow-delivery";
+/**
+ * The polling jobs have their own lane (a waiting line for jobs), so that they don't use up the rate limit for sending
+ * messages.
+ */
 export const FOLLOW_LANE = "follow";
 
 export interface FollowData {
   notificationId: string;
-  receipt: Receipt;
-  /** When the provider took it. */
+  receipt: ProviderMessageId;
+  /** When the provider accepted the message. */
   takenAt: Date;
-  /** As in the job that sent it. */
+  /** When the message was first due. Retries end one day after this time. */
   since: Date;
+  /** How often the message has already been sent again after the provider reported a failure. */
   resent: number;
 }
 
-/** As long as the message has been under way, from a second to five minutes. */
-export const pauseMs = ({ takenAt }: FollowData, now: Date): number =>
+/**
+ * Returns the delay until the next poll. It equals the time since the provider accepted the message, but is at least 1
+ * second and at most 5 minutes.
+ */
+export const computePollDelayMs = ({ takenAt }: FollowData, now: Date): number =>
   Math.min(5 * MINUTE_MS, Math.max(1_000, now.getTime() - takenAt.getTime()));
 
-export const followJob = (data: FollowData, now: Date): NewJob<FollowData> => ({
-  kind: FOLLOW,
+export const buildFollowJob = (data: FollowData, now: Date): NewJob<FollowData> => ({
+  kind: FOLLOW_JOB_KIND,
   key: data.notificationId,
   data,
   lane: FOLLOW_LANE,
-  dueAt: later(now, pauseMs(data, now)),
+  dueAt: later(now, computePollDelayMs(data, now)),
 });

@@ -1,14 +1,14 @@
-/** Measures how the providers of the channels answer. */
+/** Metrics about the attempts to send messages through each channel's provider, and about their failures. */
 import type { Backbone } from "#backbone";
 import { earlier, HOUR_MS, MINUTE_MS } from "#backbone/basics";
 import type { Sender } from "../channels/channel.ts";
-import { OUTSIDE, type OutsideChannel } from "../channels/schemas.ts";
+import { EXTERNAL_CHANNELS, type ExternalChannel } from "../channels/schemas.ts";
 import { AddressDeadError, RefusedError, ThrottledError } from "../errors.ts";
 import { failures } from "./failures.ts";
 
 type Metrics = Backbone["metrics"];
 
-function outcomeOf(error: unknown): string {
+function toOutcomeLabel(error: unknown): string {
   if (error === undefined) return "sent";
   if (error instanceof AddressDeadError) return "address_dead";
   if (error instanceof ThrottledError) return "throttled";
@@ -17,25 +17,31 @@ function outcomeOf(error: unknown): string {
 
 export const countAttempt = (
   metrics: Metrics,
-  channel: OutsideChannel,
+  channel: ExternalChannel,
   error?: unknown,
 ): void =>
-  metrics.increment("channel.attempts.total", { channel, outcome: outcomeOf(error) });
+  metrics.increment("channel.attempts.total", {
+    channel,
+    outcome: toOutcomeLabel(error),
+  });
 
-/** Counts the attempts of a sender that has a provider. One with a receipt is counted once its result is known. */
-export function counted(sender: Sender, metrics: Metrics): Sender {
+/**
+ * Wraps a sender so that its attempts are counted. A sender without a provider is returned unchanged. If the provider
+ * only queues a message and returns an id, the polling job counts the attempt later, when the result is known.
+ */
+export function withAttemptMetrics(sender: Sender, metrics: Metrics): Sender {
   if (sender.perSecond === null) return sender;
   return {
     ...sender,
     send(message) {
-      const sending = sender.send(message);
-      (sending as Promise<unknown>).then(
+      const sendResult = sender.send(message);
+      (sendResult as Promise<unknown>).then(
         (receipt) => {
           if (typeof receipt !== "string") countAttempt(metrics, sender.channel);
         },
         (error: unknown) => countAttempt(metrics, sender.channel, error),
       );
-      return sending;
+      return sendResult;
     },
   };
 }
@@ -45,14 +51,14 @@ export async function sampleFailures({
   clock,
   database,
 }: Backbone): Promise<void> {
-  const failed = failures(database("notifications"));
+  const collection = failures(database("notifications"));
   metrics.sampleEvery(MINUTE_MS, async () => {
-    const recent = {
+    const recentFilter = {
       failedAt: { $gt: earlier(clock(), HOUR_MS) },
       cause: { $nin: ["ADDRESS_DEAD", "NO_ADDRESS"] },
     };
-    for (const channel of OUTSIDE) {
-      const count = await failed.countDocuments({ ...recent, channel });
+    for (const channel of EXTERNAL_CHANNELS) {
+      const count = await collection.countDocuments({ ...recentFilter, channel });
       metrics.set("channel.failures", count, { channel });
     }
   });

@@ -1,24 +1,36 @@
-/** Stores the results of external messages, and disables invalid addresses. */
+/**
+ * Records whether e-mails, text messages and push messages were sent, and disables addresses that turned out to be
+ * invalid.
+ */
 import type { EndTogether, NewJob, Settle, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
-import { fieldOf, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
+import {
+  type ExternalChannel,
+  getAddressField,
+  isProfileChannel,
+} from "../channels/schemas.ts";
 import { publishFailed, publishSent } from "../events.ts";
 import type { NotificationDoc } from "../model.ts";
 import { deliveries, notifications, people, pushSubscriptions } from "../repository.ts";
-import { failureOf, failures } from "./failures.ts";
+import { buildFailureDoc, failures } from "./failures.ts";
 
 export type Outcome =
   | { status: "sent" }
   | { status: "dropped" }
-  /** `unlessReached`: report a failure only if no address has received it. */
+  /**
+   * With `unlessReached`, the notification counts as sent if at least one of the recipient's addresses has received it.
+   */
   | { status: "failed"; reason: string; unlessReached?: true };
 
-/** Notifications with the same result, and the addresses found invalid. */
-export interface Ending {
+/**
+ * The result of a job that sends notifications: their ids, their common outcome, and the addresses that turned out to
+ * be invalid (`dead`).
+ */
+export interface DeliveryResult {
   ids: readonly string[];
   outcome: Outcome;
   dead?: readonly DeadAddress[];
-  /** The job that finds the result, if it is not known yet. */
+  /** The job that polls the provider for the outcome, if the provider has only queued the message. */
   next?: NewJob;
 }
 
@@ -31,88 +43,107 @@ export const recordOutcome =
   (tx) =>
     recordOutcomes([{ tx, end: { ids, outcome, dead } }]);
 
-/** Personal data are deleted after sending. A failed notification keeps them for a retry. */
-export const recordOutcomes: EndTogether<"notifications", Ending> = async (ends) => {
+/**
+ * Stores the outcomes of several jobs in one transaction, and publishes an event for each sent or failed notification.
+ * A notification's variables are deleted, because they hold personal data. Only a failed notification keeps them, for a
+ * retry.
+ */
+export const recordOutcomes: EndTogether<"notifications", DeliveryResult> = async (
+  ends,
+) => {
   const ids = ends.flatMap(({ end }) => end.ids);
   const [first] = ends;
   if (!first || ids.length === 0) return;
   const { tx } = first;
   const collection = notifications(tx);
-  const found = await collection.find({ _id: { $in: ids } }).toArray();
-  await forgetGone(tx, ids, found);
-  const queued = new Map(
-    found.filter(({ status }) => status === "queued").map((doc) => [doc._id, doc]),
+  const existingDocs = await collection.find({ _id: { $in: ids } }).toArray();
+  await deleteOrphanedCopies(tx, ids, existingDocs);
+  const queuedById = new Map(
+    existingDocs.filter(({ status }) => status === "queued").map((doc) => [doc._id, doc]),
   );
-  const all = ends.map((one) => ({
-    ...one,
-    docs: one.end.ids.flatMap((id) => queued.get(id) ?? []),
+  const jobResults = ends.map((jobResult) => ({
+    ...jobResult,
+    docs: jobResult.end.ids.flatMap((id) => queuedById.get(id) ?? []),
   }));
-  const each = all.flatMap(({ tx, end, docs }) =>
-    docs.map((doc) => ({ tx, doc, outcome: outcomeOf(doc, end) })),
+  const docOutcomes = jobResults.flatMap(({ tx, end, docs }) =>
+    docs.map((doc) => ({ tx, doc, outcome: resolveOutcome(doc, end) })),
   );
-  for (const [status, some] of Map.groupBy(each, ({ outcome }) => outcome.status)) {
-    const change: object = {
+  for (const [status, group] of Map.groupBy(
+    docOutcomes,
+    ({ outcome }) => outcome.status,
+  )) {
+    const update: object = {
       $set: { status, settledAt: tx.now },
       $unset: { reached: 1, ...(status !== "failed" && { variables: 1 }) },
     };
-    collection.later.updateMany({ _id: { $in: some.map(({ doc }) => doc._id) } }, change);
+    collection.later.updateMany(
+      { _id: { $in: group.map(({ doc }) => doc._id) } },
+      update,
+    );
   }
-  const failed = each.flatMap(({ doc, outcome }) =>
-    outcome.status === "failed" ? failureOf(doc, outcome.reason, tx.now) : [],
+  const failureDocs = docOutcomes.flatMap(({ doc, outcome }) =>
+    outcome.status === "failed" ? buildFailureDoc(doc, outcome.reason, tx.now) : [],
   );
-  if (failed.length > 0) await failures(tx).insertMany(failed);
-  for (const { tx, doc, outcome } of each) {
+  if (failureDocs.length > 0) await failures(tx).insertMany(failureDocs);
+  for (const { tx, doc, outcome } of docOutcomes) {
     if (outcome.status === "sent") publishSent(tx, doc);
     if (outcome.status === "failed") publishFailed(tx, doc, outcome.reason);
   }
-  for (const { tx, end, docs } of all)
+  for (const { tx, end, docs } of jobResults)
     if (docs[0]) await disableAddresses(end.dead ?? [], docs[0])(tx);
 };
 
-function outcomeOf({ reached = [] }: NotificationDoc, { outcome }: Ending): Outcome {
-  const isTold =
+function resolveOutcome(
+  { reached = [] }: NotificationDoc,
+  { outcome }: DeliveryResult,
+): Outcome {
+  const hasReachedRecipient =
     outcome.status === "failed" && outcome.unlessReached && reached.length > 0;
-  return isTold ? { status: "sent" } : outcome;
+  return hasReachedRecipient ? { status: "sent" } : outcome;
 }
 
-/** Disables invalid addresses while others are still being retried. */
+/** Returns the write that disables the given invalid addresses and notifies their owners in the portal. */
 export const disableAddresses =
   (
     dead: readonly DeadAddress[],
     cause: Pick<NotificationDoc, "causeEventId">,
   ): Settle<"notifications"> =>
   async (tx) => {
-    for (const one of dead) await forgetAddress(tx, one, cause);
+    for (const deadAddress of dead) await disableAddressAndNotify(tx, deadAddress, cause);
   };
 
-/** If the notification was deleted while being sent, its stored copy is deleted too. */
-async function forgetGone(
+/** Deletes the stored copies of messages whose notifications were deleted while they were being sent. */
+async function deleteOrphanedCopies(
   tx: Tx<"notifications">,
   ids: readonly string[],
-  found: readonly NotificationDoc[],
+  existingDocs: readonly NotificationDoc[],
 ): Promise<void> {
-  const there = new Set(found.map(({ _id }) => _id));
-  const gone = ids.filter((id) => !there.has(id));
-  if (gone.length > 0) await deliveries(tx).deleteMany({ notificationId: { $in: gone } });
+  const existingIds = new Set(existingDocs.map(({ _id }) => _id));
+  const deletedIds = ids.filter((id) => !existingIds.has(id));
+  if (deletedIds.length > 0)
+    await deliveries(tx).deleteMany({ notificationId: { $in: deletedIds } });
 }
 
 export interface DeadAddress {
   userId: string;
-  channel: OutsideChannel;
+  channel: ExternalChannel;
   address: string;
-  /** For push subscriptions. */
+  /** The id of the push subscription. It is set only for the push channel. */
   subscriptionId?: string;
   reason: string;
 }
 
-/** Disables an address and informs the person in the app, once per address. */
-export async function forgetAddress(
+/**
+ * Disables an invalid address, and notifies its owner in the portal. It does nothing if the address is already
+ * disabled, so the owner is notified only once.
+ */
+export async function disableAddressAndNotify(
   tx: Tx<"notifications">,
   { userId, channel, address, subscriptionId, reason }: DeadAddress,
   cause: Pick<NotificationDoc, "causeEventId">,
 ): Promise<void> {
   if (
-    !(await takeAway(tx, {
+    !(await disableAddress(tx, {
       userId,
       channel,
       address,
@@ -129,7 +160,7 @@ export async function forgetAddress(
     template: "address_dead",
     variables: {
       channel,
-      address: isPersonal(channel) ? address : new URL(address).hostname,
+      address: isProfileChannel(channel) ? address : new URL(address).hostname,
     },
     subject: null,
     namedId: null,
@@ -143,17 +174,23 @@ export async function forgetAddress(
   publishSent(tx, doc);
 }
 
-/** @returns false if the address was already removed or replaced */
-async function takeAway(tx: Tx<"notifications">, dead: DeadAddress): Promise<boolean> {
-  const { userId, channel, address, subscriptionId, reason } = dead;
-  if (!isPersonal(channel)) {
-    const gone = await pushSubscriptions(tx).deleteOne({ _id: subscriptionId ?? "" });
-    return gone.deletedCount > 0;
+/**
+ * Deletes a push subscription, or marks an e-mail address or phone number as `dead`.
+ * @returns false if the address was already disabled, removed or replaced
+ */
+async function disableAddress(
+  tx: Tx<"notifications">,
+  deadAddress: DeadAddress,
+): Promise<boolean> {
+  const { userId, channel, address, subscriptionId, reason } = deadAddress;
+  if (!isProfileChannel(channel)) {
+    const result = await pushSubscriptions(tx).deleteOne({ _id: subscriptionId ?? "" });
+    return result.deletedCount > 0;
   }
   const { modifiedCount } = await people(tx).updateOne(
     {
       _id: userId,
-      [fieldOf(channel)]: address,
+      [getAddressField(channel)]: address,
       [`dead.${channel}`]: { $exists: false },
     } as object,
     {

@@ -1,11 +1,14 @@
-/** Sends a message to all addresses of a person on a channel in parallel, with a common deadline. */
+/**
+ * Sends a message to all of a user's addresses on one channel in parallel, for example to each device that has
+ * subscribed to push messages.
+ */
 
 import type { Db } from "mongodb";
 import type { JobTools } from "#backbone";
 import { withTimeout } from "#backbone/basics";
 import { getErrorCode, messageOfError, traced } from "#backbone/support";
-import type { Address, Message, Receipt } from "../channels/channel.ts";
-import { isPersonal, type OutsideChannel } from "../channels/schemas.ts";
+import type { Address, Message, ProviderMessageId } from "../channels/channel.ts";
+import { type ExternalChannel, isProfileChannel } from "../channels/schemas.ts";
 import { getUsableAddress, type PersonDoc } from "../directory/people.ts";
 import {
   AddressDeadError,
@@ -18,37 +21,39 @@ import { notifications, pushSubscriptions } from "../repository.ts";
 import type { DeadAddress } from "./outcomes.ts";
 
 /**
- * Together with the wait for the rate limit (10 s), this is below a job's lease (60 s), so no other node sends the
- * message at the same time.
+ * The time limit for sending a message. A job may first wait 10 s for the rate limit, and must finish before its lock
+ * expires after 60 s. Otherwise another node could send the same message.
  */
 export const SEND_DEADLINE_MS = 48_000;
 
-export interface Sent {
-  /** Number of addresses that have received it, including earlier attempts. */
+export interface SendResult {
+  /** The number of addresses that have received the message, in this attempt or an earlier one. */
   sent: number;
-  /** The provider has only queued it. */
-  receipt?: Receipt;
+  /** The provider's id of the message. It is set if the provider has only queued the message. */
+  receipt?: ProviderMessageId;
+  /** The addresses that turned out to be invalid. */
   dead: DeadAddress[];
+  /** The error's code, if the provider has rejected the message permanently. */
   refused?: string;
-  /** An error that permits another attempt. */
+  /** The error of a temporary failure. If it is set, the message should be retried. */
   again?: unknown;
 }
 
-/** Sends to all addresses that have not received it yet. */
+/** Sends the message to each of the user's addresses that has not received it in an earlier attempt. */
 export async function sendToAll(
   tools: JobTools<"notifications">,
   doc: NotificationDoc,
   person: PersonDoc,
   draft: Omit<Message, "address">,
-): Promise<Sent> {
-  const channel = doc.channel as OutsideChannel;
-  const targets = await targetsOf(tools.store.db, channel, person);
-  const reached = new Set(doc.reached);
-  const result: Sent = { sent: reached.size, dead: [] };
-  const open = targets.filter(({ to }) => !reached.has(to));
+): Promise<SendResult> {
+  const channel = doc.channel as ExternalChannel;
+  const targets = await findTargets(tools.store.db, channel, person);
+  const reachedAddresses = new Set(doc.reached);
+  const result: SendResult = { sent: reachedAddresses.size, dead: [] };
+  const pendingTargets = targets.filter(({ to }) => !reachedAddresses.has(to));
   const sendTo = async ({ subscriptionId, ...address }: Target): Promise<void> => {
     try {
-      await within(
+      await withSendTimeout(
         SEND_DEADLINE_MS,
         traced({ name: `send ${channel}`, kind: "client" }, async () => {
           const receipt = await tools.deps.senders[channel].send({ ...draft, address });
@@ -62,14 +67,14 @@ export async function sendToAll(
           { $addToSet: { reached: address.to } },
         );
     } catch (error) {
-      const about = {
+      const failedAddress = {
         userId: person._id,
         channel,
         address: address.to,
         reason: getErrorCode(error),
       };
       if (error instanceof AddressDeadError)
-        result.dead.push({ ...about, ...(subscriptionId && { subscriptionId }) });
+        result.dead.push({ ...failedAddress, ...(subscriptionId && { subscriptionId }) });
       else if (error instanceof RefusedError) result.refused = getErrorCode(error);
       else result.again = error;
       tools.logger.warn(
@@ -78,7 +83,7 @@ export async function sendToAll(
       if (error instanceof ThrottledError) await tools.throttle?.(error.retryAfterMs);
     }
   };
-  await Promise.all(open.map(sendTo));
+  await Promise.all(pendingTargets.map(sendTo));
   return result;
 }
 
@@ -86,12 +91,12 @@ interface Target extends Address {
   subscriptionId?: string;
 }
 
-async function targetsOf(
+async function findTargets(
   db: Db,
-  channel: OutsideChannel,
+  channel: ExternalChannel,
   person: PersonDoc,
 ): Promise<Target[]> {
-  if (isPersonal(channel)) {
+  if (isProfileChannel(channel)) {
     const to = getUsableAddress(person, channel);
     return to === undefined ? [] : [{ to }];
   }
@@ -103,11 +108,17 @@ async function targetsOf(
   }));
 }
 
-/** @throws ChannelUnavailableError after `ms`; a later result is ignored */
-export async function within(ms: number, sending: Promise<unknown>): Promise<void> {
+/**
+ * Waits at most `ms` milliseconds for a sender's result. A later result is ignored.
+ * @throws ChannelUnavailableError if the time runs out
+ */
+export async function withSendTimeout(
+  ms: number,
+  sendResult: Promise<unknown>,
+): Promise<void> {
   await withTimeout(
     ms,
-    sending,
+    sendResult,
     () => new ChannelUnavailableError("The provider did not respond in time."),
   );
 }

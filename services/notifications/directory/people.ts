@@ -2,7 +2,11 @@
  * This service's copy of each user's profile, built from the events of the iam service. Events can arrive in any order,
  * so each field has its own version.
  */
-import { fieldOf, PERSONAL, type PersonalChannel } from "../channels/schemas.ts";
+import {
+  getAddressField,
+  PROFILE_CHANNELS,
+  type ProfileChannel,
+} from "../channels/schemas.ts";
 
 /** Records why and when an address was disabled, for example because the mailbox does not exist. */
 export interface DisabledAddress {
@@ -23,7 +27,7 @@ export interface PersonDoc {
   /** For each field, the version of the event that last set it. */
   fieldVersions?: Record<string, number>;
   /** The person's disabled addresses, by channel. Nothing is sent to them. */
-  dead?: Partial<Record<PersonalChannel, DisabledAddress>>;
+  dead?: Partial<Record<ProfileChannel, DisabledAddress>>;
   /**
    * Set once the person has lost any role or other right. An event may then still name them for something that they may
    * no longer read, so their notifications get an extra access check.
@@ -80,8 +84,8 @@ export function applyNewerFields(
   }
   const changedNames = new Set(newerFields.map(([name]) => name));
   const dead = { ...next.dead };
-  for (const channel of PERSONAL)
-    if (changedNames.has(fieldOf(channel))) delete dead[channel];
+  for (const channel of PROFILE_CHANNELS)
+    if (changedNames.has(getAddressField(channel))) delete dead[channel];
   return {
     ...next,
     dead,
@@ -100,17 +104,17 @@ export const createTombstone = (userId: string, version: number): PersonDoc => (
 /** Returns the person's address for a channel, or undefined if there is none or it is disabled. */
 export function getUsableAddress(
   person: PersonDoc,
-  channel: PersonalChannel,
+  channel: ProfileChannel,
 ): string | undefined {
   if (person.dead?.[channel]) return undefined;
-  return person[fieldOf(channel)] || undefined;
+  return person[getAddressField(channel)] || undefined;
 }
 
 /**
  * Returns the person's address for a channel and its state, as the API shows them. Returns null if no address is known.
  */
-export function viewAddress(person: PersonDoc | null, channel: PersonalChannel) {
-  const address = person?.[fieldOf(channel)];
+export function viewAddress(person: PersonDoc | null, channel: ProfileChannel) {
+  const address = person?.[getAddressField(channel)];
   if (!address) return null;
   const disabledAddress = person?.dead?.[channel];
   return {

@@ -3,8 +3,8 @@
  * because it would go to the address in the user's profile.
  */
 import type { JobKind, NewJob } from "#backbone";
-import { retryAfter } from "../delivery/deliver.ts";
-import { letterFailed } from "../delivery/failures.ts";
+import { computeRetry } from "../delivery/deliver.ts";
+import { recordDirectMailFailure } from "../delivery/failures.ts";
 import { laneName } from "../planning/plan.ts";
 import { render } from "../templates/render.ts";
 import { sendDirectMail } from "./letter.ts";
@@ -49,6 +49,7 @@ export const mailNewAddress: JobKind<"notifications", EmailChangeData> = {
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>
-    retryAfter(failures, error, dueAt, now),
-  giveUp: (job, error) => letterFailed(job, error, "email_change_new", job.data.userId),
+    computeRetry(failures, error, dueAt, now),
+  giveUp: (job, error) =>
+    recordDirectMailFailure(job, error, "email_change_new", job.data.userId),
 };

@@ -5,9 +5,9 @@
  */
 import { createHash } from "node:crypto";
 import { type JobKind, type NewJob, untilDone } from "#backbone";
-import { retryAfter } from "../delivery/deliver.ts";
-import { letterFailed } from "../delivery/failures.ts";
-import { SEND_DEADLINE_MS, within } from "../delivery/send-to-addresses.ts";
+import { computeRetry } from "../delivery/deliver.ts";
+import { recordDirectMailFailure } from "../delivery/failures.ts";
+import { SEND_DEADLINE_MS, withSendTimeout } from "../delivery/send-to-addresses.ts";
 import { brandMail } from "../mail/branding.ts";
 import { loadBuildingBrand } from "../mail/building-brand.ts";
 import { shortBackOff } from "../planning/broadcast.ts";
@@ -93,12 +93,12 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
       repeated: attempts > 1,
       since: dueAt,
     });
-    await within(SEND_DEADLINE_MS, sending);
+    await withSendTimeout(SEND_DEADLINE_MS, sending);
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>
-    retryAfter(failures, error, dueAt, now),
-  giveUp: (job, error) => letterFailed(job, error, "emergency"),
+    computeRetry(failures, error, dueAt, now),
+  giveUp: (job, error) => recordDirectMailFailure(job, error, "emergency"),
 };
 
 const hashAddress = (address: string): string =>

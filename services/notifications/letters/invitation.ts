@@ -3,8 +3,8 @@
  * when the e-mail is sent, so that this service doesn't store them.
  */
 import type { JobKind, NewJob } from "#backbone";
-import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
-import { letterFailed } from "../delivery/failures.ts";
+import { computeRetry, type DeliverTools } from "../delivery/deliver.ts";
+import { recordDirectMailFailure } from "../delivery/failures.ts";
 import { render } from "../templates/render.ts";
 import { type DirectMail, sendDirectMail } from "./letter.ts";
 
@@ -66,7 +66,11 @@ export const mailInvitation: JobKind<"notifications", InvitationData> = {
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>
-    retryAfter(failures, error, dueAt, now),
+    computeRetry(failures, error, dueAt, now),
   giveUp: (job, error) =>
-    letterFailed(job, error, job.data.work ? "staff_invitation" : "invitation"),
+    recordDirectMailFailure(
+      job,
+      error,
+      job.data.work ? "staff_invitation" : "invitation",
+    ),
 };

@@ -3,8 +3,8 @@
  * name are fetched when the e-mail is sent, so that this service doesn't store them.
  */
 import type { JobKind, NewJob } from "#backbone";
-import { type DeliverTools, retryAfter } from "../delivery/deliver.ts";
-import { letterFailed } from "../delivery/failures.ts";
+import { computeRetry, type DeliverTools } from "../delivery/deliver.ts";
+import { recordDirectMailFailure } from "../delivery/failures.ts";
 import { loadBuildingBrand } from "../mail/building-brand.ts";
 import { isDebtPaid, loadDetails } from "../mail/details.ts";
 import { laneName } from "../planning/plan.ts";
@@ -79,6 +79,6 @@ export const mailInvoice: JobKind<"notifications", InvoiceMail> = {
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>
-    retryAfter(failures, error, dueAt, now),
-  giveUp: (job, error) => letterFailed(job, error, job.data.template),
+    computeRetry(failures, error, dueAt, now),
+  giveUp: (job, error) => recordDirectMailFailure(job, error, job.data.template),
 };

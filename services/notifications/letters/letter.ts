@@ -3,9 +3,9 @@
  * notification is stored for such an e-mail.
  */
 
-import type { House } from "../channels/channel.ts";
+import type { BuildingBrand } from "../channels/channel.ts";
 import type { DeliverTools } from "../delivery/deliver.ts";
-import { SEND_DEADLINE_MS, within } from "../delivery/send-to-addresses.ts";
+import { SEND_DEADLINE_MS, withSendTimeout } from "../delivery/send-to-addresses.ts";
 import { brandMail } from "../mail/branding.ts";
 import type { Template } from "../templates/templates.ts";
 
@@ -18,7 +18,7 @@ export interface DirectMail {
   body: string;
   locale: string;
   /** The name and logo of the building in whose name the e-mail is sent. */
-  house?: House | null;
+  house?: BuildingBrand | null;
 }
 
 export async function sendDirectMail(
@@ -42,5 +42,5 @@ export async function sendDirectMail(
     repeated: attempts > 1,
     since: dueAt,
   });
-  return within(SEND_DEADLINE_MS, sending);
+  return withSendTimeout(SEND_DEADLINE_MS, sending);
 }

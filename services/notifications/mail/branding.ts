@@ -2,7 +2,7 @@
 import type { Firm } from "#shared/firm";
 import { messages } from "#shared/messages";
 import { escapeHtml } from "#shared/text/html";
-import type { House, Message } from "../channels/channel.ts";
+import type { BuildingBrand, Message } from "../channels/channel.ts";
 import { resolveLanguage } from "../templates/render.ts";
 import { joinParagraphs } from "../templates/words.ts";
 import { renderHtml } from "./html.ts";
@@ -11,7 +11,7 @@ interface UnbrandedMail {
   subject: string;
   text: string;
   locale: string;
-  house: House | null;
+  house: BuildingBrand | null;
 }
 
 /**

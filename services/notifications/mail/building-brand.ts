@@ -1,6 +1,6 @@
 /** The branding of the building in whose name an e-mail is sent: name, logo and sender. */
 
-import type { House } from "../channels/channel.ts";
+import type { BuildingBrand } from "../channels/channel.ts";
 import type { BatchedReads } from "../repository.ts";
 import type { AppearanceDoc } from "./appearance.ts";
 
@@ -18,7 +18,7 @@ export const viewAppearance = (buildingId: string, doc: AppearanceDoc | null) =>
 export async function loadBuildingBrand(
   read: BatchedReads,
   buildingId: string | undefined,
-): Promise<House | null> {
+): Promise<BuildingBrand | null> {
   if (buildingId === undefined) return null;
   const [building, appearance] = await Promise.all([
     read.building(buildingId),

@@ -1,6 +1,6 @@
 /** Generates the HTML part of an e-mail from its plain text. All text is escaped, so users can't insert HTML. */
 import { escapeHtml } from "#shared/text/html";
-import { type House, LOGO_ID } from "../channels/channel.ts";
+import { type BuildingBrand, LOGO_ID } from "../channels/channel.ts";
 import { resolveLanguage } from "../templates/render.ts";
 
 const BODY_STYLE =
@@ -19,7 +19,7 @@ export function renderHtml(
   text: string,
   locale: string,
   linkPrefixes: readonly string[] = [],
-  brand: House | null = null,
+  brand: BuildingBrand | null = null,
   footer = "",
 ): string {
   const paragraphs = text
@@ -41,7 +41,7 @@ ${paragraphs}${footer && `\n<p style="${FOOTER_STYLE}">${footer}</p>`}
  * Renders the building's name and logo. The logo refers to an attachment, so that the mail client loads nothing from a
  * server.
  */
-function renderHeader({ name, logo }: House): string {
+function renderHeader({ name, logo }: BuildingBrand): string {
   const escapedName = escapeHtml(name);
   const picture = `<img src="cid:${LOGO_ID}" alt="" height="48" style="vertical-align:middle;max-width:100%"> `;
   return `<p style="color:#555">${logo ? picture : ""}${escapedName}</p>\n`;

@@ -3,8 +3,8 @@
 import type { NewJob, Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { matching, readTogether } from "#backbone/support";
-import { DELIVER, type DeliverData } from "../delivery/deliver.ts";
-import { digestJob } from "../delivery/digest.ts";
+import { DELIVER_JOB_KIND, type DeliverData } from "../delivery/deliver.ts";
+import { buildDigestJob } from "../delivery/digest.ts";
 import type { PersonDoc } from "../directory/people.ts";
 import { publishSent } from "../events.ts";
 import {
@@ -194,7 +194,7 @@ function buildSendJob(
   plan: ChannelPlan,
   notice: Notice,
 ): NewJob | undefined {
-  if (plan.digest) return digestJob(doc.userId, plan.dueAt);
+  if (plan.digest) return buildDigestJob(doc.userId, plan.dueAt);
   return plan.channel === "in_app" ? undefined : buildDeliverJob(doc, plan, notice);
 }
 
@@ -242,7 +242,7 @@ function buildDeliverJob(
   if (channel === "in_app") throw new Error("In-app notifications need no delivery.");
   const lane = laneName(channel, chooseLane(template, toMany));
   return {
-    kind: DELIVER,
+    kind: DELIVER_JOB_KIND,
     key: _id,
     hasNewKey: true,
     data: { notificationId: _id, since: dueAt },

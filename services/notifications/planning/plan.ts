@@ -1,6 +1,10 @@
 /** Decides on which channels and when people are notified. */
 import { typedKeys } from "#backbone/basics";
-import { type Channel, isPersonal, type OutsideChannel } from "../channels/schemas.ts";
+import {
+  type Channel,
+  type ExternalChannel,
+  isProfileChannel,
+} from "../channels/schemas.ts";
 import { getUsableAddress, type PersonDoc } from "../directory/people.ts";
 import {
   DEFAULT_DIGEST_AT,
@@ -53,7 +57,7 @@ function isReachable(
   channel: Channel,
 ): boolean {
   if (channel === "in_app") return true;
-  if (!isPersonal(channel)) return hasPushDevice;
+  if (!isProfileChannel(channel)) return hasPushDevice;
   // The profile of a new user may not have arrived yet. It will contain an e-mail address, so e-mail counts as
   // reachable. SMS does not, because users add a phone number only later.
   if (!person || person.email === "") return channel === "email";
@@ -63,7 +67,7 @@ function isReachable(
 function planExternalChannel(
   { person, preferences }: Recipient,
   template: Template,
-  channel: OutsideChannel,
+  channel: ExternalChannel,
   now: Date,
 ): ChannelPlan {
   const { topic } = TEMPLATES[template];
@@ -99,5 +103,5 @@ export function chooseLane(template: Template, isBroadcast: boolean): Lane {
   return isBroadcast ? "bulk" : "normal";
 }
 
-export const laneName = (channel: OutsideChannel, lane: Lane): string =>
+export const laneName = (channel: ExternalChannel, lane: Lane): string =>
   `${channel}:${lane}`;

@@ -1,6 +1,6 @@
 import type { Db } from "mongodb";
 import { buildRecord } from "#backbone/basics";
-import { PERSONAL } from "../channels/schemas.ts";
+import { PROFILE_CHANNELS } from "../channels/schemas.ts";
 import { type PersonDoc, viewAddress } from "../directory/people.ts";
 import { people, pushSubscriptions } from "../repository.ts";
 import { DEFAULT_DIGEST_AT, type PreferencesDoc, resolveChoices } from "./preferences.ts";
@@ -31,7 +31,7 @@ export const viewPreferences = (
   quietHours: doc?.quietHours ?? null,
   digestAt: doc ? doc.digestAt : DEFAULT_DIGEST_AT,
   addresses: {
-    ...buildRecord(PERSONAL, (channel) => viewAddress(person, channel)),
+    ...buildRecord(PROFILE_CHANNELS, (channel) => viewAddress(person, channel)),
     push: deviceCount,
   },
   updatedAt: doc?.updatedAt.toISOString() ?? null,

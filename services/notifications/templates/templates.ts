@@ -2,7 +2,7 @@
 
 import { typedKeys } from "#backbone/basics";
 import type { Money } from "#shared/money";
-import { CHANNELS, type OutsideChannel } from "../channels/schemas.ts";
+import { CHANNELS, type ExternalChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 import { DANGER_TEMPLATES, type DangerVariables } from "./danger.ts";
 import type { MailTexts } from "./mail/words.ts";
@@ -71,7 +71,7 @@ export interface TemplateVariables
     expiresAt: string;
     timeZone: string;
   };
-  address_dead: { channel: OutsideChannel; address: string };
+  address_dead: { channel: ExternalChannel; address: string };
   building_assigned: { building: string };
   deputy_named: {
     name: string | null;

@@ -11,10 +11,10 @@ import type { Message } from "../../../services/notifications/channels/channel.t
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import {
   createSmtpTransport,
+  requireTlsForLogin,
   smtpSender,
-  withLoginProtected,
 } from "../../../services/notifications/channels/smtp.ts";
-import { retryAfter } from "../../../services/notifications/delivery/deliver.ts";
+import { computeRetry } from "../../../services/notifications/delivery/deliver.ts";
 import {
   AddressDeadError,
   ChannelUnavailableError,
@@ -185,7 +185,7 @@ describe("SMTP sender", () => {
       await smtp.send(message("tls@example.com")).finally(() => smtp.close?.());
     };
     // Takes the URL options that a remote server would get, and uses them with the local mock, which has no TLS.
-    const { search } = new URL(withLoginProtected("smtp://far:secret@mail.example.com"));
+    const { search } = new URL(requireTlsForLogin("smtp://far:secret@mail.example.com"));
     await expect(sendAs("far", search)).rejects.toBeInstanceOf(ChannelUnavailableError);
     await sendAs("near", "");
     expect(peer.logins).toEqual(["near"]);
@@ -231,7 +231,7 @@ describe("SMTP sender", () => {
   it("an unconfirmed e-mail is retried twice, and one that hit an outage more often", () => {
     const now = new Date();
     const listDelays = (error) =>
-      [1, 2, 3].map((failures) => retryAfter(failures, error, now, now));
+      [1, 2, 3].map((failures) => computeRetry(failures, error, now, now));
     expect(listDelays(new UnconfirmedError("Silence."))).toEqual([1_000, 5_000, null]);
     expect(listDelays(new ChannelUnavailableError("Down."))).toEqual([
       1_000, 5_000, 30_000,

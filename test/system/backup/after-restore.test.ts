@@ -5,7 +5,7 @@ import { MongoClient } from "mongodb";
 import { PAUSES } from "#backbone/operations";
 import { readManifest } from "../../../cli/backup/manifest.ts";
 import { restoreServices } from "../../../cli/backup/restore.ts";
-import { writeAs } from "../../../cli/installation/transaction.ts";
+import { runTransactionAs } from "../../../cli/installation/transaction.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { begin, operate } from "../../../proof/world/operate.ts";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
@@ -50,7 +50,7 @@ describe("numbers that were issued after the backup", () => {
       isProviderSeries: false,
     } as const;
     const invoice = (buildingId: string) =>
-      writeAs({ client, prefix }, "billing", "test", async (tx) =>
+      runTransactionAs({ client, prefix }, "billing", "test", async (tx) =>
         Number(
           String(await allocateNumbers(tx, { ...series, buildingId }, 1))
             .split("-")
@@ -58,7 +58,7 @@ describe("numbers that were issued after the backup", () => {
         ),
       );
     const ticket = () =>
-      writeAs({ client, prefix }, "tickets", "test", (tx) =>
+      runTransactionAs({ client, prefix }, "tickets", "test", (tx) =>
         allocateTicketNumber(tx, "elm"),
       );
     const issueAll = async () => [

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";
-import { letterFailed } from "../../../services/notifications/delivery/failures.ts";
+import { recordDirectMailFailure } from "../../../services/notifications/delivery/failures.ts";
 import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts";
 
 const { broker, rest, admin, faults, logIn } = await setUpPages();
@@ -25,7 +25,7 @@ describeInChromium("in Chromium", () => {
     const refused = Object.assign(new Error("No."), { code: "REFUSED" });
     await broker.backbone
       .store("notifications", {})
-      .inTransaction(letterFailed(job as never, refused, "emergency"));
+      .inTransaction(recordDirectMailFailure(job as never, refused, "emergency"));
     const page = await logIn(ADMIN.email, ADMIN.password);
     await page.getByRole("link", { name: "Deliveries" }).click();
     const row = page.getByRole("row").filter({ hasText: "REFUSED" });

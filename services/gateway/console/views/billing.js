@@ -1,4 +1,4 @@
-/** Payments: stuck ones, failed refunds, and the balance of the ledger. */
+/** The console's page about money. It shows stuck payments, failed refunds and the ledger's balance. */
 import { api, command, mayChange, toQueryString } from "../api.js";
 import { drawId, drawName, isId } from "../id.js";
 import { html } from "../lit-html.js";
@@ -6,7 +6,7 @@ import { money } from "../money.js";
 import { drawInParts } from "../parts.js";
 import { badge, drawFields, drawFilterForm, drawTime, pluralize, table } from "../ui.js";
 
-const OPS = "/ops/billing";
+const API_PATH = "/ops/billing";
 const ROUTE = "/billing";
 /** @type {Parameters<typeof drawFilterForm>[2]} */
 const FILTERS = [
@@ -21,14 +21,16 @@ const FILTERS = [
   ["refunds", "Refunds", ["failed", "pending", "succeeded"]],
   ["webhooks", "Webhooks", ["received", "handled", "ignored"]],
 ];
-/** Refresh interval in milliseconds. */
-const EVERY_MS = 10_000;
-/** The comparison asks the provider about every payment that it shows. */
-const COMPARED_EVERY_MS = 5 * 60_000;
+const REFRESH_INTERVAL_MS = 10_000;
+/**
+ * The comparison with the payment provider is refreshed rarely, because it sends the provider one request for each
+ * payment.
+ */
+const COMPARISON_INTERVAL_MS = 5 * 60_000;
 
 /**
- * @typedef {(path: string, question: string, version: number, fields?: object) => () => void} Ask asks for a reason,
- * then sends the request
+ * Creates a click handler that prompts the operator for a reason, and then sends the command.
+ * @typedef {(path: string, question: string, version: number, fields?: object) => () => void} ActionFactory
  */
 
 /** @param {any} state */
@@ -39,63 +41,71 @@ const drawState = ({ payments, stuck, failedRefunds, webhooks, imbalance }) =>
       imbalance.length === 0
         ? badge("balance")
         : html`${badge("differ")} by
-            ${imbalance.map((/** @type {any} */ one) => money(one.amount, one.currency)).join(", ")}: tell the developers.`,
+            ${imbalance.map((/** @type {any} */ difference) => money(difference.amount, difference.currency)).join(", ")}: tell the developers.`,
     ],
     ["Stuck", pluralize(stuck, "payment")],
     ["Failed refunds", pluralize(failedRefunds, "refund")],
-    ["Payments today", countsOf(payments)],
-    ["Webhooks today", countsOf(webhooks)],
+    ["Payments today", formatCounts(payments)],
+    ["Webhooks today", formatCounts(webhooks)],
   ]);
 
 /** @param {{ status: string, count: number }[]} counts */
-const countsOf = (counts) =>
+const formatCounts = (counts) =>
   counts.length === 0
     ? "none"
     : counts
-        .map(({ status, count: number }) => `${number} ${status.replaceAll("_", " ")}`)
+        .map(({ status, count }) => `${count} ${status.replaceAll("_", " ")}`)
         .join(", ");
 
-/** The request that caused it, with everything that followed. @param {any} subject */
-const storyOf = ({ type, id }) => html`<a href="#/sagas/${id}">${type}</a>`;
+/**
+ * Links to the history of what a payment is for, such as a booking.
+ * @param {any} subject
+ */
+const drawSagaLink = ({ type, id }) => html`<a href="#/sagas/${id}">${type}</a>`;
 
 /**
- * A column with actions, which observers do not see. @template T @param {(row: T) => import("../ui.js").Content} draw
+ * Returns the table column with action buttons, or no column if the user has only read access.
+ * @template T
+ * @param {(row: T) => import("../ui.js").Content} draw
  * @returns {[string, (row: T) => import("../ui.js").Content][]}
  */
-const steps = (draw) => (mayChange() ? [["Do", draw]] : []);
+const actionColumn = (draw) => (mayChange() ? [["Do", draw]] : []);
 
-/** @param {Ask} ask */
+/** @param {ActionFactory} createAction */
 const drawStuck =
-  (ask) =>
+  (createAction) =>
   /** @param {any} page */
   ({ items }) =>
     table(
       items,
       [
-        ["For", (/** @type {any} */ one) => storyOf(one.payment.subject)],
+        [
+          "For",
+          (/** @type {any} */ stuckPayment) => drawSagaLink(stuckPayment.payment.subject),
+        ],
         ["Amount", ({ payment }) => money(payment.amount, payment.currency), "number"],
         ["Status", ({ payment }) => badge(payment.status)],
         ["Since", ({ payment }) => drawTime(payment.updatedAt)],
-        ["Why", (one) => one.reason],
-        ["Next look", (one) => drawTime(one.nextLookAt)],
-        ...steps((/** @type {any} */ { payment: { id, version, status } }) =>
+        ["Why", (stuckPayment) => stuckPayment.reason],
+        ["Next look", (stuckPayment) => drawTime(stuckPayment.nextLookAt)],
+        ...actionColumn((/** @type {any} */ { payment: { id, version, status } }) =>
           status === "succeeded"
             ? html`<span class="verbs">
-            <button @click=${ask(`payments/${id}/resolve`, "Reason for paying it back:", version, { outcome: "refunded" })}>Pay back</button>
-            <button @click=${ask(`payments/${id}/resolve`, "Why is no refund needed?", version, { outcome: "kept" })}>Keep the money</button>
+            <button @click=${createAction(`payments/${id}/resolve`, "Reason for paying it back:", version, { outcome: "refunded" })}>Pay back</button>
+            <button @click=${createAction(`payments/${id}/resolve`, "Why is no refund needed?", version, { outcome: "kept" })}>Keep the money</button>
           </span>`
             : html`<span class="verbs">
-            <button @click=${ask(`payments/${id}/look`, "Reason for asking the provider now:", version)}>Ask the provider</button>
-            <button @click=${ask(`payments/${id}/cancel`, "Reason for cancelling it:", version)}>Give up</button>
+            <button @click=${createAction(`payments/${id}/look`, "Reason for asking the provider now:", version)}>Ask the provider</button>
+            <button @click=${createAction(`payments/${id}/cancel`, "Reason for cancelling it:", version)}>Give up</button>
           </span>`,
         ),
       ],
       "No payment is stuck.",
     );
 
-/** @param {Ask} ask @param {string | undefined} status */
+/** @param {ActionFactory} createAction @param {string | undefined} status */
 const drawRefunds =
-  (ask, status) =>
+  (createAction, status) =>
   /** @param {any} page */
   ({ items }) =>
     table(
@@ -105,37 +115,44 @@ const drawRefunds =
         ["Amount", (refund) => money(refund.amount, refund.currency), "number"],
         ["Since", (refund) => drawTime(refund.updatedAt)],
         ["Why not", (refund) => refund.failure],
-        ...steps((/** @type {any} */ { id, version, status: own }) =>
-          own !== "failed"
+        ...actionColumn((/** @type {any} */ { id, version, status: refundStatus }) =>
+          refundStatus !== "failed"
             ? ""
             : html`<span class="verbs">
-            <button @click=${ask(`refunds/${id}/retry`, "Reason for sending it again:", version)}>Send again</button>
-            <button @click=${ask(`refunds/${id}/settle`, "How was it refunded instead?", version)}>Paid otherwise</button>
+            <button @click=${createAction(`refunds/${id}/retry`, "Reason for sending it again:", version)}>Send again</button>
+            <button @click=${createAction(`refunds/${id}/settle`, "How was it refunded instead?", version)}>Paid otherwise</button>
           </span>`,
         ),
       ],
       status === "failed" ? "No refund has failed." : "There is no such refund.",
     );
 
-/** @param {any} compared */
+/** @param {any} comparison */
 const drawDifferences = ({ checked, items }) =>
   table(
-    items.flatMap((/** @type {any} */ one) =>
-      one.differences.map((/** @type {any} */ difference) => ({ ...one, ...difference })),
+    items.flatMap((/** @type {any} */ payment) =>
+      payment.differences.map((/** @type {any} */ difference) => ({
+        ...payment,
+        ...difference,
+      })),
     ),
     [
-      ["Payment", (/** @type {any} */ one) => drawId(one.paymentId)],
-      ["Field", (one) => one.field],
-      ["Here", (one) => one.ours],
-      ["At the provider", (one) => one.theirs],
+      ["Payment", (/** @type {any} */ row) => drawId(row.paymentId)],
+      ["Field", (row) => row.field],
+      ["Here", (row) => row.ours],
+      ["At the provider", (row) => row.theirs],
     ],
     `The last ${pluralize(checked, "payment")} match the provider's data.`,
   );
 
-/** `revenue:0198…` belongs to a building. @param {any} line */
-const accountOf = ({ account }) => {
-  const [name, of = ""] = account.split(":");
-  return isId(of) ? html`${name} of ${drawName(of)}` : account;
+/**
+ * Shows a ledger account's name. If the name ends in a building's id, as in `revenue:0198…`, the building's name
+ * replaces the id.
+ * @param {any} line
+ */
+const drawAccount = ({ account }) => {
+  const [name, ownerId = ""] = account.split(":");
+  return isId(ownerId) ? html`${name} of ${drawName(ownerId)}` : account;
 };
 
 /** @param {any} balance */
@@ -143,7 +160,7 @@ const drawBalance = ({ lines }) =>
   table(
     lines,
     [
-      ["Account", accountOf],
+      ["Account", drawAccount],
       ["Debits minus credits", (line) => money(line.balance, line.currency), "number"],
     ],
     "The ledger is empty.",
@@ -166,65 +183,66 @@ const drawWebhooks = ({ items }) =>
 /** @param {import("../shell.js").Visit} visit */
 export function billing(visit) {
   const { reload, fail } = visit;
-  /** @type {Ask} */
-  const ask = (path, question, version, fields) => () => {
+  /** @type {ActionFactory} */
+  const createAction = (path, question, version, fields) => () => {
     const reason = prompt(question);
     if (reason)
       command(
-        `${OPS}/${path}`,
+        `${API_PATH}/${path}`,
         { ...fields, reason },
         { "if-match": `"${version}"` },
       ).then(reload, fail);
   };
-  // The form leaves out "any", so only the page without filters begins with the failed refunds.
+  // Without any filter, the page shows the failed refunds. This can't be a default for `refunds` alone, because the
+  // form omits a field that is set to "any".
   /** @type {Record<string, string>} */
   const query =
     Object.keys(visit.query).length === 0 ? { refunds: "failed" } : visit.query;
   const { buildingId, from, to, status, refunds, webhooks } = query;
-  const load =
+  const createLoader =
     (
       /** @type {string} */ path,
       /** @type {Record<string, string | undefined>} */ fields,
     ) =>
     () =>
-      api("GET", `${OPS}/${path}${toQueryString(fields)}`);
-  const chosen = { buildingId, from, to };
+      api("GET", `${API_PATH}/${path}${toQueryString(fields)}`);
+  const commonFilter = { buildingId, from, to };
   const parts = [
     {
       title: "Overview",
-      load: load("state", {}),
+      load: createLoader("state", {}),
       draw: drawState,
-      everyMs: EVERY_MS,
+      everyMs: REFRESH_INTERVAL_MS,
     },
     {
       title: "Stuck payments",
-      load: load("stuck-payments", { ...chosen, status }),
-      draw: drawStuck(ask),
-      everyMs: EVERY_MS,
+      load: createLoader("stuck-payments", { ...commonFilter, status }),
+      draw: drawStuck(createAction),
+      everyMs: REFRESH_INTERVAL_MS,
     },
     {
       title: refunds === "failed" ? "Failed refunds" : "Refunds",
-      load: load("refunds", { ...chosen, status: refunds }),
-      draw: drawRefunds(ask, refunds),
-      everyMs: EVERY_MS,
+      load: createLoader("refunds", { ...commonFilter, status: refunds }),
+      draw: drawRefunds(createAction, refunds),
+      everyMs: REFRESH_INTERVAL_MS,
     },
     {
       title: "Comparison with the provider",
-      load: load("reconciliation", { ...chosen, status }),
+      load: createLoader("reconciliation", { ...commonFilter, status }),
       draw: drawDifferences,
-      everyMs: COMPARED_EVERY_MS,
+      everyMs: COMPARISON_INTERVAL_MS,
     },
     {
       title: "Trial balance",
-      load: load("trial-balance", { buildingId, date: to }),
+      load: createLoader("trial-balance", { buildingId, date: to }),
       draw: drawBalance,
-      everyMs: EVERY_MS,
+      everyMs: REFRESH_INTERVAL_MS,
     },
     {
       title: "Webhooks",
-      load: load("webhooks", { from, to, status: webhooks }),
+      load: createLoader("webhooks", { from, to, status: webhooks }),
       draw: drawWebhooks,
-      everyMs: EVERY_MS,
+      everyMs: REFRESH_INTERVAL_MS,
     },
   ];
   return drawInParts(

@@ -1,4 +1,4 @@
-/** Messages that were stored because no provider is configured. */
+/** The console's page that lists the messages that were stored instead of sent, because their channel has no provider. */
 import { api, toQueryString } from "../api.js";
 import { html } from "../lit-html.js";
 import { drawFilterForm, drawNextPageLink, drawTime, maskAddress, table } from "../ui.js";

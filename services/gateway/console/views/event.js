@@ -1,4 +1,7 @@
-/** The complete history of an event. */
+/**
+ * The console's page that shows the history of one event: its commit, its publication, and what each consumer did with
+ * it.
+ */
 import { api } from "../api.js";
 import { renderDemoGuide } from "../demo.js";
 import { drawId, drawName } from "../id.js";
@@ -13,52 +16,63 @@ import {
   table,
 } from "../ui.js";
 
-/** The page follows an event closely while its last step is younger than this, which outlasts the pauses between retries. */
-const LIVE_MS = 20_000;
-const LOOK_AGAIN_MS = 1_000;
+/**
+ * The page keeps reloading while the event's last step is younger than this, so that the operator sees its retries as
+ * they happen.
+ */
+const RECENT_STEP_MS = 20_000;
+const RELOAD_INTERVAL_MS = 1_000;
 
-/** @param {any} letter */
-const linkOf = (letter) =>
-  html`<a href="#/dead-letters/${encodeURIComponent(letter.id)}">${letter.code}</a> ${badge(letter.status)}`;
+/** @param {any} deadLetter */
+const drawDeadLetterLink = (deadLetter) =>
+  html`<a href="#/dead-letters/${encodeURIComponent(deadLetter.id)}">${deadLetter.code}</a> ${badge(deadLetter.status)}`;
 
-/** Results of a consumer. @type {Record<string, string>} */
-const ENDS = { done: "handled it", ignored: "ignored it" };
+/**
+ * The text for each final state of a consumer.
+ * @type {Record<string, string>}
+ */
+const OUTCOME_LABELS = { done: "handled it", ignored: "ignored it" };
 
 /** @param {{ path: string, from?: unknown, to?: unknown, personal?: true }} change */
 const describeChange = ({ path, from = null, to = null, personal }) =>
   html`<div><code>${path}</code> ${personal ? "changed" : `${JSON.stringify(from)} → ${JSON.stringify(to)}`}</div>`;
 
 /**
- * The relay writes its receipt a moment later, when a consumer may have had the event already.
- * @param {string | null} receiptAt @param {any[]} consumers @param {string} [since] when it was committed
+ * Returns the earliest time at which the event is known to have been published. The relay records the publication
+ * (`receiptAt`) with a delay, so a consumer's first attempt may be earlier.
+ * @param {string | null} receiptAt
+ * @param {any[]} consumers
+ * @param {string} [since] attempts before this time are ignored
  */
-const sentAt = (receiptAt, consumers, since = "") =>
+const estimatePublishTime = (receiptAt, consumers, since = "") =>
   receiptAt &&
   consumers
-    .flatMap((way) => [
-      way.handledAt,
-      ...way.failures.map((/** @type {any} */ { at }) => at),
+    .flatMap((consumer) => [
+      consumer.handledAt,
+      ...consumer.failures.map((/** @type {any} */ { at }) => at),
     ])
     .filter((at) => at && at >= since)
     .concat(receiptAt)
     .sort()[0];
 
-/** @param {any} told @returns {import("../timeline.js").Moment[]} */
-const momentsOf = ({ committed, published, consumers, replays, history }) => [
+/** @param {any} eventHistory @returns {import("../timeline.js").Moment[]} */
+const buildTimelineEntries = ({ committed, published, consumers, replays, history }) => [
   {
     at: committed?.at,
     what: html`Committed by <strong>${committed?.service}</strong>`,
     detail: "The change and the event's row in the outbox, in one transaction.",
   },
   {
-    at: sentAt(published.at, consumers),
+    at: estimatePublishTime(published.at, consumers),
     what: "Published and confirmed by RabbitMQ",
     detail: "The relay has read the outbox, and each consumer's queue has got a copy.",
   },
   ...replays.map((/** @type {any} */ replay) => ({
-    at: sentAt(
+    at: estimatePublishTime(
       replay.publishedAt,
-      consumers.filter((/** @type {any} */ way) => way.service === replay.service),
+      consumers.filter(
+        (/** @type {any} */ consumer) => consumer.service === replay.service,
+      ),
       history.findLast(
         (/** @type {any} */ { step, service, at }) =>
           step === "replayed" && service === replay.service && at <= replay.publishedAt,
@@ -67,22 +81,22 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
     what: html`Sent again to <strong>${replay.service}</strong>`,
     tone: "wait",
   })),
-  ...consumers.flatMap((/** @type {any} */ way) => [
-    ...way.failures.map((/** @type {any} */ failure) => ({
+  ...consumers.flatMap((/** @type {any} */ consumer) => [
+    ...consumer.failures.map((/** @type {any} */ failure) => ({
       at: failure.at,
-      what: html`<strong>${way.service}</strong> failed, attempt ${failure.attempt}${failure.episode > 1 ? ` after replay ${failure.episode - 1}` : ""}`,
+      what: html`<strong>${consumer.service}</strong> failed, attempt ${failure.attempt}${failure.episode > 1 ? ` after replay ${failure.episode - 1}` : ""}`,
       detail: `${failure.code}: ${failure.message}`,
       tone: "wait",
     })),
     {
-      at: way.deadLetter?.deadAt,
-      what: html`<strong>${way.service}</strong> gave up; the event became a dead letter`,
-      detail: way.deadLetter ? linkOf(way.deadLetter) : nothing,
+      at: consumer.deadLetter?.deadAt,
+      what: html`<strong>${consumer.service}</strong> gave up; the event became a dead letter`,
+      detail: consumer.deadLetter ? drawDeadLetterLink(consumer.deadLetter) : nothing,
       tone: "bad",
     },
     {
-      at: way.handledAt,
-      what: html`<strong>${way.service}</strong> ${ENDS[way.state] ?? way.state}${way.attempt > 1 ? `, at attempt ${way.attempt}` : ""}`,
+      at: consumer.handledAt,
+      what: html`<strong>${consumer.service}</strong> ${OUTCOME_LABELS[consumer.state] ?? consumer.state}${consumer.attempt > 1 ? `, at attempt ${consumer.attempt}` : ""}`,
     },
   ]),
   ...history
@@ -96,66 +110,86 @@ const momentsOf = ({ committed, published, consumers, replays, history }) => [
 ];
 
 /** @type {Record<string, string>} */
-const UNPUBLISHED = {
+const UNPUBLISHED_HINTS = {
   pending: "It is waiting to be published.",
   unknown: "No outbox contains it: its row has expired, or it comes from elsewhere.",
 };
 
-/** The next expected step. @param {any} told @returns {import("../timeline.js").Moment | undefined} */
-function nextOf({ published, consumers }) {
+/**
+ * Returns the timeline's entry for what the event still waits for, or undefined if all consumers have finished.
+ * @param {any} eventHistory
+ * @returns {import("../timeline.js").Moment | undefined}
+ */
+function buildPendingEntry({ published, consumers }) {
   if (published.state !== "published")
     return {
       at: null,
-      what: html`${badge(published.state)} ${published.reason ?? UNPUBLISHED[published.state]}`,
+      what: html`${badge(published.state)} ${published.reason ?? UNPUBLISHED_HINTS[published.state]}`,
       tone: published.state === "pending" ? "wait" : "bad",
     };
-  const open = consumers.filter((/** @type {any} */ { state }) =>
+  const pendingConsumers = consumers.filter((/** @type {any} */ { state }) =>
     ["waiting", "retrying", "replaying", "unknown"].includes(state),
   );
-  if (open.length === 0) return undefined;
-  const states = open.map(
-    (/** @type {any} */ way) =>
-      html`<span class="service">${way.service} ${badge(way.state)}</span>`,
+  if (pendingConsumers.length === 0) return undefined;
+  const states = pendingConsumers.map(
+    (/** @type {any} */ consumer) =>
+      html`<span class="service">${consumer.service} ${badge(consumer.state)}</span>`,
   );
   return { at: null, what: html`${states}` };
 }
 
 /** @param {import("../shell.js").Visit} visit */
 export async function event({ id, pause, reload }) {
-  const told = await api("GET", `/ops/events/${encodeURIComponent(id)}`);
-  const moments = momentsOf(told);
-  const guide = await renderDemoGuide(told);
-  if (moments.some(({ at }) => at && Date.now() - Date.parse(at) < LIVE_MS))
-    void pause(LOOK_AGAIN_MS).then((isHere) => (isHere ? reload() : undefined));
-  return html`${guide} <h1>${told.eventType} <small>${told.version}</small></h1>
+  const eventHistory = await api("GET", `/ops/events/${encodeURIComponent(id)}`);
+  const moments = buildTimelineEntries(eventHistory);
+  const guide = await renderDemoGuide(eventHistory);
+  if (moments.some(({ at }) => at && Date.now() - Date.parse(at) < RECENT_STEP_MS))
+    void pause(RELOAD_INTERVAL_MS).then((isPageOpen) =>
+      isPageOpen ? reload() : undefined,
+    );
+  return html`${guide} <h1>${eventHistory.eventType} <small>${eventHistory.version}</small></h1>
     ${drawFields([
-      ["Event", drawId(told.eventId)],
+      ["Event", drawId(eventHistory.eventId)],
       [
         "Request",
-        drawId(told.correlationId, `#/sagas/${encodeURIComponent(told.correlationId)}`),
+        drawId(
+          eventHistory.correlationId,
+          `#/sagas/${encodeURIComponent(eventHistory.correlationId)}`,
+        ),
       ],
-      ["Caused by", drawId(told.causationId, `#/events/${told.causationId}`)],
-      ["By", drawName(told.actorId)],
+      [
+        "Caused by",
+        drawId(eventHistory.causationId, `#/events/${eventHistory.causationId}`),
+      ],
+      ["By", drawName(eventHistory.actorId)],
       [
         "About",
-        html`${drawId(told.aggregateId, `#/find/${encodeURIComponent(told.aggregateId)}`)} ${told.aggregateVersion ? `version ${told.aggregateVersion}` : ""}`,
+        html`${drawId(eventHistory.aggregateId, `#/find/${encodeURIComponent(eventHistory.aggregateId)}`)} ${eventHistory.aggregateVersion ? `version ${eventHistory.aggregateVersion}` : ""}`,
       ],
-      ["Building", drawName(told.buildingId)],
+      ["Building", drawName(eventHistory.buildingId)],
     ])}
     <h2>What became of it</h2>
-    ${timeline(moments, nextOf(told))}
+    ${timeline(moments, buildPendingEntry(eventHistory))}
     <h2>Consumers</h2>
     ${table(
-      told.consumers,
+      eventHistory.consumers,
       [
-        ["Consumer", (/** @type {any} */ way) => way.service],
-        ["Queue", (way) => html`<code>${way.service}.q</code>`],
-        ["State", (way) => badge(way.state)],
-        ["Attempts", (way) => way.attempt ?? way.failures.length, "number"],
-        ["Dead letter", (way) => (way.deadLetter ? linkOf(way.deadLetter) : "–")],
+        ["Consumer", (/** @type {any} */ consumer) => consumer.service],
+        ["Queue", (consumer) => html`<code>${consumer.service}.q</code>`],
+        ["State", (consumer) => badge(consumer.state)],
+        [
+          "Attempts",
+          (consumer) => consumer.attempt ?? consumer.failures.length,
+          "number",
+        ],
+        [
+          "Dead letter",
+          (consumer) =>
+            consumer.deadLetter ? drawDeadLetterLink(consumer.deadLetter) : "–",
+        ],
       ],
       "No service consumes it.",
     )}
     <h2>Payload</h2>
-    ${told.payload === null ? html`<p class="empty">The event log does not contain it.</p>` : drawJson(told.payload)} ${drawUnavailable(told.unavailable)}`;
+    ${eventHistory.payload === null ? html`<p class="empty">The event log does not contain it.</p>` : drawJson(eventHistory.payload)} ${drawUnavailable(eventHistory.unavailable)}`;
 }

@@ -1,4 +1,4 @@
-/** The event log. */
+/** The console's page that lists and filters the events in the event log. */
 import { api, toQueryString } from "../api.js";
 import { drawId, drawName } from "../id.js";
 import { html } from "../lit-html.js";
@@ -7,7 +7,7 @@ import { drawFilterForm, drawNextPageLink, drawTime, table } from "../ui.js";
 const ROUTE = "/events";
 
 /** @param {any[]} items */
-export const eventTable = (items) =>
+export const drawEventTable = (items) =>
   table(
     items,
     [
@@ -39,5 +39,5 @@ export async function events({ query }) {
       ["from", "From (UTC)", "day"],
       ["to", "Before (UTC)", "day"],
     ])}
-    ${eventTable(items)} ${drawNextPageLink(ROUTE, query, nextCursor)}`;
+    ${drawEventTable(items)} ${drawNextPageLink(ROUTE, query, nextCursor)}`;
 }

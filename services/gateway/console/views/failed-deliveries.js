@@ -1,4 +1,4 @@
-/** E-mails, text messages, pushes and webhooks that have failed for good. */
+/** The console's page that lists the e-mails, text messages, push messages and webhooks that have failed permanently. */
 import { api, command, mayChange, toQueryString } from "../api.js";
 import { drawId } from "../id.js";
 import { html } from "../lit-html.js";

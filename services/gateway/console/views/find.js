@@ -1,33 +1,40 @@
-/** Finds the object of an id, and shows a choice if there are several. */
+/**
+ * The console's search by id. It opens the dead letter, event, saga or bulk operation that has the id, or lists the
+ * events about the object with that id.
+ */
 import { ApiError, api, toQueryString } from "../api.js";
 import { html } from "../lit-html.js";
-import { eventTable } from "./events.js";
+import { drawEventTable } from "./events.js";
 
-/** No object has this id, or it is not a valid id. @param {unknown} error */
-function none(error) {
+/**
+ * Returns undefined if the API says that the id is unknown (404) or invalid (422), and rethrows all other errors.
+ * @param {unknown} error
+ */
+function ignoreNotFound(error) {
   if (error instanceof ApiError && [404, 422].includes(error.status)) return undefined;
   throw error;
 }
 
 /** @param {string} path @returns {Promise<any>} */
-const ask = (path) => api("GET", path).catch(none);
+const fetchIfExists = (path) => api("GET", path).catch(ignoreNotFound);
 
 /** @param {{ id: string }} visit */
 export async function find({ id }) {
-  const part = encodeURIComponent(id);
-  // The id of a dead letter contains its consumer and event: `search:0198…`.
-  if (id.includes(":")) return go(`/dead-letters/${part}`);
-  const [event, process, about] = await Promise.all([
-    ask(`/ops/events/${part}`),
-    ask(`/ops/sagas/${part}`),
-    ask(`/ops/events${toQueryString({ aggregateId: id })}`),
+  const encodedId = encodeURIComponent(id);
+  // Only a dead letter's id contains a colon. It consists of the consumer's name and the event's id, as in
+  // `search:0198…`.
+  if (id.includes(":")) return redirect(`/dead-letters/${encodedId}`);
+  const [event, saga, aggregateEvents] = await Promise.all([
+    fetchIfExists(`/ops/events/${encodedId}`),
+    fetchIfExists(`/ops/sagas/${encodedId}`),
+    fetchIfExists(`/ops/events${toQueryString({ aggregateId: id })}`),
   ]);
-  if (event) return go(`/events/${part}`);
-  if (process?.story || process?.items.length > 0) return go(`/sagas/${part}`);
-  if (about?.items.length > 0)
-    return html`<h1>Events about ${id}</h1> ${eventTable(about.items)}`;
-  const operation = await ask(`/ops/replays/${part}`);
-  if (operation) return go(`/bulk/${part}`);
+  if (event) return redirect(`/events/${encodedId}`);
+  if (saga?.story || saga?.items.length > 0) return redirect(`/sagas/${encodedId}`);
+  if (aggregateEvents?.items.length > 0)
+    return html`<h1>Events about ${id}</h1> ${drawEventTable(aggregateEvents.items)}`;
+  const operation = await fetchIfExists(`/ops/replays/${encodedId}`);
+  if (operation) return redirect(`/bulk/${encodedId}`);
   return html`<h1>Nothing found</h1>
     <p>The event log contains nothing with the id <code>${id}</code>.</p>
     <p class="hint">The log keeps events for EVENT_LOG_RETENTION_DAYS. Enter the complete id; ids of dead letters begin with the
@@ -35,25 +42,28 @@ export async function find({ id }) {
 }
 
 /**
- * Opens the latest event of a type. The demo's past is older than its accounts, and would look published days late, so
- * it is opened only if it is asked for by id.
+ * Opens the latest event of a type. Unless the query names an `aggregateId`, events older than the user's account are
+ * skipped. This hides the demo's backdated events, which would appear to have been published days late.
  * @param {{ id: string, query: Record<string, string> }} visit
  */
 export async function newest({ id: eventType, query }) {
-  const since = query.aggregateId
+  const timeFilter = query.aggregateId
     ? {}
     : { from: (await api("GET", "/users/me")).createdAt };
   const { items } = await api(
     "GET",
-    `/ops/events${toQueryString({ ...since, ...query, eventType })}`,
+    `/ops/events${toQueryString({ ...timeFilter, ...query, eventType })}`,
   );
-  if (items.length > 0) return go(`/events/${items[0].eventId}`);
+  if (items.length > 0) return redirect(`/events/${items[0].eventId}`);
   return html`<h1>${eventType}</h1>
     <p>The event log has no such event yet. This page opens it when it arrives.</p>`;
 }
 
-/** Replaces the history entry, so that the browser's back button skips this page. @param {string} place */
-function go(place) {
-  location.replace(`#${place}`);
+/**
+ * Opens another page of the console. It replaces the history entry, so that the browser's back button skips the search.
+ * @param {string} route
+ */
+function redirect(route) {
+  location.replace(`#${route}`);
   return html`<p class="hint">Found.</p>`;
 }

@@ -1,4 +1,6 @@
-/** Occasional maintenance. Each action asks for confirmation. */
+/**
+ * The console's page for rebuilding the search index and rotating the signing keys. Each button asks for confirmation.
+ */
 import { api, command } from "../api.js";
 import { connection } from "../connection.js";
 import { html, nothing } from "../lit-html.js";
@@ -25,7 +27,7 @@ const drawRebuild = ({
 /** @param {import("../shell.js").Visit} visit */
 export function maintenance(visit) {
   const { reload, fail } = visit;
-  const act =
+  const confirmAndSend =
     (
       /** @type {string} */ path,
       /** @type {object} */ body,
@@ -44,7 +46,7 @@ export function maintenance(visit) {
         </p>
         ${rebuild.startedAt ? drawRebuild(rebuild) : nothing}
         <p class="verbs"><button ?disabled=${rebuild.state === "running"}
-          @click=${act("/ops/search/rebuild", {}, "Rebuild the search index?")}>Rebuild the index</button></p>`,
+          @click=${confirmAndSend("/ops/search/rebuild", {}, "Rebuild the search index?")}>Rebuild the index</button></p>`,
       everyMs: 3_000,
     },
     {
@@ -56,8 +58,8 @@ export function maintenance(visit) {
         </p>
         ${drawFields([["Keys in use", keys.length]])}
         <p class="verbs">
-          <button @click=${act("/ops/keys/rotate", {}, "Sign with a new key from now on?")}>Rotate keys</button>
-          <button @click=${act("/ops/keys/rotate", { revoke: true }, "Sign with a new key, and invalidate all tokens signed with the old ones?")}>Rotate and revoke</button>
+          <button @click=${confirmAndSend("/ops/keys/rotate", {}, "Sign with a new key from now on?")}>Rotate keys</button>
+          <button @click=${confirmAndSend("/ops/keys/rotate", { revoke: true }, "Sign with a new key, and invalidate all tokens signed with the old ones?")}>Rotate and revoke</button>
         </p>`,
     },
   ];

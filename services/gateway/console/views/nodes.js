@@ -1,4 +1,4 @@
-/** The processes of the cluster. */
+/** The console's page that lists the cluster's nodes, with their versions, load and services. */
 import { api } from "../api.js";
 import { html } from "../lit-html.js";
 import { badge, drawTimeSince, table } from "../ui.js";

@@ -1,4 +1,7 @@
-/** The state of the cluster. The gateway pushes each part separately, so a hanging one does not hide the others. */
+/**
+ * The console's overview of the cluster. The gateway streams each part of the data separately, so one slow part does
+ * not delay the others.
+ */
 import { ApiError } from "../api.js";
 import { connection } from "../connection.js";
 import { html } from "../lit-html.js";
@@ -10,29 +13,39 @@ import { drawGroups, drawHealth, drawOutbox, tile } from "../sections.js";
 import { hasBilling } from "../services.js";
 import { badge } from "../ui.js";
 
-/** Also returns the response during an outage (503). @returns {Promise<any>} */
-const health = () =>
+/**
+ * Returns the health report. The status is not checked, because a 503 response during an outage contains the report
+ * too.
+ * @returns {Promise<any>}
+ */
+const fetchHealth = () =>
   connection.fetch("/health/ready").then((response) => response.json());
 
 /** @param {{ items: { count: number }[] }} groups */
-const lettersIn = ({ items }) => items.reduce((sum, group) => sum + group.count, 0);
+const countDeadLetters = ({ items }) =>
+  items.reduce((sum, group) => sum + group.count, 0);
 
-/** Everything that needs a person's action. @param {any} groups @param {any} sagas @param {any} billing */
-const drawWaiting = (groups, sagas, billing) => html`<div class="tiles">
-    ${tile("Dead letters", troubles(lettersIn(groups), "#/dead-letters?status=open"))}
-    ${tile("Stuck processes", troubles(sagas.items.length, "#/sagas"))}
-    ${billing && drawMoney(billing)}
+/**
+ * Shows how many dead letters, stuck sagas and billing problems wait for an operator.
+ * @param {any} groups the dead letters, grouped by cause
+ * @param {any} sagas
+ * @param {any} billing
+ */
+const drawActionTiles = (groups, sagas, billing) => html`<div class="tiles">
+    ${tile("Dead letters", drawProblemCount(countDeadLetters(groups), "#/dead-letters?status=open"))}
+    ${tile("Stuck processes", drawProblemCount(sagas.items.length, "#/sagas"))}
+    ${billing && drawBillingTiles(billing)}
   </div>`;
 
 /** @param {any} billing */
-const drawMoney = ({ stuck, failedRefunds, imbalance }) => html`
-    ${tile("Stuck payments", troubles(stuck, "#/billing"))}
-    ${tile("Failed refunds", troubles(failedRefunds, "#/billing"))}
+const drawBillingTiles = ({ stuck, failedRefunds, imbalance }) => html`
+    ${tile("Stuck payments", drawProblemCount(stuck, "#/billing"))}
+    ${tile("Failed refunds", drawProblemCount(failedRefunds, "#/billing"))}
     ${tile("Books", imbalance.length === 0 ? badge("balance") : html`<a href="#/billing">${badge("differ")}</a>`)}`;
 
-/** @param {number} number @param {string} href page with the details */
-const troubles = (number, href) =>
-  number === 0 ? "none" : html`<a class="bad" href=${href}>${number}</a>`;
+/** @param {number} count @param {string} href the page with the details */
+const drawProblemCount = (count, href) =>
+  count === 0 ? "none" : html`<a class="bad" href=${href}>${count}</a>`;
 
 /** @typedef {{ title: string, parts: string[], draw: (...values: any[]) => import("../ui.js").Content }} Section */
 /** @type {Section[]} */
@@ -42,27 +55,34 @@ const SECTIONS = [
   {
     title: "Needs action",
     parts: ["deadLetters", "sagas", ...(hasBilling ? ["billing"] : [])],
-    draw: drawWaiting,
+    draw: drawActionTiles,
   },
   { title: "Dead letters by cause", parts: ["deadLetters"], draw: drawGroups },
   { title: "The last hour", parts: ["metrics"], draw: renderCharts },
   { title: "Outboxes", parts: ["relays"], draw: drawOutbox },
 ];
 
-/** The stream always has `health`. */
-const ASKED = [...new Set(SECTIONS.slice(1).flatMap(({ parts }) => parts))];
+/**
+ * The parts of the data that the page requests from the stream. The first section's `health` is left out, because the
+ * stream always includes it.
+ */
+const REQUESTED_PARTS = [...new Set(SECTIONS.slice(1).flatMap(({ parts }) => parts))];
 
-/** The last good value of each part in this tab. @type {Map<string, { value: unknown, at: number }>} */
-const latest = new Map();
+/**
+ * The last value that this browser tab has received for each part of the data. It stays visible if a later update
+ * fails.
+ * @type {Map<string, { value: unknown, at: number }>}
+ */
+const latestSamples = new Map();
 
-/** Puts "Needs action" before the diagram while it has entries. */
+/** Returns the sections in their display order. "Needs action" moves above "Flow" if anything waits for an operator. */
 function orderSections() {
   /** @param {string} part @returns {any} */
-  const read = (part) => latest.get(part)?.value;
-  const { stuck, failedRefunds, imbalance } = read("billing") ?? {};
+  const getValue = (part) => latestSamples.get(part)?.value;
+  const { stuck, failedRefunds, imbalance } = getValue("billing") ?? {};
   const counts = [
-    read("deadLetters")?.items.length,
-    read("sagas")?.items.length,
+    getValue("deadLetters")?.items.length,
+    getValue("sagas")?.items.length,
     stuck,
     failedRefunds,
     imbalance?.length,
@@ -72,40 +92,52 @@ function orderSections() {
     : SECTIONS;
 }
 
-/** @param {Section} shown @param {Map<string, unknown>} heard each part that has arrived, with its error if any */
-function drawSection({ title, parts, draw }, heard) {
-  const known = parts.flatMap((part) => latest.get(part) ?? []);
+/**
+ * @param {Section} definition
+ * @param {Map<string, unknown>} errorsByPart has a key for each part that has arrived, whose value is the part's error,
+ * if any
+ */
+function drawSection({ title, parts, draw }, errorsByPart) {
+  const samples = parts.flatMap((part) => latestSamples.get(part) ?? []);
   return section(
     { title, draw: (values) => draw(...values) },
     {
-      ...(known.length === parts.length && {
-        data: known.map(({ value }) => value),
-        loadedAt: Math.min(...known.map(({ at }) => at)),
+      ...(samples.length === parts.length && {
+        data: samples.map(({ value }) => value),
+        loadedAt: Math.min(...samples.map(({ at }) => at)),
       }),
-      error: parts.map((part) => heard.get(part)).find(Boolean),
-      isLoading: !parts.every((part) => heard.has(part)),
+      error: parts.map((part) => errorsByPart.get(part)).find(Boolean),
+      isLoading: !parts.every((part) => errorsByPart.has(part)),
     },
   );
 }
 
 /** @param {import("../shell.js").Visit} visit */
 export async function overview(visit) {
-  const heard = new Map();
-  const page = () =>
-    html`<h1>Overview</h1> ${orderSections().map((one) => drawSection(one, heard))}`;
+  const errorsByPart = new Map();
+  const drawPage = () =>
+    html`<h1>Overview</h1> ${orderSections().map((definition) => drawSection(definition, errorsByPart))}`;
   /** @param {string} part @param {{ value?: unknown, problem?: any }} sample */
-  const hear = (part, { value, problem }) => {
-    if (value) latest.set(part, { value, at: Date.now() });
-    heard.set(part, problem && new ApiError(problem.status, problem));
-    visit.show(page());
+  const onSample = (part, { value, problem }) => {
+    if (value) latestSamples.set(part, { value, at: Date.now() });
+    errorsByPart.set(part, problem && new ApiError(problem.status, problem));
+    visit.show(drawPage());
   };
-  /** Without MongoDB or iam no token can be checked. The state needs none, and shows why. @param {ApiError} error */
-  const refused = async (error) => {
-    const value = await health().catch(() => undefined);
-    for (const part of SECTIONS.flatMap(({ parts }) => parts)) heard.set(part, error);
-    if (value?.dependencies) hear("health", { value });
-    else visit.show(page());
+  /**
+   * Called if the gateway rejects the stream, for example because it can't check tokens while MongoDB is down. The
+   * health report needs no token, so it is fetched to show the cause.
+   * @param {ApiError} error
+   */
+  const onRejected = async (error) => {
+    const value = await fetchHealth().catch(() => undefined);
+    for (const part of SECTIONS.flatMap(({ parts }) => parts))
+      errorsByPart.set(part, error);
+    if (value?.dependencies) onSample("health", { value });
+    else visit.show(drawPage());
   };
-  void followStream(visit, `/ops/overview?parts=${ASKED.join(",")}`, { hear, refused });
-  return page();
+  void followStream(visit, `/ops/overview?parts=${REQUESTED_PARTS.join(",")}`, {
+    hear: onSample,
+    refused: onRejected,
+  });
+  return drawPage();
 }

@@ -1,4 +1,7 @@
-/** Everything caused by a request, and the booking, job or house fee it belongs to. */
+/**
+ * The console's pages about sagas, which are processes of several steps, such as a paid booking. They also show all
+ * events that one request has caused.
+ */
 import { api, command, mayChange } from "../api.js";
 import { renderFlow } from "../flow.js";
 import { drawId, drawName } from "../id.js";
@@ -6,42 +9,49 @@ import { html, nothing } from "../lit-html.js";
 import { timeline } from "../timeline.js";
 import { badge, drawTime, table } from "../ui.js";
 
-/** `house_fee` -> `House fee`. @param {{ kind: string }} process */
-const kindOf = ({ kind }) =>
+/**
+ * Formats a saga's kind for display. For example, `house_fee` becomes `House fee`.
+ * @param {{ kind: string }} saga
+ */
+const formatKind = ({ kind }) =>
   kind.charAt(0).toUpperCase() + kind.slice(1).replaceAll("_", " ");
 
 /** @param {any} wait */
-const waitOf = (wait) =>
+const drawWait = (wait) =>
   wait
     ? html`${wait.for}, by ${wait.by.replaceAll("_", " ")}${wait.until ? html`, until ${drawTime(wait.until)}` : nothing}`
     : "–";
 
 /** @type {Record<string, string>} */
-const TONES = { ok: "good", failed: "bad", compensated: "wait", stuck: "bad" };
+const TONE_BY_STATE = { ok: "good", failed: "bad", compensated: "wait", stuck: "bad" };
 
-/** The steps, followed by what the saga waits for. @param {any} story */
-const lineOf = ({ steps, state, waitsFor }) =>
+/**
+ * Draws the steps that the saga has taken, followed by what it waits for.
+ * @param {any} story the saga's history, as the API returns it
+ */
+const drawSagaTimeline = ({ steps, state, waitsFor }) =>
   timeline(
-    steps.map((/** @type {any} */ one) => ({
-      at: one.at,
-      what: html`<a href="#/events/${one.eventId}">${one.step}</a>`,
-      detail: one.actorId ? html`by ${drawName(one.actorId)}` : nothing,
-      tone: TONES[one.outcome],
+    steps.map((/** @type {any} */ entry) => ({
+      at: entry.at,
+      what: html`<a href="#/events/${entry.eventId}">${entry.step}</a>`,
+      detail: entry.actorId ? html`by ${drawName(entry.actorId)}` : nothing,
+      tone: TONE_BY_STATE[entry.outcome],
     })),
     waitsFor
       ? {
           at: null,
-          what: html`Waiting for <strong>${waitOf(waitsFor)}</strong>`,
-          tone: TONES[state],
+          what: html`Waiting for <strong>${drawWait(waitsFor)}</strong>`,
+          tone: TONE_BY_STATE[state],
         }
       : undefined,
   );
 
 /**
- * Both interventions require a reason. @param {string} id @param {{ reload: () => Promise<void>, fail: (error: unknown)
- * => void }} visit
+ * Draws the form with which an operator resumes or undoes a stuck saga. Both buttons require a reason.
+ * @param {string} id
+ * @param {{ reload: () => Promise<void>, fail: (error: unknown) => void }} visit
  */
-function steppingIn(id, { reload, fail }) {
+function drawInterventionForm(id, { reload, fail }) {
   const submit = (/** @type {SubmitEvent} */ event) => {
     event.preventDefault();
     const { value } = /** @type {HTMLButtonElement} */ (event.submitter);
@@ -64,10 +74,13 @@ function steppingIn(id, { reload, fail }) {
   </form>`;
 }
 
-/** @param {any} last */
-const lastStep = (last) =>
-  last
-    ? html`<p class="notice" role="status">${last.step} ${drawTime(last.at)} by ${drawName(last.actorId)}: ${last.reason}</p>`
+/**
+ * Shows an operator's latest intervention in the saga, if there was one.
+ * @param {any} intervention
+ */
+const drawIntervention = (intervention) =>
+  intervention
+    ? html`<p class="notice" role="status">${intervention.step} ${drawTime(intervention.at)} by ${drawName(intervention.actorId)}: ${intervention.reason}</p>`
     : nothing;
 
 /** @param {{ id: string, reload: () => Promise<void>, fail: (error: unknown) => void }} visit */
@@ -79,8 +92,8 @@ export async function saga(visit) {
   );
   return html`${
     story
-      ? html`<h1>${kindOf(story)} ${drawId(story.id)} ${badge(story.state)}</h1>
-          ${lineOf(story)} ${lastStep(story.intervention)} ${mayChange() && story.state === "stuck" ? steppingIn(id, visit) : nothing}`
+      ? html`<h1>${formatKind(story)} ${drawId(story.id)} ${badge(story.state)}</h1>
+          ${drawSagaTimeline(story)} ${drawIntervention(story.intervention)} ${mayChange() && story.state === "stuck" ? drawInterventionForm(id, visit) : nothing}`
       : nothing
   }
     ${story ? nothing : html`<h1>Request ${drawId(id)}</h1>`}
@@ -97,15 +110,15 @@ export async function sagas() {
       [
         [
           "What",
-          (/** @type {any} */ one) =>
-            html`${kindOf(one)} ${drawId(one.id, `#/sagas/${one.id}`)}`,
+          (/** @type {any} */ stuckSaga) =>
+            html`${formatKind(stuckSaga)} ${drawId(stuckSaga.id, `#/sagas/${stuckSaga.id}`)}`,
         ],
-        ["Waits for", (one) => waitOf(one.waitsFor)],
-        ["Last step", (one) => drawTime(one.movedAt)],
+        ["Waits for", (stuckSaga) => drawWait(stuckSaga.waitsFor)],
+        ["Last step", (stuckSaga) => drawTime(stuckSaga.movedAt)],
         [
           "Stepped in",
-          ({ intervention: last }) =>
-            last ? html`${last.step} ${drawTime(last.at)}` : "–",
+          ({ intervention }) =>
+            intervention ? html`${intervention.step} ${drawTime(intervention.at)}` : "–",
         ],
       ],
       "No saga is stuck.",

@@ -2,11 +2,12 @@ import type { Filter } from "mongodb";
 import type { ParamsOf } from "#shared/contract";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { fieldOf } from "../../channels/schemas.ts";
+import { getAddressField } from "../../channels/schemas.ts";
 import type { DisabledAddress, PersonDoc } from "../../directory/people.ts";
 import { people } from "../../repository.ts";
 
-const selected = ({
+/** Matches the users whose address on a channel was disabled after a failure. The field `dead` stores when and why. */
+const buildFilter = ({
   channel,
   userId,
   since,
@@ -18,10 +19,10 @@ const selected = ({
 export const listDisabledAddresses = implement(
   "notifications.listDisabledAddresses",
   ({ params, store }) =>
-    findPage(people(store.db), selected(params), params, (person) => {
-      const dead = person.dead?.[params.channel];
-      const { reason, at } = dead as DisabledAddress;
-      const address = person[fieldOf(params.channel)] ?? "";
+    findPage(people(store.db), buildFilter(params), params, (person) => {
+      const disabledAddress = person.dead?.[params.channel];
+      const { reason, at } = disabledAddress as DisabledAddress;
+      const address = person[getAddressField(params.channel)] ?? "";
       return { userId: person._id, address, reason, disabledAt: at.toISOString() };
     }),
 );
@@ -30,7 +31,7 @@ export const restoreDisabledAddresses = implement(
   "notifications.restoreDisabledAddresses",
   ({ params, store }) =>
     store.inTransaction(async (tx) => {
-      const { modifiedCount } = await people(tx).updateMany(selected(params), {
+      const { modifiedCount } = await people(tx).updateMany(buildFilter(params), {
         $unset: { [`dead.${params.channel}`]: 1 as const },
       });
       return { restored: modifiedCount };

@@ -6,10 +6,10 @@ import { FailedDeliverySchema } from "#shared/operations/failed-deliveries";
 import { viewOf } from "#shared/view";
 import { chooseLane, laneName } from "../../planning/plan.ts";
 import { notifications } from "../../repository.ts";
-import { DELIVER, type DeliverData } from "../deliver.ts";
+import { DELIVER_JOB_KIND, type DeliverData } from "../deliver.ts";
 import { type FailureDoc, failures } from "../failures.ts";
 
-const view = viewOf(FailedDeliverySchema);
+const viewFailure = viewOf(FailedDeliverySchema);
 
 export const listFailed = implement(
   "notifications.listFailed",
@@ -18,26 +18,33 @@ export const listFailed = implement(
       ...(channel !== undefined && { channel }),
       ...(before !== undefined && { _id: { $lt: before } }),
     } as Filter<FailureDoc>;
-    const found = failures(store.db).find(filter, { sort: { _id: -1 }, limit });
-    return { items: (await found.toArray()).map(view) };
+    const cursor = failures(store.db).find(filter, { sort: { _id: -1 }, limit });
+    return { items: (await cursor.toArray()).map(viewFailure) };
   },
 );
 
-/** The job checks again whether the message is still wanted, and gets a new day for its attempts. */
+/**
+ * Queues a failed message again. The new job checks whether the recipient still wants the message, and retries it for
+ * up to another day.
+ */
 export const retryFailed = implement(
   "notifications.retryFailed",
   ({ params: { id, channel }, store }) =>
     store.inTransaction(async (tx) => {
-      const kept = failures(tx);
-      const failure = await kept.findOne({ _id: id });
+      const collection = failures(tx);
+      const failure = await collection.findOne({ _id: id });
       if (failure?.channel !== channel) throw new NotFoundError("The failed delivery");
-      await kept.deleteOne({ _id: id });
+      await collection.deleteOne({ _id: id });
       await tx.schedule(failure.job ?? (await queueAgain(tx, failure)));
-      return view(failure);
+      return viewFailure(failure);
     }),
 );
 
-/** What was part of a digest is sent alone. @throws NotFoundError if the notification has expired */
+/**
+ * Sets a failed notification back to `queued`, and returns the job that sends it. A notification that was part of a
+ * digest (an e-mail that combines several) is now sent separately.
+ * @throws NotFoundError if the notification has expired
+ */
 async function queueAgain(
   tx: Tx<"notifications">,
   { _id, channel }: FailureDoc,
@@ -48,7 +55,7 @@ async function queueAgain(
   );
   if (!doc) throw new NotFoundError("The notification");
   return {
-    kind: DELIVER,
+    kind: DELIVER_JOB_KIND,
     key: _id,
     data: { notificationId: _id, since: tx.now },
     lane: laneName(channel, chooseLane(doc.template, false)),

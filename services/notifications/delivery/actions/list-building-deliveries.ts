@@ -7,7 +7,7 @@ import type { NotificationDoc } from "../../model.ts";
 import { notifications } from "../../repository.ts";
 import type { Template } from "../../templates/templates.ts";
 
-const view = ({
+const viewDeliveryStatus = ({
   _id,
   template,
   subject,
@@ -27,26 +27,32 @@ const view = ({
   settledAt: settledAt?.toISOString() ?? null,
 });
 
-/** Excludes private conversations. */
-const OF_THE_HOUSE: readonly Template[] = [
+/**
+ * The kinds of notifications whose delivery a manager may see. Others, such as those about private conversations, are
+ * not listed.
+ */
+const BUILDING_NOTICE_TEMPLATES: readonly Template[] = [
   "emergency",
   "announcement",
   "document_published",
 ];
 
-/** Shows whether the building's notices have reached their recipients, without content and addresses. */
+/**
+ * Lists whether a building's notices have reached their recipients. The result contains neither the texts nor the
+ * addresses.
+ */
 export const listBuildingDeliveries = implement(
   "notifications.listBuildingDeliveries",
   async ({ params, actor, store }) => {
     const { id: buildingId, postId, status, ...paging } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     const filter: Filter<NotificationDoc> = {
-      template: { $in: [...OF_THE_HOUSE] },
-      // The comparison is needed to use the partial index.
+      template: { $in: [...BUILDING_NOTICE_TEMPLATES] },
+      // `$gt: ""` looks redundant, but MongoDB uses the partial index only if the query repeats the index's condition.
       $and: [{ buildingId }, { buildingId: { $gt: "" } }],
       ...(postId !== undefined && { "subject.type": "post", "subject.id": postId }),
       ...(status !== undefined && { status }),
     };
-    return findPage(notifications(store.db), filter, paging, view);
+    return findPage(notifications(store.db), filter, paging, viewDeliveryStatus);
   },
 );

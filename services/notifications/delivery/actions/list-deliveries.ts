@@ -8,7 +8,8 @@ export const listDeliveries = implement(
   "notifications.listDeliveries",
   ({ params, store }) => {
     const { channel, to } = params;
-    // E-mail addresses are stored in lower case; endpoints of push services are case-sensitive.
+    // Matches `to` both as given and in lower case, because e-mail addresses are stored in lower case, but push
+    // endpoints are case-sensitive.
     const filter = {
       ...(channel !== undefined && { channel }),
       ...(to !== undefined && { to: { $in: [to, canonicalEmail(to)] } }),
