@@ -24,7 +24,7 @@ const {
 
 describe("notifications", () => {
   describe("preferences", () => {
-    it("have defaults, are replaced as a whole, and know their version", async () => {
+    it("preferences have defaults, are replaced as a whole by PUT, and reject a stale If-Match", async () => {
       const as = rest.as(resident);
       const first = await as.get("/notifications/preferences");
       expect(first.headers.get("etag")).toBe('"0"');
@@ -79,7 +79,7 @@ describe("notifications", () => {
         { types: { tickets: { email: "no" } } },
         "/types/tickets/email",
       ],
-    ])("%s is refused", async (_, body, path) => {
+    ])("rejects invalid preferences with 422: %s", async (_, body, path) => {
       const answer = await rest
         .as(resident)
         .call("PUT", "/notifications/preferences", body);
@@ -89,7 +89,7 @@ describe("notifications", () => {
       ).toBe(true);
     });
 
-    it("decide by which channels one is told", async () => {
+    it("a user gets no e-mail for a notification type whose e-mail channel they turned off", async () => {
       await set(resident, { types: { tickets: { email: false } } });
       await report(resident, "Quiet tap");
       await noted(resident, "received: Quiet tap");
@@ -104,7 +104,7 @@ describe("notifications", () => {
     });
   });
 
-  it("what is read is in the reader's language, and names what it is about", async () => {
+  it("a notification and its e-mail are in the recipient's language, and the notification names its subject", async () => {
     const olena = await newResident("Olena");
     await rest.ok(200, rest.as(olena).patch("/users/me", { locale: "uk" }));
     await rest.whenSettled(
@@ -123,7 +123,7 @@ describe("notifications", () => {
     );
   });
 
-  it("quiet hours keep e-mails back until they are over; the app has it at once", async () => {
+  it("quiet hours delay e-mails until they end, but not in-app notifications or security e-mails", async () => {
     const quinn = await newResident("Quinn");
     const wall = DateTime.now().setZone("Asia/Kathmandu");
     const at = (hours: number) => wall.plus({ hours }).toFormat("HH:mm");
@@ -149,8 +149,8 @@ describe("notifications", () => {
     await mailed(quinn, "Night tap");
   });
 
-  describe("text messages and push", () => {
-    it("go to who gives a number and wants them, and to every browser", async () => {
+  describe("SMS and push", () => {
+    it("a user who opted in gets an SMS, and their subscribed browser gets a push message", async () => {
       const mona = await newResident("Mona");
       const as = rest.as(mona);
       await rest.ok(200, as.patch("/users/me", { phone: "+4930555001" }));
@@ -211,7 +211,7 @@ describe("notifications", () => {
         "PUSH_KEYS_INVALID",
       ],
       ["without keys", { keys: undefined }, "INVALID_INPUT"],
-    ])("a subscription %s is refused", async (_, wrong, code) => {
+    ])("rejects a push subscription %s", async (_, wrong, code) => {
       const { endpoint, keys } = new Browser(
         `https://fcm.googleapis.com/fcm/send/${newId()}`,
       );
@@ -223,7 +223,7 @@ describe("notifications", () => {
       });
     });
 
-    it("a browser that somebody else signs in on is theirs from then on; the eleventh takes the place of the first", async () => {
+    it("a browser's subscription moves to the user who subscribes it last, and an 11th replaces the oldest", async () => {
       const [first, second] = [await newResident("First"), await newResident("Second")];
       const subscription = () => {
         const { endpoint, keys } = new Browser(

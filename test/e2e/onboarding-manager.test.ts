@@ -13,11 +13,11 @@ const { clock, world, rest, admin, home, travel, manager, newUnit, newCode } =
 const day = (days: number): string =>
   new Date(Date.now() + clock.ahead + days * DAY_MS).toISOString().slice(0, 10);
 
-describe("the calendar", () => {
+describe("residency dates", () => {
   const fetchStatus = async (person: Person, id: string): Promise<string> =>
     (await rest.as(person).get(`/residencies/${id}`)).body.status;
 
-  it("lets people in on their first day, and out after their last", async () => {
+  it("a resident has access from the residency's first day, and loses it after the last day", async () => {
     const unitId = await newUnit("Calendar 1");
     const [from, to] = [day(3), day(10)];
     await rest.ok(
@@ -43,7 +43,7 @@ describe("the calendar", () => {
     expect((await rest.as(nia).post("/tickets", ticket)).status).toBe(404);
   });
 
-  it("a resident gives notice, and the manager may change the day; what is over stays so", async () => {
+  it("a resident can give notice and a manager can change the date, but an ended residency can't be reopened", async () => {
     const unitId = await newUnit("Calendar 2");
     const oli = await rest.newPerson(admin, "Oli");
     const { id } = (
@@ -80,8 +80,8 @@ describe("the calendar", () => {
   });
 });
 
-describe("the manager", () => {
-  it("moves residents to another unit, now or later, and adds who is known in the house", async () => {
+describe("managing units and residents", () => {
+  it("a manager can move a resident to another unit now or later, and add a known user to a unit", async () => {
     const [a, b, c] = [
       await newUnit("Move A"),
       await newUnit("Move B"),
@@ -146,7 +146,7 @@ describe("the manager", () => {
     ).toBe(404);
   });
 
-  it("prints a sheet of codes: a page a unit, each good for its unit", async () => {
+  it("the code sheet is a PDF with one page per unit, each with a code that claims that unit", async () => {
     const unitIds = [await newUnit("Їжак 1"), await newUnit("Sheet 2")];
     const path = `/buildings/${home.buildingId}/code-sheet`;
     const response = await fetch(`${rest.url}/api/v1${path}`, {
@@ -179,7 +179,7 @@ describe("the manager", () => {
     expect((await manager().post(path, { unitIds: [home.buildingId] })).status).toBe(404);
   });
 
-  it("says how many units are beyond the limit of a sheet", async () => {
+  it("the code sheet reports in a header how many units exceed its page limit", async () => {
     const { buildingId, manager: own } = await rest.newBuilding(admin, "Block");
     await copyUpTo(
       world,
@@ -194,7 +194,7 @@ describe("the manager", () => {
     expect((await rest.ok(200, sheet)).headers.get("omitted-count")).toBe("2");
   });
 
-  it("brings in 400 units and 700 people in one go, after a look at what would happen", async () => {
+  it("one import adds 400 units and 700 people, a dry run previews it, and a repeat changes nothing", async () => {
     const { buildingId, manager: own } = await rest.newBuilding(admin, "Tower");
     const rows = Array.from({ length: 700 }, (_, n) => {
       const unit = n % 400;
@@ -232,7 +232,7 @@ describe("the manager", () => {
     ]);
   });
 
-  it("retires a unit once who is affected was told and confirmed; its name is free then", async () => {
+  it("retiring a unit needs confirmation of who is affected, ends its residencies, and frees its name", async () => {
     const unitId = await newUnit("Retire 1");
     const quin = await rest.newPerson(admin, "Quin");
     const code = await newCode(unitId, { maxUses: 2 });
@@ -271,7 +271,7 @@ describe("the manager", () => {
     expect(items).toMatchObject([{ id: unitId }]);
   });
 
-  it("retires a whole building; an administrator takes it back", async () => {
+  it("a manager can retire a building, and only an administrator can restore it", async () => {
     const { buildingId, unitId, manager: own } = await rest.newBuilding(admin, "Elm");
     const as = rest.as(own);
     const ray = await rest.newPerson(admin, "Ray");

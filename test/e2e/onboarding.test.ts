@@ -7,7 +7,7 @@ import { setUpOnboarding } from "../support/fixtures/onboarding.ts";
 const { clock, rest, admin, home, travel, manager, newUnit, newCode } =
   await setUpOnboarding();
 
-describe("without a code, a newcomer", () => {
+describe("claiming a flat without a code", () => {
   const searchBuildings = async (person: Person, q: string) =>
     (
       await rest.ok(
@@ -16,7 +16,7 @@ describe("without a code, a newcomer", () => {
       )
     ).body.items;
 
-  it("finds the building by its address, asks for the flat, and a manager decides", async () => {
+  it("a newcomer finds the building by address and claims a flat by name, and a manager decides", async () => {
     const far = { name: "Birch", address: "12 Lime Street", timeZone: "Europe/Berlin" };
     await rest.ok(201, rest.as(admin).post("/buildings", far));
     const unitId = await newUnit("W 7");
@@ -56,7 +56,7 @@ describe("without a code, a newcomer", () => {
     expect(verified.body).toMatchObject({ status: "verified", method: "review" });
   });
 
-  it("withdraws a wrong claim, but can't try one flat after the other", async () => {
+  it("a newcomer can withdraw a claim, but is blocked after five claims", async () => {
     const { buildingId } = home;
     const names = Array.from({ length: 6 }, (_, n) => `Try ${n}`);
     for (const name of names) await newUnit(name);
@@ -74,7 +74,7 @@ describe("without a code, a newcomer", () => {
     await rest.ok(201, rest.as(max).post("/residencies", { code }));
   });
 
-  it("does not find a building that its managers have hidden", async () => {
+  it("a building that is not findable can be neither searched nor claimed by unit name", async () => {
     const { buildingId } = home;
     const one = await rest.newPerson(admin, "Hidden");
     const show = (findable: boolean) =>
@@ -88,7 +88,7 @@ describe("without a code, a newcomer", () => {
   });
 });
 
-describe("an old code", () => {
+describe("invalid access codes", () => {
   const claim = (person: Person, code: string, unitId = home.unitId) =>
     rest.as(person).post("/residencies", { unitId, relation: "tenant", code });
   const homeCode = async (options: object = {}): Promise<{ id: string; code: string }> =>
@@ -99,7 +99,7 @@ describe("an old code", () => {
       )
     ).body;
 
-  it("that is used up, revoked or for another unit is refused, and leaves no claim", async () => {
+  it("rejects a code that is used up, revoked or for another unit, and creates no claim", async () => {
     const elsewhere = await rest.newBuilding(admin, "Oak");
     const neighbour = await rest.newPerson(admin, "Neighbour");
     const used = await homeCode({ maxUses: 1 });
@@ -123,7 +123,7 @@ describe("an old code", () => {
     expect((await rest.as(neighbour).get("/residencies")).body.items).toEqual([]);
   });
 
-  it("that has expired is refused", async () => {
+  it("rejects an expired code", async () => {
     const neighbour = await rest.newPerson(admin, "Latecomer");
     const { code } = await homeCode({ expiresInDays: 1 });
     await clock.setAhead(24 * 3_600_000 + 1_000);
@@ -139,7 +139,7 @@ describe("an old code", () => {
   });
 });
 
-describe("a former resident", () => {
+describe("returning former residents", () => {
   const reusableCode = (unit: string) => newCode(unit, { maxUses: 10 });
   const claim = async (person: Person, unit: string, code: string): Promise<Body> =>
     (
@@ -150,7 +150,7 @@ describe("a former resident", () => {
     ).body;
 
   it.each(["end", "revoke", "reject"] as const)(
-    "whom a manager has sent away (%s) comes back only by a new code",
+    "after a manager removes a user (%s), only a new code verifies them again",
     async (verb) => {
       const person = await rest.newPerson(admin, `Sent-${verb}`);
       const unit = await newUnit(`sent ${verb}`);
@@ -187,7 +187,7 @@ describe("a former resident", () => {
     },
   );
 
-  it("who has moved out voluntarily comes back by the old code", async () => {
+  it("a resident who moved out voluntarily can return with the old code", async () => {
     const person = await rest.newPerson(admin, "Returning");
     const unit = await newUnit("returning");
     const code = await reusableCode(unit);
@@ -197,7 +197,7 @@ describe("a former resident", () => {
   });
 });
 
-it("a unit is renamed, but not to a name that the building has, and not over a newer version", async () => {
+it("renaming a unit rejects a name already used in the building, and a stale If-Match", async () => {
   const as = rest.as(home.manager);
   const { body } = await rest.ok(
     201,
@@ -225,8 +225,8 @@ it("a unit is renamed, but not to a name that the building has, and not over a n
 });
 
 // These tests come last because they leave the clock ahead.
-describe("a code", () => {
-  it("alone finds the unit and its building, as people type it", async () => {
+describe("access codes", () => {
+  it("a code alone identifies the unit, and tolerates lower case, spaces and hyphens", async () => {
     const unitId = await newUnit("Code 1");
     const code = await newCode(unitId, { relation: "owner" });
     const ann = await rest.newPerson(admin, "Ann");
@@ -244,7 +244,7 @@ describe("a code", () => {
     });
   });
 
-  it("that is wrong is counted for the person, however many come at once; a good one is not", async () => {
+  it("ten wrong codes block a user temporarily, even if they are sent concurrently", async () => {
     const bob = await rest.newPerson(admin, "Bob");
     const good = await newCode(home.unitId);
     const guess = (code: string) => rest.as(bob).post("/residencies", { code });
@@ -260,7 +260,7 @@ describe("a code", () => {
     expect((await guess(good)).status).toBe(201);
   });
 
-  it("is asked for when a claim has neither a code nor a unit", async () => {
+  it("a claim with neither a code nor a unit gets a 422 that points to the code field", async () => {
     const answer = await manager().post("/residencies", {});
     expect([answer.status, answer.body.code, answer.body.errors[0].path]).toEqual([
       422,

@@ -48,7 +48,7 @@ const { world, broker, rest, admin, manager, ann, buildingId, unitId } = await s
 const house = `/buildings/${buildingId}`;
 const ticket = { unitId, category: "plumbing", title: "A tap", description: "It drips." };
 
-it("is ready with the core services, and keeps nothing for the others", async () => {
+it("without optional services the product is ready, and creates no queues or databases for them", async () => {
   await rest.ok(201, rest.as(ann).post("/tickets", ticket));
   await rest.settled();
   const health = await (await fetch(`${rest.url}/health/ready`)).json();
@@ -62,7 +62,7 @@ it("is ready with the core services, and keeps nothing for the others", async ()
   expect(all).not.toMatch(/[_"](marketplace|billing|ai)[."]/);
 });
 
-it("shows whole views, exports and documents of what it has", async () => {
+it("views, exports and the OpenAPI document are complete, and omit the missing services", async () => {
   const get = async (who, path) => (await rest.ok(200, rest.as(who).get(path))).body;
   expect(await get(manager, "/start")).toMatchObject({ incomplete: false });
   expect(await get(manager, "/find?q=A1")).toMatchObject({ incomplete: false });
@@ -79,7 +79,7 @@ it("shows whole views, exports and documents of what it has", async () => {
   );
 });
 
-it("refuses what needs a missing service, with the reason", async () => {
+it("a request that needs a missing service gets SERVICE_NOT_INSTALLED with the service's name", async () => {
   const asManager = rest.as(manager);
   expect(await asManager.get("/listings")).toMatchObject(notInstalled("marketplace"));
   const paid = await asManager.post(`${house}/resources`, { ...ROOM, price: 500 });
@@ -97,7 +97,7 @@ it("refuses what needs a missing service, with the reason", async () => {
   });
 });
 
-it("has a doctor that misses none of them, and names no systemd in a container", async () => {
+it("the doctor command expects no queues of missing services, and mentions no systemd in a container", async () => {
   const { MONGO_URL, AMQP_URL, DB_PREFIX } = world.env;
   const { IN_CONTAINER } = parseEnv(
     /^ENV .*IN_CONTAINER.*/m.exec(dockerfile)[0].split(" ").slice(1).join("\n"),
@@ -113,7 +113,7 @@ it("has a doctor that misses none of them, and names no systemd in a container",
   expect(stdout).not.toMatch(/systemctl|journalctl|\.timer/);
 });
 
-it("adds the others, which work on the buildings and people that exist", async () => {
+it("optional services that are added later work with the existing buildings and people", async () => {
   await broker.stop();
   const { rest } = await startProduct(world, { services: allServices });
   await rest.settled();
@@ -155,7 +155,7 @@ it("adds the others, which work on the buildings and people that exist", async (
   expect((await rest.as(admin).get("/ops/dead-letters")).body.items).toEqual([]);
 });
 
-it("refuses to leave out a service that it has had", async () => {
+it("startup fails if OPTIONAL_SERVICES omits a service that was installed before", async () => {
   const start = startProduct(world, {
     services: [],
     env: { OPTIONAL_SERVICES: ["marketplace", "ai"] },

@@ -47,8 +47,8 @@ async function newProvider() {
   };
 }
 
-describe("a suspension", () => {
-  it("is neither read nor lifted by another firm", async () => {
+describe("provider suspensions", () => {
+  it("another firm's manager can neither see a suspension's reason nor lift the suspension", async () => {
     const { decide, seenBy, isListed, listing } = await newProvider();
     await decide(manager, "suspend", THEFT);
     expect(await seenBy(oak.manager)).toMatchObject({ reason: null, objections: [] });
@@ -69,7 +69,7 @@ describe("a suspension", () => {
     await market.ok(201, market.request(olga, listing));
   });
 
-  it("stops the work in the manager's building only, and the provider is told", async () => {
+  it("a suspension stops work only in that manager's building, and notifies the provider", async () => {
     const { person, decide, seenBy, listing } = await newProvider();
     await decide(oak.manager, "admit", { buildingId: oak.buildingId });
     const quote = await market.offered(olga, person, listing, time());
@@ -95,7 +95,7 @@ describe("a suspension", () => {
     );
   });
 
-  it("that an earlier version has stored belongs to the building that had admitted the provider", async () => {
+  it("a suspension stored by an earlier release is migrated to the building that had admitted the provider", async () => {
     const { id, decide, seenBy } = await newProvider();
     await stored("providers").updateOne(
       { _id: id },
@@ -110,7 +110,7 @@ describe("a suspension", () => {
   });
 });
 
-it("a rejection leaves the application to another firm open", async () => {
+it("one firm's rejection leaves the provider's application to another firm pending", async () => {
   const person = await newPerson("Paul");
   const profile = {
     name: "Paul",
@@ -138,7 +138,7 @@ it("a rejection leaves the application to another firm open", async () => {
   });
 });
 
-it("one firm does not approve a hidden listing for the buildings of another", async () => {
+it("a manager can't approve a hidden listing that also applies to another firm's building", async () => {
   const { listing } = await newProvider();
   await stored("listings").updateOne(
     { _id: listing.id },
@@ -149,7 +149,7 @@ it("one firm does not approve a hidden listing for the buildings of another", as
   await market.ok(200, approve(admin));
 });
 
-describe("a payer", () => {
+describe("choosing a payer", () => {
   const as = () => rest.as(oak.manager);
   const house = `/buildings/${oak.buildingId}`;
   const invoice = (payerId: string) =>
@@ -163,7 +163,7 @@ describe("a payer", () => {
       units: [{ unitId: oak.unitId, holders: [{ payerId }] }],
     });
 
-  it("needs a tie to the building: a residency, also a former one, or a role", async () => {
+  it("a payer must have a current or former residency, or a role, in the building", async () => {
     await market.ok(200, as().patch(`${house}/billing`, { currency: "EUR" }));
     const former = await newPerson("Fred");
     await rest.moveIn(former, oak.manager, oak.unitId);

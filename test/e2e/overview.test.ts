@@ -23,7 +23,7 @@ const { world, broker, rest, admin } = await setUp(async (defer) => {
   return { world, broker, rest, admin };
 });
 
-describe("the Overview's stream", () => {
+describe("operators' overview stream", () => {
   const watch = ({ token }: Person, query = "") =>
     Listener.open(rest, token, { path, query });
   const readEventData = async (listener: Listener, name: string) =>
@@ -42,13 +42,13 @@ describe("the Overview's stream", () => {
     return person;
   };
 
-  it("is refused without a token, without the role, and for an unknown part", async () => {
+  it("returns 401 without a token, 403 without an operator role, and 422 for an unknown part", async () => {
     await rest.ok(401, rest.get(path));
     await rest.ok(403, rest.as(await rest.newPerson(admin, "Ann")).get(path));
     await rest.ok(422, rest.as(admin).get(`${path}?parts=secrets`));
   });
 
-  it("sends an observer every part, or those asked for", async () => {
+  it("sends an observer all parts of the overview, or only the requested ones", async () => {
     const otto = await createObserver("Otto");
     const [some, all] = [await watch(otto, "?parts=queues"), await watch(otto)];
     for (const part of ["health", ...OVERVIEW_PARTS])
@@ -61,7 +61,7 @@ describe("the Overview's stream", () => {
     );
   });
 
-  it("is open ten times for one person, and all end with the session", async () => {
+  it("a user can open ten streams, and logging out ends all of them", async () => {
     const olga = await createObserver("Olga");
     const tabs = await Promise.all(Array.from({ length: 10 }, () => watch(olga)));
     await rest.ok(429, rest.as(olga).get(path));
@@ -69,21 +69,21 @@ describe("the Overview's stream", () => {
     for (const tab of tabs) expect(await readEndReason(tab)).toBe("signed_out");
   });
 
-  it("ends when the role is revoked", async () => {
+  it("the stream ends when the observer role is revoked", async () => {
     const omar = await createObserver("Omar");
     const listener = await watch(omar);
     await rest.ok(204, rest.as(admin).delete(`/users/${omar.id}/roles/observer`));
     expect(await readEndReason(listener)).toBe("signed_out");
   });
 
-  it("ends when the token expires", async () => {
+  it("the stream ends when the access token expires", async () => {
     await clock.setAhead(2_000 - TOKEN_LIFE_MS);
     const reason = await readEndReason(await watch(await rest.admin()));
     await clock.setAhead(0);
     expect(reason).toBe("token_expired");
   });
 
-  it("ends at shutdown, which does not wait for it", async () => {
+  it("shutdown ends an open stream instead of waiting for it", async () => {
     const listener = await watch(admin);
     const since = performance.now();
     await broker.stop();

@@ -12,8 +12,8 @@ const { clock, world, till, rest, house, ann, bob, wait, isTold, refunded } =
 
 const MINUTE = 60_000;
 
-describe("a paid booking", () => {
-  it("is held until it is paid at the provider's page, then confirmed, and the payer is told", async () => {
+describe("paid bookings", () => {
+  it("a booking is held until it is paid, and is then confirmed with notifications to the payer", async () => {
     const booking = await house.book(ann, await house.newCourt());
     expect(booking).toMatchObject({
       status: "pending_payment",
@@ -44,7 +44,7 @@ describe("a paid booking", () => {
     expect(again).toMatchObject({ status: 409, body: { code: "ALREADY_PAID" } });
   });
 
-  it("ten confirms at once are one payment at the provider", async () => {
+  it("ten concurrent confirm requests create one payment at the provider", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const { id } = await till.paymentOf(ann, booking.id);
     const urls = await Promise.all(
@@ -56,7 +56,7 @@ describe("a paid booking", () => {
     ).toHaveLength(1);
   });
 
-  it("a declined card can be followed by a better one, as long as the hold lasts", async () => {
+  it("after a declined card, the payer can pay with another card", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const { id } = await till.paymentOf(ann, booking.id);
     const payUrl = await till.confirm(ann, id);
@@ -78,7 +78,7 @@ describe("a paid booking", () => {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
   });
 
-  it("expires after five declined cards, which frees its time", async () => {
+  it("the booking expires after five declined cards, which frees its time", async () => {
     const court = await house.newCourt();
     const booking = await house.book(ann, court);
     const { id } = await till.paymentOf(ann, booking.id);
@@ -92,7 +92,7 @@ describe("a paid booking", () => {
     await house.book(bob, court);
   });
 
-  it("is confirmed when the money of a slow bank arrives", async () => {
+  it("the booking is confirmed when a delayed payment arrives", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const id = await till.payFor(ann, booking.id, CARD.late);
     const busy = await rest.as(ann).post(`/payments/${id}/confirm`);
@@ -101,7 +101,7 @@ describe("a paid booking", () => {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
   });
 
-  it("can't be paid once it is cancelled", async () => {
+  it("cancelling an unpaid booking cancels its payment, so that it can't be paid", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const { id } = await till.paymentOf(ann, booking.id);
     const payUrl = await till.confirm(ann, id);
@@ -115,7 +115,7 @@ describe("a paid booking", () => {
     );
   });
 
-  it("is refunded on cancellation by its policy, as the preview says", async () => {
+  it("a cancellation is refunded according to the policy, matching the preview", async () => {
     const half = [{ hoursBefore: 24, refundPercent: 50 }];
     const { booking, paymentId } = await house.bookPaid(
       ann,
@@ -134,7 +134,7 @@ describe("a paid booking", () => {
     await isTold(ann, "You get back €5.01");
   });
 
-  it("that needs approval waits for it once paid, and is refunded if rejected", async () => {
+  it("a paid booking that needs approval is refunded in full if the manager rejects it", async () => {
     const { booking } = await house.bookPaid(
       ann,
       await house.newCourt({ needsApproval: true }),
@@ -149,7 +149,7 @@ describe("a paid booking", () => {
     await refunded(booking.id, 1_200);
   });
 
-  it("is refunded when its payer moves out or deletes the account, which also removes the payer's id", async () => {
+  it("a booking is refunded when its payer moves out or deletes their account, which also erases the payer id", async () => {
     const court = await house.newCourt();
     const carl = await house.moveIn("Carl");
     const moved = await house.bookPaid(carl, court);
@@ -171,7 +171,7 @@ describe("a paid booking", () => {
     expect(payment).toMatchObject({ refundedAmount: 1_200, amount: 1_200 });
   });
 
-  it("prices of one building are in one currency, and no booking costs more than can be paid", async () => {
+  it("rejects a booking above the maximum price, and a resource price in another currency", async () => {
     const dear = await house.newCourt({ price: 99_999_999, maxSlots: 4 });
     const from = (Math.floor(clock().getTime() / 3_600_000) + 3) * 3_600_000;
     const twoHours = {
@@ -187,7 +187,7 @@ describe("a paid booking", () => {
     expect(foreign).toMatchObject({ status: 422, body: { code: "CURRENCY_DIFFERS" } });
   });
 
-  it("a payment whose webhook never comes is found all the same, and belongs to the booking's own story", async () => {
+  it("a payment whose webhook is lost is found by polling, and appears in the booking's saga", async () => {
     const booking = await house.book(ann, await house.newCourt());
     till.sandbox.webhooks.held = [];
     const id = await till.payFor(ann, booking.id);
@@ -221,7 +221,7 @@ describe("a paid booking", () => {
   });
 
   // This test comes late because it moves the clock.
-  it("expires if not paid in time, and late money is refunded in full, once", async () => {
+  it("an unpaid booking expires, and a payment that is noticed too late is refunded in full, once", async () => {
     const court = await house.newCourt();
     const [idle, paid] = [
       await house.book(ann, court, 60),
@@ -269,7 +269,7 @@ describe("a paid booking", () => {
     ).toHaveLength(1);
   });
 
-  it("in the end the books balance, and the provider says the same", async () => {
+  it("after all tests the books balance and match the payment provider's records", async () => {
     await expectBooksToBalance(world, rest, house.admin);
   });
 });

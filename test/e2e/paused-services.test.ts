@@ -37,7 +37,7 @@ async function pay(person, subjectId) {
   );
 }
 
-it("a paid booking is confirmed afterwards, and an unpaid one expires", async () => {
+it("a booking paid while the booking service is paused is confirmed, and an unpaid one expires", async () => {
   const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "08:00", to: "20:00" }];
   const court = {
     name: "Court",
@@ -62,14 +62,14 @@ it("a paid booking is confirmed afterwards, and an unpaid one expires", async ()
   expect((await read(olga, `/bookings/${unpaid.id}`)).status).toBe("expired");
 });
 
-it("a paid job is booked afterwards", async () => {
+it("a job paid while the marketplace is paused is booked after it resumes", async () => {
   const quote = await market.offered(olga, pat, listing, time());
   const { jobId } = await market.ok(200, market.accept(olga, quote));
   await pause("marketplace", HOUR, () => pay(olga, quote.id));
   expect((await market.job(olga, jobId)).status).toBe("booked");
 });
 
-it("a paid job whose hours have passed meanwhile is refunded", async () => {
+it("a paid job is cancelled and refunded if its hours pass while the marketplace is paused", async () => {
   const hours = time();
   const quote = await market.offered(olga, pat, listing, hours);
   const { jobId } = await market.ok(200, market.accept(olga, quote));
@@ -83,7 +83,7 @@ it("a paid job whose hours have passed meanwhile is refunded", async () => {
   expect(refundedAmount).toBe(amount);
 });
 
-it("an offer that is accepted again and paid is not cancelled by its first payment", async () => {
+it("an offer accepted twice during a pause is booked, although its first payment expired", async () => {
   const quote = await market.offered(olga, pat, listing, time());
   await rest.settled();
   const accept = async () => (await market.ok(200, market.accept(olga, quote))).jobId;
@@ -109,7 +109,7 @@ it("an offer that is accepted again and paid is not cancelled by its first payme
   expect((await market.job(olga, jobId)).status).toBe("booked");
 });
 
-it("an announcement that was undone is not mailed, and another one is", async () => {
+it("an announcement undone while notifications are paused is not e-mailed, but another one is", async () => {
   const announce = (title) =>
     market.ok(
       201,
@@ -134,7 +134,7 @@ it("an announcement that was undone is not mailed, and another one is", async ()
   expect([await countMails(right), await countMails(wrong)]).toEqual([1, 0]);
 });
 
-it("a ticket for which a contractor was booked is not reported as unanswered", async () => {
+it("a ticket whose contractor was booked while tickets were paused doesn't breach its response deadline", async () => {
   const [{ id: unitId }] = (await read(manager, `/buildings/${buildingId}/units`)).items;
   const report = () =>
     market.ok(

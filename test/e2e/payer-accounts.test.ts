@@ -18,8 +18,8 @@ const { rest, admin, till, as, db, get, post, house, rests, balanceOf } = world;
 afterEach(world.checkBooks);
 const cash = { way: "cash", day };
 
-describe("an account", () => {
-  it("goes to the payer who joins, with earlier invoices and drafts, and outlives their login", async () => {
+describe("linking payer accounts to users", () => {
+  it("a payer who registers gets their account with earlier invoices, and it survives their account deletion", async () => {
     const { path, owe, debtors, draftFees, issueFees } = await house();
     const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
     const listed = {
@@ -69,7 +69,7 @@ describe("an account", () => {
     expect(await debtors()).toEqual(["Cleo Owner 50000"]);
   });
 
-  it("that is taken from a login keeps none of its card payments, even one under way", async () => {
+  it("unlinking a user turns their card payments into their own credit, including a payment in progress", async () => {
     const { path, owe } = await house();
     const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
     const tom = await rest.newPerson(admin, "Tom");
@@ -93,8 +93,8 @@ describe("an account", () => {
   });
 });
 
-describe("credit", () => {
-  it("is left by card and cash at the same moment, and a refund of it needs no credit note", async () => {
+describe("payer credit", () => {
+  it("paying by card and cash at once leaves credit, and refunding the duplicate creates no credit note", async () => {
     const { ann, draft, issue, until } = world;
     const invoice = await issue((await draft()).id);
     const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
@@ -116,7 +116,7 @@ describe("credit", () => {
     await post(`/invoices/${next.id}/receipts`, cash);
   });
 
-  it("pays the invoice whose card payment is refunded as paid twice", async () => {
+  it("existing credit pays an invoice whose card payment is refunded as a duplicate", async () => {
     const { ann, draft, issue, until } = world;
     const invoice = await issue((await draft()).id);
     const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
@@ -134,8 +134,8 @@ describe("credit", () => {
   });
 });
 
-describe("a returned card payment", () => {
-  it("reopens its invoice without a credit note, and pays it again if it comes back", async () => {
+describe("returned card payments", () => {
+  it("a return reopens the invoice without a credit note, and reversing the return marks it paid again", async () => {
     const { ann, paidBooking, invoiceOf } = world;
     const booking = await paidBooking(ann);
     const invoice = await invoiceOf(ann, booking.id);

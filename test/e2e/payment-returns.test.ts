@@ -53,8 +53,8 @@ const MONEY_ACCOUNTS = [
   "dispute_reserve",
 ];
 
-describe("a return", () => {
-  it("of a debit reopens the invoice without a credit note, tells payer and manager, and can be paid again", async () => {
+describe("returned payments", () => {
+  it("a bounced direct debit reopens the invoice without a credit note, and notifies payer and manager", async () => {
     const issued = await invoice();
     const id = await askToPay(issued);
     await till.pay(await till.confirm(ann, id), CARD.debitBounces);
@@ -86,7 +86,7 @@ describe("a return", () => {
     await house.becomes(`/invoices/${issued.id}`, "paid");
   });
 
-  it("after a lost dispute costs its fee, and is undone if the dispute is won after all", async () => {
+  it("a lost chargeback reopens the invoice and costs a fee, and winning it later restores the payment", async () => {
     const { id, ref, invoiceId } = await paidInvoice();
     expect(
       await measureBalanceChanges(MONEY_ACCOUNTS, () => press("chargeback", ref)),
@@ -112,7 +112,7 @@ describe("a return", () => {
     );
   });
 
-  it("after a refund is owed only as far as it was not refunded; the rest is a loss", async () => {
+  it("after a partial refund and a lost chargeback, the payer owes only the unrefunded part; the rest is a loss", async () => {
     const { id, ref } = await paidInvoice();
     await rest.ok(
       201,
@@ -127,7 +127,7 @@ describe("a return", () => {
     ]);
   });
 
-  it("stands in for the refund of a cancelled booking, which is sent if the dispute is won after all", async () => {
+  it("a lost chargeback replaces a cancelled booking's refund, which is sent if the dispute is won later", async () => {
     const { booking, paymentId } = await house.bookPaid(ann, court, 100);
     const there = atProvider(paymentId);
     await quiet();
@@ -151,7 +151,7 @@ describe("a return", () => {
     expect(there.refunds).toMatchObject([{ amount: 1_200, status: "succeeded" }]);
   });
 
-  it("of a dispute that an earlier release has opened is booked once", async () => {
+  it("a lost chargeback that an earlier release had opened is booked only once", async () => {
     const { id, ref } = await paidInvoice();
     await press("chargeback", ref);
     // Rewrites the data as an earlier release stored it: with another `cause` for the reserved amount, and without
@@ -171,7 +171,7 @@ describe("a return", () => {
   });
 });
 
-it("an inquiry takes no money and permits a refund, until it becomes a chargeback", async () => {
+it("a bank's inquiry moves no money and allows refunds, until it becomes a chargeback", async () => {
   const { id, ref } = await paidInvoice();
   const refund = () =>
     rest.as(manager).post(`/payments/${id}/refunds`, { amount: 100, reason: "goodwill" });
@@ -188,11 +188,11 @@ it("an inquiry takes no money and permits a refund, until it becomes a chargebac
   await press("won", ref);
 });
 
-describe("a refund", () => {
+describe("refunds from the provider's dashboard", () => {
   const listRefunds = async (id: string): Promise<Body[]> =>
     (await get(`/payments/${id}/refunds`)).items;
 
-  it("from the provider's dashboard is booked once, with its credit note", async () => {
+  it("a dashboard refund is booked once, with a credit note", async () => {
     const { id, ref, invoiceId } = await paidInvoice();
     await press("refund", ref, { amount: "5000" });
     await rest.ok(200, rest.as(admin).post(`/ops/billing/payments/${id}/look`));
@@ -201,7 +201,7 @@ describe("a refund", () => {
     expect(await creditNotes(invoiceId)).toMatchObject([{ total: 5_000 }]);
   });
 
-  it("from the dashboard replaces one of ours that has failed", async () => {
+  it("a dashboard refund completes a manager's refund that had failed", async () => {
     const { id, ref } = await paidInvoice();
     atProvider(id).keepsRefunds = true;
     await rest.ok(
@@ -260,7 +260,7 @@ describe("a refund", () => {
     [6_000, 9_000, 9_000],
     [35_000, 5_000, 35_000],
   ])(
-    "while a refund of %i waits, one of %i from the dashboard is booked at once, and %i are refunded in all",
+    "with a refund of %i pending, a dashboard refund of %i is booked immediately, and the total is %i",
     async (ours, theirs, total) => {
       const sums = await refundDuringOutage(ours, async ({ id, ref }) => {
         await press("refund", ref, { amount: String(theirs) });
@@ -273,7 +273,7 @@ describe("a refund", () => {
     },
   );
 
-  it("a waiting refund sends only the rest even if the webhook of the dashboard's refund is lost", async () => {
+  it("a pending refund sends only the remainder, even if the dashboard refund's webhook is lost", async () => {
     const sums = await refundDuringOutage(6_000, async ({ ref }) => {
       sandbox.webhooks.held = [];
       await press("refund", ref, { amount: "2000" });
@@ -282,7 +282,7 @@ describe("a refund", () => {
     expect(sums).toEqual([6_000, 6_000, 6_000]);
   });
 
-  it("a refund is booked in full if it reaches the provider after one from the dashboard has reduced it", async () => {
+  it("a refund is booked in full if it reaches the provider after a dashboard refund has reduced it", async () => {
     const sums = await refundDuringOutage(6_000, async ({ id, ref }, refund) => {
       await press("refund", ref, { amount: "2000" });
       sandbox.book.refund(atProvider(id), {
@@ -295,7 +295,7 @@ describe("a refund", () => {
     expect(sums).toEqual([8_000, 8_000, 8_000]);
   });
 
-  it("an earlier refund from the dashboard that billing notices late does not reduce a manager's refund", async () => {
+  it("an earlier dashboard refund that billing notices late does not reduce a manager's refund", async () => {
     const { id, ref } = await paidInvoice();
     sandbox.webhooks.held = [];
     await press("refund", ref, { amount: "2000" });
@@ -311,7 +311,7 @@ describe("a refund", () => {
     expect((await get(`/payments/${id}`)).refundedAmount).toBe(8_000);
   });
 
-  it("whose webhook was lost is found in the provider's history the next day", async () => {
+  it("a dashboard refund whose webhook was lost is found in the provider's history the next day", async () => {
     const { id, ref } = await paidInvoice();
     sandbox.webhooks.held = [];
     await press("refund", ref, { amount: "700" });
@@ -322,8 +322,8 @@ describe("a refund", () => {
   });
 });
 
-describe("paying", () => {
-  it("is possible at once after a failure that the provider repeats for its key", async () => {
+describe("making a payment", () => {
+  it("a payment can be retried immediately after a provider error that is cached for its idempotency key", async () => {
     allowServerErrors(503);
     const id = await askToPay(await invoice());
     sandbox.trouble = { status: 500, isKept: true };
@@ -344,7 +344,7 @@ describe("paying", () => {
     await house.becomes(`/payments/${id}`, "succeeded");
   });
 
-  it("less than the minimum is refused for an invoice, and ends a booking at once", async () => {
+  it("an amount below the minimum is rejected for an invoice, and makes a booking expire immediately", async () => {
     const small = await rest.as(ann).post(`/invoices/${(await invoice(49)).id}/pay`);
     expect(small).toMatchObject({ status: 422, body: { code: "AMOUNT_TOO_SMALL" } });
     const booking = await house.book(ann, await house.newCourt({ price: 49 }));
@@ -356,7 +356,7 @@ describe("paying", () => {
     expect((await get(`/bookings/${booking.id}`)).status).toBe("expired");
   });
 
-  it("by direct debit is for invoices only; it is not stuck while it takes its days, and may fail", async () => {
+  it("direct debit is for invoices only, is not reported as stuck while processing, and can fail later", async () => {
     const held = await till.paymentOf(ann, (await house.book(ann, court, 120)).id);
     expect(await till.pay(await till.confirm(ann, held.id), CARD.debit)).toBe(422);
     const id = await askToPay(await invoice());
@@ -373,7 +373,7 @@ describe("paying", () => {
     });
   });
 
-  it("that was abandoned ends after two weeks", async () => {
+  it("an abandoned payment is cancelled after two weeks", async () => {
     const id = await askToPay(await invoice());
     await till.confirm(ann, id);
     await wait(15 * DAY_MS);
@@ -384,7 +384,7 @@ describe("paying", () => {
   });
 });
 
-it("in the end the books balance, and the clearing account is what the provider holds", async () => {
+it("after these tests the books balance, and the clearing account equals the provider's balance", async () => {
   await expectBooksToBalance(world, rest, admin);
   expect(
     ["provider_clearing:sandbox", "refunds_pending", "dispute_reserve"].map(
@@ -393,7 +393,7 @@ it("in the end the books balance, and the clearing account is what the provider 
   ).toEqual([sandbox.book.funds.balances().get("EUR"), 0, 0]);
 });
 
-it("a payment that the provider does not know is one line of the reconciliation, and can be given up", async () => {
+it("a payment unknown to the provider appears in the reconciliation, and an operator can cancel it", async () => {
   const id = await askToPay(await invoice());
   await till.confirm(ann, id);
   const db = world.client.db(`${world.env.DB_PREFIX}_billing`);
@@ -411,7 +411,7 @@ it("a payment that the provider does not know is one line of the reconciliation,
   await house.becomes(`/payments/${id}`, "cancelled");
 });
 
-it("operators filter their lists by building, status and days", async () => {
+it("operators can filter refunds, webhooks and the reconciliation by building, status or date", async () => {
   const count = async (path: string) => (await get(`/ops/billing/${path}`)).items.length;
   const all = await count("refunds");
   expect(all).toBeGreaterThan(0);

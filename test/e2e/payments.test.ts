@@ -31,7 +31,7 @@ const {
   heldByProvider,
 } = await setUpPayments();
 
-it("a payment is refunded in parts, and a refund above the rest is refused with what is left", async () => {
+it("a payment can be refunded in parts, and a refund above the remainder is rejected with that amount", async () => {
   const { paymentId } = await paid();
   await rest.ok(
     201,
@@ -54,7 +54,7 @@ it("a payment is refunded in parts, and a refund above the rest is refused with 
   );
 });
 
-it("a refund that the bank does not take is told to operators, who send it again", async () => {
+it("a refund that the bank rejects is listed as failed, and an operator can retry it", async () => {
   const booking = await book();
   const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
   await house.becomes(`/payments/${paymentId}`, "succeeded");
@@ -73,7 +73,7 @@ it("a refund that the bank does not take is told to operators, who send it again
   expect((await retry()).body.code).toBe("REFUND_NOT_FAILED");
 });
 
-it("an operator pays a failed refund in another way, and gives up a payment that does not come; both are audited", async () => {
+it("an operator can settle a failed refund manually and cancel an open payment, and both are audited", async () => {
   const [refunded, open] = [await book(), await book()];
   const paymentId = await till.payFor(ann, refunded.id, CARD.keepsRefunds);
   await house.becomes(`/payments/${paymentId}`, "succeeded");
@@ -111,7 +111,7 @@ it("an operator pays a failed refund in another way, and gives up a payment that
   ]);
 });
 
-it("a webhook that comes twice, twenty at once, before the answer, and out of order does everything once", async () => {
+it("duplicate, concurrent, early and out-of-order webhooks confirm each booking without duplicate events", async () => {
   const [twice, first, held] = [await book(), await book(), await book()];
   await till.payFor(ann, twice.id, CARD.twice);
   await till.payFor(ann, first.id, CARD.toldFirst);
@@ -143,7 +143,7 @@ it("a webhook that comes twice, twenty at once, before the answer, and out of or
   }
 });
 
-it("a webhook without a signature, with another's, too old or changed by a space is refused and counted", async () => {
+it("a webhook that is unsigned, wrongly signed, too old or altered is rejected and counted", async () => {
   const body = eventOf("pay_1");
   const now = new Date();
   const old = new Date(now.getTime() - 301_000);
@@ -179,7 +179,7 @@ it("a webhook without a signature, with another's, too old or changed by a space
   });
 });
 
-it("a provider that is down, or fails after the work is done, loses nothing and does nothing twice", async () => {
+it("a provider outage or an error after processing neither loses nor duplicates a payment or refund", async () => {
   allowServerErrors(503);
   const { paymentId } = await paid();
   const next = await till.paymentOf(ann, (await book()).id);
@@ -205,7 +205,7 @@ it("a provider that is down, or fails after the work is done, loses nothing and 
   ).toHaveLength(1);
 });
 
-it("a dispute takes the money back until it is decided; a lost one is owed again, and managers are told", async () => {
+it("an open dispute blocks refunds and notifies the manager, and a lost one marks the payment as returned", async () => {
   const cases = await Promise.all(
     (["won", "lost"] as const).map(async (end) => ({
       end,
@@ -228,7 +228,7 @@ it("a dispute takes the money back until it is decided; a lost one is owed again
   await house.isTold(house.manager, "A resident disputes a payment of €12.00");
 });
 
-it("a booking that is cancelled while its payment is disputed is paid back once the dispute is won", async () => {
+it("a booking cancelled during a payment dispute is refunded once the dispute is won", async () => {
   const booking = await book();
   const id = await till.payFor(ann, booking.id, CARD.disputed);
   await house.becomes(`/bookings/${booking.id}`, "confirmed");
@@ -248,7 +248,7 @@ it("a booking that is cancelled while its payment is disputed is paid back once 
   });
 });
 
-it("a payment is hidden from other residents; only its payer confirms it, and can't choose the amount", async () => {
+it("a payment is hidden from other residents, and only its payer can confirm it, without choosing the amount", async () => {
   const { paymentId } = await paid();
   for (const path of [`/payments/${paymentId}`, `/payments/${paymentId}/refunds`])
     expect(await rest.as(bob).get(path)).toMatchObject({
@@ -266,7 +266,7 @@ it("a payment is hidden from other residents; only its payer confirms it, and ca
   expect((await fetch(`${till.sandbox.url}/pay/guessed`)).status).toBe(404);
 });
 
-it("a resource that closes pays back what was booked, or keeps it", async () => {
+it("deactivating a resource either refunds or keeps its paid bookings, as the manager chooses", async () => {
   const [kept, closed] = [await house.newCourt(), await house.newCourt()];
   const [stays, goes] = [
     await house.bookPaid(ann, kept),
@@ -290,7 +290,7 @@ it("a resource that closes pays back what was booked, or keeps it", async () => 
   );
 });
 
-it("in the end the books balance, and the provider says the same", async () => {
+it("after all tests the books balance and match the payment provider's records", async () => {
   await expectBooksToBalance(world, rest, house.admin);
   const { lines } = (
     await rest

@@ -19,7 +19,8 @@ const till = await setUp(async (defer) => {
 
 const env = { API: `${till.rest.url}/api/v1`, ADMIN_PASSWORD: ADMIN.password };
 
-it("the tour of docs/developers/tour.md does what it says", () => expectTour(env));
+it("the commands of docs/developers/tour.md work as the page describes", () =>
+  expectTour(env));
 
 it.each(["docs/developers/calling-the-api.md", "docs/developers/month-of-fees.md"])(
   "the commands of %s print what the page shows",

@@ -13,7 +13,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const { broker, rest, admin } = await setUp((defer) => openProduct(defer));
 
-it("a rebuild with an Idempotency-Key corrects every building, and repeats its whole answer", async () => {
+it("a balance rebuild with an Idempotency-Key corrects every building, and replays its complete response", async () => {
   const store = broker.backbone.store("billing", {});
   const buildingIds = [newId(), newId(), newId()];
   for (const buildingId of buildingIds) {

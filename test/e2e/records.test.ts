@@ -60,7 +60,7 @@ const plan = await setUp(async () => {
   return post(`${building}/charge-plans`, { ...fee, from: `${month(-1)}-01` });
 });
 
-describe("an owner who deletes her login", () => {
+describe("an owner who deletes her user account", () => {
   async function newOwner(name: string, listedAs?: string) {
     const { id } = await post(`${building}/units`, { name });
     const owner = await rest.newPerson(admin, name);
@@ -85,7 +85,7 @@ describe("an owner who deletes her login", () => {
     (await read(`${building}/people?unitId=${id}`)).items[0].people;
   const corrections = async () => (await read(`${building}/fee-corrections`)).corrections;
 
-  it("stays the payer, on her account, until a manager ends and erases the record", async () => {
+  it("the owner stays the payer, on the same payer account, until a manager ends and erases her record", async () => {
     const owners = [
       await newOwner("Ida", "Winter, Ida"),
       await newOwner("Jo"),
@@ -161,7 +161,7 @@ describe("an owner who deletes her login", () => {
     expect(await corrections()).toEqual(before);
   });
 
-  it("stays without a name if iam does not send one", async () => {
+  it("the owner's record is kept without a name if the user.deleted event has none", async () => {
     const lea = await newOwner("Lea");
     await db("iam").collection("users").deleteOne({ _id: lea.id });
     await broker.backbone
@@ -194,7 +194,7 @@ describe("an owner who deletes her login", () => {
   const listLostPayers = async () =>
     (await read(`${building}/people?limit=1`)).lostPayers;
 
-  it("is shown as lost if an earlier release has removed her, until her place is taken", async () => {
+  it("an owner removed by an earlier release is listed as a lost payer until a new owner is entered", async () => {
     const mia = await newOwner("Mia");
     await simulateOldDeletion(mia);
     expect(await listLostPayers()).toMatchObject([
@@ -206,7 +206,7 @@ describe("an owner who deletes her login", () => {
     expect(await listLostPayers()).toEqual([]);
   });
 
-  it("goes on by name, with whole months and one account, when she is listed again", async () => {
+  it("a lost payer who is entered again is charged whole months on her old payer account", async () => {
     const nia = await newOwner("Nia");
     await callOk(manager, "PATCH", `/units/${nia.unitId}`, {
       firstDay: `${month(-1)}-01`,
@@ -230,7 +230,7 @@ describe("an owner who deletes her login", () => {
   });
 });
 
-it("the mailed link to an invoice ends when a wrong link to its account is undone", async () => {
+it("an e-mailed invoice link stops working when the wrongly linked user is unlinked from the payer account", async () => {
   const tom = await rest.newPerson(admin, "Tom");
   await rest.moveIn(tom, manager, unitId);
   const buyer = { name: "Nora", address: "1 Lime Street", country: "DE" };
@@ -256,7 +256,7 @@ it("the mailed link to an invoice ends when a wrong link to its account is undon
   expect(JSON.stringify(await read("/notifications", tom))).not.toContain(more.id);
 });
 
-it("the reminder of an account's old debt is withdrawn when a wrong link to it is undone", async () => {
+it("a debt reminder is withdrawn when the wrongly linked user is unlinked from the payer account", async () => {
   const uma = await rest.newPerson(admin, "Uma");
   await rest.moveIn(uma, manager, unitId);
   const { id } = await post(`${building}/payer-accounts`, { name: "Otto Old" });
@@ -271,7 +271,7 @@ it("the reminder of an account's old debt is withdrawn when a wrong link to it i
   expect(await readAll()).not.toContain("777.00");
 });
 
-describe("a building's order", () => {
+describe("orders placed for a building", () => {
   let hours = 48;
   const team = setUp(async () => ({
     joe: await newWorker("Joe", "provider"),
@@ -297,7 +297,7 @@ describe("a building's order", () => {
   const book = async ({ id }: Body, by: Person, onAccount = true): Promise<string> =>
     `/jobs/${(await post(`/quotes/${id}/accept`, { offerVersion: 1, onAccount }, by)).jobId}`;
 
-  it("goes on after whoever placed it has deleted their login, and its history says who did what", async () => {
+  it("an order continues after the ordering manager's account is deleted, and its history names each actor", async () => {
     const { joe, next } = await team;
     const leaver = await newWorker("Leaver", "manager");
     const [open, job] = [
@@ -346,7 +346,7 @@ describe("a building's order", () => {
     expect((await read(job, joe)).contact).toBeNull();
   });
 
-  it("of an earlier release becomes the building's, and what a manager pays for stays hers", async () => {
+  it("the migration gives old on-account orders to the building, but not an order a manager pays personally", async () => {
     const { joe, next } = await team;
     const tickets = [];
     for (const title of ["Open", "Done"])
@@ -388,7 +388,7 @@ describe("a building's order", () => {
     ).toEqual([200, 404]);
   });
 
-  it("sends no e-mail to a removed manager who has placed it", async () => {
+  it("a manager who placed an order gets no e-mail about it after losing the role", async () => {
     const { joe } = await team;
     const gone = await newWorker("Gone", "manager");
     const request = { userId: joe.id, title: "Chimney", description: "It smokes." };
@@ -405,7 +405,7 @@ describe("a building's order", () => {
     expect(await mailsTo(gone)).not.toContain("Chimney");
   });
 
-  it("is not sent to a tradesperson who was taken off the staff list", async () => {
+  it("a tradesperson who is removed from the staff list is no longer admitted to the building", async () => {
     const pete = await newWorker("Pete", "provider");
     const request = { userId: pete.id, title: "Gate", description: "It sticks." };
     const { providerId } = await post(`${building}/quotes`, request);
@@ -414,7 +414,7 @@ describe("a building's order", () => {
   });
 });
 
-it("a tradesperson finds and writes to the staff only, and reads only posts to tradespeople", async () => {
+it("a tradesperson can find and message only staff, and reads only posts addressed to tradespeople", async () => {
   const [pat, olga] = [
     await newWorker("Pat", "provider"),
     await rest.newPerson(admin, "Olga"),
@@ -439,7 +439,7 @@ it("a tradesperson finds and writes to the staff only, and reads only posts to t
   expect(await fetchStatus(pat, `${building}/documents`)).toBe(404);
 });
 
-it("a ticket that a caretaker has recorded for a caller is the building's", async () => {
+it("a dismissed caretaker loses access to a ticket that they recorded for a caller", async () => {
   const carl = await newStaff(rest, admin, "Carl", buildingId);
   const caller = { name: "Mrs Caller", phone: "030 1234" };
   const { id } = await post(

@@ -53,8 +53,8 @@ async function listNotifications(person: Person, { id }: Body): Promise<Body[]> 
 const listTemplates = async (person: Person, object: Body): Promise<string[]> =>
   (await listNotifications(person, object)).map(({ template }) => template);
 
-describe("the visit of a provider", () => {
-  it("is announced to the reporter and the assignee, in one notification, and again when it moves", async () => {
+describe("notifications about a provider's visit", () => {
+  it("the reporter and the assignee are notified when a visit is booked and when it is moved", async () => {
     const ticket = await report(olga);
     await market.ok(
       200,
@@ -83,7 +83,7 @@ describe("the visit of a provider", () => {
       expect(await listTemplates(other, ticket)).not.toContain("visit_booked");
   });
 
-  it("is announced to reporters of duplicates, and to all staff without an assignee, who also hear of its cancellation", async () => {
+  it("reporters of duplicates are notified, and without an assignee all staff are, also of a cancellation", async () => {
     const [ticket, duplicate] = [await report(olga), await report(bob)];
     await market.ok(
       200,
@@ -105,20 +105,20 @@ describe("the visit of a provider", () => {
   });
 });
 
-describe("a dispute", () => {
+describe("notifications about a dispute", () => {
   async function dispute(customer: Person): Promise<Body> {
     const job = await market.booked(customer, pat, listing, time());
     await market.ok(200, market.step(pat, job.id, "delivered"));
     return market.ok(200, market.step(customer, job.id, "disputed", "It still drips."));
   }
 
-  it("of the only manager reaches the administrators, who can decide it", async () => {
+  it("a dispute raised by the only manager goes to the administrators, who can decide it", async () => {
     const job = await dispute(manager);
     expect(await listTemplates(admin, job)).toEqual(["job_to_decide"]);
     await market.ok(200, market.step(admin, job.id, "cancelled", "Not repaired."));
   });
 
-  it("of a resident reaches the manager only", async () => {
+  it("a dispute raised by a resident goes to the manager, not to the administrators", async () => {
     const job = await dispute(olga);
     expect(await listTemplates(manager, job)).toEqual(["job_to_decide"]);
     expect(await listTemplates(admin, job)).toEqual([]);

@@ -29,8 +29,8 @@ async function payAgain(invoice: Body, payer: Person): Promise<string> {
   return id;
 }
 
-describe("a booking", () => {
-  it("whose payment is returned before its invoice exists is owed on that invoice", async () => {
+describe("returned booking payments", () => {
+  it("a payment returned before the invoice exists leaves that invoice open", async () => {
     const booking = await house.book(ann, court, 100);
     sandbox.webhooks.held = [];
     const paymentId = await till.payFor(ann, booking.id);
@@ -45,7 +45,7 @@ describe("a booking", () => {
     expect(await fetchBalance(ann)).toMatchObject(SETTLED);
   });
 
-  it("that was paid again after a return, and is then cancelled, leaves that money as credit", async () => {
+  it("cancelling a booking that was paid again after a return leaves the second payment as credit", async () => {
     const { booking, paymentId } = await house.bookPaid(ann, court, 110);
     await quiet();
     await bounce(paymentId);
@@ -63,8 +63,8 @@ describe("a booking", () => {
   });
 });
 
-describe("a job", () => {
-  it("whose payment is returned before it is done is owed once, until its invoice is paid by card or in cash", async () => {
+describe("returned job payments", () => {
+  it("a payment returned before the job is done is owed once, until the invoice is paid by card or in cash", async () => {
     const market = new Market(till);
     const [bob, pat] = [await house.moveIn("Bob"), await rest.newPerson(admin, "Pat")];
     const { listing } = await market.provider(pat, manager, house.buildingId);

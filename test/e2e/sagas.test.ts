@@ -33,7 +33,7 @@ const { world, till, rest, house, market, ann, pat, listing } = await setUp(
   },
 );
 
-describe("a saga that is stuck", () => {
+describe("stuck sagas", () => {
   const wait = async (ms: number): Promise<void> => {
     await clock.advance(ms);
     await rest.renew(house.admin, house.manager, ann, pat);
@@ -64,7 +64,7 @@ describe("a saga that is stuck", () => {
   const listSteps = ({ story }: Body): string[] =>
     story.steps.map(({ eventType }: Body) => eventType);
 
-  it("takes the step that is overdue once an operator resumes it; a second operator hears that it was done", async () => {
+  it("resuming a stuck saga runs its overdue step, and a concurrent resume gets SAGA_HANDLED", async () => {
     const booking = await house.book(ann, await house.newCourt(), 60);
     const { id: paymentId } = await till.paymentOf(ann, booking.id);
     await house.until(
@@ -99,7 +99,7 @@ describe("a saga that is stuck", () => {
     expect((await intervene(newId(), "resume")).status).toBe(404);
   });
 
-  it("keeps a paid booking whose payment is a dead letter, although an operator resumes it", async () => {
+  it("resuming doesn't expire a paid booking whose payment event is a dead letter", async () => {
     const booking = await house.book(ann, await house.newCourt(), 80);
     const db = world.client.db(`${world.env.DB_PREFIX}_booking`);
     await db.command({
@@ -121,7 +121,7 @@ describe("a saga that is stuck", () => {
     await house.becomes(path, "confirmed");
   });
 
-  it("is undone by an operator: the job ends, and neither side waits for the other any more", async () => {
+  it("compensating a stuck job cancels the job and its payment, and withdraws the quote", async () => {
     const quote = await market.offered(ann, pat, listing, workTime(clock(), 72));
     const { jobId } = await market.ok(200, market.accept(ann, quote));
     const { paymentId } = await market.payable(ann, jobId);

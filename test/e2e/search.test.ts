@@ -42,15 +42,18 @@ describe("search", () => {
     ],
     ["waiting", ["For everybody"]],
     ["stranger", ["Elsewhere"]],
-  ])("%s finds %j, and not one more by any way of asking", async (name, wanted) => {
-    const who = name === "manager" ? home.manager : (people[name] as Person);
-    for (const q of ["lantern", "LANTERNS", "lant", "lantren", "lanterne"])
-      expect([q, await titles(who, `q=${q}`)]).toEqual([q, wanted]);
-    const elsewhere = name === "stranger" ? home.buildingId : away.buildingId;
-    expect(await titles(who, `q=lantern&buildingId=${elsewhere}`)).toEqual([]);
-  });
+  ])(
+    "the user %s finds exactly %j, whatever spelling the query uses",
+    async (name, wanted) => {
+      const who = name === "manager" ? home.manager : (people[name] as Person);
+      for (const q of ["lantern", "LANTERNS", "lant", "lantren", "lanterne"])
+        expect([q, await titles(who, `q=${q}`)]).toEqual([q, wanted]);
+      const elsewhere = name === "stranger" ? home.buildingId : away.buildingId;
+      expect(await titles(who, `q=lantern&buildingId=${elsewhere}`)).toEqual([]);
+    },
+  );
 
-  it("all words are asked for; where no text has all of them, those with some are shown", async () => {
+  it("returns documents with all query words, or with some of them if no document has all", async () => {
     expect(await titles(home.manager, "q=lantern+cellar")).toEqual(["For staff"]);
     expect(await titles(home.manager, "q=the+lantern+in+the+cellar")).toEqual([
       "For staff",
@@ -59,14 +62,14 @@ describe("search", () => {
     expect(await titles(home.manager, "q=unicorn")).toEqual([]);
   });
 
-  it("shows snippets that mark what was found, in whatever form it was written", async () => {
+  it("snippets highlight the matched words, including inflected forms", async () => {
     const { items } = await search(home.manager, "q=lantern+count");
     expect(items[0].snippet).toBe(
       "<mark>Count</mark> the <mark>lanterns</mark> in the cellar.",
     );
   });
 
-  it("counts by type, status and building, and filters by them", async () => {
+  it("returns facet counts by type, status and building, and filters by type and status", async () => {
     const { facets } = await search(home.manager, "q=lantern");
     expect(facets).toEqual({
       type: [
@@ -85,7 +88,7 @@ describe("search", () => {
     expect(filtered.facets.type).toHaveLength(2);
   });
 
-  it("comes in pages that leave nothing out and show nothing twice, while more arrives", async () => {
+  it("pagination has no gaps or duplicates while new documents are indexed", async () => {
     const whole = (await search(home.manager, "q=lantern")).items.map(
       ({ id }: Body) => id,
     );
@@ -110,7 +113,7 @@ describe("search", () => {
     ).toBe(422);
   });
 
-  it("finds what is written in any script, and looked for in another way", async () => {
+  it("finds text in any script, and despite differences in compounds, punctuation, accents or spelling", async () => {
     const written = [
       "Personenaufzug",
       "Wi-Fi",
@@ -148,7 +151,7 @@ describe("search", () => {
       ]);
   });
 
-  it("finds a ticket by its number, with and without the sign", async () => {
+  it("finds a ticket by its number, with or without #", async () => {
     const { number } = (await rest.as(home.manager).get(`/tickets/${ids["Dark stairs"]}`))
       .body;
     for (const q of [`${number}`, `%23${number}`])
@@ -157,7 +160,7 @@ describe("search", () => {
       });
   });
 
-  it("comments of tickets and messages are in no index, whatever they say", async () => {
+  it("ticket comments are neither searchable nor stored in the search database", async () => {
     const path = `/tickets/${ids["Dark stairs"]}/comments`;
     for (const visibility of ["internal", "public"])
       await rest.ok(
@@ -179,7 +182,7 @@ describe("search", () => {
       expect(JSON.stringify(await collection.find().toArray())).not.toMatch(/xylophone/i);
   });
 
-  it("is rebuilt from the event log while it is used: nothing is missing before, during or after, also what the log has lost", async () => {
+  it("search stays available during a rebuild, which restores documents missing from the log or the index", async () => {
     const db = broker.backbone.database("search");
     const all = async () =>
       (await search(admin, "q=lantern&limit=100")).items.map(({ id }: Body) => id).sort();
@@ -229,7 +232,7 @@ describe("search", () => {
     }, "the end of the generation before");
   });
 
-  it("a rebuild that fails at the same page for ever ends and says why, and the next one is complete", async () => {
+  it("a rebuild that keeps failing on one page ends with a reason, and the next rebuild succeeds", async () => {
     const db = broker.backbone.database("search");
     const before = await titles(admin, "q=lantern&limit=100");
     const { live } = await readIndex(db);
@@ -276,7 +279,7 @@ describe("search", () => {
     ]);
   });
 
-  it("an index by older rules of words is rebuilt by itself at the next start, and keeps answering", async () => {
+  it("an index built with older tokenising rules is rebuilt automatically at startup, and stays searchable", async () => {
     const db = broker.backbone.database("search");
     const { live } = await readIndex(db);
     // The index is made to look as an earlier release left it.

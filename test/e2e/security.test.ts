@@ -6,8 +6,8 @@ import { allowServerErrors } from "../support/server-errors.ts";
 
 const { world, call, post, rawPost } = await setUpSecurity();
 
-describe("the open defaults of moleculer-web", () => {
-  it("1: an operator in the query (?email[$ne]=x) never reaches an action", async () => {
+describe("unsafe defaults of moleculer-web", () => {
+  it("1: a MongoDB operator in the query (?email[$ne]=x) is rejected before it reaches an action", async () => {
     const answer = await call("GET", "/api/v1/things?email[$ne]=x");
     expect(answer.status).toBe(422);
     expect(answer.body.errors).toEqual([
@@ -18,7 +18,7 @@ describe("the open defaults of moleculer-web", () => {
     });
   });
 
-  it("2: the query never reaches a body field, nor the body a query or path field", async () => {
+  it("2: the query can't set a body field, and the body can't set a query or path parameter", async () => {
     const query = await call("PATCH", "/api/v1/things/1?name=evil", {
       headers: { ...JSON_TYPE, ...AS_USER },
       body: '{"name":"good"}',
@@ -42,7 +42,7 @@ describe("the open defaults of moleculer-web", () => {
   });
 
   it.each(["__proto__", "constructor", "prototype", "$where", "a.b"])(
-    "3: the key %s is refused anywhere in a body",
+    "3: the key %s is rejected at any depth of a body",
     async (key) => {
       for (const body of [
         `{"name":"x","${key}":{"admin":true}}`,
@@ -82,7 +82,7 @@ describe("the open defaults of moleculer-web", () => {
     "/api/v1/api/list-aliases",
     "/things/traceEvent",
     "/iam/authenticate",
-  ])("5: an internal action has no path: %s", async (path) => {
+  ])("5: internal actions are not reachable over HTTP: %s", async (path) => {
     for (const method of ["GET", "POST"]) {
       const answer = await call(method, path);
       expect(answer.status).toBeGreaterThanOrEqual(404);
@@ -93,7 +93,7 @@ describe("the open defaults of moleculer-web", () => {
     }
   });
 
-  it("6: X-Forwarded-For is not believed without TRUST_PROXY", async () => {
+  it("6: X-Forwarded-For is ignored without TRUST_PROXY", async () => {
     const answer = await call("GET", "/api/v1/things", {
       headers: { "x-forwarded-for": "6.6.6.6" },
     });
@@ -101,7 +101,7 @@ describe("the open defaults of moleculer-web", () => {
   });
 
   it.each(["/api/v1/things", "/api/v1/nothing", "/docs", "/health/live", "/"])(
-    "7: %s answers with security headers and names no software",
+    "7: %s responds with security headers and without X-Powered-By",
     async (path) => {
       const { headers } = await call("GET", path);
       expect(headers.get("x-content-type-options")).toBe("nosniff");
@@ -114,7 +114,7 @@ describe("the open defaults of moleculer-web", () => {
     },
   );
 
-  it("8: no answer names a node, an action or a stack", async () => {
+  it("8: no error response reveals a node id, an action name or a stack trace", async () => {
     allowServerErrors(500, 503);
     const nodeId = `${world.env.DB_PREFIX}-0`;
     const answers = [
@@ -138,14 +138,14 @@ describe("the open defaults of moleculer-web", () => {
 });
 
 describe("bad input", () => {
-  it("broken JSON is 400", async () => {
+  it("malformed JSON gets 400", async () => {
     for (const body of ["{", '{"name":}', "hello", "[1", '"text"', "17"]) {
       const answer = await post("/api/v1/things", body);
       expect([answer.status, answer.body.code]).toEqual([400, "MALFORMED_BODY"]);
     }
   });
 
-  it("a wrong type, a missing and an unknown field are 422 and named", async () => {
+  it("a wrong type, a missing field and an unknown field get a 422 that names the field", async () => {
     expect((await post("/api/v1/things", '{"name":5}')).body.errors).toEqual([
       { path: "/name", message: "must be string" },
     ]);
@@ -166,7 +166,7 @@ describe("bad input", () => {
     expect((await post("/api/v1/things", "[]")).status).toBe(422);
   });
 
-  it("texts of the query become what the schema asks for", async () => {
+  it("query strings are converted to the types in the schema", async () => {
     const answer = await call(
       "GET",
       "/api/v1/things?limit=5&ratio=0.5&open=false&email=12",
@@ -179,7 +179,7 @@ describe("bad input", () => {
     });
   });
 
-  it("a body over 100 kB is 413, whether its length is told or not", async () => {
+  it("a body over 100 kB gets 413, with or without Content-Length", async () => {
     const body = JSON.stringify({ name: "x", extra: { blob: "a".repeat(110_000) } });
     const withLength = await post("/api/v1/things", body);
     expect([withLength.status, withLength.body.code]).toEqual([413, "BODY_TOO_LARGE"]);
@@ -191,7 +191,7 @@ describe("bad input", () => {
     expect(chunked).toBe(413);
   });
 
-  it("a body nested deeper than 20 levels, up to 40,000, is 422", async () => {
+  it("a body nested deeper than 20 levels gets 422, even at 40,000 levels", async () => {
     for (const depth of [19, 40_000]) {
       const answer = await post(
         "/api/v1/things",
@@ -210,7 +210,7 @@ describe("bad input", () => {
     ).toBe(201);
   });
 
-  it("another content type or encoding is 415", async () => {
+  it("an unsupported content type or encoding gets 415", async () => {
     for (const headers of [
       { "content-type": "text/plain" },
       { "content-type": "application/x-www-form-urlencoded" },
@@ -224,7 +224,7 @@ describe("bad input", () => {
     }
   });
 
-  it("a body where none belongs is 400", async () => {
+  it("a body on a route that takes none gets 400", async () => {
     const answer = await call("DELETE", "/api/v1/things/1", {
       headers: { ...JSON_TYPE, authorization: "Bearer admin" },
       body: "{}",
@@ -232,7 +232,7 @@ describe("bad input", () => {
     expect([answer.status, answer.body.code]).toEqual([400, "MALFORMED_REQUEST"]);
   });
 
-  it("a path that does not exist is 404, also when only its letters' case differs", async () => {
+  it("an unknown path gets 404, even if it differs from a route only in letter case", async () => {
     for (const path of [
       "/nothing",
       "/api/v1/nothing",
@@ -246,7 +246,7 @@ describe("bad input", () => {
     }
   });
 
-  it("another method is 405 with Allow", async () => {
+  it("an unsupported method gets 405 with an Allow header", async () => {
     const answer = await call("PUT", "/api/v1/things/1");
     expect(answer.status).toBe(405);
     expect(answer.headers.get("allow")).toBe("DELETE, GET, HEAD, PATCH");

@@ -56,14 +56,14 @@ const show = async (query = "") =>
 const listFaults = async (query?: string) =>
   (await show(query)).items.filter(({ code }) => code !== "disk_low");
 
-it("finds nothing in a sound product", async () => {
+it("reports no faults for a healthy product", async () => {
   expect(await show()).toEqual({ checkedAt: null, items: [] });
   await checkAfterMinutes(0);
   expect((await show()).checkedAt).toBe(new Date(now).toISOString());
   expect(await listFaults()).toEqual([]);
 });
 
-it("mails a failed backup and a dead letter once, also across a restart, and then their end", async () => {
+it("e-mails a failed backup and a dead letter once, even across a restart, and again when they are resolved", async () => {
   await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
   await recordBackupFailure(database("ops"), { at: new Date(), reason: "No room" });
   const letters = database("search").collection(DEAD_LETTERS);
@@ -106,7 +106,7 @@ it("mails a failed backup and a dead letter once, also across a restart, and the
   expect(await checkAfterMinutes(10)).toEqual([expect.stringContaining("nicht mehr zu")]);
 });
 
-it("mails without database and nodes, and again after the mail server has refused", async () => {
+it("sends the alert without a database or running nodes, and retries after the mail server rejects it", async () => {
   const down = {
     url: `http://127.0.0.1:${await claimRandomPort()}`,
     mongoUrl: undefined,
@@ -128,7 +128,7 @@ it("mails without database and nodes, and again after the mail server has refuse
   expect(await checkAfterMinutes(10)).toHaveLength(1);
 });
 
-it("mails once of a start that fails again and again", async () => {
+it("sends only one e-mail about a start that fails repeatedly", async () => {
   const mails = await takeMails(async () => {
     for (let seconds = 0; seconds < 300; seconds += 10)
       await create().reportFailedStart(new Error("No mongod"), now + seconds * 1_000);
@@ -136,7 +136,7 @@ it("mails once of a start that fails again and again", async () => {
   expect(mails).toEqual([expect.stringContaining("No mongod")]);
 });
 
-it("of several machines, one mails what they share, and each its own faults", async () => {
+it("with several machines, only one e-mails shared faults, and each e-mails its own faults", async () => {
   const env = { ...world.env, SMTP_URL: smtp.url };
   const [first, second, worker] = ["first", "second", "worker"].map((machine) => {
     const dataDir = newFolder(defer);
@@ -169,7 +169,7 @@ it("of several machines, one mails what they share, and each its own faults", as
   expect(await subjects()).toEqual(["search"]);
 });
 
-it("mails of a start that fails on its settings", async () => {
+it("sends an e-mail when the start fails because of invalid settings", async () => {
   const root = newFolder(defer);
   const tracked = [
     { check: "service", fault: { code: "not_ready", subject: "" }, since: 0 },

@@ -21,8 +21,8 @@ const post = (path, body, headers) =>
   });
 const getCookie = ({ headers }) => headers.get("set-cookie").split(";")[0];
 
-describe("the refresh token in a cookie", () => {
-  it("is in no answer, is replaced at each use, and ends with the logout", async () => {
+describe("refresh token cookie", () => {
+  it("the token is never in a response body, is rotated on each refresh, and is invalid after logout", async () => {
     const login = await post("/auth/login", ADMIN, {
       ...IN_COOKIE,
       origin: "https://example.com",
@@ -55,7 +55,7 @@ describe("the refresh token in a cookie", () => {
     expect(late.status).toBe(401);
   });
 
-  it("counts only with the header, so no request can turn it into a readable token", async () => {
+  it("the cookie is accepted only with the refresh-token-in header, so it can't be traded for a readable token", async () => {
     const cookie = getCookie(await post("/auth/login", ADMIN, IN_COOKIE));
     expect((await post("/auth/refresh", { refreshToken: "" }, { cookie })).status).toBe(
       422,
@@ -67,9 +67,9 @@ describe("the refresh token in a cookie", () => {
   });
 });
 
-describe("the portal's addresses", () => {
+describe("portal URLs", () => {
   it.each(["/", "/join", "/verify-email", "/reset-password", "/confirm-email"])(
-    "%s leads to it",
+    "%s redirects to the same path under /app",
     async (path) => {
       const { status, headers } = await fetch(rest.url + path, { redirect: "manual" });
       expect([status, headers.get("location")]).toEqual([302, `/app${path}`]);
@@ -77,13 +77,13 @@ describe("the portal's addresses", () => {
   );
 
   it.each(["..%2f..%2fpackage.json", "..%2fworker%2fx.js", "index.html", "none.js"])(
-    "the asset %s is not served",
+    "returns 404 for the asset path %s",
     async (name) => {
       expect((await fetch(`${rest.url}/app/assets/${name}`)).status).toBe(404);
     },
   );
 
-  it("offers demo accounts in development only", async () => {
+  it("demo accounts are not listed outside development mode", async () => {
     expect(await (await fetch(`${rest.url}/app/demo.json`)).json()).toEqual([]);
   });
 });

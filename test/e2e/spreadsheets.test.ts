@@ -22,7 +22,7 @@ const send = async (path: string, file: string | Buffer, type = "text/csv") =>
 const items = async (path: string) =>
   (await manager.get(`${building}/${path}`)).body.items;
 
-describe("a manager's spreadsheet", () => {
+describe("spreadsheet import", () => {
   it.each([
     ["Objekt;Name\nZ1;Ann", "INVALID_INPUT", [null, "name"]],
     ["Wohnung;Etage\nZ1;oben", "CONTACTS_INVALID", ["unit", "floor"]],
@@ -31,17 +31,22 @@ describe("a manager's spreadsheet", () => {
       "CONTACTS_INVALID",
       ["unit", "name"],
     ],
-  ])("that is refused is told with its columns: %j", async (file, code, names) => {
-    const csv = { "content-type": "text/csv" };
-    const { body } = await rest.ok(422, manager.post(`${building}/import`, file, csv));
-    const headings = file.split("\n")[0]?.split(";") ?? [];
-    expect(body).toMatchObject({
-      code,
-      table: { columns: names.map((readAs, at) => ({ heading: headings[at], readAs })) },
-    });
-  });
+  ])(
+    "a rejected file's error shows how its columns were read: %j",
+    async (file, code, names) => {
+      const csv = { "content-type": "text/csv" };
+      const { body } = await rest.ok(422, manager.post(`${building}/import`, file, csv));
+      const headings = file.split("\n")[0]?.split(";") ?? [];
+      expect(body).toMatchObject({
+        code,
+        table: {
+          columns: names.map((readAs, at) => ({ heading: headings[at], readAs })),
+        },
+      });
+    },
+  );
 
-  it("is imported from a workbook, as its dry run has told", async () => {
+  it("an XLSX workbook is imported exactly as its dry run reported", async () => {
     const file = workbook({
       rows: [
         ["Eigentümerliste"],
@@ -95,7 +100,7 @@ describe("a manager's spreadsheet", () => {
     ]);
   });
 
-  it("is read by the building's country, the charset that is named, and the columns that are named", async () => {
+  it("the import uses the building's country for phone numbers, and the given charset and column mapping", async () => {
     const place = {
       name: "Kyiv",
       address: "Main Street 1",
@@ -114,13 +119,13 @@ describe("a manager's spreadsheet", () => {
     ).toMatchObject([{ name: "Müller", phone: "+380501234567" }]);
   });
 
-  it("of contacts has a dry run", async () => {
+  it("a dry run of a contact import reports the result and stores nothing", async () => {
     const answer = await send("contacts?dryRun=true", "email,unit\ndry@example.com,A1\n");
     expect(answer).toMatchObject({ dryRun: true, imported: 1, people: { added: 1 } });
     expect(await items("contacts?q=dry")).toEqual([]);
   });
 
-  it("that was exported and corrected changes the residency of somebody who has joined", async () => {
+  it("importing a corrected export updates the residency of a registered resident", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, home.manager, home.unitId);
     const mine = async () => (await rest.as(ann).get("/residencies")).body.items;
@@ -141,7 +146,7 @@ describe("a manager's spreadsheet", () => {
   });
 });
 
-it("charges and a bank's export take their options from the query, and a refusal has the table", async () => {
+it("charge and bank statement imports take options from the query, and a rejection shows the parsed columns", async () => {
   await rest.ok(
     200,
     manager.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),

@@ -48,8 +48,8 @@ const fetchWorkCounts = async (person: Person): Promise<unknown[]> =>
   ]);
 const titles = (items: Body[]): string[] => items.map(({ title }) => title);
 
-describe("the start", () => {
-  it("has the caller's own tickets and the visible posts; staff get counts of what they may decide", async () => {
+describe("start page", () => {
+  it("shows the user's own tickets and visible posts, and shows staff the counts of their pending work", async () => {
     await report(olga, "Of Olga", { priority: "urgent" });
     await report(carl, "Of Carl");
     await report(carl, "Of a caller", { caller: { name: "Mrs Brandt" } });
@@ -110,7 +110,7 @@ describe("the start", () => {
     ]);
   });
 
-  it("shows each step of an order to the side whose turn it is", async () => {
+  it("shows each step of a marketplace order to the party that must act next", async () => {
     const turns = async () => [
       (await fetchStartPage(bob)).awaiting.map(({ type, status, toPay }: Body) => [
         type,
@@ -167,8 +167,8 @@ describe("the start", () => {
   });
 });
 
-describe("a ticket's visit", () => {
-  it("is shown to the reporters, also of duplicates, until it is cancelled or they move out", async () => {
+describe("ticket visits", () => {
+  it("a visit is shown to the reporters of the ticket and its duplicates, until cancelled or they move out", async () => {
     const [ticket, duplicate] = [await report(olga, "Tap"), await report(bob, "Tap")];
     const fetchVisit = async (person: Person, { id }: Body) =>
       (await get(person, `/tickets/${id}/visit`)).visit;
@@ -203,14 +203,14 @@ describe("a ticket's visit", () => {
   });
 });
 
-it("the members of a building can be narrowed to its staff", async () => {
+it("the member list can be filtered to a building's staff", async () => {
   const { items } = await get(bob, "/members?staff=true");
   expect(items.map(({ userId }: Body) => userId).sort()).toEqual(
     [manager.id, carl.id].sort(),
   );
 });
 
-it("the start counts overdue tickets as the desk lists them", async () => {
+it("the start page's count of overdue tickets matches the ticket list", async () => {
   await wait(21 * DAY);
   await rest.renew(carl);
   const { items } = await get(carl, "/tickets?overdue=true");
@@ -222,7 +222,7 @@ it("the start counts overdue tickets as the desk lists them", async () => {
   ]);
 });
 
-it("the start shows a resident the open incidents, and the visit of a ticket that is not among her five newest", async () => {
+it("the start page shows open incidents, and a ticket with a visit even if it isn't among the five newest", async () => {
   const rita = await rest.newPerson(admin, "Rita");
   await rest.moveIn(rita, manager, unitId);
   const { id } = await report(rita, "Old tap");
@@ -246,7 +246,7 @@ it("the start shows a resident the open incidents, and the visit of a ticket tha
   expect((await fetchStartPage(rita)).incidents).toBeUndefined();
 });
 
-it("the start is answered without a service that is unavailable", async () => {
+it("the start page is returned marked as incomplete when a service is unavailable", async () => {
   await rest.settled();
   await till.broker.destroyService("community");
   const start = await get(carl, "/start");

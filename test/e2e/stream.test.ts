@@ -27,7 +27,7 @@ const { world, all, rest } = await setUp(async (defer) => {
   return { world, all, rest };
 });
 
-describe("the stream", () => {
+describe("event stream", () => {
   const open: Listener[] = [];
 
   const listen = async (
@@ -49,7 +49,7 @@ describe("the stream", () => {
     for (const listener of open.splice(0)) listener.close();
   });
 
-  it("tells the reporter and the staff of the building of a ticket, and nobody else; no word of its text", async () => {
+  it("a new ticket's event reaches its reporter, staff and administrators, but not neighbours, and has no text", async () => {
     const [ann, bob, sam, admin] = await Promise.all(
       [all.ann, all.bob, all.staff, all.admin].map((one) => listen(one)),
     );
@@ -75,7 +75,7 @@ describe("the stream", () => {
     expect(bob?.events).not.toContainEqual(["ticket.created", id]);
   });
 
-  it("tells those who talk with each other of a message, and no manager; only the topics that were asked for", async () => {
+  it("a message's event reaches the participants but not managers, and streams can filter by topic", async () => {
     const bob = await listen(all.bob);
     const [manager, onlyTickets] = [
       await listen(all.manager),
@@ -111,7 +111,7 @@ describe("the stream", () => {
     }
   });
 
-  it("goes on where it was cut, on another gateway and after the first was killed: nothing missed, nothing twice", async () => {
+  it("a client resumes on another gateway after the first is killed, without missed or duplicate events", async () => {
     const gateway = await startNode(world, {
       SERVICES: "gateway",
       NODE_ID: `${world.env.DB_PREFIX}-second`,
@@ -143,7 +143,7 @@ describe("the stream", () => {
     ]);
   });
 
-  it("an id that was never given, or is no more kept, is told as a gap; one that is none is refused", async () => {
+  it("an unknown Last-Event-ID produces a gap event, and a malformed one gets 422", async () => {
     const listener = await listen(all.ann, { lastId: "999999999999999" });
     const gap = await listener.hears(({ event }) => event === "gap");
     expect(Number(gap.id)).toBeLessThan(999_999_999_999_999);
@@ -155,7 +155,7 @@ describe("the stream", () => {
     expect([refused.status, refused.body.code]).toEqual([422, "INVALID_INPUT"]);
   });
 
-  it("somebody else's id shows nothing that the asker may not see", async () => {
+  it("resuming from another user's event id reveals no events that the caller may not see", async () => {
     const ann = await listen(all.ann);
     const id = await report(all.ann);
     await ann.hears(({ data }) => data.subject?.id === id);
@@ -165,7 +165,7 @@ describe("the stream", () => {
     expect(bob.events).not.toContainEqual(["ticket.created", id]);
   });
 
-  it("ends before its next check when a role is taken, and when somebody signs out", async () => {
+  it("a revoked role or a logout ends the stream without waiting for the periodic check", async () => {
     const worker = await rest.newPerson(all.admin, "Wim");
     const role = { role: "staff", buildingId: all.buildingId };
     await rest.ok(200, rest.as(all.admin).post(`/users/${worker.id}/roles`, role));
@@ -190,7 +190,7 @@ describe("the stream", () => {
     }
   });
 
-  it("who has moved out is told no more of the conversations of the house, not even of what was before", async () => {
+  it("a user who has moved out gets no more message events, not even earlier ones when resuming", async () => {
     const cleo = await all.moveIn("Cleo");
     const ticket = await report(cleo);
     const [first, bob] = [await listen(cleo), await listen(all.bob)];
@@ -230,7 +230,7 @@ describe("the stream", () => {
     expect(second.events.filter(([event]) => event === "message.sent")).toEqual([]);
   });
 
-  it("who keeps a copy reads what has changed since, in that order", async () => {
+  it("updatedSince returns the changed tickets in the order of their changes", async () => {
     const [first, second] = [
       await report(all.bob, "First"),
       await report(all.bob, "Second"),
@@ -248,7 +248,7 @@ describe("the stream", () => {
     expect(items.map(({ id }: { id: string }) => id)).toEqual([second, first]);
   });
 
-  it("one person has ten of them, and not eleven", async () => {
+  it("a user can open ten streams, and an eleventh gets 429 until one is closed", async () => {
     const person = await rest.newPerson(all.admin, "Tab");
     const tabs = await Promise.all(Array.from({ length: 10 }, () => listen(person)));
     const refused = await rest.as(person).get("/stream");

@@ -23,7 +23,7 @@ it("refunds a payment whose dead letter was discarded, and only once", async () 
   expect(await look()).toEqual(forBookingAndJob(REFUNDED));
 });
 
-it("refunds when an operator undoes a paid hold whose dead letter is open", async () => {
+it("refunds a payment whose event is a dead letter when an operator compensates the saga", async () => {
   const { take, look } = await begin();
   await take("payIntoDeadLetters", "hoursPass", "compensate");
   expect(await look()).toEqual(forBookingAndJob(REFUNDED));
@@ -32,7 +32,7 @@ it("refunds when an operator undoes a paid hold whose dead letter is open", asyn
 });
 
 it.each([[["refund"]], [["hoursPass", "compensate"]]])(
-  "lists a cancellation's lost refund, and makes it once after %j",
+  "reports a cancellation's lost refund as stuck, and pays it once after %j",
   async (remedy) => {
     const { take, look } = await begin();
     await take("pay");
@@ -49,7 +49,7 @@ it.each([[["refund"]], [["hoursPass", "compensate"]]])(
   },
 );
 
-it("counts a manager's refund during a pause towards the cancellation", async () => {
+it("a manager's refund made while billing is paused counts towards the cancellation's refund", async () => {
   const { take, look } = await begin();
   await take("pay", "pauseBilling", "cancel", "refundByHand");
   expect(await look()).toMatchObject([{ owed: 400 }, { owed: 7_800 }]);
@@ -58,7 +58,7 @@ it("counts a manager's refund during a pause towards the cancellation", async ()
 });
 
 it.each([["replay"], ["refund"]])(
-  "pays a manager's refund from before the cancellation on top, when the rest is sent by %s",
+  "a manager's refund from before a cancellation is paid in addition to the refund sent by %s",
   async (remedy) => {
     const { take, look } = await begin();
     await take("pay", "refundByHand", "cancelIntoDeadLetters");
@@ -70,7 +70,7 @@ it.each([["replay"], ["refund"]])(
   },
 );
 
-it("lists a completed job whose provider is not paid, until its event is replayed", async () => {
+it("reports a completed job as stuck while its provider is unpaid, until the lost event is replayed", async () => {
   const { take, look } = await begin();
   await take("pay", "completeIntoDeadLetter", "discard");
   expect(await look()).toMatchObject([{ isStuck: false }, { isStuck: true }]);

@@ -33,13 +33,13 @@ beforeEach(() => {
   server.requests.length = 0;
 });
 
-it("finds synonyms in three languages after the word itself, marks them, and shows nothing forbidden", async () => {
+it("search finds and highlights synonyms in three languages, ranks exact words first, and respects audiences", async () => {
   expect(await titles("elevator")).toEqual(["Works", "Lift"]);
   for (const q of ["Aufzug", "ліфти"]) expect(await titles(q)).toEqual(["Lift", "Works"]);
   expect((await hits("basement"))[0].snippet).toContain("<mark>Keller</mark>");
 });
 
-it("a manager's words count at once, in that building alone, until they are taken back", async () => {
+it("a manager's synonyms apply immediately, only in that building, and until they are removed", async () => {
   const groups = [["Dungeon", "cellar"]];
   await rest.ok(
     200,
@@ -55,7 +55,7 @@ it("a manager's words count at once, in that building alone, until they are take
   expect(await titles("dungeon")).toEqual([]);
 });
 
-it("refuses a group of one word, a phrase, and signs", async () => {
+it("rejects a synonym group with a single word, a phrase, or special characters", async () => {
   for (const group of [["alone"], ["blue room", "lounge"], ["(.*", "lounge"]])
     await rest.ok(422, office.call("PUT", path, { groups: [group] }));
 });
@@ -65,7 +65,7 @@ const rephrasing =
   (request) =>
     request.system.includes('"queries"') ? completion({ queries }) : otherwise(request);
 
-it("a question that finds nothing is searched in the model's words, masked and with the caller's rights", async () => {
+it("a question without hits is rephrased by the model, with names masked and the caller's rights applied", async () => {
   server.behave = rephrasing(["chess club", "Schachverein"]);
   const { body } = await ask(
     "Whom can Ann of Lime Street checkmate? Ask ann@example.com",
@@ -76,7 +76,7 @@ it("a question that finds nothing is searched in the model's words, masked and w
   expect(server.heard).not.toMatch(/\bAnn\b|Lime|example\.com|wombat/);
 });
 
-it("a question that is answered at once is not rephrased, and none is rephrased twice", async () => {
+it("a question with hits is not rephrased, and no question is rephrased twice", async () => {
   server.behave = rephrasing(["unicorns"]);
   expect((await ask("When is chess?")).body.found).toBe(true);
   expect(server.requests).toHaveLength(1);
@@ -84,7 +84,7 @@ it("a question that is answered at once is not rephrased, and none is rephrased 
   expect(server.requests).toHaveLength(2);
 });
 
-it("when the model talks nonsense, the rules quote whole sentences, or nothing is found", async () => {
+it("if the model's response is invalid, the local rules quote a whole sentence or find nothing", async () => {
   const nonsense: Behaviour = () => completion({ nonsense: true });
   server.behave = nonsense;
   expect((await ask("Wann wird der Keller entrümpelt?")).body).toMatchObject({

@@ -66,7 +66,7 @@ async function payOut(): Promise<number> {
 const closedJournals: Record<string, string> = {};
 const paul = { reference: "", name: "Paul", iban: PAULS_IBAN };
 
-it("January begins with the balances of the earlier system, and everybody pays", async () => {
+it("January: opening balances are entered, and fees are paid by card and bank transfer", async () => {
   for (const [payer, amount] of [
     [{ payerId: ann.id }, -3_000],
     [{ name: "Paul", unitId: a3 }, 10_000],
@@ -107,7 +107,7 @@ it("January begins with the balances of the earlier system, and everybody pays",
   });
 });
 
-it("in February Ann pays twice, the heating is charged, the roof is repaired, and Paul's bank takes his money back", async () => {
+it("February: the books reflect a double payment, extra charges, a repair and a returned transfer", async () => {
   const fees = await chargeFees("2090-02");
   const page = await till.confirm(ann, await askToPay(fees.Ann));
   sandbox.webhooks.held = [];
@@ -165,7 +165,7 @@ it("in February Ann pays twice, the heating is charged, the roof is repaired, an
   expect((await get(`${building}/job-bills`)).items).toMatchObject([{ status: "paid" }]);
 });
 
-it("in March the sale of February becomes known, Sam gets his money back, and Ann's debit bounces", async () => {
+it("March: the books reflect a late-recorded sale, a repayment, a bounced debit and reminders", async () => {
   const fees = await chargeFees("2090-03");
   expect(fees.Ann.rest).toBe(4_500);
   const debit = await askToPay(fees.Ann);
@@ -218,7 +218,7 @@ it("in March the sale of February becomes known, Sam gets his money back, and An
   });
 });
 
-it("the accountant can read every line, and no closed journal has changed", async () => {
+it("every journal line has an account number and a text, and no closed month's journal has changed", async () => {
   await send("PATCH", `${building}/billing`, { accountNumbers: { bank: "1810" } });
   for (const month of ["2090-01", "2090-02", "2090-03"])
     expect(await desk.journalOf(month)).toBe(closedJournals[month]);

@@ -22,8 +22,8 @@ const {
 
 const DAY_MS = 24 * 3_600_000;
 
-describe("comments", () => {
-  it("go both ways, are told to the other side, and internal ones stay with the staff", async () => {
+describe("ticket comments", () => {
+  it("both sides see public comments and the reporter is notified, but internal comments stay with staff", async () => {
     const { id, number, title: problem } = await create();
     await rest.ok(
       201,
@@ -61,7 +61,7 @@ describe("comments", () => {
     expect(JSON.stringify(events.body)).not.toContain("canary");
   });
 
-  it("are refused if internal from a resident, empty, or on a finished ticket", async () => {
+  it("rejects a resident's internal comment, an empty comment, and a comment on a cancelled ticket", async () => {
     const { id } = await create();
     const post = (person: Person, sent: object) =>
       rest.as(person).post(`/tickets/${id}/comments`, sent);
@@ -78,8 +78,8 @@ describe("comments", () => {
   });
 });
 
-describe("what becomes due", () => {
-  it("a deferred ticket is opened by the system on its date, and its clock resumes", async () => {
+describe("ticket deadlines", () => {
+  it("a deferred ticket reopens automatically on its date, and its SLA clock resumes", async () => {
     const { id } = await create();
     const deferUntil = new Date(clock().getTime() + 3 * DAY_MS).toISOString();
     await step(manager, id, "deferred", { deferUntil });
@@ -102,7 +102,7 @@ describe("what becomes due", () => {
     );
   });
 
-  it("a resolved ticket closes itself after seven days; one that was returned does not", async () => {
+  it("a resolved ticket closes automatically after seven days, unless it was reopened", async () => {
     const [quiet, loud] = [await create(), await create()];
     for (const { id } of [quiet, loud]) {
       await step(manager, id, "in_progress");
@@ -116,7 +116,7 @@ describe("what becomes due", () => {
     expect((await get(loud.id)).status).toBe("open");
   });
 
-  it("an unanswered ticket breaches each clock once, and says so", async () => {
+  it("an unanswered ticket breaches each SLA clock once, and the manager is notified of each", async () => {
     const { id } = await create({ priority: "urgent" });
     await wait(14 * DAY_MS);
     const breached = await rest.whenSettled(async () => {
@@ -145,7 +145,7 @@ describe("what becomes due", () => {
     await rest.whenSettled(hasTwoAlerts, "two notices to the manager");
   });
 
-  it("a late ticket counts as overdue until it is resolved, and as breached for good", async () => {
+  it("a late ticket counts as overdue until it is resolved, and as breached permanently", async () => {
     const late = await create({ title: "Belated", priority: "urgent" });
     await wait(14 * DAY_MS);
     await create({ title: "Belated too, but in time" });
@@ -166,7 +166,7 @@ describe("what becomes due", () => {
     expect(await found("breached=true")).toEqual([late.id]);
   });
 
-  it("the building's own hours decide when: around the clock, an urgent one is due in four hours", async () => {
+  it("with round-the-clock business hours, an urgent ticket is due in four hours", async () => {
     const businessHours = { days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" };
     await rest.ok(
       200,

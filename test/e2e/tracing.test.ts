@@ -77,7 +77,7 @@ const waitForTrace = (traceId: string): Promise<TakenSpan[]> =>
 const getTraceId = ({ headers }: Answer): string =>
   String(headers.get("x-request-id")).replaceAll("-", "");
 
-describe("the trace of a ticket", () => {
+describe("tracing a ticket", () => {
   afterAll(async () => {
     const { TRACE_PICTURE } = process.env;
     if (TRACE_PICTURE)
@@ -90,7 +90,7 @@ describe("the trace of a ticket", () => {
   const findServerSpan = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
     spans.find(({ kind }) => kind === "server");
 
-  it("leads from the request to every consumer, and on to other people's servers", async () => {
+  it("one trace links the request to every consumer and to the outgoing webhook, without personal data", async () => {
     const spans = await waitForTrace(getTraceId(await report()));
     const request = findServerSpan(spans);
     expect(request).toMatchObject({
@@ -114,7 +114,7 @@ describe("the trace of a ticket", () => {
     expect(JSON.stringify(spans)).not.toMatch(/Olga|drips|secret|@example|127\.0\.0\.1:/);
   });
 
-  it("goes on with the trace that the client has begun", async () => {
+  it("continues the trace from the client's traceparent header", async () => {
     await report({ traceparent: `00-${CLIENT_TRACE_ID}-${CLIENT_SPAN_ID}-01` });
     const request = findServerSpan(await waitForTrace(CLIENT_TRACE_ID));
     expect(request).toMatchObject({ parentId: CLIENT_SPAN_ID, kind: "server" });
@@ -124,14 +124,17 @@ describe("the trace of a ticket", () => {
     "00-4bf92f3577b34da6a3ce929d0e0e4736-0000000000000000-01",
     "00-4BF92F3577B34DA6A3CE929D0E0E4736-00f067aa0ba902b7-01",
     "nonsense",
-  ])("begins one of its own where the client's is damaged: %s", async (traceparent) => {
-    const request = findServerSpan(
-      await waitForTrace(getTraceId(await report({ traceparent }))),
-    );
-    expect(request).toMatchObject({ parentId: "", name: "POST /api/v1/tickets" });
-  });
+  ])(
+    "starts a new trace if the traceparent header is invalid: %s",
+    async (traceparent) => {
+      const request = findServerSpan(
+        await waitForTrace(getTraceId(await report({ traceparent }))),
+      );
+      expect(request).toMatchObject({ parentId: "", name: "POST /api/v1/tickets" });
+    },
+  );
 
-  it("is named by a problem, and a refusal is no error of ours", async () => {
+  it("an error response includes its trace id, and a 404 doesn't mark spans as errors", async () => {
     const answer = await house.as("residentA").get(`/tickets/${house.unitId}`);
     expect(answer).toMatchObject({ status: 404, body: { traceId: getTraceId(answer) } });
     const spans = await waitFor(

@@ -23,8 +23,8 @@ const {
   mailsTo,
 } = await setUpRules();
 
-describe("the manager that a building names", () => {
-  it("has the role for it at once, and loses it when another one is named", async () => {
+describe("a building's named manager", () => {
+  it("the named manager gets the manager role, and loses it when another one is named", async () => {
     const [first, second] = [
       await rest.newPerson(admin, "First"),
       await rest.newPerson(admin, "Second"),
@@ -53,7 +53,7 @@ describe("the manager that a building names", () => {
     expect(await manages(await rest.login(first.email, first.password))).toBe(false);
   });
 
-  it("can't lose the role while the building names them, and must have an account", async () => {
+  it("the named manager's role can't be revoked, and an unknown user can't be named", async () => {
     const role = `/users/${manager.id}/roles/manager?buildingId=${buildingId}`;
     expect(await rest.as(admin).delete(role)).toMatchObject({
       status: 409,
@@ -67,8 +67,8 @@ describe("the manager that a building names", () => {
   });
 });
 
-describe("a ticket's assignee", () => {
-  it("is nobody once their role has ended, and the manager is told", async () => {
+describe("ticket assignees", () => {
+  it("a ticket is unassigned when its assignee loses the staff role, and the manager is notified", async () => {
     const staff = await hire("Gone");
     const id = await assigned(staff);
     await rest.ok(
@@ -80,7 +80,7 @@ describe("a ticket's assignee", () => {
     await toldOf(manager, "ticket_unassigned");
   });
 
-  it("is nobody once their account is deleted, and can be nobody by choice", async () => {
+  it("a ticket is unassigned when its assignee deletes their account, or when a manager clears the assignee", async () => {
     const [deleted, taken] = [await hire("Deleted"), await hire("Taken")];
     const ids = [await assigned(deleted), await assigned(taken)];
     await rest.ok(204, rest.as(deleted).delete("/users/me"));
@@ -94,7 +94,7 @@ describe("a ticket's assignee", () => {
   });
 });
 
-it("the manager hears of an unassigned ticket and its comments; only staff correct its place", async () => {
+it("the manager is notified of an unassigned ticket and its comments, and the reporter can't change its unit", async () => {
   const person = await rest.newPerson(admin, "Unheard");
   await rest.ok(200, rest.as(person).patch("/users/me", { phone: "+4930901821" }));
   await rest.moveIn(person, manager, unitId);
@@ -124,7 +124,7 @@ it("the manager hears of an unassigned ticket and its comments; only staff corre
   expect((await rest.as(manager).patch(`/tickets/${id}`, strange)).status).toBe(404);
 });
 
-it("a resident who moves within the house keeps conversations and phone number, and is told of the move", async () => {
+it("a resident moved to another unit keeps their conversations and phone number, and is notified", async () => {
   const [mover, friend] = [
     await rest.newPerson(admin, "Mover"),
     await rest.newPerson(admin, "Friend"),
@@ -162,7 +162,7 @@ it("a resident who moves within the house keeps conversations and phone number, 
   );
 });
 
-it("an emergency reaches who waits for the manager's decision, and who is only on the list, by e-mail too", async () => {
+it("an emergency is e-mailed to pending claimants and to contacts without an account", async () => {
   const waiting = await rest.newPerson(admin, "Waiting");
   await rest.ok(
     201,
@@ -204,7 +204,7 @@ it("an emergency reaches who waits for the manager's decision, and who is only o
   expect(items.filter(({ title }: Body) => title.trim() === "")).toEqual([]);
 });
 
-it("a step that only the staff may take is not said to be final", async () => {
+it("an illegal transition's error distinguishes a status that only staff can change from a final status", async () => {
   const person = await rest.newPerson(admin, "Reporter");
   await rest.moveIn(person, manager, unitId);
   const body = {
@@ -231,8 +231,8 @@ it("a step that only the staff may take is not said to be final", async () => {
   expect((await step("open")).body.detail).toMatch(/this is final/);
 });
 
-describe("a registration", () => {
-  it("says the same where there is an account already; its owner is told by e-mail, and keeps it", async () => {
+describe("registration", () => {
+  it("registering a taken address looks like a success, e-mails the owner, and leaves their account unchanged", async () => {
     const owner = await rest.newPerson(admin, "Owner");
     const known = await register(owner.email, "Thief");
     const fresh = await register("nobody-yet@example.com", "Thief");
@@ -262,7 +262,7 @@ describe("a registration", () => {
     ).toBe(401);
   });
 
-  it("that nobody has verified belongs to who registers last, and only the latest e-mail verifies it", async () => {
+  it("an unverified address belongs to the last registration, and only the latest e-mail verifies it", async () => {
     const email = "contested@example.com";
     await rest.ok(201, register(email, "Early"));
     const early = await rest.mailedToken(admin, email);

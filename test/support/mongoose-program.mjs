@@ -84,7 +84,7 @@ const listEvents = async (eventType) =>
   );
 const runAdminCommand = (command) => broker.backbone.client.db("admin").command(command);
 
-test("a write through connection.db warns in a transaction, and the remedy joins it", async ({
+test("a write through connection.db warns and bypasses the transaction, while connection.collection joins it", async ({
   mock,
 }) => {
   const warn = mock.method(process, "emitWarning", () => {});
@@ -107,7 +107,7 @@ test("a write through connection.db warns in a transaction, and the remedy joins
   ]);
 });
 
-test("every way to write is committed or rolled back with its event", async () => {
+test("every Mongoose write method commits or rolls back together with the transaction's event", async () => {
   const write = async (tx) => {
     await Promise.all([
       Post.create({ title: "a" }),
@@ -193,7 +193,7 @@ test("reads see the transaction's writes, and return Mongoose's own types", asyn
   await assertTitles("a", "c");
 });
 
-test("conflicts are tried again", async () => {
+test("a transaction is retried after a write conflict", async () => {
   await Post.create({ title: "a" });
   const vote = async () => {
     const post = await Post.findOne();
@@ -204,7 +204,7 @@ test("conflicts are tried again", async () => {
   assert.equal((await Post.findOne()).votes, 5);
 });
 
-test("the next attempt saves documents from outside again", async () => {
+test("a retried transaction saves documents again that were modified before it began", async () => {
   const old = await Post.create({ title: "a", tags: ["x"], lines: [{ count: 1 }] });
   old.tags.push("y");
   old.lines[0].count = 2;
@@ -223,7 +223,7 @@ test("the next attempt saves documents from outside again", async () => {
   await assertTitles("a", "b");
 });
 
-test("the next attempt deletes a document from outside again, and a committed deletion stays one", async () => {
+test("a retried transaction deletes a previously loaded document again, which then counts as deleted", async () => {
   const [post, plain] = await Post.create([{ title: "a" }, { title: "b" }]);
   await plain.deleteOne();
   let runs = 0;
@@ -235,7 +235,7 @@ test("the next attempt deletes a document from outside again, and a committed de
   await assertTitles();
 });
 
-test("a commit without an answer does not run the function again", async () => {
+test("a commit whose response is lost does not run the callback again", async () => {
   await runAdminCommand({
     configureFailPoint: "failCommand",
     mode: { times: 1 },
@@ -250,7 +250,7 @@ test("a commit without an answer does not run the function again", async () => {
   await assertTitles("run 1");
 });
 
-test("a caught duplicate key fails the transaction, and a caught validation does not", async () => {
+test("a caught duplicate key error fails the transaction, but a caught validation error does not", async () => {
   const createBoth = (second) =>
     transact(async () => {
       await Post.create({ title: "a" });
@@ -261,7 +261,7 @@ test("a caught duplicate key fails the transaction, and a caught validation does
   await assertTitles("a");
 });
 
-test("nothing is written by code that the function has not awaited", async () => {
+test("writes that the callback has not awaited are rejected and not stored", async () => {
   const ended = { name: "TransactionEndedError" };
   await assert.rejects(
     transact(async () => void Post.create({ title: "a" })),
@@ -290,7 +290,7 @@ test("nothing is written by code that the function has not awaited", async () =>
   await assertTitles();
 });
 
-test("a called action commits by itself", async () => {
+test("an action called inside a transaction commits independently of it", async () => {
   await assert.rejects(
     transact(() =>
       broker.call("blog.write", { title: "a" }).then(() => assert.fail("Undo.")),
@@ -300,7 +300,7 @@ test("a called action commits by itself", async () => {
   await assertTitles("a");
 });
 
-test("models join the transactions of handlers and jobs", async () => {
+test("model writes join the transactions of event handlers and jobs", async () => {
   await transact(async (tx) => {
     tx.publish("draft.sent", {});
     await tx.schedule({ kind: "write", key: "1", data: {} });
@@ -309,7 +309,7 @@ test("models join the transactions of handlers and jobs", async () => {
   await assertTitles("handler kept", "job kept");
 });
 
-test("a model of another MongoDB is refused", async (t) => {
+test("a model connected to another MongoDB server is rejected inside a transaction", async (t) => {
   const other = await mongoose
     .createConnection(OTHER_MONGO_URL, { autoCreate: false })
     .asPromise();
@@ -321,7 +321,7 @@ test("a model of another MongoDB is refused", async (t) => {
   );
 });
 
-test("moleculer-db changes entities together with their events", async () => {
+test("moleculer-db's actions change entities and write the matching outbox events", async () => {
   const { _id } = await broker.call("posts.create", { title: "C++", secret: "s" });
   await assert.rejects(
     broker.call("posts.insert", { entities: [{ title: "x" }, {}] }),
@@ -353,7 +353,7 @@ test("moleculer-db changes entities together with their events", async () => {
   assert.equal(await posts.adapter.clear(), 1);
 });
 
-test("simultaneous transactions keep their entities apart", async () => {
+test("concurrent transactions commit or roll back only their own entities", async () => {
   const create = (title, at) =>
     posts.transaction(null, async () => {
       await posts._create(null, { title });
@@ -364,7 +364,7 @@ test("simultaneous transactions keep their entities apart", async () => {
   await assertTitles("a", "c", "e");
 });
 
-test("a node without the middleware is told the remedy", async (t) => {
+test("a node without the mongooseTransactions middleware logs a warning that names the fix", async (t) => {
   const create = (options) =>
     new ServiceBroker({
       logger: false,
