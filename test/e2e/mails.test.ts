@@ -4,7 +4,7 @@ import sharp from "sharp";
 import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { createFirmSettings } from "../support/fixtures/firm.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
-import { headerOf, type Mail, SmtpPeer } from "../support/peers/smtp.ts";
+import { type Mail, readMailHeader, SmtpPeer } from "../support/peers/smtp.ts";
 
 const { rest, peer, manager, buildingId } = await setUp(async (defer) => {
   const peer = await SmtpPeer.start();
@@ -44,7 +44,7 @@ describe("e-mails", () => {
       () => peer.mails.find(({ to }) => to === email),
       "the mail to Nina",
     );
-    expect(headerOf(mail, "From")).toBe("Miller Homes <no-reply@example.com>");
+    expect(readMailHeader(mail, "From")).toBe("Miller Homes <no-reply@example.com>");
     expect(mail.raw).toContain("Content-ID: <logo>");
     expect(mail.raw.replaceAll("=\r\n", "")).toContain(
       "Imprint: https://example.com/imprint",
@@ -94,7 +94,9 @@ describe("e-mails", () => {
     );
 
     const mail = await waitForMail("Your booking of Sauna is confirmed");
-    expect(headerOf(mail, "from")).toBe("Rose House management <no-reply@example.com>");
+    expect(readMailHeader(mail, "from")).toBe(
+      "Rose House management <no-reply@example.com>",
+    );
     expect(mail.raw.replaceAll("=\r\n", "")).toContain(
       `https://app.example.com/bookings/${booking.id}`,
     );

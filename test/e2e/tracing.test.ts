@@ -11,7 +11,7 @@ import {
 import { waitFor } from "../../proof/world/waits.ts";
 import { contracts } from "../../services/contracts.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
-import { Collector, type TakenSpan } from "../support/peers/collector.ts";
+import { Collector, type ReceivedSpan } from "../support/peers/collector.ts";
 import { Receiver } from "../support/receiver.ts";
 import { waterfall } from "../support/waterfall.ts";
 
@@ -52,15 +52,15 @@ const report = (headers: Record<string, string> = {}): Promise<Answer> => {
   };
   return rest.ok(201, house.as("residentA").post("/tickets", ticket, headers));
 };
-const filterConsumerSpans = (spans: readonly TakenSpan[]): TakenSpan[] =>
+const filterConsumerSpans = (spans: readonly ReceivedSpan[]): ReceivedSpan[] =>
   spans.filter(({ name }) => name.startsWith("process app.events:ticket.created:"));
 /** Returns the spans whose parents have not reached the collector. */
-const findOrphans = (spans: readonly TakenSpan[]): TakenSpan[] => {
+const findOrphans = (spans: readonly ReceivedSpan[]): ReceivedSpan[] => {
   const ids = new Set([CLIENT_SPAN_ID, "", ...spans.map(({ id }) => id)]);
   return spans.filter(({ parentId }) => !ids.has(parentId));
 };
 /** Waits until the trace has every consumer, the webhook call, the moderation result and the parent of every span. */
-const waitForTrace = (traceId: string): Promise<TakenSpan[]> =>
+const waitForTrace = (traceId: string): Promise<ReceivedSpan[]> =>
   waitFor(
     async () => {
       const spans = collector.of(traceId);
@@ -73,7 +73,7 @@ const waitForTrace = (traceId: string): Promise<TakenSpan[]> =>
       return isWhole && spans;
     },
     { deadlineMs: 30_000, message: `the whole trace ${traceId}` },
-  ) as Promise<TakenSpan[]>;
+  ) as Promise<ReceivedSpan[]>;
 const getTraceId = ({ headers }: Answer): string =>
   String(headers.get("x-request-id")).replaceAll("-", "");
 
@@ -87,7 +87,7 @@ describe("tracing a ticket", () => {
       );
   });
 
-  const findServerSpan = (spans: readonly TakenSpan[]): TakenSpan | undefined =>
+  const findServerSpan = (spans: readonly ReceivedSpan[]): ReceivedSpan | undefined =>
     spans.find(({ kind }) => kind === "server");
 
   it("one trace links the request to every consumer and to the outgoing webhook, without personal data", async () => {
@@ -144,8 +144,8 @@ describe("tracing a ticket", () => {
       },
       { message: "the trace of the refusal" },
     );
-    expect((spans as TakenSpan[]).map(({ error }) => error)).not.toContain("404");
-    const get = (spans as TakenSpan[]).find(({ name }) => name === "tickets.get");
+    expect((spans as ReceivedSpan[]).map(({ error }) => error)).not.toContain("404");
+    const get = (spans as ReceivedSpan[]).find(({ name }) => name === "tickets.get");
     expect(get).toMatchObject({
       error: undefined,
       attributes: { "error.type": expect.any(String) },

@@ -1,5 +1,5 @@
 /** Draws a trace as an SVG, with each span on a line below its parent. */
-import type { TakenSpan } from "./peers/collector.ts";
+import type { ReceivedSpan } from "./peers/collector.ts";
 
 const LINE_HEIGHT = 18;
 const LABEL_WIDTH = 460;
@@ -8,12 +8,12 @@ const MARGIN = 12;
 const COLOURS = ["#2b6cb0", "#2f855a", "#b7791f", "#9b2c2c", "#6b46c1", "#2c7a7b"];
 
 interface Line {
-  span: TakenSpan;
+  span: ReceivedSpan;
   depth: number;
 }
 
 /** Orders parents before their children, and siblings by their start. */
-function listLines(spans: readonly TakenSpan[], parentId = "", depth = 0): Line[] {
+function listLines(spans: readonly ReceivedSpan[], parentId = "", depth = 0): Line[] {
   return spans
     .filter((span) => span.parentId === parentId)
     .sort((a, b) => a.from - b.from)
@@ -27,7 +27,7 @@ const escapeXml = (text: string): string =>
  * Returns a waterfall chart of the spans as SVG.
  * @param spans must include the root span
  */
-export function waterfall(spans: readonly TakenSpan[]): string {
+export function waterfall(spans: readonly ReceivedSpan[]): string {
   const lines = listLines(spans);
   const from = Math.min(...spans.map((span) => span.from));
   const length = Math.max(...spans.map((span) => span.to)) - from;

@@ -14,10 +14,10 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { startSandbox } from "../../sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
 import { read } from "../support/stored-formats/answers.ts";
-import { CHANGED, withoutNeighbours } from "../support/stored-formats/changed.ts";
-import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
+import { CHANGED, omitTradespersonPosts } from "../support/stored-formats/changed.ts";
+import { findDifferences, toComparable } from "../support/stored-formats/compare.ts";
 import { loadDatabases } from "../support/stored-formats/databases.ts";
-import { effectsOf, replayAll } from "../support/stored-formats/effects.ts";
+import { readEffects, replayAll } from "../support/stored-formats/effects.ts";
 import { PAUSED } from "../support/stored-formats/pauses.ts";
 import { declareQueues, putMessages } from "../support/stored-formats/queues.ts";
 import {
@@ -103,7 +103,7 @@ it("the latest format has answers about money across buildings", () => {
 describe.each(recordedFormats())("the data of format %i", (format) => {
   const recording = readRecording(format);
   const { sessions, links, secrets } = recording;
-  const effects = withoutNeighbours(recording.effects);
+  const effects = omitTradespersonPosts(recording.effects);
   const tokenOf = (as: string): string =>
     (as === API_KEY ? secrets?.apiKey : sessions[as]?.token) ?? "";
   const opened = new AsyncDisposableStack();
@@ -119,7 +119,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       const today = await read(product.rest.url, tokenOf(as), path);
       const found =
         today.status === 200
-          ? differences(fieldsOf(route, body), fieldsOf(route, today.body))
+          ? findDifferences(toComparable(route, body), toComparable(route, today.body))
           : [{ field: "(status)", was: 200, is: today }];
       for (const { field, was, is } of found) {
         const isAllowed = allowed.some(
@@ -169,10 +169,10 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     await replayAll(admin);
 
     const isSame = async (): Promise<boolean> =>
-      differences(effects, await effectsOf(rest, sessions)).length === 0;
+      findDifferences(effects, await readEffects(rest, sessions)).length === 0;
     // If they never become the same, the comparison below shows how they differ.
     await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
-    expect(await effectsOf(rest, sessions)).toEqual(effects);
+    expect(await readEffects(rest, sessions)).toEqual(effects);
   });
 
   if (format >= 7)
@@ -233,7 +233,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     };
     await waitFor(isIdle, { message: "the rebuild", everyMs: 200, deadlineMs: 60_000 });
     expect((await admin.get("/ops/search/rebuild")).body.failure).toBeNull();
-    expect(await effectsOf(rest, sessions)).toEqual(effects);
+    expect(await readEffects(rest, sessions)).toEqual(effects);
   });
 
   if (format === 2)

@@ -11,7 +11,7 @@ import {
 } from "../../services/billing/invoices/model.ts";
 import { renderPdf } from "../../services/billing/invoices/pdf/render.ts";
 import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
-import { brokenRules } from "../support/en16931/rules.ts";
+import { findBrokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";
 const readPdfPages = async (invoice: InvoiceDoc): Promise<string[]> => {
@@ -99,7 +99,7 @@ describe("invoice XML", () => {
     yen: issued([line(1_000)], { currency: "JPY" }),
   };
   it.each(Object.keys(invoices))("satisfies all rules of EN 16931: %s", (name) => {
-    expect(brokenRules(ublOf(invoices[name] as InvoiceDoc, timeZone))).toEqual([]);
+    expect(findBrokenRules(ublOf(invoices[name] as InvoiceDoc, timeZone))).toEqual([]);
   });
 
   it("a credit note satisfies the rules and refers to its invoice", () => {
@@ -111,13 +111,13 @@ describe("invoice XML", () => {
       timeZone,
     );
     const xml = ublOf(note, timeZone);
-    expect(brokenRules(xml)).toEqual([]);
+    expect(findBrokenRules(xml)).toEqual([]);
     expect(xml).toContain("<cbc:ID>ROSE-2026-17</cbc:ID>");
   });
 
   it("the rule checker detects a wrong total", () => {
     const xml = ublOf({ ...issued([line(1_000)]), total: 999 }, timeZone);
-    expect(brokenRules(xml)).toContainEqual(expect.stringContaining("BR-CO-15"));
+    expect(findBrokenRules(xml)).toContainEqual(expect.stringContaining("BR-CO-15"));
   });
 
   it("no XML is offered for a currency with three decimals or a buyer without a country", () => {

@@ -9,7 +9,7 @@ import { applyPayment, issue, newDraft } from "../../services/billing/invoices/m
 import { newSettings } from "../../services/billing/invoices/settings.ts";
 import { isElectronic, ublOf } from "../../services/billing/invoices/ubl.ts";
 import { buildInvoiceEntry } from "../../services/billing/issuing/entries.ts";
-import { brokenRules } from "../support/en16931/rules.ts";
+import { findBrokenRules } from "../support/en16931/rules.ts";
 
 const timeZone = "Europe/Berlin";
 const settings = {
@@ -74,7 +74,7 @@ describe("invoice for a marketplace job", () => {
 
   it("satisfies EN 16931, has no payment reference, and posts nothing to the building's ledger", () => {
     expect(invoice).toMatchObject({ total: 10_000, status: "paid", reference: null });
-    expect(brokenRules(ublOf(invoice, timeZone))).toEqual([]);
+    expect(findBrokenRules(ublOf(invoice, timeZone))).toEqual([]);
     expect(buildInvoiceEntry(invoice).lines).toEqual([]);
   });
 

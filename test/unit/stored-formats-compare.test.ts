@@ -1,14 +1,14 @@
 /** Tests the helper that compares a response recorded from an earlier release with the current one. */
 import { describe, expect, it } from "@jest/globals";
-import { differences, fieldsOf } from "../support/stored-formats/compare.ts";
+import { findDifferences, toComparable } from "../support/stored-formats/compare.ts";
 
 describe("comparing a recorded response with the current one", () => {
   const recorded = { items: [{ id: 1, note: null }] };
 
   it("accepts an added field", () => {
-    expect(differences(recorded, { items: [{ id: 1, note: null, more: 2 }] })).toEqual(
-      [],
-    );
+    expect(
+      findDifferences(recorded, { items: [{ id: 1, note: null, more: 2 }] }),
+    ).toEqual([]);
   });
 
   it.each([
@@ -19,13 +19,13 @@ describe("comparing a recorded response with the current one", () => {
     ["a second item", [...recorded.items, ...recorded.items], "items.length"],
     ["an object for a list", {}, "items"],
   ])("reports %s", (_, items, field) => {
-    expect(differences(recorded, { items })).toMatchObject([{ field }]);
+    expect(findDifferences(recorded, { items })).toMatchObject([{ field }]);
   });
 
   it("accepts an added CSV column, and reports a missing one", () => {
-    const csv = (text: string) => fieldsOf("/people.csv", text);
-    expect(differences(csv("a,b\n1,2"), csv("a,b,c\n1,2,3"))).toEqual([]);
-    expect(differences(csv("a,b\n1,2"), csv("a\n1"))).toMatchObject([
+    const csv = (text: string) => toComparable("/people.csv", text);
+    expect(findDifferences(csv("a,b\n1,2"), csv("a,b,c\n1,2,3"))).toEqual([]);
+    expect(findDifferences(csv("a,b\n1,2"), csv("a\n1"))).toMatchObject([
       { field: "rows[].b" },
     ]);
   });

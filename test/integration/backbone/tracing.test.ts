@@ -13,7 +13,7 @@ import {
 import { waitFor } from "../../../proof/world/waits.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { Collector, type TakenSpan } from "../../support/peers/collector.ts";
+import { Collector, type ReceivedSpan } from "../../support/peers/collector.ts";
 
 const BATCH = 3;
 const seen = new Set<number>();
@@ -68,7 +68,7 @@ describe("tracing", () => {
     traceId: string,
     name: RegExp,
     count: number,
-  ): Promise<TakenSpan[]> =>
+  ): Promise<ReceivedSpan[]> =>
     waitFor(
       async () => {
         const spans = collector.of(traceId);
@@ -78,7 +78,7 @@ describe("tracing", () => {
         deadlineMs: 40_000,
         message: `${count} of ${name} in ${traceId}`,
       },
-    ) as Promise<TakenSpan[]>;
+    ) as Promise<ReceivedSpan[]>;
 
   it("continues the caller's trace through the relay to the consumer", async () => {
     const { traceId, traceparent } = createCallerTrace();

@@ -15,7 +15,7 @@ import {
   toStripeAmount,
 } from "../../../services/billing/card-payments/providers/stripe-objects.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
+import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
 
 const PAYMENT = "019b0000-0000-7000-8000-000000000001";
 const SECRETS = ["whsec_old", "whsec_new"] as const;
@@ -151,7 +151,12 @@ describe("Stripe adapter", () => {
       metadata: { paymentId: PAYMENT },
     };
     for (const secret of SECRETS) {
-      const { body, signature } = signed("payment_intent.succeeded", intent, secret, now);
+      const { body, signature } = buildSignedWebhook(
+        "payment_intent.succeeded",
+        intent,
+        secret,
+        now,
+      );
       const notice = {
         type: "payment_intent.succeeded",
         ref: "pi_9",
@@ -171,12 +176,17 @@ describe("Stripe adapter", () => {
         "unsigned",
       );
     }
-    const foreign = signed("payment_intent.succeeded", intent, "whsec_other", now);
+    const foreign = buildSignedWebhook(
+      "payment_intent.succeeded",
+      intent,
+      "whsec_other",
+      now,
+    );
     expect(
       getRejectionReason(() => stripe.parseWebhook(foreign.body, foreign.signature, now)),
     ).toBe("forged");
     const refund = { object: "refund", id: "re_1", payment_intent: "pi_9", metadata: {} };
-    const refundWebhook = signed("refund.updated", refund, SECRETS[1], now);
+    const refundWebhook = buildSignedWebhook("refund.updated", refund, SECRETS[1], now);
     expect(
       stripe.parseWebhook(refundWebhook.body, refundWebhook.signature, now),
     ).toMatchObject({

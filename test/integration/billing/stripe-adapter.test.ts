@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
+import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
 
 const { peer, stripe } = await setUp(async (defer) => {
   const peer = await StripePeer.start();
@@ -95,7 +95,7 @@ it("a direct charge is found only through its connected account, and a webhook n
   const { ref } = await start({ account: "acct_1" });
   await expect(stripe.read(ref)).rejects.toMatchObject({ data: { isUnknown: true } });
   expect(await stripe.cancel(ref, "acct_1")).toMatchObject({ status: "cancelled" });
-  const { body, signature } = signed(
+  const { body, signature } = buildSignedWebhook(
     "payout.paid",
     { object: "payout" },
     "whsec_1",

@@ -26,7 +26,12 @@ import { renderHtml } from "../../../services/notifications/mail/html.ts";
 import { deliveries, ensureIndexes } from "../../../services/notifications/repository.ts";
 import { message } from "../../support/fixtures/channels.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { headerOf, type Mail, SmtpPeer, textOf } from "../../support/peers/smtp.ts";
+import {
+  decodeMailText,
+  type Mail,
+  readMailHeader,
+  SmtpPeer,
+} from "../../support/peers/smtp.ts";
 
 const world = await setUp(async (defer) => {
   const world = await createWorld();
@@ -80,13 +85,13 @@ describe("SMTP sender", () => {
     const sent = message("ann@example.com");
     await sender.send(sent);
     const [mail] = peer.to("ann@example.com") as [Mail];
-    expect(textOf(mail)).toContain(sent.text);
-    expect(headerOf(mail, "subject")).toMatch(/^=\?UTF-8\?/);
-    expect(headerOf(mail, "from")).toBe("Residents <no-reply@example.com>");
-    expect(headerOf(mail, "auto-submitted")).toBe("auto-generated");
-    expect(headerOf(mail, "x-auto-response-suppress")).toBe("All");
-    expect(Date.parse(headerOf(mail, "date") ?? "")).not.toBeNaN();
-    expect(headerOf(mail, "list-unsubscribe")).toBeUndefined();
+    expect(decodeMailText(mail)).toContain(sent.text);
+    expect(readMailHeader(mail, "subject")).toMatch(/^=\?UTF-8\?/);
+    expect(readMailHeader(mail, "from")).toBe("Residents <no-reply@example.com>");
+    expect(readMailHeader(mail, "auto-submitted")).toBe("auto-generated");
+    expect(readMailHeader(mail, "x-auto-response-suppress")).toBe("All");
+    expect(Date.parse(readMailHeader(mail, "date") ?? "")).not.toBeNaN();
+    expect(readMailHeader(mail, "list-unsubscribe")).toBeUndefined();
   });
 
   it("adds an HTML part that escapes user text and links only to our own URLs", async () => {
@@ -121,7 +126,9 @@ describe("SMTP sender", () => {
     const sent = message("bea@example.com");
     await sender.send(sent);
     await sender.send({ ...sent, repeated: true });
-    const ids = peer.to("bea@example.com").map((mail) => headerOf(mail, "message-id"));
+    const ids = peer
+      .to("bea@example.com")
+      .map((mail) => readMailHeader(mail, "message-id"));
     expect(ids).toEqual([
       `<${sent.notificationId}@example.com>`,
       `<${sent.notificationId}@example.com>`,
@@ -135,10 +142,12 @@ describe("SMTP sender", () => {
       }),
     );
     const [mail] = peer.to("cid@example.com") as [Mail];
-    expect(headerOf(mail, "list-unsubscribe")).toBe(
+    expect(readMailHeader(mail, "list-unsubscribe")).toBe(
       "<https://api.example.com/u?token=abc>",
     );
-    expect(headerOf(mail, "list-unsubscribe-post")).toBe("List-Unsubscribe=One-Click");
+    expect(readMailHeader(mail, "list-unsubscribe-post")).toBe(
+      "List-Unsubscribe=One-Click",
+    );
   });
 
   it("a line break in the subject can't inject a header", async () => {
@@ -146,7 +155,7 @@ describe("SMTP sender", () => {
       message("eva@example.com", { subject: "Hello\r\nBcc: everybody@example.com" }),
     );
     const [mail] = peer.to("eva@example.com") as [Mail];
-    expect(headerOf(mail, "bcc")).toBeUndefined();
+    expect(readMailHeader(mail, "bcc")).toBeUndefined();
     expect(peer.asked).not.toContain("everybody@example.com");
   });
 

@@ -8,7 +8,7 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { PER_SECOND, setUpDelivery } from "../../support/fixtures/delivery.ts";
-import { headerOf, type Mail, textOf } from "../../support/peers/smtp.ts";
+import { decodeMailText, type Mail, readMailHeader } from "../../support/peers/smtp.ts";
 
 const { smtp, broker, db, ask, someone, assign, told, ends, factsOf, inbox } =
   await setUpDelivery();
@@ -21,11 +21,11 @@ describe("e-mail delivery", () => {
     const [mail] = smtp.to(person.email) as [Mail];
     const link =
       /^<(https:\/\/api\.example\.com\/api\/v1\/notifications\/unsubscribe\?token=[^>]+)>$/.exec(
-        headerOf(mail, "list-unsubscribe") ?? "",
+        readMailHeader(mail, "list-unsubscribe") ?? "",
       )?.[1];
     expect(link).toBeDefined();
-    expect(textOf(mail)).toContain("wann Sie sich darum kümmern");
-    expect(textOf(mail)).toContain(link as string);
+    expect(decodeMailText(mail)).toContain("wann Sie sich darum kümmern");
+    expect(decodeMailText(mail)).toContain(link as string);
     expect(doc).toMatchObject({ status: "sent" });
     expect(doc.variables).toBeUndefined();
     expect(await factsOf(doc._id)).toEqual([["notification.sent", "v2", undefined]]);
@@ -147,7 +147,9 @@ describe("e-mail delivery", () => {
       post,
     ])) as [string];
     const mails = () =>
-      smtp.mails.filter((mail) => headerOf(mail, "subject") === "EMERGENCY: Burst pipe");
+      smtp.mails.filter(
+        (mail) => readMailHeader(mail, "subject") === "EMERGENCY: Burst pipe",
+      );
     await waitFor(() => mails().length > 5, { message: "the first e-mails" });
     await publishEvents(broker, "iam", "password_reset.created", [
       { resetId: newId(), userId: id },
@@ -175,7 +177,7 @@ describe("e-mail delivery", () => {
       }),
     ).toBe(residents.length);
     expect(
-      mails().every((mail) => headerOf(mail, "list-unsubscribe") === undefined),
+      mails().every((mail) => readMailHeader(mail, "list-unsubscribe") === undefined),
     ).toBe(true);
   });
 });

@@ -7,7 +7,7 @@ import { DAY_MS, HOUR_MS, MINUTE_MS, newId } from "#backbone/basics";
 import { testClock } from "../../../proof/world/clock.ts";
 import type { Neighbour } from "../../../proof/world/crowd.ts";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";
-import type { Fate, Sms } from "../../support/peers/twilio.ts";
+import type { Sms, SmsOutcome } from "../../support/peers/twilio.ts";
 
 const clock = testClock();
 const { smtp, twilio, broker, ask, someone, assign, told, factsOf } =
@@ -83,7 +83,7 @@ describe("disabled addresses", () => {
 
 describe("SMS delivery status", () => {
   let numbers = 0;
-  async function assignWithSms(...responses: Fate[]) {
+  async function assignWithSms(...responses: SmsOutcome[]) {
     const phone = `+4915100000${100 + numbers++}`;
     const person = await someone({ phone });
     const types = { tickets: { email: false, push: false, sms: true } };

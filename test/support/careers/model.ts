@@ -1,4 +1,4 @@
-/** The present facts of one building, and what follows from them. It shares no code with the product. */
+/** A model of who has which role in one building, and of the rights that follow. It shares no code with the product. */
 import type { Person } from "../../../proof/world/product.ts";
 
 export type Role = "manager" | "staff" | "provider";
@@ -6,11 +6,11 @@ export type Role = "manager" | "staff" | "provider";
 export interface Member extends Person {
   name: string;
   roles: Set<Role>;
-  /** The id of their time as deputy. */
+  /** The id of the member's appointment as a deputy, while they are one. */
   deputyId?: string;
-  /** Their residency as a tenant. */
+  /** The id of the member's residency, while they are a tenant. */
   tenancyId?: string;
-  /** The marketplace knows them, and the building has admitted them there. */
+  /** The member's provider id in the marketplace, while the building has admitted them there. */
   providerId?: string;
 }
 
@@ -22,7 +22,7 @@ export interface Invitation {
 }
 
 export interface Order {
-  /** A word that only the texts of its ticket contain. */
+  /** A unique word that appears only in this order's ticket, so that tests can search for leaked text. */
   word: string;
   ticketId: string;
   quoteId: string;
@@ -31,7 +31,7 @@ export interface Order {
   isOpen: boolean;
 }
 
-/** The firm's record of the flat that is sold. */
+/** The current owner of the flat that the steps sell, as the management has recorded them. */
 export interface Owner {
   name: string;
   contactId: string;
@@ -44,28 +44,31 @@ export interface House {
   invitations: Invitation[];
   orders: Order[];
   owner: Owner;
-  /** The login that a manager has given the account of another flat's owner. */
+  /** The member whom a manager has linked to the payer account of another flat's owner. */
   linked?: Member;
 }
 
-export const manages = (one: Member): boolean =>
-  one.roles.has("manager") || one.deputyId !== undefined;
-export const isStaff = (one: Member): boolean => manages(one) || one.roles.has("staff");
-export const livesIn = ({ owner }: House, one: Member): boolean =>
-  one.tenancyId !== undefined || owner.login === one;
+export const isManager = (member: Member): boolean =>
+  member.roles.has("manager") || member.deputyId !== undefined;
+export const isStaff = (member: Member): boolean =>
+  isManager(member) || member.roles.has("staff");
+export const livesIn = ({ owner }: House, member: Member): boolean =>
+  member.tenancyId !== undefined || owner.login === member;
 
-export function expectRights(house: House, one: Member) {
-  const isNeighbour = isStaff(one) || livesIn(house, one);
+export function computeExpectedRights(house: House, member: Member) {
+  const isNeighbour = isStaff(member) || livesIn(house, member);
   return {
-    building: isNeighbour || one.roles.has("provider"),
+    building: isNeighbour || member.roles.has("provider"),
     post: isNeighbour,
     names: isNeighbour,
-    people: manages(one),
-    invoice: manages(one) || house.linked === one,
+    people: isManager(member),
+    invoice: isManager(member) || house.linked === member,
     orders: house.orders.map(({ provider, isOpen }) => ({
-      ticket: isStaff(one) || (provider === one && isOpen && one.roles.has("provider")),
-      job: manages(one) || provider === one,
-      cancel: isOpen && (manages(one) || provider === one),
+      ticket:
+        isStaff(member) ||
+        (provider === member && isOpen && member.roles.has("provider")),
+      job: isManager(member) || provider === member,
+      cancel: isOpen && (isManager(member) || provider === member),
     })),
   };
 }

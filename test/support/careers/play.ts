@@ -1,4 +1,7 @@
-/** Plays random careers in a new building, and compares after each step what everybody can read and do with the model. */
+/**
+ * Plays random changes of roles and residencies ("careers") in a new building. After each step, it compares what each
+ * person can read and do with a model.
+ */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { DateTime } from "luxon";
@@ -6,7 +9,7 @@ import { seedFees } from "../../../proof/world/fee-house.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { openProduct } from "../fixtures/product.ts";
 import type { Defer } from "../fixtures/set-up.ts";
-import { expectRights, type House, isStaff, type Member } from "./model.ts";
+import { computeExpectedRights, type House, isStaff, type Member } from "./model.ts";
 import { STEPS, type Stage } from "./steps.ts";
 
 const PEOPLE = 3;
@@ -31,23 +34,26 @@ export const openCareers = (defer: Defer) =>
 
 type Product = Awaited<ReturnType<typeof openCareers>>;
 
-async function setStage({ rest, admin, broker }: Product, seed: number) {
+async function createScene({ rest, admin, broker }: Product, seed: number) {
   const numbers = fc.sample(fc.nat(), { seed, numRuns: 10_000, unbiased: true });
   let count = 0;
-  /** A change of roles ends the sessions. */
-  async function call(by: Person, method: string, path: string, body?: object) {
-    const answer = await rest.as(by).call(method, path, body);
+  /**
+   * Sends a request as `caller`. After a 401 it logs in again and retries, because a change of roles ends a user's
+   * sessions.
+   */
+  async function call(caller: Person, method: string, path: string, body?: object) {
+    const answer = await rest.as(caller).call(method, path, body);
     if (answer.status !== 401) return answer;
-    await rest.renew(by);
-    return rest.as(by).call(method, path, body);
+    await rest.renew(caller);
+    return rest.as(caller).call(method, path, body);
   }
   async function ask(
-    by: Person,
+    caller: Person,
     method: string,
     path: string,
     body?: object,
   ): Promise<Body> {
-    const answer = await call(by, method, path, body);
+    const answer = await call(caller, method, path, body);
     if (answer.status >= 300)
       throw new Error(`${method} ${path}: ${JSON.stringify(answer.body)}`);
     return answer.body;
@@ -88,7 +94,7 @@ async function setStage({ rest, admin, broker }: Product, seed: number) {
     ask,
     newMember,
     settled: rest.settled,
-    pick: (among) => among[numbers.pop() % among.length],
+    pick: (choices) => choices[numbers.pop() % choices.length],
     next: () => ++count,
     accepts: async (token) =>
       (await rest.post("/auth/accept-invitation", { token })).status === 200,
@@ -102,77 +108,81 @@ async function setStage({ rest, admin, broker }: Product, seed: number) {
   return { ...stage, call, invoiceId: invoice.id, planId: plan.id, postId: post.id };
 }
 
-type Scene = Awaited<ReturnType<typeof setStage>>;
+type Scene = Awaited<ReturnType<typeof createScene>>;
 
-/** Each right is tried by every way that leads to its content. They must all agree. */
-async function tryRights(scene: Scene, one: Member) {
+/**
+ * Finds out what a member can access, by trying every route that leads to the same content. If the routes disagree, the
+ * result is a list instead of a boolean, which fails the comparison.
+ */
+async function probeRights(scene: Scene, member: Member) {
   const { buildingId, house, resident } = scene;
-  const opens = async (path: string) =>
-    (await scene.call(one, "GET", path)).status === 200;
+  const canOpen = async (path: string) =>
+    (await scene.call(member, "GET", path)).status === 200;
   const read = async (path: string) =>
-    JSON.stringify((await scene.call(one, "GET", path)).body);
-  const agreed = (...ways: boolean[]) => (new Set(ways).size === 1 ? ways[0] : ways);
-  const building = await opens(`/buildings/${buildingId}`);
+    JSON.stringify((await scene.call(member, "GET", path)).body);
+  const toConsensus = (...results: boolean[]) =>
+    new Set(results).size === 1 ? results[0] : results;
+  const building = await canOpen(`/buildings/${buildingId}`);
   const [tickets, jobs, quotes] = await Promise.all(
     ["/tickets", "/jobs", "/quotes"].map((path) => read(`${path}?limit=100`)),
   );
   const orders = house.orders.map(async ({ ticketId, quoteId, jobId }) => ({
-    ticket: agreed(
-      await opens(`/tickets/${ticketId}`),
-      await opens(`/tickets/${ticketId}/comments`),
+    ticket: toConsensus(
+      await canOpen(`/tickets/${ticketId}`),
+      await canOpen(`/tickets/${ticketId}/comments`),
       tickets.includes(ticketId),
     ),
-    job: agreed(
-      await opens(`/jobs/${jobId}`),
-      await opens(`/quotes/${quoteId}`),
+    job: toConsensus(
+      await canOpen(`/jobs/${jobId}`),
+      await canOpen(`/quotes/${quoteId}`),
       jobs.includes(jobId),
       quotes.includes(quoteId),
     ),
-    cancel: await opens(`/jobs/${jobId}/cancellation-preview`),
+    cancel: await canOpen(`/jobs/${jobId}/cancellation-preview`),
   }));
   return {
     building,
-    post: agreed(
-      await opens(`/posts/${scene.postId}`),
+    post: toConsensus(
+      await canOpen(`/posts/${scene.postId}`),
       (await read(`/posts?authorId=${resident.id}`)).includes(scene.postId),
       (await read(`/search?q=${POST_WORD}`)).includes(scene.postId),
     ),
     names: (await read(`/members?buildingId=${buildingId}`)).includes(resident.id),
-    people: await opens(`/buildings/${buildingId}/people`),
-    invoice: agreed(
-      await opens(`/invoices/${scene.invoiceId}`),
+    people: await canOpen(`/buildings/${buildingId}/people`),
+    invoice: toConsensus(
+      await canOpen(`/invoices/${scene.invoiceId}`),
       (await read("/invoices")).includes(scene.invoiceId),
     ),
     orders: await Promise.all(orders),
   };
 }
 
-/** What has been sent to somebody, and is still kept for them, must be about what they may read. */
-async function checkCopies(
+/** Checks that a member's stored notifications and streamed events reveal nothing that the member may not read. */
+async function checkSentCopies(
   { broker }: Product,
   scene: Scene,
-  one: Member,
+  member: Member,
   since: string,
 ) {
-  const rights = expectRights(scene.house, one);
-  const kept = JSON.stringify(
-    await broker.call("notifications.exportPerson", { userId: one.id }),
+  const rights = computeExpectedRights(scene.house, member);
+  const exportedNotifications = JSON.stringify(
+    await broker.call("notifications.exportPerson", { userId: member.id }),
   );
-  const { items } = await scene.ask(one, "GET", "/notifications?limit=100");
+  const { items } = await scene.ask(member, "GET", "/notifications?limit=100");
   const subjects = items.map(({ subject }: Body) => subject);
-  const actor = await broker.call("iam.getActor", { userId: one.id });
+  const actor = await broker.call("iam.getActor", { userId: member.id });
   const streamed = JSON.stringify(
     await broker.call("stream.missed", { after: since }, { meta: { actor } }),
   );
   if (!rights.post)
     expect(subjects).not.toContainEqual(expect.objectContaining({ type: "post" }));
-  for (const [at, { word, ticketId, jobId }] of scene.house.orders.entries()) {
-    if (!isStaff(one)) expect(streamed).not.toContain(ticketId);
-    if (!rights.orders[at].job)
+  for (const [index, { word, ticketId, jobId }] of scene.house.orders.entries()) {
+    if (!isStaff(member)) expect(streamed).not.toContain(ticketId);
+    if (!rights.orders[index].job)
       expect(subjects).not.toContainEqual({ type: "job", id: jobId });
-    if (rights.orders[at].ticket) continue;
+    if (rights.orders[index].ticket) continue;
     expect(subjects).not.toContainEqual({ type: "ticket", id: ticketId });
-    expect(kept).not.toContain(word);
+    expect(exportedNotifications).not.toContain(word);
   }
 }
 
@@ -200,8 +210,8 @@ async function loadDebts({ ask, boss, buildingId, planId }: Scene) {
   };
 }
 
-/** The resident writes something new, which is sent to whoever may read it now. */
-async function write({
+/** Adds a ticket comment or an announcement, so that the product notifies everybody who may currently read it. */
+async function postNewContent({
   ask,
   resident,
   boss,
@@ -223,29 +233,35 @@ async function write({
     });
 }
 
-/** A withdrawal's first run may ask iam or tickets before they have handled the same event. Its second run is a timer. */
-const hurryWithdrawals = ({ broker: { backbone } }: Product) =>
+/**
+ * Makes the jobs that withdraw notifications due now. Their first run may query iam or tickets before those have
+ * handled the same event, so only their delayed second run is reliable.
+ */
+const makeWithdrawalsDue = ({ broker: { backbone } }: Product) =>
   backbone
     .database("notifications")
     .collection("jobs")
     .updateMany({ kind: "withdraw" }, { $set: { dueAt: backbone.clock() } });
 
-/** @returns the names of the steps that were taken */
+/**
+ * Plays `steps` random steps, and checks all rights and debts after each.
+ * @returns the names of the steps that were taken
+ */
 export async function playCareers(
   product: Product,
   seed: number,
   steps: number,
 ): Promise<string[]> {
-  const scene = await setStage(product, seed);
+  const scene = await createScene(product, seed);
   const { house, settled } = scene;
   const debts = await loadDebts(scene);
-  const taken: string[] = [];
+  const takenSteps: string[] = [];
   const actor = await product.broker.call("iam.getActor", { userId: scene.boss.id });
-  while (taken.length < steps) {
-    const all = Object.keys(STEPS);
-    const untried = all.filter((one) => !taken.includes(one));
+  while (takenSteps.length < steps) {
+    const stepNames = Object.keys(STEPS);
+    const untried = stepNames.filter((stepName) => !takenSteps.includes(stepName));
     const name = scene.pick([
-      ...all,
+      ...stepNames,
       ...untried,
       ...untried,
       "appoint",
@@ -259,27 +275,27 @@ export async function playCareers(
         { meta: { actor } },
       );
       if ((await STEPS[name](scene)) === false) continue;
-      taken.push(name);
+      takenSteps.push(name);
       await settled();
-      await write(scene);
+      await postNewContent(scene);
       await settled();
-      await hurryWithdrawals(product);
+      await makeWithdrawalsDue(product);
       await settled();
-      for (const one of house.people) {
-        expect({ [one.name]: await tryRights(scene, one) }).toEqual({
-          [one.name]: expectRights(house, one),
+      for (const member of house.people) {
+        expect({ [member.name]: await probeRights(scene, member) }).toEqual({
+          [member.name]: computeExpectedRights(house, member),
         });
-        await checkCopies(product, scene, one, position);
+        await checkSentCopies(product, scene, member, position);
       }
-      // Only a sale changes who owes the next fee, and nothing changes what was owed.
+      // Only a sale may change who is charged the next fee, and no step may change existing debts.
       debts.charges[0][1] = house.owner.name;
       expect(await loadDebts(scene)).toEqual(debts);
     } catch (error) {
       throw new Error(
-        `Seed ${seed}, at ${name} after ${taken.join(", ")}: ${error.message}`,
+        `Seed ${seed}, at ${name} after ${takenSteps.join(", ")}: ${error.message}`,
         { cause: error },
       );
     }
   }
-  return taken;
+  return takenSteps;
 }

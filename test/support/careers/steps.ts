@@ -1,33 +1,36 @@
-/** What can happen in a building. Each step acts through the API and updates the model, or returns false if it can't happen now. */
+/**
+ * The random steps that change roles, residencies and orders in a building. Each step acts through the API and updates
+ * the model. It returns false if it is not possible in the current state.
+ */
 import { expect } from "@jest/globals";
 import { DateTime } from "luxon";
 import { line, workTime } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import {
   type House,
+  isManager,
   isStaff,
   livesIn,
   type Member,
-  manages,
   type Role,
 } from "./model.ts";
 
 export interface Stage {
   house: House;
   buildingId: string;
-  /** The flat that is let, and the one that is sold. */
+  /** The ids of the flat that tenants move into (`letId`) and of the flat that changes owners (`soldId`). */
   letId: string;
   soldId: string;
   accountId: string;
   admin: Person;
-  /** The manager that the building names. */
+  /** The building's permanent manager, whom no step removes. */
   boss: Person;
-  /** Lives there throughout, and reports all problems. */
+  /** A permanent resident, who reports all tickets. */
   resident: Person;
-  pick<T>(among: readonly T[]): T | undefined;
-  /** A word or number that no other step has had. */
+  pick<T>(choices: readonly T[]): T | undefined;
+  /** Returns a number that no other step has used. */
   next(): number;
-  /** Rejects unless it succeeds. */
+  /** Sends a request and returns the response body. Throws unless the request succeeds. */
   ask(by: Person, method: string, path: string, body?: object): Promise<Body>;
   accepts(token: string): Promise<boolean>;
   loadToken(invitationId: string): Promise<string>;
@@ -40,33 +43,36 @@ type Step = (stage: Stage) => Promise<unknown>;
 const ROLES: readonly Role[] = ["manager", "staff", "provider", "provider"];
 const today = (): string =>
   DateTime.now().setZone("Europe/Berlin").toFormat("yyyy-MM-dd");
-const anyone = ({ house, pick }: Stage, fits: (one: Member) => unknown = () => true) =>
-  pick(house.people.filter(fits));
-const anyManager = (stage: Stage, besides?: Member): Person =>
-  anyone(stage, (one) => manages(one) && one !== besides) ?? stage.boss;
+const pickMember = (
+  { house, pick }: Stage,
+  predicate: (member: Member) => unknown = () => true,
+) => pick(house.people.filter(predicate));
+const pickManager = (stage: Stage, excluded?: Member): Person =>
+  pickMember(stage, (member) => isManager(member) && member !== excluded) ?? stage.boss;
 
-function overtake({ house }: Stage, to: Member, roles: readonly Role[]): void {
-  for (const one of house.invitations)
-    if (one.to === to && roles.includes(one.role)) one.isOpen = false;
+function closeInvitations({ house }: Stage, to: Member, roles: readonly Role[]): void {
+  for (const invitation of house.invitations)
+    if (invitation.to === to && roles.includes(invitation.role))
+      invitation.isOpen = false;
 }
 
-function grant(stage: Stage, one: Member, role: Role): void {
-  one.roles.add(role);
-  overtake(stage, one, [role]);
+function grant(stage: Stage, member: Member, role: Role): void {
+  member.roles.add(role);
+  closeInvitations(stage, member, [role]);
 }
 
-function revoke(stage: Stage, one: Member, role: Role): void {
-  one.roles.delete(role);
-  overtake(stage, one, [role, "staff", "provider"]);
-  if (role === "manager") one.deputyId = undefined;
-  if (role === "provider") one.providerId = undefined;
+function revoke(stage: Stage, member: Member, role: Role): void {
+  member.roles.delete(role);
+  closeInvitations(stage, member, [role, "staff", "provider"]);
+  if (role === "manager") member.deputyId = undefined;
+  if (role === "provider") member.providerId = undefined;
 }
 
 const invite: Step = async (stage) => {
   const { house, admin, buildingId } = stage;
-  const to = anyone(
+  const to = pickMember(
     stage,
-    (one) => !house.invitations.some((sent) => sent.to === one && sent.isOpen),
+    (member) => !house.invitations.some((sent) => sent.to === member && sent.isOpen),
   );
   if (!to) return false;
   const role = stage.pick(ROLES);
@@ -92,89 +98,94 @@ const appoint: Step = async (stage) => {
     undefined,
     ...house.invitations.filter(({ isOpen }) => isOpen),
   ]);
-  const [one, role] = invitation
+  const [member, role] = invitation
     ? [invitation.to, invitation.role]
-    : [anyone(stage), stage.pick(ROLES)];
+    : [pickMember(stage), stage.pick(ROLES)];
   if (role === "manager" || stage.pick([true, false]))
-    await stage.ask(admin, "POST", `/users/${one.id}/roles`, { role, buildingId });
+    await stage.ask(admin, "POST", `/users/${member.id}/roles`, { role, buildingId });
   else
-    await stage.ask(admin, "PUT", `/buildings/${buildingId}/staff/${one.id}`, { role });
-  grant(stage, one, role);
+    await stage.ask(admin, "PUT", `/buildings/${buildingId}/staff/${member.id}`, {
+      role,
+    });
+  grant(stage, member, role);
 };
 
 const deputise: Step = async (stage) => {
-  const one = anyone(stage, (person) => person.deputyId || !manages(person));
-  if (!one) return false;
-  if (one.deputyId) {
-    await stage.ask(stage.boss, "DELETE", `/deputies/${one.deputyId}`);
-    one.deputyId = undefined;
+  const member = pickMember(stage, (person) => person.deputyId || !isManager(person));
+  if (!member) return false;
+  if (member.deputyId) {
+    await stage.ask(stage.boss, "DELETE", `/deputies/${member.deputyId}`);
+    member.deputyId = undefined;
     return;
   }
   const time = {
-    userId: one.id,
+    userId: member.id,
     buildingIds: [stage.buildingId],
     to: DateTime.now().plus({ days: 7 }).toUTC().toISO(),
   };
-  one.deputyId = (await stage.ask(stage.admin, "POST", "/deputies", time)).id;
+  member.deputyId = (await stage.ask(stage.admin, "POST", "/deputies", time)).id;
 };
 
 const remove: Step = async (stage) => {
   const { admin, buildingId } = stage;
-  const one = anyone(stage, (person) => person.roles.size > 0 || person.deputyId);
-  if (!one) return false;
-  const role = stage.pick([...one.roles]) ?? "manager";
+  const member = pickMember(stage, (person) => person.roles.size > 0 || person.deputyId);
+  if (!member) return false;
+  const role = stage.pick([...member.roles]) ?? "manager";
   const way = stage.pick(["roles", "staff list", "marketplace"]);
   if (role !== "manager" && way === "staff list") {
     await stage.ask(
-      anyManager(stage, one),
+      pickManager(stage, member),
       "DELETE",
-      `/buildings/${buildingId}/staff/${one.id}`,
+      `/buildings/${buildingId}/staff/${member.id}`,
     );
     for (const held of ["staff", "provider"] as const)
-      if (one.roles.has(held)) revoke(stage, one, held);
+      if (member.roles.has(held)) revoke(stage, member, held);
     return;
   }
-  if (role === "provider" && way === "marketplace" && one.providerId)
-    await stage.ask(stage.boss, "POST", `/providers/${one.providerId}/dismiss`, {
+  if (role === "provider" && way === "marketplace" && member.providerId)
+    await stage.ask(stage.boss, "POST", `/providers/${member.providerId}/dismiss`, {
       buildingId,
     });
   else
     await stage.ask(
       admin,
       "DELETE",
-      `/users/${one.id}/roles/${role}?buildingId=${buildingId}`,
+      `/users/${member.id}/roles/${role}?buildingId=${buildingId}`,
     );
-  revoke(stage, one, role);
+  revoke(stage, member, role);
 };
 
 const moveIn: Step = async (stage) => {
-  const one = anyone(stage, (person) => !person.tenancyId);
-  if (!one) return false;
+  const member = pickMember(stage, (person) => !person.tenancyId);
+  if (!member) return false;
   const { code } = await stage.ask(stage.boss, "POST", `/units/${stage.letId}/codes`, {});
-  one.tenancyId = (
-    await stage.ask(one, "POST", "/residencies", { code, relation: "tenant" })
+  member.tenancyId = (
+    await stage.ask(member, "POST", "/residencies", { code, relation: "tenant" })
   ).id;
 };
 
 const moveOut: Step = async (stage) => {
-  const one = anyone(stage, (person) => person.tenancyId);
-  if (!one) return false;
+  const member = pickMember(stage, (person) => person.tenancyId);
+  if (!member) return false;
   const [by, way, body] = stage.pick([
-    [one, "end", {}],
+    [member, "end", {}],
     [stage.boss, "end", {}],
     [stage.boss, "revoke", { reason: "Gone." }],
   ] as const);
-  await stage.ask(by, "POST", `/residencies/${one.tenancyId}/${way}`, body);
-  one.tenancyId = undefined;
+  await stage.ask(by, "POST", `/residencies/${member.tenancyId}/${way}`, body);
+  member.tenancyId = undefined;
 };
 
-/** The buyer joins by the list or with a code, or has no login. */
+/** Sells the flat. The buyer either has no user account, or joins through the contact list or with a code. */
 const sell: Step = async (stage) => {
   const { house, boss, soldId: unitId } = stage;
   const { contactId, residencyId, login: seller } = house.owner;
   if (seller) await stage.ask(boss, "POST", `/residencies/${residencyId}/end`, {});
   else await stage.ask(boss, "PATCH", `/contacts/${contactId}`, { to: today() });
-  const login = stage.pick([undefined, ...house.people.filter((one) => one !== seller)]);
+  const login = stage.pick([
+    undefined,
+    ...house.people.filter((member) => member !== seller),
+  ]);
   const name = login?.name ?? `Buyer ${stage.next()}`;
   const way = login ? stage.pick(["list", "code"]) : "list";
   house.owner = { name, contactId: "", login };
@@ -200,15 +211,15 @@ const link: Step = async (stage) => {
     house.linked = undefined;
     return;
   }
-  house.linked = anyone(stage, (one) => livesIn(house, one) || isStaff(one));
+  house.linked = pickMember(stage, (member) => livesIn(house, member) || isStaff(member));
   if (!house.linked) return false;
   await stage.ask(boss, "PATCH", path, { payerId: house.linked.id });
 };
 
-/** One manager asks, and another may accept. */
+/** Orders a repair from a provider. The manager who accepts the offer may differ from the one who requested the quote. */
 const order: Step = async (stage) => {
   const { house, resident, letId: unitId, buildingId } = stage;
-  const provider = anyone(stage, (one) => one.roles.has("provider"));
+  const provider = pickMember(stage, (member) => member.roles.has("provider"));
   if (!provider || house.orders.filter(({ isOpen }) => isOpen).length > 1) return false;
   const number = stage.next();
   const word = `fault${number}x`;
@@ -226,7 +237,7 @@ const order: Step = async (stage) => {
     ticketId,
   };
   const quote = await stage.ask(
-    anyManager(stage, provider),
+    pickManager(stage, provider),
     "POST",
     `/buildings/${buildingId}/quotes`,
     request,
@@ -234,48 +245,51 @@ const order: Step = async (stage) => {
   const offer = { lines: line(8_000), ...workTime(new Date(), 48 + 3 * number) };
   await stage.ask(provider, "POST", `/quotes/${quote.id}/offers`, offer);
   const { jobId } = await stage.ask(
-    anyManager(stage, provider),
+    pickManager(stage, provider),
     "POST",
     `/quotes/${quote.id}/accept`,
     { offerVersion: 1, onAccount: true },
   );
   provider.providerId = quote.providerId;
   house.orders = [
-    ...house.orders.filter((one, at, all) => one.isOpen || at === all.length - 1),
+    ...house.orders.filter(
+      (otherOrder, index, orders) => otherOrder.isOpen || index === orders.length - 1,
+    ),
     { word, ticketId, quoteId: quote.id, jobId, provider, isOpen: true },
   ];
 };
 
 const finishJob: Step = async (stage) => {
-  const one = stage.pick(stage.house.orders.filter(({ isOpen }) => isOpen));
-  if (!one) return false;
-  const path = `/jobs/${one.jobId}/transitions`;
+  const openOrder = stage.pick(stage.house.orders.filter(({ isOpen }) => isOpen));
+  if (!openOrder) return false;
+  const path = `/jobs/${openOrder.jobId}/transitions`;
   const to = stage.pick(["completed", "completed", "cancelled"]);
   if (to === "completed")
-    await stage.ask(one.provider, "POST", path, { to: "delivered" });
-  await stage.ask(anyManager(stage, one.provider), "POST", path, { to });
-  one.isOpen = false;
+    await stage.ask(openOrder.provider, "POST", path, { to: "delivered" });
+  await stage.ask(pickManager(stage, openOrder.provider), "POST", path, { to });
+  openOrder.isOpen = false;
 };
 
 const deleteLogin: Step = async (stage) => {
   const { house, admin, boss, buildingId, soldId } = stage;
-  const one = stage.pick([house.owner.login ?? anyone(stage), anyone(stage)]);
-  if (stage.pick([true, false])) await stage.ask(one, "DELETE", "/users/me");
-  else await stage.ask(admin, "DELETE", `/users/${one.id}`);
-  overtake(stage, one, ROLES);
-  for (const own of house.orders) if (own.provider === one) own.isOpen = false;
-  if (house.linked === one) house.linked = undefined;
-  house.people[house.people.indexOf(one)] = await stage.newMember();
-  if (house.owner.login !== one) return;
+  const member = stage.pick([house.owner.login ?? pickMember(stage), pickMember(stage)]);
+  if (stage.pick([true, false])) await stage.ask(member, "DELETE", "/users/me");
+  else await stage.ask(admin, "DELETE", `/users/${member.id}`);
+  closeInvitations(stage, member, ROLES);
+  for (const memberOrder of house.orders)
+    if (memberOrder.provider === member) memberOrder.isOpen = false;
+  if (house.linked === member) house.linked = undefined;
+  house.people[house.people.indexOf(member)] = await stage.newMember();
+  if (house.owner.login !== member) return;
   const { items } = await stage.ask(
     boss,
     "GET",
     `/buildings/${buildingId}/people?unitId=${soldId}`,
   );
   const { contactId } = items[0].people.find(
-    ({ name, to }: Body) => name === one.name && to === null,
+    ({ name, to }: Body) => name === member.name && to === null,
   );
-  house.owner = { name: one.name, contactId };
+  house.owner = { name: member.name, contactId };
 };
 
 export const STEPS = {

@@ -1,20 +1,23 @@
-/** Checks an electronic invoice by the official rules of EN 16931 (see README.md beside this file). */
+/** Validates an electronic invoice against the official rules of EN 16931 (see README.md in this folder). */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 
 interface Schema {
   validateString(xml: string): { message: string }[];
 }
-/** The library is loaded by require, because its types would add the DOM's types to all our files. */
+/**
+ * The Schematron library. It is loaded with `require`, because importing its types would add the DOM's types to all our
+ * files.
+ */
 const schematron = createRequire(import.meta.url)("node-schematron") as {
   Schema: { fromString(xml: string): Schema };
 };
 
 /**
- * The library looks for the nodes of each rule below every node, which costs a minute for a rule that begins at the root:
- * without that beginning it finds the same ones in a moment.
+ * Removes the leading `/` or `//` from each rule's context. The library evaluates a context below every node, so an
+ * absolute one takes a minute, while the relative one finds the same nodes at once.
  */
-const relative = (schema: string): string =>
+const makeContextsRelative = (schema: string): string =>
   schema.replace(
     /(<rule context=")([^"]*)/g,
     (_, start: string, context: string) =>
@@ -23,10 +26,10 @@ const relative = (schema: string): string =>
 
 let schema: Schema | undefined;
 
-/** @returns the rules that are broken, each with its sentence */
-export function brokenRules(xml: string): string[] {
+/** Returns the message of each rule that the invoice violates. */
+export function findBrokenRules(xml: string): string[] {
   schema ??= schematron.Schema.fromString(
-    relative(readFileSync(new URL("ubl.sch", import.meta.url), "utf8")),
+    makeContextsRelative(readFileSync(new URL("ubl.sch", import.meta.url), "utf8")),
   );
   return schema.validateString(xml).map(({ message }) => message.trim());
 }

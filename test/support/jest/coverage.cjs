@@ -1,6 +1,6 @@
 /**
- * V8's coverage of a worker. Jest's own collector stops after each test file, and V8 then forgets the branches of the modules
- * that stay loaded. This one keeps counting.
+ * Collects V8 coverage for the whole life of a Jest worker. Jest's own collector stops after each test file, which
+ * makes V8 lose the branch counts of modules that stay loaded.
  */
 const { Session } = require("node:inspector/promises");
 const { fileURLToPath } = require("node:url");
@@ -18,7 +18,10 @@ exports.startCoverage = async () => {
   });
 };
 
-/** Returns the counts since the last call. Node replaces types by spaces, so their positions need no source map. */
+/**
+ * Returns the coverage counts since the last call. They need no source map, because Node replaces type annotations with
+ * spaces and so keeps all positions.
+ */
 exports.takeCoverage = async () => {
   const { result } = await session.post("Profiler.takePreciseCoverage");
   return result

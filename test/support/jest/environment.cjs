@@ -1,4 +1,7 @@
-/** Tests run in Node's own context (see runtime.cjs), so mocks and fake timers must belong to it, not to Jest's sandbox. */
+/**
+ * The Jest environment. Tests run in Node's own global context (see runtime.cjs), so it binds mocks and fake timers to
+ * that context instead of Jest's sandbox.
+ */
 const { ModernFakeTimers } = require("@jest/fake-timers");
 const { TestEnvironment } = require("jest-environment-node");
 const { ModuleMocker } = require("jest-mock");

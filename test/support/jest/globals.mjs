@@ -1,4 +1,7 @@
-/** `@jest/globals`: each name forwards to the global of the running test file, because modules outlive it. */
+/**
+ * Replaces `@jest/globals`. Each export forwards to the global of the currently running test file, because imported
+ * modules stay loaded across test files.
+ */
 const forward = (name) =>
   new Proxy(() => {}, {
     apply: (_target, _this, args) => globalThis[name](...args),

@@ -1,4 +1,4 @@
-/** Jest's runner, which starts the test servers that the selected files need, if no command has provided them. */
+/** A Jest runner that starts MongoDB and RabbitMQ if the selected test files need them and TEST_MONGO_URL is not set. */
 const { relative } = require("node:path");
 const Runner = require("jest-runner").default;
 const { ROOT } = require("../../../cli/installation/folders.ts");

@@ -20,7 +20,10 @@ registerHooks({
       : next(specifier, context),
 });
 
-/** These parts of `jest` need Jest's loader, and would silently do nothing. */
+/**
+ * The methods of `jest` that need Jest's own module loader. They are replaced by functions that throw, because they
+ * would silently do nothing.
+ */
 const MODULE_MOCKS = [
   "mock",
   "doMock",
@@ -51,7 +54,7 @@ module.exports = class NativeRuntime extends Runtime {
     return import(pathToFileURL(path).href);
   }
 
-  /** Loads jest-circus, which keeps the tests of a file in its module and in a global, anew for each file. */
+  /** Reloads jest-circus for each test file, because it keeps a file's tests in its module state and in a global. */
   requireInternalModule(path) {
     delete require.cache[path];
     delete globalThis[Symbol.for("EVENT_HANDLERS")];

@@ -1,4 +1,7 @@
-/** Starts the slowest files first, so that no worker is left alone at the end. Jest knows their times only after a run. */
+/**
+ * Starts the slowest test files first, so that no single worker is still busy at the end. They are listed here, because
+ * Jest knows the durations only after a run.
+ */
 const Sequencer = require("@jest/test-sequencer").default;
 
 const SLOWEST = [
@@ -22,14 +25,14 @@ const SLOWEST = [
   "system/released-domain",
 ];
 
-/** Unit tests come last: they are short, and fill the gaps. */
-function rankOf({ path }) {
+/** Returns a file's position in the order. Unit tests come last, because they are short and fill the gaps. */
+function computeRank({ path }) {
   const slow = SLOWEST.findIndex((name) => path.endsWith(`/${name}.test.ts`));
   return slow >= 0 ? slow : SLOWEST.length + Number(path.includes("/test/unit/"));
 }
 
 module.exports = class SlowestFirst extends Sequencer {
   sort(tests) {
-    return super.sort(tests).toSorted((a, b) => rankOf(a) - rankOf(b));
+    return super.sort(tests).toSorted((a, b) => computeRank(a) - computeRank(b));
   }
 };

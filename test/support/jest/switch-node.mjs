@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 
-/** Runs the command of this process with another Node, and exits as that does. */
+/** Reruns this process's command line with the Node binary at `node`, and exits with that child's exit code. */
 export async function switchNode(node) {
   if (!existsSync(node))
     throw new Error(`The tests need ${node}; remedy: run \`node scripts/setup.mjs\`.`);

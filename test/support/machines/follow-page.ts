@@ -1,4 +1,7 @@
-/** Follows docs/operators/several-machines.md in the namespaces of `isolate`, and sends its parent what it has seen. */
+/**
+ * Executes the code blocks of docs/operators/several-machines.md on three simulated hosts, and sends its observations
+ * to the parent process. It runs in the Linux namespaces that `isolate` creates.
+ */
 import { execFileSync } from "node:child_process";
 import { readFileSync, realpathSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -18,14 +21,17 @@ process.on("disconnect", () => process.exit(1));
 
 const WARNINGS = ["mongodb_member_down", "too_few_replicas"];
 const SITE = "residents.example.com";
-/** The address from which the test reads MongoDB. The firewall keeps out the load balancer's own. */
+/**
+ * The source address of the test's own MongoDB connections. The firewall blocks the load balancer's address, which the
+ * test would otherwise use.
+ */
 const OBSERVER = "10.77.0.2";
 const [folder, environment] = process.argv.slice(2);
 const page = readFileSync(join(ROOT, "docs/operators/several-machines.md"), "utf8");
 const blocks = [...page.matchAll(/^```\w+\n(.*?)^```$/gms)].map(([, text]) => text);
 const unused = new Set(blocks);
 
-/** The first block that has these words, with its placeholders filled in. */
+/** Returns the page's first code block that contains `words`, with its placeholders filled in, and marks it as used. */
 function takeBlock(words: string, tarball = "present.tgz"): string {
   const block = blocks.find((text) => text.includes(words));
   if (!block) throw new Error(`The page has no block with "${words}".`);
@@ -41,7 +47,7 @@ function takeBlock(words: string, tarball = "present.tgz"): string {
 
 const announce = (step: string): void => say(`three machines, ${seconds(0)}: ${step}`);
 
-const waitUntilWell = ({ name, url }: Host) =>
+const waitUntilHealthy = ({ name, url }: Host) =>
   until(`the health of ${name}`, async () => {
     const health = await fetchReadiness(url);
     if (health?.status === "ready" && health.problems.length === 0) return health;
@@ -50,20 +56,22 @@ const waitUntilWell = ({ name, url }: Host) =>
 
 const { machines } = await Network.create(3);
 execFileSync("ip", ["address", "add", OBSERVER, "dev", "lo"]);
-// Otherwise each host would see the load balancer under another address.
+// Fixes the source address of each route. Otherwise each host would see the load balancer under a different address.
 for (const { address } of machines)
   execFileSync("ip", ["route", "add", address, "via", address, "src", ROUTER_ADDRESS]);
 const packages = await preparePackages(join(folder, "bin"));
 const site = { folder, env: JSON.parse(environment) };
-const hosts = machines.map((machine, at) => new Host(`host${at + 1}`, machine, site));
+const hosts = machines.map(
+  (machine, index) => new Host(`host${index + 1}`, machine, site),
+);
 const [first, ...others] = hosts;
 const runOnAll = (block: string) => Promise.all(hosts.map((host) => host.run(block)));
-const admitObserver = (host: Host) =>
+const allowObserver = (host: Host) =>
   host.run(`nft insert rule inet residents input ip saddr ${OBSERVER} accept`);
 const names = [
   "127.0.0.1 localhost",
   `${ROUTER_ADDRESS} ${SITE}`,
-  ...hosts.map(({ name }, at) => `${machines[at].address} ${name}`),
+  ...hosts.map(({ name }, index) => `${machines[index].address} ${name}`),
   "",
 ].join("\n");
 for (const host of hosts) {
@@ -78,7 +86,8 @@ announce("one server");
 await first.run(`
   useradd --system --create-home --home-dir /srv/residents residents
   chown -R residents: "$npm_config_cache" ${folder}/trial`);
-// Installing the dependencies would take each host minutes, so they are there already. npm adds the package itself.
+// Copies preinstalled dependencies to each host, because installing them would take minutes. npm then adds only the
+// package itself.
 for (const host of hosts)
   execFileSync(
     "sh",
@@ -96,8 +105,8 @@ await first.run(`
   echo HOST=0.0.0.0 >> residents/.env
   cp -rT residents/etc/systemd /etc/systemd/system
   systemctl enable --now residents residents-backup.timer`);
-await waitUntilWell(first);
-// Only this start needed it, in place of a proxy on the same machine.
+await waitUntilHealthy(first);
+// Removes HOST=0.0.0.0. Only the first start needed it, because no proxy runs on that machine.
 await first.run("sed -i /^HOST=/d residents/.env");
 await first.run("sudo -iu residents npx residents team visits --consumes ticket.created");
 const { ADMIN_EMAIL, ADMIN_PASSWORD } = parseEnv(first.read("residents/.env"));
@@ -115,7 +124,7 @@ const buildingId = await create("/buildings", {
 const traffic = new Traffic(
   await create(`/buildings/${buildingId}/units`, { name: "1a", floor: 1 }),
 );
-// With a pause, events are certain to wait in the RabbitMQ that is left behind.
+// Pauses a consumer, so that events are certain to be waiting in the old RabbitMQ during the move.
 await rest.ok(200, admin.post("/ops/pauses", { service: "search", reason: "The move" }));
 await traffic.during(admin, () => traffic.waitForMore());
 
@@ -130,7 +139,7 @@ await first.run(takeBlock("rs.initiate"));
 await runOnAll(takeBlock("erlang.cookie"));
 for (const host of others) await host.run(takeBlock("join_cluster"));
 await first.run(takeBlock("add_user"));
-for (const host of hosts) await admitObserver(host);
+for (const host of hosts) await allowObserver(host);
 const connectToMongo = (auth?: { username: string; password: string }) =>
   new MongoClient("mongodb://host1,host2,host3/?replicaSet=rs0", {
     ...(auth && { auth }),
@@ -165,7 +174,7 @@ const growth = await traffic.during(await logIn(), async () => {
     writeFileSync(join(host.folder, "srv/.env"), first.read("residents/.env"));
     await host.run(takeBlock("useradd"));
   }
-  for (const host of hosts) await waitUntilWell(host);
+  for (const host of hosts) await waitUntilHealthy(host);
 });
 
 await first.run(takeBlock("rm -r .data"));
@@ -187,12 +196,13 @@ const powerCut = await traffic.during(await logIn(), async () => {
   await others[0].run(takeBlock("residents-backup.timer"));
   announce("the power returns");
   await first.boot();
-  await admitObserver(first);
-  // Otherwise its election could fall into the upgrade, where no request may fail.
+  await allowObserver(first);
+  // Waits for the first host's re-election. Otherwise the election could happen during the upgrade, when no request may
+  // fail.
   await until("the first host to be the primary again", async () =>
     (await client.db("admin").command({ hello: 1 })).me.startsWith(first.name),
   );
-  for (const host of hosts) await waitUntilWell(host);
+  for (const host of hosts) await waitUntilHealthy(host);
 });
 
 announce(`${JSON.stringify(powerCut)}; the upgrade`);
@@ -222,7 +232,7 @@ const openPorts = await Promise.all(
     ),
   ),
 );
-const seen = {
+const observations = {
   openPorts: openPorts.flat(),
   readWithoutLogin: await connectToMongo()
     .db("app_iam")
@@ -238,4 +248,4 @@ const seen = {
   trace,
   upgrade,
 };
-process.send(seen, () => process.exit(0));
+process.send(observations, () => process.exit(0));

@@ -1,4 +1,7 @@
-/** A machine with its own network, processes, name, /etc, /srv, /var/lib and /var/log. Only for the process of `isolate`. */
+/**
+ * Simulates a machine with its own network, processes, host name, /etc, /srv, /var/lib and /var/log. It works only
+ * inside the namespaces that `isolate` creates.
+ */
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -8,7 +11,9 @@ import { commandOn, type Machine } from "../../../proof/world/machine.ts";
 
 const COMMAND_MS = 600_000;
 
-/** Mounts a copy of /etc at `folder/etc`, which knows these host names and asks no name server. */
+/**
+ * Mounts a writable overlay of /etc at `folder/etc`, in which host names are resolved only from the given `hosts` file.
+ */
 export function mountEtc(folder: string, hosts: string): void {
   mkdirSync(folder);
   const script = `mkdir layers etc srv lib log; mount -t tmpfs tmpfs layers; mkdir layers/upper layers/work
@@ -43,12 +48,12 @@ export class Host {
     return `http://${this.name}:3000`;
   }
 
-  /** @param path below its /srv */
+  /** Reads a file, whose `path` is relative to the host's /srv. */
   read(path: string): string {
     return readFileSync(join(this.folder, "srv", path), "utf8");
   }
 
-  /** Starts the units that are enabled. */
+  /** Creates the host's namespaces, and starts its enabled systemd units. */
   async boot(): Promise<void> {
     this.#filter("flush ruleset");
     const script = `hostname ${this.name}; for path in /etc /srv /var/lib /var/log; do mount --bind $(basename $path) $path; done; echo; sleep infinity & wait`;
@@ -68,14 +73,18 @@ export class Host {
     await this.run("touch enabled; systemctl start $(cat enabled)");
   }
 
-  /** Runs a block as root, in /srv. @returns its output @throws Error if one of its lines fails */
+  /**
+   * Runs a shell script on the host, as root in /srv.
+   * @returns the script's output
+   * @throws Error if a command fails
+   */
   async run(block: string): Promise<string> {
-    const of = `/proc/${this.#init?.pid}/ns`;
+    const namespaceDir = `/proc/${this.#init?.pid}/ns`;
     const enter = [
-      `--net=${of}/net`,
-      `--mount=${of}/mnt`,
-      `--uts=${of}/uts`,
-      `--pid=${of}/pid_for_children`,
+      `--net=${namespaceDir}/net`,
+      `--mount=${namespaceDir}/mnt`,
+      `--uts=${namespaceDir}/uts`,
+      `--pid=${namespaceDir}/pid_for_children`,
     ];
     const { code, output } = await runProgram(
       "nsenter",
@@ -89,7 +98,10 @@ export class Host {
     return output;
   }
 
-  /** The packets stop first, so that nobody hears its connections close. */
+  /**
+   * Simulates a power cut. It drops all packets before killing the processes, so that no peer sees the connections
+   * close.
+   */
   cutPower(): void {
     const chains = ["input", "output"].map(
       (hook) =>

@@ -1,4 +1,7 @@
-/** Stands in for the Debian packages that the page asks for: their programs, users, folders and units. It configures nothing. */
+/**
+ * Simulates the Debian packages that docs/operators/several-machines.md installs: their programs, users, folders and
+ * systemd units. It leaves all configuration to the page's commands.
+ */
 import { realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
@@ -11,7 +14,10 @@ import { ensureTool } from "../../../scripts/testing/tools.ts";
 const writeUnit = (name: string, ...lines: string[]): string =>
   `cat >/etc/systemd/system/${name}.service <<'END'\n${lines.join("\n")}\nEND`;
 
-/** Puts the programs into `bin`. @returns the scripts that install the packages on a host */
+/**
+ * Writes the packages' programs into `bin`.
+ * @returns the scripts that install the packages on a host
+ */
 export async function preparePackages(bin: string) {
   const writeProgram = (name: string, line: string): void =>
     writeFileSync(join(bin, name), `#!/bin/sh -e\n${line} "$@"\n`, { mode: 0o755 });
@@ -27,7 +33,8 @@ export async function preparePackages(bin: string) {
     RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS: FEW_THREADS_FLAGS,
     RABBITMQ_CTL_ERL_ARGS: FEW_THREADS_FLAGS,
   }).map(([name, value]) => `${name}='${value}'`);
-  // The server has another name, or Residents would find it in PATH and take it for its private broker.
+  // `rabbitmq-server` is installed as `rabbitmq-service`. Otherwise Residents would find it in PATH and use it for its
+  // private RabbitMQ.
   for (const name of ["rabbitmq-server", "rabbitmqctl", "rabbitmq-plugins"])
     writeProgram(
       name.replace("-server", "-service"),
@@ -42,27 +49,28 @@ export async function preparePackages(bin: string) {
     `ExecStart=${which("nft")} -f /etc/nftables.conf`,
   );
   const servers = [
-    // They are no system users, so that `residents` gets the same id on all hosts, which share npm's cache.
+    // These are created as normal users, not system users, so that the system user `residents` gets the same id on all
+    // hosts. The hosts share npm's cache.
     `for name in mongodb rabbitmq; do
       id $name || useradd --no-create-home $name
       usermod --home /var/lib/$name $name
       install -d -o $name /var/lib/$name /var/log/$name
     done
     rm -rf /etc/rabbitmq; install -d -o rabbitmq /etc/rabbitmq`,
-    // The hosts share /tmp, where the socket would be.
+    // `--nounixsocket` is needed because the hosts share /tmp, where the socket would be created.
     writeUnit(
       "mongod",
       "User=mongodb",
       `ExecStart=${realpathSync(await findMongod(BIN_DIR))} --config /etc/mongod.conf --nounixsocket`,
     ),
-    // The package's unit also returns only when the broker has started.
+    // Like the real package's unit, this unit finishes starting only when RabbitMQ is up.
     writeUnit(
       "rabbitmq-server",
       "User=root",
       `ExecStart=${bin}/rabbitmq-service`,
       "ExecStartPost=until : </dev/tcp/localhost/5672; do kill -0 $(cat /srv/rabbitmq-server.service.pid); sleep 1; done 2>/dev/null; rabbitmqctl await_startup",
     ),
-    // As the package does.
+    // The real package also starts RabbitMQ when it is installed.
     "systemctl start rabbitmq-server",
   ].join("\n");
   return { firewall, servers };

@@ -1,4 +1,4 @@
-/** The load balancer, and what the test needs to fill in the page and to wait for its servers. */
+/** Helpers for the test with several machines: the load balancer, passwords, and waiting for servers. */
 import { once } from "node:events";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
@@ -9,14 +9,20 @@ import { startServer } from "../../../cli/system/processes.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { ensureTool } from "../../../scripts/testing/tools.ts";
 
-const SILENCE_MS = 3_000;
+const CONNECT_TIMEOUT_MS = 3_000;
 
-/** For a placeholder of the page. It has characters that mean something to a shell, a URL or `.env`. */
+/**
+ * Returns the password for a placeholder in the documentation. It contains characters that are special in a shell, a
+ * URL or `.env`.
+ */
 export const makePassword = (placeholder: string): string => `${placeholder} #$1@/`;
 
-/** A question that fails counts as a no, because servers come and go. */
+/**
+ * Polls `find` for up to five minutes until it returns a result. Errors are ignored, because servers restart during the
+ * test.
+ */
 export function until<T>(
-  what: string,
+  description: string,
   find: () => T | Promise<T>,
 ): Promise<NonNullable<T>> {
   let failure: unknown;
@@ -27,21 +33,24 @@ export function until<T>(
   return waitFor(attempt, {
     deadlineMs: 300_000,
     everyMs: 1_000,
-    message: () => `${what} (${failure})`,
+    message: () => `${description} (${failure})`,
   });
 }
 
-/** Whether a connection from this process, which is the load balancer, gets an answer. */
+/** Returns whether the firewall lets this process, which has the load balancer's address, reach the port. */
 export async function isOpen(host: string, port: number): Promise<boolean> {
   const socket = connect(port, host);
-  const signal = AbortSignal.timeout(SILENCE_MS);
-  // A rejected connection has passed the firewall too.
+  const signal = AbortSignal.timeout(CONNECT_TIMEOUT_MS);
+  // A refused connection counts as open, because it has passed the firewall.
   await once(socket, "connect", { signal }).catch(() => {});
   socket.destroy();
   return !signal.aborted;
 }
 
-/** Caddy is its own authority here. This process trusts it, and `ca.pem` has its certificate for the hosts. */
+/**
+ * Starts Caddy as the load balancer, with its own local certificate authority. This process trusts that authority, and
+ * `ca.pem` gets its certificate for the hosts.
+ */
 export async function startCaddy(folder: string, site: string): Promise<void> {
   const file = join(folder, "Caddyfile");
   writeFileSync(file, `{\nadmin off\nlocal_certs\nskip_install_trust\n}\n${site}`);

@@ -1,4 +1,7 @@
-/** Reports tickets as a client should, and afterwards looks for each of them and for every event. */
+/**
+ * Creates tickets continuously, with idempotent retries as a good client would, and afterwards checks that every event
+ * has arrived.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { matches } from "#backbone/support";
@@ -9,9 +12,9 @@ import { until } from "./servers.ts";
 
 const CLIENTS = 2;
 const PAUSE_MS = 2_000;
-const ANSWER_MS = 30_000;
-/** Of one client in one phase. */
-const MOST_REQUESTS = 500;
+const RESPONSE_TIMEOUT_MS = 30_000;
+/** The maximum number of requests that one client sends in one phase. */
+const MAX_REQUESTS = 500;
 
 export interface Phase {
   accepted: number;
@@ -21,7 +24,7 @@ export interface Phase {
 }
 
 export class Traffic {
-  /** The ids of the tickets. */
+  /** The ids of the tickets that the API has accepted. */
   readonly accepted: string[] = [];
   readonly #unitId: string;
 
@@ -30,11 +33,14 @@ export class Traffic {
   }
 
   async waitForMore(count = 6): Promise<void> {
-    const wanted = this.accepted.length + count;
-    await until("accepted requests", () => this.accepted.length >= wanted);
+    const targetCount = this.accepted.length + count;
+    await until("accepted requests", () => this.accepted.length >= targetCount);
   }
 
-  /** The traffic is running when `work` begins. Each request is repeated with its key until it is accepted. */
+  /**
+   * Runs `work` while clients keep creating tickets. Each request is retried with the same idempotency key until it is
+   * accepted.
+   */
   async during(rest: Rest, work: () => Promise<unknown>): Promise<Phase> {
     const phase: Phase = { accepted: 0, failures: [], longestWaitSeconds: 0 };
     let isOver = false;
@@ -45,21 +51,21 @@ export class Traffic {
         title: "A tap",
         description: "It drips.",
       };
-      let open: { key: string; since: number } | undefined;
-      for (let count = 0; count < MOST_REQUESTS && (open || !isOver); count++) {
-        open ??= { key: crypto.randomUUID(), since: Date.now() };
+      let pendingRequest: { key: string; since: number } | undefined;
+      for (let count = 0; count < MAX_REQUESTS && (pendingRequest || !isOver); count++) {
+        pendingRequest ??= { key: crypto.randomUUID(), since: Date.now() };
         const { status, body } = await within(
-          ANSWER_MS,
-          rest.post("/tickets", ticket, { "idempotency-key": open.key }),
+          RESPONSE_TIMEOUT_MS,
+          rest.post("/tickets", ticket, { "idempotency-key": pendingRequest.key }),
         ).catch((error: Error) => ({ status: error.message, body: undefined }));
         if (status === 201) {
           this.accepted.push(body.id);
           phase.accepted++;
           phase.longestWaitSeconds = Math.max(
             phase.longestWaitSeconds,
-            (Date.now() - open.since) / 1_000,
+            (Date.now() - pendingRequest.since) / 1_000,
           );
-          open = undefined;
+          pendingRequest = undefined;
         } else phase.failures.push(`${status} ${body?.code ?? ""}`);
         await delay(PAUSE_MS);
       }
@@ -73,9 +79,9 @@ export class Traffic {
   }
 }
 
-/** Compares all outboxes with the inboxes of the services that are bound for their events. */
+/** Checks that each event in an outbox is in the inbox of every service that consumes it, and lists the missing ones. */
 export async function traceEvents(client: MongoClient) {
-  // The barrier rows of the sweep are no events.
+  // The filter skips the relay's barrier rows, which are markers in the outbox and have no event type.
   const read = (service: string, name: string) =>
     client
       .db(`app_${service}`)
@@ -89,11 +95,11 @@ export async function traceEvents(client: MongoClient) {
   let deliveries = 0;
   for (const { service, consumes = [] } of contracts) {
     const handled = new Set((await read(service, "inbox")).map(({ eventId }) => eventId));
-    const due = rows.filter(({ eventType }) =>
+    const expectedRows = rows.filter(({ eventType }) =>
       consumes.some((pattern) => matches(pattern, eventType)),
     );
-    deliveries += due.length;
-    for (const { _id, eventType } of due)
+    deliveries += expectedRows.length;
+    for (const { _id, eventType } of expectedRows)
       if (!handled.has(_id)) missing.push(`${service} lacks ${eventType} ${_id}`);
   }
   const announced = rows.filter(({ eventType }) => eventType === "ticket.created").length;

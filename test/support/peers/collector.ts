@@ -1,10 +1,10 @@
-/** Takes traces as an OpenTelemetry collector does: OTLP over HTTP, protobuf. */
+/** A mock OpenTelemetry collector that receives traces as OTLP protobuf over HTTP. */
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { gunzipSync } from "node:zlib";
 import protobuf from "protobufjs";
 
-/** This subset of opentelemetry-proto 1.7 keeps the published names and field numbers. */
+/** The part of opentelemetry-proto 1.7 that the tests need, with its published names and field numbers. */
 const OTLP = `
 syntax = "proto3";
 message ExportTraceServiceRequest { repeated ResourceSpans resource_spans = 1; }
@@ -35,22 +35,22 @@ const ERROR = 2;
 
 export type Values = Readonly<Record<string, string | number | boolean>>;
 
-export interface TakenSpan {
+export interface ReceivedSpan {
   service: string;
   name: string;
   kind: string;
   traceId: string;
   id: string;
-  /** The parent id of a root span is empty. */
+  /** The id of the parent span. It is empty for a root span. */
   parentId: string;
-  /** Times are fractional milliseconds since 1970. */
+  /** The start (`from`) and end (`to`) of the span, in fractional milliseconds since 1970. */
   from: number;
   to: number;
   attributes: Values;
   events: readonly { name: string; attributes: Values }[];
-  /** Links are span ids. */
+  /** The ids of the linked spans. */
   links: readonly string[];
-  /** The error message is undefined if the span succeeded. */
+  /** The error message, or undefined if the span succeeded. */
   error: string | undefined;
 }
 
@@ -79,52 +79,55 @@ interface WireRequest {
 }
 
 const hex = (base64 = ""): string => Buffer.from(base64, "base64").toString("hex");
-const valuesOf = (attributes: readonly WireValue[] = []): Values =>
+const parseAttributes = (attributes: readonly WireValue[] = []): Values =>
   Object.fromEntries(
     attributes.map(({ key, value }) => {
-      const [kind, given = ""] = Object.entries(value)[0] ?? [];
-      return [key, kind === "intValue" ? Number(given) : given];
+      const [kind, rawValue = ""] = Object.entries(value)[0] ?? [];
+      return [key, kind === "intValue" ? Number(rawValue) : rawValue];
     }),
   );
 
-const msOf = (nanoseconds: string): number => Number(BigInt(nanoseconds) / 1000n) / 1000;
+const toMilliseconds = (nanoseconds: string): number =>
+  Number(BigInt(nanoseconds) / 1000n) / 1000;
 
-const spanOf = (service: string, span: WireSpan): TakenSpan => ({
+const parseSpan = (service: string, span: WireSpan): ReceivedSpan => ({
   service,
   name: span.name,
   kind: KINDS[span.kind] ?? String(span.kind),
   traceId: hex(span.traceId),
   id: hex(span.spanId),
   parentId: hex(span.parentSpanId),
-  from: msOf(span.startTimeUnixNano),
-  to: msOf(span.endTimeUnixNano),
-  attributes: valuesOf(span.attributes),
+  from: toMilliseconds(span.startTimeUnixNano),
+  to: toMilliseconds(span.endTimeUnixNano),
+  attributes: parseAttributes(span.attributes),
   events: (span.events ?? []).map(({ name, attributes }) => ({
     name,
-    attributes: valuesOf(attributes),
+    attributes: parseAttributes(attributes),
   })),
   links: (span.links ?? []).map(({ spanId }) => hex(spanId)),
   error: span.status?.code === ERROR ? (span.status.message ?? "") : undefined,
 });
 
-function spansIn(body: Buffer): TakenSpan[] {
+function decodeSpans(body: Buffer): ReceivedSpan[] {
   const options = { longs: String, bytes: String };
   const request: WireRequest = Request.toObject(Request.decode(body), options);
   return (request.resourceSpans ?? []).flatMap(({ resource, scopeSpans }) => {
-    const service = String(valuesOf(resource.attributes)["service.name"]);
-    return scopeSpans.flatMap(({ spans }) => spans.map((span) => spanOf(service, span)));
+    const service = String(parseAttributes(resource.attributes)["service.name"]);
+    return scopeSpans.flatMap(({ spans }) =>
+      spans.map((span) => parseSpan(service, span)),
+    );
   });
 }
 
 export class Collector {
-  readonly spans: TakenSpan[] = [];
+  readonly spans: ReceivedSpan[] = [];
   readonly #server: Server = createServer(async (req, res) => {
     const body = Buffer.concat(await Array.fromAsync(req));
-    const isOurs = req.method === "POST" && req.url === "/v1/traces";
-    if (!isOurs || req.headers["content-type"] !== "application/x-protobuf")
+    const isTraceExport = req.method === "POST" && req.url === "/v1/traces";
+    if (!isTraceExport || req.headers["content-type"] !== "application/x-protobuf")
       return void res.writeHead(400).end();
     const isZipped = req.headers["content-encoding"] === "gzip";
-    this.spans.push(...spansIn(isZipped ? gunzipSync(body) : body));
+    this.spans.push(...decodeSpans(isZipped ? gunzipSync(body) : body));
     res.writeHead(200, { "content-type": "application/x-protobuf" }).end();
   });
 
@@ -140,7 +143,8 @@ export class Collector {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  of(traceId: string): TakenSpan[] {
+  /** Returns the spans of a trace, ordered by start time. */
+  of(traceId: string): ReceivedSpan[] {
     const spans = this.spans.filter((span) => span.traceId === traceId);
     return spans.sort((a, b) => a.from - b.from);
   }

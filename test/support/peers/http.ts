@@ -1,8 +1,8 @@
-/** A bare HTTP server on loopback that answers as a provider does. */
+/** A minimal local HTTP server, on which the mocks of external providers are built. */
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 
-export interface Received {
+export interface ReceivedRequest {
   method: string;
   path: string;
   headers: IncomingMessage["headers"];
@@ -12,7 +12,7 @@ export interface Reply {
   status: number;
   headers?: Record<string, string>;
   body?: string;
-  /** The connection is cut after the work is done, before the answer: its fate is not known to the caller. */
+  /** Destroys the connection instead of responding, so that the caller can't know whether its request took effect. */
   cut?: true;
 }
 
@@ -25,9 +25,9 @@ export class HttpPeer {
   }
 
   static async start(
-    answer: (received: Received) => Reply | Promise<Reply>,
+    handleRequest: (received: ReceivedRequest) => Reply | Promise<Reply>,
   ): Promise<HttpPeer> {
-    const server = createServer((req, res) => void respond(req, res, answer));
+    const server = createServer((req, res) => void respond(req, res, handleRequest));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const close = () =>
       new Promise<void>((resolve) => {
@@ -46,18 +46,18 @@ export class HttpPeer {
 async function respond(
   req: IncomingMessage,
   res: ServerResponse,
-  answer: (received: Received) => Reply | Promise<Reply>,
+  handleRequest: (received: ReceivedRequest) => Reply | Promise<Reply>,
 ): Promise<void> {
   const pieces: Buffer[] = [];
   for await (const piece of req) pieces.push(piece as Buffer);
   const { method = "", url: path = "", headers } = req;
   const {
     status,
-    headers: more = {},
+    headers: responseHeaders = {},
     body = "",
     cut,
-  } = await answer({ method, path, headers, body: Buffer.concat(pieces) });
+  } = await handleRequest({ method, path, headers, body: Buffer.concat(pieces) });
   if (cut) return void req.socket.destroy();
-  res.writeHead(status, more);
+  res.writeHead(status, responseHeaders);
   res.end(body);
 }

@@ -1,6 +1,6 @@
 /**
- * A push service (RFC 8030) and, behind it, a browser: it checks the VAPID token (RFC 8292) and decrypts what comes
- * (RFC 8291, aes128gcm of RFC 8188) with the keys that only the browser has.
+ * A mock push service (RFC 8030) with simulated browsers. The service verifies the VAPID token (RFC 8292), and each
+ * browser decrypts its messages with its private key (RFC 8291, with aes128gcm of RFC 8188).
  */
 import {
   createDecipheriv,
@@ -10,9 +10,9 @@ import {
   randomBytes,
 } from "node:crypto";
 import { importJWK, jwtVerify } from "jose";
-import { HttpPeer, type Received, type Reply } from "./http.ts";
+import { HttpPeer, type ReceivedRequest, type Reply } from "./http.ts";
 
-export interface Pushed {
+export interface PushMessage {
   // biome-ignore lint/suspicious/noExplicitAny: whatever was sent
   data: any;
   topic: string | undefined;
@@ -24,20 +24,20 @@ export interface Pushed {
 export class Browser {
   readonly endpoint: string;
   readonly keys: { p256dh: string; auth: string };
-  readonly received: Pushed[] = [];
-  /** The next answers use these statuses, and 201 after them. */
+  readonly received: PushMessage[] = [];
+  /** The HTTP statuses for the next pushes to this browser. When the list is empty, pushes get 201. */
   readonly statuses: number[] = [];
-  /** The answer waits for this promise. */
+  /** The service awaits this function before it responds, so that a test can delay the response. */
   hold: () => Promise<void> = async () => {};
-  readonly #own: ECDH;
+  readonly #keyPair: ECDH;
   readonly #auth = randomBytes(16);
 
   constructor(endpoint: string) {
     this.endpoint = endpoint;
-    this.#own = createECDH("prime256v1");
-    this.#own.generateKeys();
+    this.#keyPair = createECDH("prime256v1");
+    this.#keyPair.generateKeys();
     this.keys = {
-      p256dh: this.#own.getPublicKey("base64url"),
+      p256dh: this.#keyPair.getPublicKey("base64url"),
       auth: this.#auth.toString("base64url"),
     };
   }
@@ -51,10 +51,10 @@ export class Browser {
     const record = body.subarray(21 + idLength);
     if (idLength !== 65 || record.length > recordSize)
       throw new Error("Not one record of aes128gcm.");
-    const shared = this.#own.computeSecret(sender);
+    const shared = this.#keyPair.computeSecret(sender);
     const info = Buffer.concat([
       Buffer.from("WebPush: info\0"),
-      this.#own.getPublicKey(),
+      this.#keyPair.getPublicKey(),
       sender,
     ]);
     const ikm = expand(hmac(this.#auth, shared), info, 32);
@@ -88,14 +88,17 @@ export class PushPeer {
     this.#publicKey = publicKey;
   }
 
-  /** @param publicKey the application server's key, to which subscriptions are bound */
+  /**
+   * Starts the service.
+   * @param publicKey the application server's VAPID key, to which subscriptions are bound
+   */
   static async start(publicKey: string): Promise<PushPeer> {
     const peer = new PushPeer(publicKey);
     peer.#peer = await HttpPeer.start((received) => peer.#answer(received));
     return peer;
   }
 
-  /** A new browser with a subscription. */
+  /** Creates a browser with a new subscription. */
   subscribe(): Browser {
     const path = `/push/${randomBytes(12).toString("base64url")}`;
     const browser = new Browser(`${this.#peer?.url}${path}`);
@@ -105,7 +108,7 @@ export class PushPeer {
 
   close = (): Promise<void> => this.#peer?.close() ?? Promise.resolve();
 
-  async #answer({ method, path, headers, body }: Received): Promise<Reply> {
+  async #answer({ method, path, headers, body }: ReceivedRequest): Promise<Reply> {
     const browser = this.#browsers.get(path);
     if (method !== "POST" || !browser) return { status: 404 };
     const subject = await this.#identify(headers.authorization ?? "").catch(
@@ -133,7 +136,11 @@ export class PushPeer {
     return { status: 201, headers: { location: `${this.#peer?.url}/message/1` } };
   }
 
-  /** @returns the sender that the token names @throws Error if its key, audience or time is wrong */
+  /**
+   * Verifies a VAPID authorization header.
+   * @returns the sender that the token names, or undefined if the key is wrong or the token lasts over 24 hours
+   * @throws Error if the token's signature or audience is wrong, or it has expired
+   */
   async #identify(authorization: string): Promise<string | undefined> {
     const [, token = "", key = ""] =
       /^vapid t=([^,]+), ?k=(.+)$/.exec(authorization) ?? [];

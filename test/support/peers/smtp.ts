@@ -1,9 +1,11 @@
-/** A real SMTP server on loopback (smtp-server) that keeps what it takes and refuses as it is told. */
+/**
+ * A real local SMTP server (smtp-server) that stores the e-mails it accepts, and rejects those that a test tells it to.
+ */
 import { SMTPServer } from "smtp-server";
 
 export interface Mail {
   to: string;
-  /** The whole message, as it came. */
+  /** The complete message as it was received. */
   raw: string;
   at: number;
 }
@@ -16,15 +18,15 @@ export interface SmtpAnswer {
 export class SmtpPeer {
   readonly url: string;
   readonly mails: Mail[] = [];
-  /** The list includes refused recipients. */
+  /** All recipients that clients have requested, including rejected ones. */
   readonly asked: string[] = [];
   /** The users who have logged in. The server offers no TLS. */
   readonly logins: string[] = [];
-  /** Returning undefined accepts the recipient. */
+  /** Decides on each recipient. It returns the rejection, or undefined to accept. */
   onRecipient: (to: string) => SmtpAnswer | undefined = () => undefined;
-  /** Returning undefined accepts the message. */
+  /** Decides on each complete message. It returns the rejection, or undefined to accept. */
   onMessage: (mail: Mail) => SmtpAnswer | undefined = () => undefined;
-  /** The server keeps each message, but never confirms it. */
+  /** If true, the server stores each message but never confirms it. */
   isSilent = false;
   readonly #server: SMTPServer;
 
@@ -45,7 +47,7 @@ export class SmtpPeer {
       },
       onRcptTo: ({ address }, _session, callback) => {
         peer.asked.push(address);
-        callback(refusal(peer.onRecipient(address)));
+        callback(toSmtpError(peer.onRecipient(address)));
       },
       onData: (stream, session, callback) => {
         const pieces: Buffer[] = [];
@@ -57,7 +59,7 @@ export class SmtpPeer {
             raw: Buffer.concat(pieces).toString(),
             at: performance.now(),
           };
-          const refused = refusal(peer.onMessage(mail));
+          const refused = toSmtpError(peer.onMessage(mail));
           if (!refused) peer.mails.push(mail);
           if (!peer.isSilent) callback(refused);
         });
@@ -79,17 +81,17 @@ export class SmtpPeer {
     new Promise((resolve) => this.#server.close(() => resolve()));
 }
 
-const refusal = (answer: SmtpAnswer | undefined): Error | null =>
+const toSmtpError = (answer: SmtpAnswer | undefined): Error | null =>
   answer ? Object.assign(new Error(answer.text), { responseCode: answer.code }) : null;
 
-/** Header of a message, unfolded. */
-export const headerOf = ({ raw }: Mail, name: string): string | undefined => {
+/** Returns the value of a header, with folded lines joined. */
+export const readMailHeader = ({ raw }: Mail, name: string): string | undefined => {
   const head = raw.slice(0, raw.indexOf("\r\n\r\n")).replace(/\r\n[ \t]+/g, " ");
   return new RegExp(`^${name}: (.*)$`, "im").exec(head)?.[1]?.trim();
 };
 
-/** The text of a plain message. */
-export function textOf({ raw }: Mail): string {
+/** Returns the body of a plain-text message, decoded from base64 or quoted-printable. */
+export function decodeMailText({ raw }: Mail): string {
   const body = raw.slice(raw.indexOf("\r\n\r\n") + 4);
   if (/^content-transfer-encoding: base64/im.test(raw))
     return Buffer.from(body, "base64").toString();

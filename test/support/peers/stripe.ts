@@ -1,10 +1,10 @@
 /**
- * This peer implements the part of https://docs.stripe.com/api that billing uses. Unlike stripe-mock it keeps state.
- * Payers act by `pay`, `decline` and `dispute`. Tests send the webhooks, which are signed as Stripe signs them.
+ * A mock of the part of https://docs.stripe.com/api that billing uses. Unlike stripe-mock, it keeps state. Tests
+ * simulate payers with `pay`, `decline` and `dispute`, and send the signed webhooks themselves.
  */
 import { randomUUID } from "node:crypto";
 import Stripe from "stripe";
-import { HttpPeer, type Received, type Reply } from "./http.ts";
+import { HttpPeer, type ReceivedRequest, type Reply } from "./http.ts";
 
 export const KEY = "sk_test_of_the_tests";
 
@@ -18,7 +18,7 @@ interface Intent {
   metadata: Record<string, string>;
   last_payment_error: { message: string } | null;
   latest_charge: object | null;
-  /** The connected account in whose name it was created. */
+  /** The connected account for which the intent was created. */
   account: string | undefined;
   excluded: string[];
 }
@@ -36,13 +36,16 @@ const json = (status: number, value: object): Reply => ({
   headers: { "content-type": "application/json", "request-id": "req_1" },
   body: JSON.stringify(value),
 });
-const refused = (status: number, message: string, code?: string): Reply =>
+const errorReply = (status: number, message: string, code?: string): Reply =>
   json(status, {
     error: { type: status >= 500 ? "api_error" : "invalid_request_error", message, code },
   });
 
-/** `metadata[paymentId]=1` -> { metadata: { paymentId: "1" } } */
-function fieldsOf(form: URLSearchParams): {
+/**
+ * Splits Stripe's form fields into metadata and the rest. For example, `metadata[paymentId]=1` becomes `{ metadata: {
+ * paymentId: "1" } }`.
+ */
+function parseForm(form: URLSearchParams): {
   plain: Record<string, string>;
   metadata: Record<string, string>;
 } {
@@ -60,13 +63,19 @@ export class StripePeer {
   readonly refunds: Refund[] = [];
   readonly disputes = new Map<string, object>();
   readonly transfers: object[] = [];
-  /** Newest first. */
+  /** The balance transactions that the list endpoint returns, newest first. */
   readonly balanceTransactions: { id: string }[] = [];
-  /** Each idempotency key keeps its request body and its reply. */
-  readonly #answers = new Map<string, { body: string; reply: Reply }>();
-  /** The next requests fail in these ways. `cut` does the work and then drops the connection. */
+  /** The request body and the reply of each idempotency key. */
+  readonly #repliesByKey = new Map<string, { body: string; reply: Reply }>();
+  /**
+   * The failures of the next requests: `down` returns 503, `busy` 429, and `cut` processes the request and then drops
+   * the connection.
+   */
   readonly fates: ("down" | "busy" | "cut")[] = [];
-  /** The next POST is answered with 500, before or after its work. Stripe keeps that answer with the key. */
+  /**
+   * Makes the next POST return 500, before or after it has taken effect. Like Stripe, the mock repeats that response
+   * for the same idempotency key.
+   */
   breaks: "before" | "after" | undefined;
   #peer: HttpPeer | undefined;
 
@@ -90,20 +99,23 @@ export class StripePeer {
       last_payment_error: { message },
     });
   }
-  /** @param moved the amount and fee of each balance transaction */
+  /**
+   * Opens or updates a dispute of a payment.
+   * @param balanceChanges the amount and fee of each balance transaction
+   */
   dispute(
     id: string,
     status: string,
-    moved: [number, number][] = [],
+    balanceChanges: [number, number][] = [],
     reason = "fraudulent",
   ): void {
     const { amount, currency } = this.#intent(id);
-    const balance_transactions = moved.map(([sum, fee], at) => ({
-      id: `txn_${id}_${at}`,
+    const balance_transactions = balanceChanges.map(([sum, fee], index) => ({
+      id: `txn_${id}_${index}`,
       amount: sum,
       fee,
       currency,
-      created: 1_800_000_000 + at,
+      created: 1_800_000_000 + index,
     }));
     this.disputes.set(id, {
       id: "du_1",
@@ -115,9 +127,9 @@ export class StripePeer {
       balance_transactions,
     });
   }
-  /** A day passes. */
+  /** Expires all idempotency keys, as Stripe does after a day. */
   forgetKeys(): void {
-    this.#answers.clear();
+    this.#repliesByKey.clear();
   }
 
   #intent(id: string): Intent {
@@ -126,16 +138,16 @@ export class StripePeer {
     return intent;
   }
 
-  #answer({ method, path, headers, body }: Received): Reply {
+  #answer({ method, path, headers, body }: ReceivedRequest): Reply {
     if (headers.authorization !== `Bearer ${KEY}`)
-      return refused(401, "Invalid API Key provided");
-    const fate = this.fates.shift();
-    if (fate === "down") return refused(503, "Try again.");
-    if (fate === "busy") return refused(429, "Too many requests.");
+      return errorReply(401, "Invalid API Key provided");
+    const failure = this.fates.shift();
+    if (failure === "down") return errorReply(503, "Try again.");
+    if (failure === "busy") return errorReply(429, "Too many requests.");
     const key = headers["idempotency-key"];
     const text = body.toString();
-    const known = typeof key === "string" ? this.#answers.get(key) : undefined;
-    if (known && known.body !== text)
+    const storedReply = typeof key === "string" ? this.#repliesByKey.get(key) : undefined;
+    if (storedReply && storedReply.body !== text)
       return json(400, {
         error: {
           type: "idempotency_error",
@@ -144,43 +156,44 @@ export class StripePeer {
       });
     const account = headers["stripe-account"]?.toString();
     const work = () =>
-      this.#do(
+      this.#route(
         method,
         new URL(path, "http://stripe"),
         new URLSearchParams(text),
         account,
       );
-    const reply = known?.reply ?? (method === "POST" ? this.#unlessBroken(work) : work());
+    const reply =
+      storedReply?.reply ?? (method === "POST" ? this.#runOrFail(work) : work());
     if (typeof key === "string" && method === "POST")
-      this.#answers.set(key, { body: text, reply });
-    return fate === "cut" ? { ...reply, cut: true } : reply;
+      this.#repliesByKey.set(key, { body: text, reply });
+    return failure === "cut" ? { ...reply, cut: true } : reply;
   }
 
-  #unlessBroken(work: () => Reply): Reply {
+  #runOrFail(work: () => Reply): Reply {
     const { breaks } = this;
     this.breaks = undefined;
     if (breaks === "after") work();
-    return breaks ? refused(500, "An unknown error occurred.") : work();
+    return breaks ? errorReply(500, "An unknown error occurred.") : work();
   }
 
-  #list(what: string | undefined, query: URLSearchParams): Reply {
+  #list(resource: string | undefined, query: URLSearchParams): Reply {
     const ref = query.get("payment_intent") ?? "";
     const after = this.balanceTransactions.findIndex(
       ({ id }) => id === query.get("starting_after"),
     );
-    const all =
+    const items =
       {
         disputes: [this.disputes.get(ref) ?? []].flat(),
         refunds: this.refunds.filter(({ payment_intent }) => payment_intent === ref),
         transfers: this.transfers,
         balance_transactions: this.balanceTransactions.slice(after + 1),
-      }[what ?? ""] ?? [];
-    const data = all.slice(0, Number(query.get("limit") ?? 10));
-    return json(200, { object: "list", data, has_more: data.length < all.length });
+      }[resource ?? ""] ?? [];
+    const data = items.slice(0, Number(query.get("limit") ?? 10));
+    return json(200, { object: "list", data, has_more: data.length < items.length });
   }
 
   #transfer(form: URLSearchParams): Reply {
-    const { plain, metadata } = fieldsOf(form);
+    const { plain, metadata } = parseForm(form);
     const transfer = {
       ...plain,
       id: `tr_${this.transfers.length}`,
@@ -191,38 +204,38 @@ export class StripePeer {
     return json(200, transfer);
   }
 
-  #do(
+  #route(
     method: string,
     { pathname, searchParams }: URL,
     form: URLSearchParams,
     account: string | undefined,
   ): Reply {
-    const [, , what, id, verb] = pathname.split("/");
-    if (method === "GET" && id === undefined) return this.#list(what, searchParams);
-    if (what === "refunds") return this.#refund(form);
-    if (what === "transfers") return this.#transfer(form);
-    if (what !== "payment_intents")
-      return refused(404, `Unrecognized request URL (${method}: ${pathname}).`);
+    const [, , resource, id, verb] = pathname.split("/");
+    if (method === "GET" && id === undefined) return this.#list(resource, searchParams);
+    if (resource === "refunds") return this.#refund(form);
+    if (resource === "transfers") return this.#transfer(form);
+    if (resource !== "payment_intents")
+      return errorReply(404, `Unrecognized request URL (${method}: ${pathname}).`);
     if (id === undefined) return this.#create(form, account);
     const intent = this.intents.get(id);
     if (!intent || intent.account !== account)
-      return refused(404, `No such payment_intent: '${id}'`, "resource_missing");
+      return errorReply(404, `No such payment_intent: '${id}'`, "resource_missing");
     if (verb === "cancel") {
       if (intent.status === "succeeded" || intent.status === "processing")
-        return refused(
+        return errorReply(
           400,
           `You cannot cancel this PaymentIntent: it is ${intent.status}.`,
           "unexpected_state",
         );
       intent.status = "canceled";
     }
-    return json(200, this.#shown(intent));
+    return json(200, this.#toResponse(intent));
   }
 
   #create(form: URLSearchParams, account: string | undefined): Reply {
-    const { plain, metadata } = fieldsOf(form);
+    const { plain, metadata } = parseForm(form);
     const { amount = "", currency = "" } = plain;
-    if (!/^[1-9]\d*$/.test(amount)) return refused(400, "Invalid integer: amount");
+    if (!/^[1-9]\d*$/.test(amount)) return errorReply(400, "Invalid integer: amount");
     const id = `pi_${randomUUID().replaceAll("-", "")}`;
     const rest = {
       status: "requires_payment_method",
@@ -244,17 +257,20 @@ export class StripePeer {
       ...rest,
     };
     this.intents.set(id, intent);
-    return json(200, this.#shown(intent));
+    return json(200, this.#toResponse(intent));
   }
 
   #refund(form: URLSearchParams): Reply {
-    const { plain, metadata } = fieldsOf(form);
+    const { plain, metadata } = parseForm(form);
     const intent = this.intents.get(plain.payment_intent ?? "");
     if (intent?.status !== "succeeded")
-      return refused(400, "This PaymentIntent does not have a successful charge.");
+      return errorReply(400, "This PaymentIntent does not have a successful charge.");
     const amount = Number(plain.amount);
-    if (this.#sentBack(intent.id) + amount > intent.amount)
-      return refused(400, "Refund amount is greater than unrefunded amount on charge.");
+    if (this.#sumRefunds(intent.id) + amount > intent.amount)
+      return errorReply(
+        400,
+        "Refund amount is greater than unrefunded amount on charge.",
+      );
     const id = `re_${randomUUID().replaceAll("-", "")}`;
     const refund: Refund = {
       id,
@@ -268,14 +284,17 @@ export class StripePeer {
     return json(200, refund);
   }
 
-  #sentBack = (id: string): number =>
+  #sumRefunds = (id: string): number =>
     this.refunds.reduce(
-      (sum, one) =>
-        sum + (one.payment_intent === id && one.status === "succeeded" ? one.amount : 0),
+      (sum, refund) =>
+        sum +
+        (refund.payment_intent === id && refund.status === "succeeded"
+          ? refund.amount
+          : 0),
       0,
     );
 
-  #shown(intent: Intent): object {
+  #toResponse(intent: Intent): object {
     if (intent.status !== "succeeded") return intent;
     const data = this.refunds.filter(
       ({ payment_intent }) => payment_intent === intent.id,
@@ -283,7 +302,7 @@ export class StripePeer {
     const charge = {
       id: "ch_1",
       object: "charge",
-      amount_refunded: this.#sentBack(intent.id),
+      amount_refunded: this.#sumRefunds(intent.id),
       disputed: this.disputes.has(intent.id),
       refunds: { object: "list", data },
       balance_transaction: {
@@ -299,15 +318,15 @@ export class StripePeer {
 
 const { webhooks } = new Stripe(KEY);
 
-/** An event of Stripe's and its header. @param at when it is signed */
-export function signed(
+/** Builds a Stripe webhook, and returns its body and its signature header. */
+export function buildSignedWebhook(
   type: string,
   object: object,
   secret: string,
-  at = new Date(),
+  signedAt = new Date(),
   account?: string,
 ) {
-  const created = Math.floor(at.getTime() / 1000);
+  const created = Math.floor(signedAt.getTime() / 1000);
   const event = {
     id: `evt_${randomUUID()}`,
     object: "event",

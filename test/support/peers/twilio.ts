@@ -1,9 +1,9 @@
 /**
- * Answers as Twilio documents them: https://www.twilio.com/docs/messaging/api/message-resource and /docs/api/errors.
- * A number may be told to fail in one of its ways.
+ * A mock of Twilio's messages API, following https://www.twilio.com/docs/messaging/api/message-resource and
+ * /docs/api/errors. Tests can plan failures for each phone number.
  */
 import { randomBytes } from "node:crypto";
-import { HttpPeer, type Received, type Reply } from "./http.ts";
+import { HttpPeer, type ReceivedRequest, type Reply } from "./http.ts";
 
 export const ACCOUNT = {
   sid: `AC${"0123456789abcdef".repeat(2)}`,
@@ -22,8 +22,8 @@ export interface Sms {
   error_code: number | null;
 }
 
-/** A fate decides what happens to the next message to a number. */
-export type Fate =
+/** What happens to the next message to a number. */
+export type SmsOutcome =
   | "invalid"
   | "stopped"
   | "landline"
@@ -33,7 +33,7 @@ export type Fate =
   | "busy"
   | "down"
   | "cut"
-  /** It is taken, and later has this status. Without a fate it is delivered. */
+  /** The message is accepted, and later has this status. Messages without a planned outcome are delivered. */
   | { status: string; error_code?: number };
 
 const error = (
@@ -59,11 +59,12 @@ const json = (status: number, body: object): Reply => ({
 });
 
 export class TwilioPeer {
+  /** The messages that the mock has accepted. */
   readonly taken: Sms[] = [];
-  /** The count includes failed POSTs. */
+  /** The number of send requests, including failed ones. */
   posts = 0;
   lists = 0;
-  readonly fates = new Map<string, Fate[]>();
+  readonly fates = new Map<string, SmsOutcome[]>();
   #peer: HttpPeer | undefined;
 
   static async start(): Promise<TwilioPeer> {
@@ -76,20 +77,23 @@ export class TwilioPeer {
     return this.#peer?.url ?? "";
   }
 
-  /** The fates of the next messages to a number, in order. */
-  plan(to: string, ...fates: Fate[]): void {
+  /** Plans the outcomes of the next messages to a number, in order. */
+  plan(to: string, ...fates: SmsOutcome[]): void {
     this.fates.set(to, fates);
   }
 
   close = (): Promise<void> => this.#peer?.close() ?? Promise.resolve();
 
-  #answer({ method, path, headers, body }: Received): Reply {
-    const wanted = `Basic ${Buffer.from(`${ACCOUNT.sid}:${ACCOUNT.token}`).toString("base64")}`;
-    if (headers.authorization !== wanted) return error(401, 20003, "Authenticate");
+  #answer({ method, path, headers, body }: ReceivedRequest): Reply {
+    const expectedAuthorization = `Basic ${Buffer.from(`${ACCOUNT.sid}:${ACCOUNT.token}`).toString("base64")}`;
+    if (headers.authorization !== expectedAuthorization)
+      return error(401, 20003, "Authenticate");
     const url = new URL(path, "http://twilio");
     const messages = `/2010-04-01/Accounts/${ACCOUNT.sid}/Messages`;
-    const one = this.taken.find(({ sid }) => url.pathname === `${messages}/${sid}.json`);
-    if (one) return json(200, one);
+    const requestedSms = this.taken.find(
+      ({ sid }) => url.pathname === `${messages}/${sid}.json`,
+    );
+    if (requestedSms) return json(200, requestedSms);
     if (url.pathname !== `${messages}.json`)
       return error(404, 20404, `The requested resource ${url.pathname} was not found`);
     if (method === "GET") return this.#list(url.searchParams);
@@ -109,30 +113,30 @@ export class TwilioPeer {
     if (text === "") return error(400, 21602, "Message body is required.");
     if (!fields.has("From") && !fields.has("MessagingServiceSid"))
       return error(400, 21603, "A 'From' phone number is required.");
-    const fate = this.fates.get(to)?.shift();
-    if (fate === "invalid")
+    const outcome = this.fates.get(to)?.shift();
+    if (outcome === "invalid")
       return error(400, 21211, `The 'To' number ${to} is not a valid phone number.`);
-    if (fate === "stopped")
+    if (outcome === "stopped")
       return error(400, 21610, "Attempt to send to unsubscribed recipient");
-    if (fate === "landline")
+    if (outcome === "landline")
       return error(400, 21614, "'To' number is not a valid mobile number");
-    if (fate === "foreign landline")
+    if (outcome === "foreign landline")
       return error(400, 21635, "'To' number cannot be a landline");
-    if (fate === "region")
+    if (outcome === "region")
       return error(
         400,
         21408,
         "Permission to send an SMS has not been enabled for the region",
       );
-    if (fate === "sender")
+    if (outcome === "sender")
       return error(
         400,
         21606,
         "The From phone number is not a valid, SMS-capable number",
       );
-    if (fate === "busy")
+    if (outcome === "busy")
       return error(429, 20429, "Too Many Requests", { "retry-after": "1" });
-    if (fate === "down") return error(503, 20503, "Service Unavailable");
+    if (outcome === "down") return error(503, 20503, "Service Unavailable");
     const sms: Sms = {
       sid: `SM${randomBytes(16).toString("hex")}`,
       to,
@@ -142,10 +146,10 @@ export class TwilioPeer {
       date_created: new Date().toUTCString().replace("GMT", "+0000"),
       status: "delivered",
       error_code: null,
-      ...(typeof fate === "object" && fate),
+      ...(typeof outcome === "object" && outcome),
     };
     this.taken.push(sms);
-    if (fate === "cut") return { status: 0, cut: true };
+    if (outcome === "cut") return { status: 0, cut: true };
     return json(201, { ...sms, status: "queued", error_code: null });
   }
 }

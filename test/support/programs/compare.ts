@@ -1,4 +1,7 @@
-/** Runs programs with the option `plain` and without it. Data, events, answers, dead letters and failed jobs must be the same. */
+/**
+ * Runs programs with and without the option `plain`, which turns off the library's optimisations. Both runs must
+ * produce the same data, events, responses, dead letters and failed jobs.
+ */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { BatchBackoff } from "../../../mixins/consumer/batching/batch-backoff.ts";
@@ -6,38 +9,42 @@ import { checkExpected } from "./expected.ts";
 import { rounds } from "./generate.ts";
 import { openStage } from "./stage.ts";
 
-/** All programs share one handler. After a call or an overlap, its consumer would make no batches in later rounds. */
+/**
+ * Returns a function that resets the consumers' batch backoff. All programs share one handler, so a round that makes
+ * its consumer stop batching would otherwise disable batches in later rounds.
+ */
 function watchBackoff(defer) {
-  const learners = new Set();
+  const backoffs = new Set();
   const { ended } = BatchBackoff.prototype;
   BatchBackoff.prototype.ended = function (error) {
-    learners.add(this);
+    backoffs.add(this);
     ended.call(this, error);
   };
   defer(() => {
     BatchBackoff.prototype.ended = ended;
   });
   return () => {
-    for (const one of learners) Object.assign(one, new BatchBackoff());
+    for (const backoff of backoffs) Object.assign(backoff, new BatchBackoff());
   };
 }
 
 export async function openComparison(defer) {
   const resetBackoff = watchBackoff(defer);
-  const [plain, usual] = await Promise.all([
+  const [plain, optimised] = await Promise.all([
     openStage(defer, true),
     openStage(defer, false),
   ]);
   async function compare({ programs, isRush }) {
     resetBackoff();
-    const [expected, seen] = await Promise.all([plain(programs), usual(programs)]);
-    checkExpected(programs, seen.result);
-    expect(seen.result).toEqual(expected.result);
-    // Each call begins one. The shared ones must not become a fight over the counter.
-    if (isRush) expect(seen.transactions).toBeLessThan(2 * programs.length + 10);
-    return seen.result;
+    const [expected, actual] = await Promise.all([plain(programs), optimised(programs)]);
+    checkExpected(programs, actual.result);
+    expect(actual.result).toEqual(expected.result);
+    // Each call starts one transaction. The limit checks that shared commits don't cause many retries by conflicting on
+    // the counter.
+    if (isRush) expect(actual.transactions).toBeLessThan(2 * programs.length + 10);
+    return actual.result;
   }
-  /** `PLAIN_RUNS` and `PLAIN_SEED` search further. */
+  /** Compares random rounds of programs. Set `PLAIN_RUNS` and `PLAIN_SEED` to try more. */
   const search = (runs, seed) =>
     fc.assert(
       fc.asyncProperty(rounds, async (round) => void (await compare(round))),

@@ -1,6 +1,7 @@
 /**
- * Random programs whose result does not depend on the order in which they run. A round is a few crowds; the members of a crowd
- * start together, and take the same steps unless they have an accident.
+ * Generates random programs whose results don't depend on the order in which they run. A round consists of a few
+ * crowds. A crowd is a group of programs that start together and run the same steps, except for injected failures
+ * ("accidents").
  */
 import fc from "fast-check";
 
@@ -29,7 +30,7 @@ const THROUGH_TX = [
 ];
 /** Steps on documents that all programs share. */
 const SHARED = ["count", "countLater", "deposit", "takeSeat", "takeSeatsInside"];
-const BESIDE_TX = [
+const OUTSIDE_TX = [
   "depositByAction",
   "depositByDatabase",
   "depositByClient",
@@ -47,10 +48,10 @@ export const ACCIDENTS = [
   "abort",
   "lockInBranches",
 ];
-/** They make a function run again, also in the plain mode. */
-const REPEATS = ["conflict", "failOnce"];
+/** Steps that make a transaction's function run again, even in plain mode. */
+const RETRY_STEPS = ["conflict", "failOnce"];
 
-/** The first two have promised to use nothing but `tx`. */
+/** The ways to start a program. With `pure` and `group`, the library requires a function to use nothing but `tx`. */
 const WAYS = [
   "pure",
   "group",
@@ -64,13 +65,13 @@ const WAYS = [
 
 function listSteps(way) {
   const usesOnlyTx = way === "pure" || way === "group";
-  // Siblings share the `meta` and the `locals` of their call.
+  // Sibling transactions share the `meta` and `locals` of one call, so changing those would depend on their order.
   const isPossible = (step) => way !== "siblings" || step !== "changeContext";
   return [
     ...THROUGH_TX.filter(isPossible),
     ...SHARED,
-    ...(usesOnlyTx ? ["useLate"] : BESIDE_TX),
-    // Only there is it certain which events are earlier.
+    ...(usesOnlyTx ? ["useLate"] : OUTSIDE_TX),
+    // Only an ordered service guarantees which events were handled earlier.
     ...(way === "ordered" ? ["countEarlier"] : []),
   ];
 }
@@ -78,25 +79,28 @@ function listSteps(way) {
 const steps = (names) =>
   fc.array(fc.constantFrom(...names), { minLength: 1, maxLength: 4 });
 
-const crowd = (way, usual, accidents, size = fc.integer({ min: 2, max: 5 })) =>
+const crowd = (way, usualSteps, accidents, size = fc.integer({ min: 2, max: 5 })) =>
   fc.record({
     way: fc.constant(way),
     size,
-    steps: usual,
+    steps: usualSteps,
     accidents: fc.array(
       fc.record({ member: fc.nat(), at: fc.nat(), step: fc.constantFrom(...accidents) }),
       { minLength: 1, maxLength: 2 },
     ),
   });
 
-const mixed = fc
+const mixedCrowd = fc
   .constantFrom(...WAYS)
   .chain((way) =>
-    crowd(way, steps(listSteps(way)), [...ACCIDENTS, ...REPEATS, "read", "read"]),
+    crowd(way, steps(listSteps(way)), [...ACCIDENTS, ...RETRY_STEPS, "read", "read"]),
   );
 
-/** A called action commits by itself in every run, so nothing but the library may cause a second one. */
-const calling = fc
+/**
+ * A crowd that calls a writing action. That action commits separately in every run, so these programs have no steps
+ * that force a second run.
+ */
+const callingCrowd = fc
   .constantFrom("action", "handler")
   .chain((way) =>
     crowd(
@@ -106,18 +110,25 @@ const calling = fc
     ),
   );
 
-/** Functions that consume an iterator. The second run after an accident must not commit the rest. That after a duplicate key may. */
-const importing = crowd(
+/**
+ * A crowd whose functions take their steps from an iterator. After a failure, a second run must not commit the
+ * remaining steps. Duplicate keys are not injected, because a second run may commit after one.
+ */
+const importingCrowd = crowd(
   "action",
   steps(["insert", "insert", "insertLater", "read", "publish", "nest"]),
   ["throw", "throwInside", "badUpdate", "strayRead", "lockInBranches"],
-).map((one) => ({ ...one, isIterator: true, accidents: one.accidents.slice(0, 1) }));
+).map((generatedCrowd) => ({
+  ...generatedCrowd,
+  isIterator: true,
+  accidents: generatedCrowd.accidents.slice(0, 1),
+}));
 
-/** Calls that only write, and so can share their commits. */
-const rush = crowd(
+/** A large crowd of calls that only write, so that they can share their commits. */
+const rushCrowd = crowd(
   "action",
-  steps(["insert", "publish", "changeInput"]).map((some) => [
-    ...new Set(some),
+  steps(["insert", "publish", "changeInput"]).map((stepNames) => [
+    ...new Set(stepNames),
     "countLater",
   ]),
   ["duplicate"],
@@ -127,11 +138,16 @@ const rush = crowd(
 const toPrograms = (crowds) =>
   crowds.flatMap(({ way, size, steps, accidents, isIterator = false }, number) =>
     Array.from({ length: size }, (_, member) => {
-      const own = [...steps];
-      for (const { at, step } of accidents.filter((one) => one.member % size === member))
-        own.splice(at % (own.length + 1), 0, step);
+      const memberSteps = [...steps];
+      for (const { at, step } of accidents.filter(
+        (accident) => accident.member % size === member,
+      ))
+        memberSteps.splice(at % (memberSteps.length + 1), 0, step);
       const input = { owner: `${number}.${member}`, amount: 7, lines: ["a", "b"] };
-      return { way, input: { ...input, crowd: String(number), steps: own, isIterator } };
+      return {
+        way,
+        input: { ...input, crowd: String(number), steps: memberSteps, isIterator },
+      };
     }),
   );
 
@@ -139,7 +155,7 @@ export const rounds = fc.oneof(
   {
     weight: 5,
     arbitrary: fc
-      .array(fc.oneof(mixed, mixed, mixed, calling, importing), {
+      .array(fc.oneof(mixedCrowd, mixedCrowd, mixedCrowd, callingCrowd, importingCrowd), {
         minLength: 1,
         maxLength: 4,
       })
@@ -147,11 +163,17 @@ export const rounds = fc.oneof(
   },
   {
     weight: 1,
-    arbitrary: rush.map((one) => ({ programs: toPrograms([one]), isRush: true })),
+    arbitrary: rushCrowd.map((generatedCrowd) => ({
+      programs: toPrograms([generatedCrowd]),
+      isRush: true,
+    })),
   },
 );
 
-/** Each step by itself in every way, with the accidents that make it run again. Chance alone would need long for them. */
+/**
+ * Builds programs that try each step separately, with failures that force a second run. Random generation would take
+ * long to cover them all.
+ */
 export const everyStep = (way) => ({
   isRush: false,
   programs: toPrograms(

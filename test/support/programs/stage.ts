@@ -1,4 +1,4 @@
-/** An installation that runs generated programs, and reports everything that they have left. */
+/** An installation that runs generated programs, and returns all data that they have stored. */
 import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
@@ -9,16 +9,26 @@ import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";
 
 const SERVICES = ["shop", "queue", "other"];
-const DATA = ["rows", "totals", "turns", "fences", "logs", "members", "seats"];
-const OWN = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
+const DATA_COLLECTIONS = [
+  "rows",
+  "totals",
+  "turns",
+  "fences",
+  "logs",
+  "members",
+  "seats",
+];
+const LIBRARY_COLLECTIONS = ["outbox", "inbox", "dead_letters", "backbone.failed_jobs"];
 const describeFailure = (error) => `failed: ${error.code}`;
 const preload = { rows: "taken", totals: ["balance", "count"] };
 
 export async function openStage(defer, plain) {
   const ground = await libraryGround(defer);
-  const dbOf = (service) => ground.client.db(ground.options.database(service));
+  const getDatabase = (service) => ground.client.db(ground.options.database(service));
   const mongoose = new Mongoose();
-  await mongoose.connect(ground.options.mongoUrl, { dbName: dbOf("shop").databaseName });
+  await mongoose.connect(ground.options.mongoUrl, {
+    dbName: getDatabase("shop").databaseName,
+  });
   defer(() => mongoose.disconnect());
   const schema = new mongoose.Schema({
     _id: String,
@@ -39,23 +49,33 @@ export async function openStage(defer, plain) {
   const happened = new Set();
   const ended = [];
 
-  /** @returns the function of the transaction */
+  /** Returns the transaction function that runs a program's steps. */
   function prepare(service, { input, meta, ctx = null, call }) {
     const { owner } = input;
     const member = new Member({ _id: owner, password: "secret" });
     const isFirst = (what) =>
       !happened.has(`${owner} ${what}`) && Boolean(happened.add(`${owner} ${what}`));
-    const given = { service, input, meta, ctx, call, owner, Member, member, isFirst };
-    // As an import reads its rows: a second run gets only the steps that the first has left.
+    const stepContext = {
+      service,
+      input,
+      meta,
+      ctx,
+      call,
+      owner,
+      Member,
+      member,
+      isFirst,
+    };
+    // An iterator simulates a streamed import: a second run gets only the steps that the first run has not consumed.
     const steps = input.isIterator ? input.steps.values() : input.steps;
     return async (tx) => {
       const [seen, last] = [[], []];
       let ids = 0;
       const run = {
-        ...given,
+        ...stepContext,
         tx,
         ended,
-        outside: dbOf(service.name),
+        outside: getDatabase(service.name),
         newId: () => `${owner}/${ids++}`,
         log: (value) => seen.push(value),
         atEnd: (step) => last.push(step),
@@ -70,7 +90,7 @@ export async function openStage(defer, plain) {
   function handle({ payload, meta }, tx, { call }) {
     return prepare(this, { input: payload, meta, call })(tx);
   }
-  const player = (name, consumes) => ({
+  const buildService = (name, consumes) => ({
     name,
     mixins: [
       consumerMixin(),
@@ -91,7 +111,7 @@ export async function openStage(defer, plain) {
         const work = prepare(this, { input: ctx.params, ctx, call });
         return this.transaction(ctx, work, ctx.meta.options);
       },
-      /** Two workers take the programs from the call's input. */
+      /** Runs the programs in the call's input with two parallel workers. */
       async playAll(ctx) {
         const call = (...args) => ctx.call(...args);
         const answers = [];
@@ -106,7 +126,7 @@ export async function openStage(defer, plain) {
         return answers.sort();
       },
       balance: () =>
-        dbOf(name)
+        getDatabase(name)
           .collection("totals")
           .findOne({ _id: "balance" }, { readConcern: "local" }),
     },
@@ -125,8 +145,8 @@ export async function openStage(defer, plain) {
       },
     },
   };
-  for (const db of SERVICES.map(dbOf)) {
-    for (const name of DATA) await db.createCollection(name);
+  for (const db of SERVICES.map(getDatabase)) {
+    for (const name of DATA_COLLECTIONS) await db.createCollection(name);
     await db.createCollection("rows_view", { viewOn: "rows", pipeline: [] });
   }
   const options = {
@@ -138,8 +158,11 @@ export async function openStage(defer, plain) {
   };
   const broker = await ground.start(
     [
-      player("shop", { "handler.wanted": handle, "pure.wanted": { handle, pure: true } }),
-      player("queue", { "ordered.wanted": handle }),
+      buildService("shop", {
+        "handler.wanted": handle,
+        "pure.wanted": { handle, pure: true },
+      }),
+      buildService("queue", { "ordered.wanted": handle }),
       other,
     ],
     {},
@@ -149,18 +172,20 @@ export async function openStage(defer, plain) {
   let transactions = 0;
   const { client } = broker.backbone;
   const startSession = client.startSession.bind(client);
-  client.startSession = (given) => {
-    // The driver passes options for its own sessions.
-    if (!given) transactions++;
-    return startSession(given);
+  client.startSession = (sessionOptions) => {
+    // Counts only the library's sessions. The driver passes options when it starts its own.
+    if (!sessionOptions) transactions++;
+    return startSession(sessionOptions);
   };
 
   async function reset() {
     happened.clear();
     ended.length = 0;
-    for (const db of SERVICES.map(dbOf)) {
+    for (const db of SERVICES.map(getDatabase)) {
       await Promise.all(
-        [...DATA, ...OWN].map((name) => db.collection(name).deleteMany()),
+        [...DATA_COLLECTIONS, ...LIBRARY_COLLECTIONS].map((name) =>
+          db.collection(name).deleteMany(),
+        ),
       );
       await db.collection("rows").insertOne({ _id: "taken" });
       await db
@@ -170,7 +195,10 @@ export async function openStage(defer, plain) {
     transactions = 0;
   }
 
-  /** Siblings share a call. @returns an answer for each program */
+  /**
+   * Starts programs by calling an action. Programs of the kind `siblings` share one call.
+   * @returns a response for each program
+   */
   const call = (programs) =>
     tenants.run(findTenant(programs[0]), async () => {
       const [{ way }] = programs;
@@ -199,16 +227,19 @@ export async function openStage(defer, plain) {
 
   async function readAll(service) {
     const read = (name) => ground.all(service, name);
-    // A run that is given up may have reached the step that injects a conflict.
-    const data = (await Promise.all(DATA.map(read))).map((all) =>
-      all
+    // Ignores the documents that the `conflict` step has injected, because a run that fails may or may not have reached
+    // that step.
+    const data = (await Promise.all(DATA_COLLECTIONS.map(read))).map((docs) =>
+      docs
         .filter(({ by }) => by !== "another")
-        .map((one) => (one.key ? { key: one.key } : one)),
+        .map((doc) => (doc.key ? { key: doc.key } : doc)),
     );
-    const sorted = (all) => all.map((one) => JSON.stringify(one, sortFields)).sort();
+    const sorted = (docs) => docs.map((doc) => JSON.stringify(doc, sortFields)).sort();
     const events = (await read("outbox")).map(({ body }) => JSON.parse(body));
     return {
-      ...Object.fromEntries(DATA.map((name, at) => [name, sorted(data[at])])),
+      ...Object.fromEntries(
+        DATA_COLLECTIONS.map((name, index) => [name, sorted(data[index])]),
+      ),
       events: sorted(
         events.map(({ eventType, payload, timestamp }) => [
           eventType,
@@ -231,11 +262,14 @@ export async function openStage(defer, plain) {
   const count = async (name) =>
     (await ground.all("shop", name)).length + (await ground.all("queue", name)).length;
 
-  /** The yardstick also makes its calls one after the other. */
+  /**
+   * Runs the programs and returns their results. In plain mode, which is the reference, the calls run one after the
+   * other.
+   */
   return async function play(programs) {
     await reset();
-    const { called = [], sent = [] } = Object.groupBy(programs, (one) =>
-      findTenant(one) ? "called" : "sent",
+    const { called = [], sent = [] } = Object.groupBy(programs, (program) =>
+      findTenant(program) ? "called" : "sent",
     );
     const calls = [...Map.groupBy(called, findTenant).values()];
     const sending = sent.length > 0 && tenants.run("sender", () => send(sent));
@@ -244,8 +278,8 @@ export async function openStage(defer, plain) {
       : await Promise.all(calls.map(call));
     await sending;
     const events = sent.filter(({ way }) => way !== "job").length;
-    // On a busy machine, a fight over a counter outlasts its deadline. Then an event waits for 10 s, and a job for a timer,
-    // which `settled` does not see.
+    // On a busy machine, conflicts on a counter can outlast the transaction's deadline. The event is then retried after
+    // 10 s and the job by a timer. `settled` doesn't wait for those, so the test counts what has finished.
     await waitFor(
       async () =>
         (await count("inbox")) + (await count("dead_letters")) === events &&

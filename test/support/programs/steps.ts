@@ -1,4 +1,4 @@
-/** What the steps of a generated program do. Whatever a step has seen goes into the program's log. */
+/** The steps of a generated program. Each step writes what it has observed into the program's log. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Context } from "moleculer";
@@ -10,14 +10,20 @@ const totals = ({ tx }) => tx.collection("totals");
 const addRow = (run) => (tx) =>
   tx.collection("rows").insertOne({ _id: run.newId(), owner: run.owner, n: 0 });
 
-/** The snapshot begins before the read, so a simultaneous deposit causes a conflict. */
+/**
+ * Builds a step that adds 1 to the balance that `read` returns. It starts the transaction's snapshot before that read,
+ * so that a concurrent deposit causes a conflict.
+ */
 const deposit = (read) => async (run) => {
   await rows(run).findOne({ _id: "taken" });
   const { n } = await read(run);
   await totals(run).updateOne({ _id: "balance" }, { $set: { n: n + 1 } });
 };
 
-/** Of the three seats that all programs share. The lock is taken twice, which one function may. */
+/**
+ * Takes one of the three seats that all programs share, if one is free. It locks the key twice, which is allowed within
+ * one function.
+ */
 async function takeSeat(tx, key = "seats") {
   const seats = tx.collection("seats");
   await Promise.all([tx.lock(key), tx.lock(key)]);
@@ -47,7 +53,7 @@ export const STEPS = {
     log({ amount: input.amount });
     log([input.amount, input.lines.shift() ?? null, meta?.aggregateVersion ?? null]);
   },
-  /** After a wait that the library does not see. */
+  /** Changes the input after a timer, which the library can't observe. */
   changeInputLater: (run) => sleep(1).then(() => STEPS.changeInput(run)),
   changeInputBesideCall: (run) =>
     Promise.all([
@@ -66,12 +72,19 @@ export const STEPS = {
     log(Math.round((tx.now.getUTCFullYear() - year) / 10));
   },
   readTenant: ({ log }) => log({ tenant: tenants.getStore() ?? null }),
-  /** The programs of its crowd run one after the other, so the earlier ones have ended. */
+  /**
+   * Tries to publish through the `tx` of the crowd's earlier programs, and logs how many accept it. Those programs have
+   * ended, because this crowd runs sequentially.
+   */
   useLate({ tx, input, ended, log, atEnd }) {
     const earlier = ended.filter(({ crowd }) => crowd === input.crowd);
-    const isAccepted = (one) => {
+    const isAccepted = (endedProgram) => {
       try {
-        return one.tx.publish("thing.made", { owner: "late" }, { optional: true });
+        return endedProgram.tx.publish(
+          "thing.made",
+          { owner: "late" },
+          { optional: true },
+        );
       } catch {
         return false;
       }
@@ -101,14 +114,14 @@ export const STEPS = {
   nestOtherService: (run) =>
     run.service.broker.getLocalService("other").transaction(null, addRow(run)),
 
-  /** An action's or a job's document is older than its transaction. */
+  /** Saves a Mongoose document. In an action or a job, the document was created before the transaction began. */
   async saveModel({ member, log }) {
     member.visits += 1;
     member.tags.push("seen");
     await member.save();
     log([member.password, member.visits, member.tags.length]);
   },
-  /** The query begins only when its caller waits for it. */
+  /** Returns a Mongoose query, which starts only when the caller awaits it. */
   updateModel: ({ Member, owner }) =>
     Member.updateOne(
       { _id: `${owner} stock` },
@@ -130,7 +143,10 @@ export const STEPS = {
   depositByClient: deposit(({ outside }) =>
     outside.collection("totals").findOne({ _id: "balance" }, { readConcern: "local" }),
   ),
-  /** What others have written and a transaction sees is committed, so everybody sees it. */
+  /**
+   * Checks that the transaction sees no uncommitted rows of other programs: a read outside it must find at least as
+   * many.
+   */
   async compare(run) {
     const others = { owner: { $ne: run.owner }, isCompared: true };
     const inside = await rows(run).countDocuments(others);
@@ -155,7 +171,7 @@ export const STEPS = {
     );
   },
   callWriter: ({ call, owner }) => call("other.write", { owner }),
-  /** No rollback undoes this. */
+  /** Counts the function's runs outside the transaction, so that no rollback undoes the count. */
   countRuns: ({ outside, owner }) =>
     outside
       .collection("totals")
@@ -168,13 +184,14 @@ export const STEPS = {
   },
   throwInside: (run) =>
     run.service.transaction(run.ctx, (tx) => addRow(run)(tx).then(STEPS.throw)),
-  /** MongoDB refuses it. It needs no row, so deferred inserts go on waiting. */
+  /** An update that MongoDB rejects. It uses another collection than `rows`, so it doesn't flush the deferred inserts. */
   badUpdate: ({ tx, owner }) =>
     tx.collection("fences").updateOne({ _id: owner }, { $inc: { n: "one" } }),
   callAfterFailure: (run) => STEPS.badUpdate(run).catch(() => STEPS.callWriter(run)),
   /**
-   * The first read sends deferred inserts, and the second those that stray code has made meanwhile. A service that takes the
-   * session before that would never defer again, in any later round.
+   * Aborts the transaction through its session. Two reads first flush the deferred inserts, including those that
+   * unawaited code adds meanwhile. Using the session before that would stop the service from deferring inserts in all
+   * later rounds.
    */
   abort: ({ tx, owner, atEnd }) =>
     atEnd(async () => {
@@ -186,7 +203,10 @@ export const STEPS = {
       tx.publish("thing.made", { owner }, { optional: true });
       await tx.session.abortTransaction();
     }),
-  /** Stray code gets the error of a failed transaction, and would end the process if it did not catch it. */
+  /**
+   * Starts unawaited branches. They catch their errors, because an unhandled rejection from the failed transaction
+   * would end the process.
+   */
   forEach(run) {
     const stray = async () => {
       await rows(run).findOne({ _id: "taken" });
@@ -198,7 +218,10 @@ export const STEPS = {
     const stray = async () => await tx.collection("fences").findOne({ _id: owner });
     atEnd(() => void stray().catch(() => {}));
   },
-  /** A real one: somebody else changes a document between the snapshot and the write. */
+  /**
+   * Causes a real write conflict in the first run, by writing a document from outside between the snapshot and the
+   * update.
+   */
   async conflict({ tx, outside, owner, isFirst }) {
     const fences = tx.collection("fences");
     await fences.findOne({ _id: owner });
@@ -206,7 +229,7 @@ export const STEPS = {
       await outside.collection("fences").insertOne({ _id: owner, by: "another" });
     await fences.updateOne({ _id: owner }, { $set: { by: "it" } }, { upsert: true });
   },
-  /** Nobody repeats an action. */
+  /** Fails the first attempt of a handler or job. It does nothing in an action, because actions are not retried. */
   failOnce({ isFirst, ctx }) {
     if (!ctx && isFirst("failure")) throw new Error("Not yet.");
   },

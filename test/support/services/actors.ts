@@ -1,8 +1,8 @@
-/** Callers, as the gateway would describe them to a service. */
+/** Builds actors, the descriptions of a caller that the gateway passes to a service. */
 import { newId } from "#backbone/basics";
 import type { Actor, Role } from "#shared/actor";
 
-/** Logged in, with no role and no home. */
+/** Returns a logged-in user without any role or residency. */
 export const newUser = (): Actor => ({
   userId: newId(),
   sessionId: newId(),

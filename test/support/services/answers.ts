@@ -1,4 +1,7 @@
-/** Stands in for the other services. Calls and answers are checked against their contracts, so that neither can drift. */
+/**
+ * Stubs the actions of other services. It validates both the calls and the stubbed results against the contracts, so
+ * that neither can drift from them.
+ */
 import type { Middleware } from "moleculer";
 import { compileCheck } from "#backbone/contracts";
 import { asMiddleware } from "#backbone/support";
@@ -11,7 +14,9 @@ import type {
 } from "#shared/contract";
 import { contracts } from "../../../services/contracts.ts";
 
-/** A result, or a function that returns one or throws the other service's error. */
+/**
+ * The stubs by action name. Each is a result, or a function that returns a result or throws the other service's error.
+ */
 export type Answers = {
   [K in ActionName]?:
     | ResultOf<K>
@@ -26,21 +31,25 @@ const definitions = new Map(
   ),
 );
 
-/** @param mistakes collects what is wrong with the test, because a job or a fallback would swallow the error */
+/**
+ * Returns a middleware that responds to `service`'s calls to other services from `answers`.
+ * @param mistakes collects missing stubs and contract violations, because a job or a fallback could swallow the thrown
+ * error
+ */
 export function answerCalls(
   service: string,
   answers: Answers,
   mistakes: string[],
 ): Middleware {
-  const refuse = (mistake: string): never => {
+  const fail = (mistake: string): never => {
     mistakes.push(mistake);
     throw new Error(mistake);
   };
-  const check = (what: string, schema: ActionDef["result"], value: unknown): void => {
+  const check = (label: string, schema: ActionDef["result"], value: unknown): void => {
     const errors = compileCheck(schema)(value).map(
       ({ path, message }) => `${path} ${message}`,
     );
-    if (errors.length > 0) refuse(`${what} breaks its contract: ${errors.join("; ")}.`);
+    if (errors.length > 0) fail(`${label} breaks its contract: ${errors.join("; ")}.`);
   };
   return asMiddleware({
     name: "Answers",
@@ -51,7 +60,7 @@ export function answerCalls(
           return next(action, params, options);
         const answer: unknown =
           answers[action as ActionName] ??
-          refuse(
+          fail(
             `${service} calls ${action}, which the test does not answer. Add it to \`answers\`.`,
           );
         const def = definitions.get(action);

@@ -1,6 +1,7 @@
 /**
- * Buildings live through the same ten weeks. The first learns each fact on its day, the others later and in another
- * order. In the end, their books must agree on every open day.
+ * Checks that billing's results don't depend on the order in which facts are entered. Three buildings go through the
+ * same ten weeks. The first enters each fact on its day, and the others enter it later and in another order. In the
+ * end, their books must agree on every day that is not closed.
  */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
@@ -14,7 +15,10 @@ import {
 
 const DAYS = 70;
 const FEE = 31_000;
-/** Sam sells his flat to Bea. Pia has a login, so reminders cost her a fee, and she pays in time. */
+/**
+ * The payers. Sam sells his flat to Bea. Pia has a user account, so a reminder would cost her a fee, but she pays on
+ * time.
+ */
 const NAMES = ["Sam Seller", "Bea Buyer", "Olaf Other", "Pia Punctual"];
 const [SAM, BEA, , PIA] = NAMES;
 const OPENING_DAY = 3;
@@ -64,37 +68,37 @@ export const story = fc.record({
 
 function listFacts({ openings, payments, punctual, writeOffs, charges, sale }) {
   return [
-    ...charges.map((one, at) => ({ ...one, kind: "charge", day: FEE_DAYS[at], at })),
-    ...openings.flatMap((one, at) =>
-      one.amount === 0
+    ...charges.map((entry, at) => ({ ...entry, kind: "charge", day: FEE_DAYS[at], at })),
+    ...openings.flatMap((entry, at) =>
+      entry.amount === 0
         ? []
         : {
-            ...one,
+            ...entry,
             kind: "opening",
             day: OPENING_DAY,
             name: NAMES[at],
-            amount: one.amount * 100,
+            amount: entry.amount * 100,
           },
     ),
     { ...sale, kind: "sale" },
-    // Distinct amounts, because equal ones on one day are taken for the same money.
-    ...payments.map((one, at) => ({ ...one, amount: one.amount + at })),
-    ...punctual.map((one, at) => ({
-      ...one,
+    // Adding the index varies the amounts, because billing treats equal payments on one day as duplicates.
+    ...payments.map((entry, at) => ({ ...entry, amount: entry.amount + at })),
+    ...punctual.map((entry, at) => ({
+      ...entry,
       name: PIA,
       day: FEE_DAYS[at] + 1,
       amount: FEE,
     })),
-    ...writeOffs.map((one) => ({ ...one, kind: "write-off" })),
+    ...writeOffs.map((entry) => ({ ...entry, kind: "write-off" })),
   ];
 }
 
 /**
- * A charge's day is that of its issue, so only its place within the day varies. A mistake stands for up to three weeks.
- * A write-off is a decision about known debts, so it waits for the opening balances, the sale, and the undo of a mistake
- * that hides a debt.
+ * Decides on which day (`arrives`) and in which order a building enters each fact. A charge is always entered on its
+ * own day, because that is its issue date. A mistake is undone within three weeks. A write-off applies to known debts,
+ * so it waits for the opening balances, the sale, and the undoing of any mistake that hides a debt.
  */
-function schedule(facts, house: number) {
+function scheduleFacts(facts, house: number) {
   const entries = facts.map((fact) => {
     const delay = house && fact.delays[house - 1];
     const arrives = Math.min(DAYS, fact.day + (fact.kind === "charge" ? 0 : delay));
@@ -124,7 +128,7 @@ function schedule(facts, house: number) {
   return [...entries, ...undos].sort((a, b) => a.rank - b.rank);
 }
 
-async function open(billing, toDay) {
+async function openScenarioHouse(billing, toDay) {
   const house = await billing.openHouse();
   const { id, asManager, addUnit, occupancy, upload } = house;
   const call = (action, params = {}) => asManager(`billing.${action}`, { id, ...params });
@@ -217,7 +221,10 @@ async function open(billing, toDay) {
   return {
     call,
     enter: async (fact) => entered.set(fact, await steps[fact.kind](fact)),
-    /** What moves on each open day, by payer and by the other accounts of the ledger. */
+    /**
+     * Returns the sum of each day's movements, by payer and by ledger account. Days before `firstOpenDay` are added to
+     * that day.
+     */
     async readBooks(firstOpenDay) {
       const sums = {};
       const add = (day, name, amount) => {
@@ -239,13 +246,16 @@ async function open(billing, toDay) {
   };
 }
 
-export async function playInAnyOrder(billing, told): Promise<void> {
+export async function playInAnyOrder(billing, scenario): Promise<void> {
   const first = toLocalDay(billing.clock(), "Europe/Berlin");
   const toDay = (day: number) => addDays(first, day);
-  const facts = listFacts(told);
+  const facts = listFacts(scenario);
   const houses = [];
   for (const at of [0, 1, 2])
-    houses.push({ ...(await open(billing, toDay)), facts: schedule(facts, at) });
+    houses.push({
+      ...(await openScenarioHouse(billing, toDay)),
+      facts: scheduleFacts(facts, at),
+    });
   const days = new Set([
     CLOSE.on,
     ...houses.flatMap(({ facts }) => facts.map(({ arrives }) => arrives)),
@@ -256,7 +266,7 @@ export async function playInAnyOrder(billing, told): Promise<void> {
     );
     for (const { call, enter, facts } of houses) {
       for (const fact of facts) if (fact.arrives === day) await enter(fact);
-      if (told.closes && day === CLOSE.on)
+      if (scenario.closes && day === CLOSE.on)
         await call("closePeriod", { until: toDay(CLOSE.until) });
     }
   }
@@ -264,7 +274,7 @@ export async function playInAnyOrder(billing, told): Promise<void> {
   const books = [];
   for (const { call, readBooks } of houses) {
     await call("updateBillingSettings", { reminderDays: [] });
-    books.push(await readBooks(told.closes ? dayAfter(toDay(CLOSE.until)) : ""));
+    books.push(await readBooks(scenario.closes ? dayAfter(toDay(CLOSE.until)) : ""));
   }
   expect(books[1]).toEqual(books[0]);
   expect(books[2]).toEqual(books[0]);

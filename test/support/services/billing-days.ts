@@ -2,8 +2,8 @@ import { DAY_MS } from "#backbone/basics";
 import type { TestClock } from "../../../proof/world/clock.ts";
 
 /**
- * Moves the clock to the next noon, when the day in UTC is also the building's, and no test runs over midnight.
- * @returns a function for the day that lies so many days from the clock's
+ * Advances the clock to the next noon in UTC. The building then has the same date as UTC, and no test crosses midnight.
+ * @returns a function that gives the date a number of days from the clock's current date
  */
 export async function startAtNoon(clock: TestClock): Promise<(days?: number) => string> {
   await clock.advance(DAY_MS - ((+clock() + DAY_MS / 2) % DAY_MS));

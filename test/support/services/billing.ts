@@ -1,4 +1,4 @@
-/** Billing by itself, with stand-ins for residency and iam. Each test opens its own building. */
+/** Sets up the billing service alone, with stubs for the other services. Each test creates its own building. */
 import { createHash } from "node:crypto";
 import { Readable } from "node:stream";
 import { afterEach, expect } from "@jest/globals";
@@ -26,10 +26,13 @@ const listAsBought = ({ payments }: ParamsOf<"booking.listPaymentUses">) => ({
   })),
 });
 
-/** After each test, the payer accounts must agree with the ledger, and the ledger with the statements, on every day. */
+/**
+ * Starts billing. After each test, it checks that the payer accounts agree with the ledger, and the ledger with the
+ * statements, on every day.
+ */
 export async function setUpBilling(options: ServiceOptions = {}) {
   const houses = new Map<string, Occupancy>();
-  /** The logins that iam knows, by user id. */
+  /** The user accounts that the iam stub knows, by user id. */
   const users = new Map<string, { displayName: string; email: string | null }>();
   const billing = await setUpService(schema, {
     ...options,
@@ -99,9 +102,12 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       iban,
       manager,
       asManager,
-      /** What residency answers about the building. A test may change it. */
+      /** The flats and occupants that the residency stub returns for this building. A test may change them. */
       occupancy,
-      /** Adds a flat whose owner has no login, unless `owner` says otherwise. @returns its id */
+      /**
+       * Adds a flat. Its owner has no user account, unless `owner` gives one.
+       * @returns the flat's id
+       */
       addUnit(name: string, owner: Partial<Occupancy["people"][number]>): string {
         const unitId = newId();
         occupancy.units.push({ id: unitId, name, share: null });
@@ -122,31 +128,31 @@ export async function setUpBilling(options: ServiceOptions = {}) {
       async charge(
         unitPrice: number,
         name = "Ida Test",
-        more: Partial<ParamsOf<"billing.createInvoice">> = {},
+        overrides: Partial<ParamsOf<"billing.createInvoice">> = {},
       ) {
         const draft = await asManager("billing.createInvoice", {
           buildingId: id,
           buyer: { name, address: ELM.address },
           lines: [{ text: "Fee", unitPrice }],
-          ...more,
+          ...overrides,
         });
         return asManager("billing.issueInvoice", { id: draft.id });
       },
       /** Imports a bank file, or a CAMT statement with these entries. */
       upload(
         file: Entry[] | string | Buffer,
-        more: Partial<ParamsOf<"billing.importStatement">> = {},
+        overrides: Partial<ParamsOf<"billing.importStatement">> = {},
       ) {
         const bytes = Buffer.from(Array.isArray(file) ? camt(file, iban) : file);
         const sha256 = createHash("sha256").update(bytes).digest("hex");
-        const sent = { stream: Readable.from([bytes]) } as CallingOptions;
+        const callOptions = { stream: Readable.from([bytes]) } as CallingOptions;
         return asManager(
           "billing.importStatement",
-          { id, name: "statement.xml", sha256, ...more },
-          sent,
+          { id, name: "statement.xml", sha256, ...overrides },
+          callOptions,
         );
       },
-      /** The ledger's balances that are not 0, summed by the kind of account. */
+      /** Returns the ledger's non-zero balances, summed by kind of account, such as `bank`. */
       async balances(date?: string): Promise<Record<string, number>> {
         const { lines } = await asManager("billing.buildingBalances", {
           id,

@@ -1,4 +1,4 @@
-/** Payloads of the events that several services consume. */
+/** Builds payloads for the events that several services consume. */
 import { newId } from "#backbone/basics";
 import type { PayloadOf } from "#shared/contract";
 

@@ -1,11 +1,24 @@
-/** Billing beside the real residency service, for fees that follow the records of flats and owners. */
+/**
+ * Sets up billing together with the real residency service, to test fees that depend on the records of flats and
+ * owners.
+ */
 import schema from "../../../services/residency/residency.service.ts";
 import { newActor, newUser } from "./actors.ts";
 import { setUpBilling } from "./billing.ts";
 import { setUpService } from "./service.ts";
 
-const ASKED = ["occupancy", "listedAddresses", "listedAs", "listLogins", "everResident"];
-const PASSED_ON = ["contact_list.updated", "resident.unverified", "resident.verified"];
+const FORWARDED_ACTIONS = [
+  "occupancy",
+  "listedAddresses",
+  "listedAs",
+  "listLogins",
+  "everResident",
+];
+const FORWARDED_EVENTS = [
+  "contact_list.updated",
+  "resident.unverified",
+  "resident.verified",
+];
 const ELM = { name: "Elm", address: "1 Elm Street", timeZone: "Europe/Berlin" };
 export const IBAN = "DE89370400440532013000";
 
@@ -33,28 +46,28 @@ export async function setUpBillingWithResidency() {
       }),
     },
   });
-  for (const name of ASKED)
+  for (const name of FORWARDED_ACTIONS)
     billing.answers[`residency.${name}`] = (params) =>
       residency.broker.call(`residency.${name}`, params);
 
   const counts = new Map();
-  /** Calls residency, and hands billing the events that follow. */
-  const asking = (actor) => async (action, params) => {
+  /** Returns a function that calls residency as `actor`, and then delivers the resulting events to billing. */
+  const callResidencyAs = (actor) => async (action, params) => {
     const answer = await residency.as(actor)(`residency.${action}`, params);
-    for (const type of PASSED_ON) {
-      const all = await residency.published(type);
-      for (const payload of all.slice(counts.get(type)))
+    for (const type of FORWARDED_EVENTS) {
+      const payloads = await residency.published(type);
+      for (const payload of payloads.slice(counts.get(type)))
         await billing.deliver(type, payload);
-      counts.set(type, all.length);
+      counts.set(type, payloads.length);
     }
     return answer;
   };
   const admin = newActor("admin");
   users.set(admin.userId, { displayName: "Admin", email: null });
-  const records = asking(admin);
+  const records = callResidencyAs(admin);
   const bill = (action, params) => billing.as(admin)(`billing.${action}`, params);
 
-  /** A building with a monthly fee of 310.00 for each flat's owner, unless `fee` says otherwise. */
+  /** Creates a building with a monthly fee of €310 for each flat's owner. `fee` overrides the plan's fields. */
   async function openHouse(fee = {}) {
     const { id } = await records("createBuilding", ELM);
     await bill("updateBillingSettings", {
@@ -88,17 +101,20 @@ export async function setUpBillingWithResidency() {
       draft,
       invoices,
       accounts,
-      /** @returns the flat, with the `contactId` of its first payer */
-      async addFlat(name, person, more = {}) {
-        const { id: unitId } = await records("createUnit", { id, name, ...more });
+      /**
+       * Adds a flat, and optionally its first payer.
+       * @returns the flat's `unitId`, and the payer's `contactId`
+       */
+      async addFlat(name, person, overrides = {}) {
+        const { id: unitId } = await records("createUnit", { id, name, ...overrides });
         return { unitId, contactId: person && (await list(unitId, person)).id };
       },
       charge: async (period) => bill("issueRun", { id: (await draft(period)).id }),
       preview: (period) => bill("previewPlan", { id: planId, period }),
-      corrections: async (more = {}) =>
-        (await bill("listFeeCorrections", { id, ...more })).corrections,
-      correct: (more = {}) => bill("correctFees", { id, ...more }),
-      /** `Ann 31000` for each account. */
+      corrections: async (overrides = {}) =>
+        (await bill("listFeeCorrections", { id, ...overrides })).corrections,
+      correct: (overrides = {}) => bill("correctFees", { id, ...overrides }),
+      /** Returns the name and balance of each payer account, such as "Ann 31000". */
       balances: async () =>
         (await accounts())
           .map(({ name, balances }) => `${name} ${balances[0]?.balance ?? 0}`)
@@ -112,14 +128,17 @@ export async function setUpBillingWithResidency() {
     records,
     bill,
     openHouse,
-    /** A new login joins a flat with a code. @returns its residency */
+    /**
+     * Creates a user account that joins a flat with a code.
+     * @returns the new residency
+     */
     async join(unitId, displayName, { email = null, relation = "owner" } = {}) {
       const user = newUser();
       users.set(user.userId, { displayName, email });
       const { code } = await records("createCode", { id: unitId });
-      return asking(user)("claim", { unitId, code, relation });
+      return callResidencyAs(user)("claim", { unitId, code, relation });
     },
-    /** Moves the clock to the noon of a day, if that lies ahead. */
+    /** Advances the clock to noon of `day`, unless that time has passed. */
     travelTo: (day) =>
       clock.advance(Math.max(0, Date.parse(`${day}T12:00Z`) - clock().getTime())),
   };

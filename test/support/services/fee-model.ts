@@ -1,7 +1,7 @@
 /**
- * A building is charged for three months. Its manager hears of each fact on any day, before or after it has happened,
- * may get it wrong at first and undo that, and confirms whatever correction is offered. On every open day, each payer
- * must owe what a model says that knows all facts from the start, no mistake, and prices day by day.
+ * Checks house fees against a model. A building is charged for three months. Its manager learns of each fact on a
+ * random day (`heard`), may first enter it wrongly and undo that, and accepts every offered correction. On every day
+ * that is not closed, each payer must owe what the model calculates day by day from the true facts.
  */
 import { expect } from "@jest/globals";
 import fc from "fast-check";
@@ -11,61 +11,71 @@ import { getNextPeriodStart } from "../../../services/billing/house-fees/calenda
 const DAYS = 85;
 const CLOSE = { on: 45, until: 20 };
 const AMOUNTS = { unit: 30_000, share: 120_000, area: 600 };
-/** The share, and the area in square metres. */
+/** The size of each flat, used both as its share and as its area in square metres. */
 const SIZES = [50, 70, 80];
-/** Sam sells the first flat to Bea. Olga owns the second with Otto, who pays once she has left, and Rita's is removed. */
+/**
+ * The first owner of each flat. Sam sells the first flat to Bea. Olga owns the second with Otto, who pays after she has
+ * left. Rita's flat is removed.
+ */
 const OWNERS = ["Sam", "Olga", "Rita"];
-/** Rita's corrected first day, which lies before the day of every other fact. */
+/** The latest day to which Rita's first day can be corrected. It is earlier than the day of every other fact. */
 const LATEST_START = 2;
 const OPENING = 5_000;
-/** Each part of a month is rounded by itself. */
+/** The tolerated difference in cents, because billing rounds each part of a month separately. */
 const ROUNDING = 10;
 
 const heard = fc.integer({ min: 0, max: DAYS });
 const day = fc.integer({ min: 5, max: DAYS });
 const fact = (kind, more = {}) => fc.record({ kind: fc.constant(kind), heard, ...more });
-const some = (one, maxLength, selector) => fc.uniqueArray(one, { maxLength, selector });
-const often = (one) => fc.option(one, { freq: 4, nil: [] });
+const uniqueFacts = (item, maxLength, selector) =>
+  fc.uniqueArray(item, { maxLength, selector });
+const usually = (item) => fc.option(item, { freq: 4, nil: [] });
 
 const amount = fc.integer({ min: 101, max: 999 });
-/** The step was taken `lasted` days earlier with another day or size, and is undone when the fact is heard. */
+/**
+ * An optional mistake. The manager entered the fact with a wrong day or size `lasted` days earlier, and undoes that on
+ * learning the truth.
+ */
 const mistake = fc.option(fc.record({ lasted: fc.nat(40), day }), { freq: 2 });
-/** If it is not true, it was only a mistake. */
+/** A fact that may be preceded by a mistake. If `isTrue` is false, only the mistake and its undoing happen. */
 const undoable = (kind, more = {}) =>
   fact(kind, { mistake, isTrue: fc.constantFrom(true, true, false), ...more });
 
 export const feeStory = fc.record({
   basis: fc.constantFrom("unit", "share", "share", "area"),
   closes: fc.boolean(),
-  /** Opening balances are imported twice, while the first fees are issued. */
+  /** If true, the opening balances are imported twice, at the same time as the first fees are issued. */
   imports: fc.boolean(),
-  /** Sam's days after a sale in the first month are credited by hand, before the sale is recorded. */
+  /**
+   * If true and Sam sells in the first month, the manager credits his days after the sale manually before recording the
+   * sale.
+   */
   creditsDays: fc.boolean(),
   facts: fc
     .tuple(
-      often(
+      usually(
         undoable("sale", {
           day: fc.oneof(day, fc.integer({ min: 5, max: 27 })),
           isTypedOver: fc.boolean(),
           isSaid: fc.boolean(),
         }),
       ),
-      often(fact("leaving", { day, mistake })),
-      often(fact("lateStart", { day: fc.integer({ min: 1, max: LATEST_START }) })),
-      often(undoable("removal", { day, isDatedAtFirst: fc.boolean() })),
-      often(undoable("address")),
+      usually(fact("leaving", { day, mistake })),
+      usually(fact("lateStart", { day: fc.integer({ min: 1, max: LATEST_START }) })),
+      usually(undoable("removal", { day, isDatedAtFirst: fc.boolean() })),
+      usually(undoable("address")),
       fc.option(fact("overcharge"), { freq: 2, nil: [] }),
-      some(
+      uniqueFacts(
         undoable("rename", { who: fc.constantFrom("Sam", "Olga", "Otto") }),
         3,
-        (one) => one.who,
+        (item) => item.who,
       ),
-      some(
+      uniqueFacts(
         undoable("purchaseDay", { who: fc.constantFrom("Olga", "Otto") }),
         2,
-        (one) => one.who,
+        (item) => item.who,
       ),
-      some(
+      uniqueFacts(
         fact("resize", {
           day,
           mistake,
@@ -73,45 +83,51 @@ export const feeStory = fc.record({
           size: fc.integer({ min: 81, max: 200 }),
         }),
         3,
-        (one) => one.day,
+        (item) => item.day,
       ),
-      some(fact("goodwill", { flat: fc.nat(2), amount }), 2, (one) => one.flat),
-      some(undoable("writeOff", { flat: fc.nat(2), amount }), 2, (one) => one.flat),
+      uniqueFacts(fact("goodwill", { flat: fc.nat(2), amount }), 2, (item) => item.flat),
+      uniqueFacts(
+        undoable("writeOff", { flat: fc.nat(2), amount }),
+        2,
+        (item) => item.flat,
+      ),
     )
-    .map((all) => all.flat())
-    // Sam's entry can't be corrected once it is Bea's.
-    .map((all) =>
-      all.filter(({ who }) => who !== "Sam" || !all.some((one) => one.isTypedOver)),
+    .map((allFacts) => allFacts.flat())
+    // Drops the renaming of Sam if the sale overwrites his contact with Bea's details.
+    .map((allFacts) =>
+      allFacts.filter(
+        ({ who }) => who !== "Sam" || !allFacts.some((item) => item.isTypedOver),
+      ),
     )
-    // Nor can Rita's once her flat is removed.
-    .map((all) => {
-      const removal = all.find(({ kind }) => kind === "removal");
+    // Drops the correction of Rita's first day if it would come after her flat is removed.
+    .map((allFacts) => {
+      const removal = allFacts.find(({ kind }) => kind === "removal");
       const until = removal ? removal.heard - (removal.mistake?.lasted ?? 0) : DAYS;
-      return all.filter(({ kind, heard }) => kind !== "lateStart" || heard < until);
+      return allFacts.filter(({ kind, heard }) => kind !== "lateStart" || heard < until);
     }),
 });
 
-const monthOf = (date) => date.slice(0, 7);
-const lengthOf = (date) =>
+const toMonth = (date) => date.slice(0, 7);
+const countDaysInMonth = (date) =>
   Number(addDays(getNextPeriodStart("month", date), -1).slice(8));
 
-/** What each person is charged for a month. */
+/** Returns what each person must be charged for a month, according to the model. */
 function priceMonth({ basis, facts }, toDay, month) {
   const [sale, removal, leaving, lateStart] = [
     "sale",
     "removal",
     "leaving",
     "lateStart",
-  ].map((kind) => facts.find((one) => one.kind === kind));
+  ].map((kind) => facts.find((item) => item.kind === kind));
   const resizes = facts
     .filter(({ kind }) => kind === "resize")
     .sort((a, b) => a.day - b.day);
   const owed = { Sam: 0, Bea: 0, Olga: 0, Otto: 0, Rita: 0 };
-  for (let day = 0; monthOf(toDay(day)) <= month; day++) {
-    if (monthOf(toDay(day)) < month) continue;
+  for (let day = 0; toMonth(toDay(day)) <= month; day++) {
+    if (toMonth(toDay(day)) < month) continue;
     const sizes = SIZES.slice(0, day > removal?.day ? 2 : 3).map(
       (first, flat) =>
-        resizes.findLast((one) => one.flat === flat && one.day <= day)?.size ?? first,
+        resizes.findLast((item) => item.flat === flat && item.day <= day)?.size ?? first,
     );
     const sum = sizes.reduce((a, b) => a + b);
     for (const [flat, size] of sizes.entries()) {
@@ -119,13 +135,17 @@ function priceMonth({ basis, facts }, toDay, month) {
       if (flat === 2 && day < lateStart?.day) continue;
       const payer =
         [day >= sale?.day && "Bea", day > leaving?.day && "Otto"][flat] || OWNERS[flat];
-      owed[payer] += (AMOUNTS[basis] * factor) / lengthOf(toDay(day));
+      owed[payer] += (AMOUNTS[basis] * factor) / countDaysInMonth(toDay(day));
     }
   }
   return owed;
 }
 
-async function open({ openHouse, records, bill }, { basis, facts, imports }, toDay) {
+async function openScenarioHouse(
+  { openHouse, records, bill },
+  { basis, facts, imports },
+  toDay,
+) {
   const isOvercharged = facts.some(({ kind }) => kind === "overcharge");
   const house = await openHouse({
     basis,
@@ -134,11 +154,11 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
   const { id, planId } = house;
   const flats = [];
   const contacts = {};
-  for (const [at, name] of OWNERS.entries()) {
+  for (const [index, name] of OWNERS.entries()) {
     const { unitId, contactId } = await house.addFlat(
-      `${at}`,
+      `${index}`,
       { name },
-      { share: SIZES[at] },
+      { share: SIZES[index] },
     );
     flats.push(unitId);
     contacts[name] = contactId;
@@ -146,7 +166,7 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
   contacts.Otto = (await house.list(flats[1], { name: "Otto" })).id;
   await bill("putFeeUnits", {
     id,
-    units: flats.map((unitId, at) => ({ unitId, area: SIZES[at] * 100 })),
+    units: flats.map((unitId, index) => ({ unitId, area: SIZES[index] * 100 })),
   });
   const change = (who, fields) =>
     records("updateContact", { id: contacts[who], ...fields });
@@ -158,14 +178,15 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
   const runs = [];
   const writeOffs = [];
   async function importBalances() {
-    const rows = OWNERS.map((_, at) => ({ unit: `${at}`, amount: OPENING }));
+    const rows = OWNERS.map((_, index) => ({ unit: `${index}`, amount: OPENING }));
     await bill("importOpeningBalances", { id, day: toDay(0), rows });
   }
   const steps = {
     async charge({ heard }) {
-      const run = await house.draft(monthOf(toDay(heard)));
-      const beside = imports && heard === 0 ? [importBalances(), importBalances()] : [];
-      await Promise.all([bill("issueRun", { id: run.id }), ...beside]);
+      const run = await house.draft(toMonth(toDay(heard)));
+      const concurrentImports =
+        imports && heard === 0 ? [importBalances(), importBalances()] : [];
+      await Promise.all([bill("issueRun", { id: run.id }), ...concurrentImports]);
       runs.push(run);
     },
     rename: ({ who }) => change(who, { name: `${who} Corrected` }),
@@ -173,12 +194,12 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     purchaseDay: ({ who }) =>
       change(who, { from: who === "Otto" ? "2015-05-01" : "2018-05-01" }),
     leaving: ({ day }) => change("Olga", { to: toDay(day) }),
-    /** One save corrects Rita's name and her first day. Nobody owes the days before. */
+    /** Corrects Rita's name and her first day in one update. Nobody owes the fees for the days before. */
     lateStart: ({ day }) =>
       change("Rita", { name: "Rita Corrected", from: toDay(day), isSamePerson: true }),
     async unusedDays({ day }) {
       const { id, total } = await findFirstFee(0);
-      const amount = Math.floor(total * (1 - day / lengthOf(toDay(0))));
+      const amount = Math.floor(total * (1 - day / countDaysInMonth(toDay(0))));
       await bill("creditInvoice", { id, amount, reason: "Sold", isMistake: true });
     },
     async sale({ day, isTypedOver, isSaid }) {
@@ -195,8 +216,14 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     },
     async writeOff({ flat, amount, heard }) {
       const { id: invoiceId, accountId: id } = await findFirstFee(flat);
-      const asked = { id, invoiceId, amount, day: toDay(heard), reason: "Hopeless" };
-      writeOffs[flat] = await bill("createWriteOff", asked);
+      const writeOffParams = {
+        id,
+        invoiceId,
+        amount,
+        day: toDay(heard),
+        reason: "Hopeless",
+      };
+      writeOffs[flat] = await bill("createWriteOff", writeOffParams);
     },
     async resize({ flat, day, size }) {
       await records("updateUnit", {
@@ -216,7 +243,7 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
         amount,
         reason: "Goodwill",
       }),
-    /** The plan was a tenth too high. Sam's first fee is credited by hand. */
+    /** Corrects a plan whose amount was 10 % too high, and credits the excess on Sam's first fee manually. */
     async overcharge() {
       await bill("updatePlan", { id: planId, amount: AMOUNTS[basis] });
       const fee = await findFirstFee(0);
@@ -227,7 +254,7 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
         isMistake: true,
       });
     },
-    /** What is still charged by a plan's wrong amount is corrected run by run. */
+    /** Corrects each run that still charges the plan's wrong amount. */
     async finish() {
       for (const { id: runId, period } of runs)
         if (isOvercharged && (await house.preview(period)).mispriced > 0)
@@ -247,12 +274,15 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
     removal: () => records("restoreUnit", { id: flats[2] }),
     writeOff: ({ flat }) =>
       bill("reverseAccountItem", { id: writeOffs[flat].id, reason: "Wrong payer" }),
-    /** The right size for the same day takes its place. */
+    /** Needs no undo, because entering the right size for the same day replaces the wrong one. */
     resize() {},
-    /** So does the right last day. */
+    /** Needs no undo, because entering the right last day replaces the wrong one. */
     leaving() {},
   };
-  /** The manager knows which note was for the days after the sale. */
+  /**
+   * Applies the offered fee corrections, and tells billing which credit note has already covered the days after the
+   * sale.
+   */
   async function correct(choice = {}) {
     const notes = (await house.corrections(choice)).flatMap(
       ({ creditNotes = [] }) => creditNotes,
@@ -263,7 +293,10 @@ async function open({ openHouse, records, bill }, { basis, facts, imports }, toD
   return { ...house, correct, steps, undos };
 }
 
-/** What the manager does about a fact, in that order. */
+/**
+ * Returns the manager's steps for a fact, in order: the mistaken entry and its undoing, if any, and then the true
+ * entry.
+ */
 function listSteps({ mistake, isTrue = true, ...fact }) {
   const right = isTrue ? [fact] : [];
   if (!mistake) return right;
@@ -276,13 +309,16 @@ function listSteps({ mistake, isTrue = true, ...fact }) {
   ];
 }
 
-export async function playFees(world, told): Promise<void> {
-  const story = { ...told, facts: told.facts.filter(({ isTrue = true }) => isTrue) };
+export async function playFees(world, scenario): Promise<void> {
+  const story = {
+    ...scenario,
+    facts: scenario.facts.filter(({ isTrue = true }) => isTrue),
+  };
   const { billing, bill, travelTo } = world;
   const first = getNextPeriodStart("month", toLocalDay(billing.clock(), "Europe/Berlin"));
   const toDay = (day) => addDays(first, day);
   await travelTo(first);
-  const house = await open(world, story, toDay);
+  const house = await openScenarioHouse(world, story, toDay);
   const readClosedDay = async () => {
     const date = toDay(CLOSE.until);
     const { items } = await bill("listDebtors", { id: house.id, date });
@@ -296,28 +332,30 @@ export async function playFees(world, told): Promise<void> {
     toDay(day).endsWith("-01"),
   );
   const sale = story.facts.find(({ kind, day }) => kind === "sale" && day < 28);
-  // A note that was calculated from a wrong price is for no certain number of days.
+  // The manual credit is skipped if the price was wrong, because the credit note would then not match a definite number
+  // of days.
   const isCredited =
     story.creditsDays && sale && !story.facts.some(({ kind }) => kind === "overcharge");
-  const all = [
+  const allFacts = [
     ...feeDays.map((heard) => ({ kind: "charge", heard })),
     ...(isCredited ? [{ kind: "unusedDays", heard: 0, day: sale.day }] : []),
-    ...told.facts.flatMap(listSteps),
+    ...scenario.facts.flatMap(listSteps),
     ...(story.closes ? [{ kind: "close", heard: CLOSE.on }] : []),
     { kind: "finish", heard: DAYS },
   ].sort((a, b) => a.heard - b.heard);
   let closed: unknown;
   let firstDay = story.closes ? CLOSE.until + 1 : 0;
-  for (const one of all) {
-    const { kind, heard, undoes } = one;
+  for (const item of allFacts) {
+    const { kind, heard, undoes } = item;
     await travelTo(toDay(heard));
-    await (undoes === undefined ? house.steps : house.undos)[kind](one);
+    await (undoes === undefined ? house.steps : house.undos)[kind](item);
     if (kind === "close") closed = await readClosedDay();
     await house.correct();
-    // A fee that was left out while its flat was removed is booked on the day of its issue.
+    // Charges the months that were skipped while the flat was wrongly removed. Those fees are booked on their issue
+    // date, so earlier days are not compared.
     for (const day of feeDays)
       if (kind === "removal" && undoes < day && day <= heard) {
-        await house.charge(monthOf(toDay(day)));
+        await house.charge(toMonth(toDay(day)));
         firstDay = Math.max(firstDay, heard);
       }
   }
@@ -328,7 +366,7 @@ export async function playFees(world, told): Promise<void> {
 
   const entries = [
     ...feeDays.flatMap((day) =>
-      Object.entries(priceMonth(story, toDay, monthOf(toDay(day)))).map(
+      Object.entries(priceMonth(story, toDay, toMonth(toDay(day)))).map(
         ([who, amount]) => ({ who, day: toDay(day), amount }),
       ),
     ),
@@ -344,35 +382,36 @@ export async function playFees(world, told): Promise<void> {
     })),
   ].filter(({ amount }) => amount !== 0);
   const accounts = await house.accounts();
-  const nameOf = (who) =>
+  const getCurrentName = (who) =>
     story.facts.some(
-      (one) =>
-        (one.kind === "rename" && one.who === who) ||
-        (one.kind === "lateStart" && who === "Rita"),
+      (item) =>
+        (item.kind === "rename" && item.who === who) ||
+        (item.kind === "lateStart" && who === "Rita"),
     )
       ? `${who} Corrected`
       : who;
-  // A mistake may leave Bea or Otto an account, which must be empty on every day.
+  // An undone mistake may leave Bea or Otto with a payer account. That is allowed, but its balance must be 0 on every
+  // day.
   const isExpected = (name) =>
-    !/^(Bea|Otto)/.test(name) || entries.some(({ who }) => nameOf(who) === name);
+    !/^(Bea|Otto)/.test(name) || entries.some(({ who }) => getCurrentName(who) === name);
   expect(
     accounts
       .map(({ name }) => name)
       .filter(isExpected)
       .sort(),
-  ).toEqual([...new Set(entries.map(({ who }) => nameOf(who)))].sort());
+  ).toEqual([...new Set(entries.map(({ who }) => getCurrentName(who)))].sort());
   const sumUpTo = (lines, day) =>
     lines.reduce((sum, line) => (line.day <= day ? sum + line.amount : sum), 0);
   const faults = [];
   for (const { id, name } of accounts) {
     const { lines } = await bill("getAccountStatement", { id });
-    const own = entries.filter(({ who }) => nameOf(who) === name);
+    const expectedEntries = entries.filter(({ who }) => getCurrentName(who) === name);
     for (let day = firstDay; day <= DAYS; day++) {
-      const [is, should] = [lines, own].map((some) =>
-        Math.round(sumUpTo(some, toDay(day))),
+      const [actual, expected] = [lines, expectedEntries].map((dayLines) =>
+        Math.round(sumUpTo(dayLines, toDay(day))),
       );
-      if (Math.abs(is - should) > ROUNDING)
-        faults.push(`${name} owes ${is} on day ${day}, not ${should}`);
+      if (Math.abs(actual - expected) > ROUNDING)
+        faults.push(`${name} owes ${actual} on day ${day}, not ${expected}`);
     }
   }
   expect(faults.slice(0, 3)).toEqual([]);

@@ -1,4 +1,7 @@
-/** One service by itself on a real MongoDB: the test calls it, delivers its events, and answers its calls to others. */
+/**
+ * Runs one service alone on a real MongoDB. The test calls its actions, delivers its events, and stubs the services
+ * that it calls.
+ */
 import type {
   BrokerOptions,
   CallingOptions,
@@ -36,7 +39,7 @@ import { type Answers, answerCalls } from "./answers.ts";
 
 export interface ServiceOptions {
   answers?: Answers;
-  /** That of another service in the same test. Default: a new one. */
+  /** The clock of another service in the same test, to share it. By default, the service gets a new clock. */
   clock?: TestClock;
   /** Settings that differ from the defaults. */
   env?: Partial<Env>;
@@ -48,21 +51,27 @@ export type Caller = <K extends ActionName>(
   options?: CallingOptions,
 ) => Promise<ResultOf<K>>;
 
-/** Calls, deliveries and moves of the clock return when the service has run its due jobs and handled its own events. */
+/**
+ * A service under test. Calls, deliveries and clock changes resolve only after the service has run its due jobs and
+ * handled its own events.
+ */
 export interface TestService extends Pick<Isolated, "broker" | "db"> {
-  /** A test may change them at any time. */
+  /** The stubs for other services' actions. A test may change them at any time. */
   answers: Answers;
   clock: TestClock;
-  /** Calls as another service, or as somebody who is not logged in. */
+  /** Calls an action without an actor, as another service or an anonymous user would. */
   call: Caller;
   as(actor: Actor): Caller;
-  /** Repeat an `eventId` to deliver a duplicate. @throws what the handler throws */
+  /**
+   * Delivers an event to the service. Repeat an `eventId` to deliver a duplicate.
+   * @throws the handler's error
+   */
   deliver<K extends EventName>(
     eventType: K,
     payload: PayloadOf<K>,
     options?: { eventId?: string },
   ): ReturnType<Isolated["deliver"]>;
-  /** The payloads of its events of this type that have these values, oldest first. */
+  /** Returns the payloads of the service's events of this type that have the given values, oldest first. */
   published<K extends EventName>(
     eventType: K,
     values?: Partial<PayloadOf<K>>,
@@ -71,7 +80,7 @@ export interface TestService extends Pick<Isolated, "broker" | "db"> {
 
 const registry = createRegistry(contracts);
 
-/** Await it at the top of a test file. The service stops after the file's tests. */
+/** Starts a service for a test file. Await it at the top of the file. The service stops after the file's tests. */
 export const setUpService = (
   schema: ServiceSchema,
   options: ServiceOptions = {},
@@ -124,9 +133,12 @@ export const setUpService = (
     clock.worlds.add(settle);
     const as =
       (actor?: Actor): Caller =>
-      (action, params, more) =>
+      (action, params, callOptions) =>
         service
-          .call(action, params as object, { ...more, meta: { actor, ...more?.meta } })
+          .call(action, params as object, {
+            ...callOptions,
+            meta: { actor, ...callOptions?.meta },
+          })
           .finally(settle);
     return {
       broker: service.broker,
@@ -135,8 +147,8 @@ export const setUpService = (
       clock,
       call: as(),
       as,
-      deliver: (eventType, payload, sent) =>
-        service.deliver(eventType, payload, sent).finally(settle),
+      deliver: (eventType, payload, deliveryOptions) =>
+        service.deliver(eventType, payload, deliveryOptions).finally(settle),
       published: async (eventType, values = {}) =>
         (await readEvents(service.db, { eventType }))
           .map(({ payload }) => payload)
@@ -146,20 +158,26 @@ export const setUpService = (
     };
   });
 
-/** Oldest first. Reading the whole outbox after each call would cost the square of a file's events. */
+/**
+ * Returns the matching events, oldest first. It filters in MongoDB, because reading the whole outbox after each call
+ * would take quadratic time.
+ */
 async function readEvents(db: Db, filter: Filter<OutboxRow>): Promise<Envelope[]> {
   const rows = db.collection<OutboxRow>(OUTBOX).find(filter).sort({ arrived: 1, _id: 1 });
   return (await rows.toArray()).map(({ body }) => JSON.parse(body));
 }
 
-/** Does the relay's work for the events that a service both publishes and consumes. @returns whether there were any */
+/**
+ * Delivers the events that a service both publishes and consumes, as the relay would.
+ * @returns whether there were any
+ */
 async function deliverOwnEvents(
   service: Isolated,
   name: string,
   delivered: Set<string>,
 ): Promise<boolean> {
-  const { consumes = [], events: own = {} } = registry.contract(name) ?? {};
-  const types = Object.keys(own).filter((type) =>
+  const { consumes = [], events: ownEvents = {} } = registry.contract(name) ?? {};
+  const types = Object.keys(ownEvents).filter((type) =>
     consumes.some((pattern) => matches(pattern, type)),
   );
   if (types.length === 0) return false;

@@ -1,4 +1,4 @@
-/** What the people of a recording do beyond the demo, by REST. */
+/** Adds data to a recording of a release's stored format, beyond the demo's data, through the REST API. */
 import { generate } from "otplib";
 import { DAY_MS, HOUR_MS } from "#backbone/basics";
 import { tillOf } from "../../../proof/world/paying.ts";
@@ -14,7 +14,10 @@ export interface House {
   unitId: string;
 }
 
-/** @throws Error if the release refuses it */
+/**
+ * Sends a request such as "POST /tickets" as `person`, and returns the response body.
+ * @throws Error if the release rejects the request
+ */
 export async function send(
   { rest }: House,
   person: Person,
@@ -23,10 +26,10 @@ export async function send(
   headers?: Record<string, string>,
 ): Promise<Body> {
   const [method = "", path = ""] = request.split(" ");
-  const answer = await rest.as(person).call(method, path, body, headers);
-  if (answer.status >= 300)
-    throw new Error(`${request}: ${answer.status} ${JSON.stringify(answer.body)}`);
-  return answer.body;
+  const response = await rest.as(person).call(method, path, body, headers);
+  if (response.status >= 300)
+    throw new Error(`${request}: ${response.status} ${JSON.stringify(response.body)}`);
+  return response.body;
 }
 
 export const report = (house: House, title: string): Promise<Body> =>
@@ -49,7 +52,7 @@ async function book(house: House, name: string, price: number): Promise<Body> {
 }
 
 /** Causes events of residency, tickets, booking, community and iam. */
-export async function bustle(house: House, label: string): Promise<void> {
+export async function causeEvents(house: House, label: string): Promise<void> {
   const { buildingId, people } = house;
   const { manager, staff, resident, neighbour } = people;
   const ticket = `/tickets/${(await report(house, label)).id}`;
@@ -67,7 +70,7 @@ export async function bustle(house: House, label: string): Promise<void> {
   await send(house, resident, "PATCH /users/me", { displayName: `Rita ${label}` });
 }
 
-/** Fills what the demo of every release leaves empty. */
+/** Adds the kinds of data that no release's demo creates. */
 export async function seedHouse(house: House): Promise<void> {
   const { buildingId, people } = house;
   const { manager, staff, resident, neighbour } = people;
@@ -91,7 +94,7 @@ export async function seedHouse(house: House): Promise<void> {
   });
 }
 
-/** Fills billing, for releases that have it. */
+/** Adds billing data. It is called only for releases that have billing. */
 export async function charge(house: House): Promise<void> {
   const { rest, buildingId, people } = house;
   const { manager, resident } = people;
@@ -142,8 +145,11 @@ export async function charge(house: House): Promise<void> {
   });
 }
 
-/** Leaves a webhook with a delivery, disabled so that no reader of the recording sends to its port. */
-export async function integrate(house: House, url: string): Promise<void> {
+/**
+ * Adds a webhook endpoint with one delivery. It then disables the endpoint, so that tests that load the recording don't
+ * send to its port.
+ */
+export async function addWebhook(house: House, url: string): Promise<void> {
   const { rest, buildingId, people } = house;
   const { manager } = people;
   const hook = { url, buildingIds: [buildingId], eventTypes: ["ticket.created"] };
@@ -157,8 +163,11 @@ export async function integrate(house: House, url: string): Promise<void> {
   await send(house, manager, `PATCH ${path}`, { status: "disabled" });
 }
 
-/** Files and the secrets that are shown only once. Format 1 has none of them. */
-export async function entrust(house: House): Promise<Secrets> {
+/**
+ * Uploads files, and creates the secrets that the API shows only once. The release of format 1 has none of these
+ * features.
+ */
+export async function addFilesAndSecrets(house: House): Promise<Secrets> {
   const { rest, buildingId, people } = house;
   const { manager, resident } = people;
   const rules = "documents?title=Rules&kind=house_rules&tell=false&name=rules.png";

@@ -1,31 +1,33 @@
-/** Reads everything that an API shows to its people, by following the ids in its lists. */
+/** Reads everything that the API shows to a user, by following the ids in its lists. */
 import { createHash } from "node:crypto";
 import type { Operation } from "../../../proof/fuzz/operations.ts";
 import type { Body } from "../../../proof/world/product.ts";
 
 export interface Reading {
-  /** E-mail address of the reader, or the name of their key. */
+  /** The e-mail address of the user who made the request, or the name of the API key. */
   as: string;
-  /** `/tickets/{id}` */
+  /** The route's pattern, such as `/tickets/{id}`. */
   route: string;
   path: string;
   body: Body;
 }
 
 const PREFIX = "/api/v1";
-/** These tell of running processes or of the code, not of stored data. */
-const LIVE =
+/** Routes that are skipped because they describe running processes or the code, not stored data. */
+const LIVE_ROUTES =
   /^\/(stream|openapi\.json|asyncapi\.json|health\/.*|ops\/(queues|flow|relays|nodes|metrics|overview|retention|problems|self-check))$/;
-/** These are drawn anew for each request, so their checksums tell of the layout. */
-const DRAWN = /\/(letters|reminders?)\.pdf$/;
-/** Items of one list that are also read one by one. */
-const FOLLOWED = 12;
-/** Routes whose ids come from a list of another name. */
+/** Routes that are skipped because their PDFs are rendered for each request, so their checksums depend on the layout. */
+const RENDERED_ROUTES = /\/(letters|reminders?)\.pdf$/;
+/** How many items of each list are also read individually. */
+const MAX_FOLLOWED_ITEMS = 12;
+/** For routes whose ids come from a list with another name, the name of that list. */
 const LISTED_IN: Record<string, string> = {
   sagas: "events",
 };
 
-/** @returns JSON parsed, CSV and other text as it is, and of a binary file its checksum */
+/**
+ * Sends a GET request. The returned body is parsed JSON, unchanged text such as CSV, or the checksum of a binary file.
+ */
 export async function read(
   url: string,
   token: string,
@@ -42,15 +44,16 @@ export async function read(
   return { status, body: { type, sha256 } };
 }
 
-export const storedRoutes = (operations: readonly Operation[]): Operation[] =>
+export const filterStoredRoutes = (operations: readonly Operation[]): Operation[] =>
   operations
     .filter(({ method, path }) => method === "GET" && path.startsWith(PREFIX))
     .map((operation) => ({ ...operation, path: operation.path.slice(PREFIX.length) }))
-    .filter(({ path }) => !LIVE.test(path) && !DRAWN.test(path));
+    .filter(({ path }) => !LIVE_ROUTES.test(path) && !RENDERED_ROUTES.test(path));
 
 /**
+ * Reads all given routes as one user, repeating until no new ids turn up.
  * @param query values for the query parameters that a route requires
- * @returns the answers with status 200
+ * @returns the responses with status 200
  */
 export async function readEverything(
   url: string,
@@ -59,14 +62,14 @@ export async function readEverything(
   query: Readonly<Record<string, string>>,
 ): Promise<Reading[]> {
   const readings: Reading[] = [];
-  const asked = new Set<string>();
-  for (let before = -1; before < asked.size; ) {
-    before = asked.size;
+  const requestedPaths = new Set<string>();
+  for (let before = -1; before < requestedPaths.size; ) {
+    before = requestedPaths.size;
     for (const operation of routes)
-      for (const place of pathsOf(operation.path, readings)) {
-        const path = place + queryOf(operation, query);
-        if (asked.has(path)) continue;
-        asked.add(path);
+      for (const place of expandPaths(operation.path, readings)) {
+        const path = place + buildQuery(operation, query);
+        if (requestedPaths.has(path)) continue;
+        requestedPaths.add(path);
         const { status, body } = await read(url, token, path);
         if (status === 200) readings.push({ as, route: operation.path, path, body });
       }
@@ -74,7 +77,7 @@ export async function readEverything(
   return readings;
 }
 
-function queryOf(
+function buildQuery(
   { parameters }: Operation,
   values: Readonly<Record<string, string>>,
 ): string {
@@ -86,11 +89,14 @@ function queryOf(
   return query.size > 0 ? `?${query}` : "";
 }
 
-/** Fills the last parameter of `/units/{id}/codes` from the lists that end in `/units`. */
-function pathsOf(route: string, readings: readonly Reading[]): string[] {
+/**
+ * Returns the concrete paths of a route. For example, it fills the id in `/units/{id}/codes` from the lists whose route
+ * ends in `/units`.
+ */
+function expandPaths(route: string, readings: readonly Reading[]): string[] {
   const [, head, name, tail] = /^(.*)\/\{(\w+)\}([^{]*)$/.exec(route) ?? [];
   if (!head || !name) return [route];
-  // Signed links to files stand in the answers as whole addresses.
+  // Signed links to files appear in the responses as complete URLs, so they are extracted from there.
   if (name === "token")
     return (
       JSON.stringify(readings).match(new RegExp(`(?<=${PREFIX})${head}/[^"]+`, "g")) ?? []
@@ -101,7 +107,7 @@ function pathsOf(route: string, readings: readonly Reading[]): string[] {
     isNested ? list.route === head : list.route.endsWith(`/${LISTED_IN[kind] ?? kind}`),
   );
   return lists.flatMap(({ path, body }) =>
-    (body.items ?? []).slice(0, FOLLOWED).map((item: Body) => {
+    (body.items ?? []).slice(0, MAX_FOLLOWED_ITEMS).map((item: Body) => {
       const list = isNested ? path.split("?")[0] : head;
       return `${list}/${encodeURIComponent(item[name] ?? item.id)}${tail}`;
     }),

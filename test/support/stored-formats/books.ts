@@ -1,4 +1,7 @@
-/** A second building with a bookkeeper's work: payer accounts, statements, a closed period and a connected account. */
+/**
+ * Adds a second building with bookkeeping data to a recording: payer accounts, bank statements, a closed period and a
+ * connected account.
+ */
 import { tillOf } from "../../../proof/world/paying.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { camt } from "../camt.ts";
@@ -8,16 +11,17 @@ import { LINKED, PASSWORD } from "./recording.ts";
 export const IBAN = "DE75512108001245126199";
 
 export interface Office extends House {
-  /** `/buildings/{id}` */
+  /** The building's API path, `/buildings/{id}`. */
   building: string;
   post(path: string, body?: unknown): Promise<Body>;
   list(path: string): Promise<Body[]>;
   /** Imports a bank statement, and waits until it is matched. */
   upload(name: string, entries: Parameters<typeof camt>[0]): Promise<Body>;
+  /** Waits until the release has stopped writing and handling events. */
   quiet(): Promise<void>;
 }
 
-export async function keepBooks(
+export async function addBookkeeping(
   house: House,
   sandboxUrl: string,
   quiet: Office["quiet"],
@@ -78,7 +82,10 @@ async function chargeFees({ building, unitId, post, quiet }: Office): Promise<vo
   await quiet();
 }
 
-/** Cash of a closed and of an open month is corrected in January, and one entry of the bank arrives after the close. */
+/**
+ * Records payments. In January, it reverses one cash receipt of a closed month and one of an open month, and imports a
+ * bank entry dated in the closed month.
+ */
 async function recordMoney({ building, post, list, upload }: Office): Promise<void> {
   const [[carl], [bea]] = [
     await list(`${building}/payer-accounts?q=Carl`),
@@ -119,7 +126,7 @@ async function recordMoney({ building, post, list, upload }: Office): Promise<vo
   });
 }
 
-/** Nothing but her name connects this login with the owner in the list. */
+/** Registers a user who moves into the flat. Only her name links her to the owner in the contact list. */
 async function joinByName({ rest, people, unitId, quiet }: Office): Promise<Person> {
   await rest.ok(
     201,
@@ -137,7 +144,7 @@ async function joinByName({ rest, people, unitId, quiet }: Office): Promise<Pers
   return lena;
 }
 
-/** Into the building's own account at the provider, which then pays out. */
+/** Pays an invoice by card into the building's connected account at the payment provider, which then pays it out. */
 async function payByCard(
   office: Office,
   payer: Person,

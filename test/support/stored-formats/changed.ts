@@ -1,14 +1,14 @@
-/** Fields that today's code may answer differently than the release of a format did. */
-export interface Changed {
-  /** Default: all. */
+/** Describes a response field that the current code may return differently than the recorded release did. */
+export interface AllowedChange {
+  /** The stored format that the change applies to. By default, all formats. */
   format?: number;
-  /** Whose reading it is. Default: anybody's. */
+  /** The user whose responses the change applies to. By default, all users. */
   as?: string;
   route: RegExp;
   field: RegExp;
-  /** Default: any value. */
+  /** A pattern for the recorded value. By default, any value. */
   was?: RegExp;
-  /** Today's value. Default: any value. */
+  /** A pattern for the current value. By default, any value. */
   is?: RegExp;
   reason: string;
 }
@@ -16,8 +16,10 @@ export interface Changed {
 const TRADESPERSON = "clara.clean@example.com";
 const NO_NEIGHBOUR = "A tradesperson is no neighbour.";
 
-/** The recorded effects, without the notifications of posts that a tradesperson got. */
-export function withoutNeighbours(
+/**
+ * Returns the recorded effects without the tradesperson's notifications of posts, which the current code doesn't send.
+ */
+export function omitTradespersonPosts(
   effects: Record<string, string[]>,
 ): Record<string, string[]> {
   const key = `${TRADESPERSON} /notifications?limit=100`;
@@ -27,7 +29,7 @@ export function withoutNeighbours(
   };
 }
 
-export const CHANGED: readonly Changed[] = [
+export const CHANGED: readonly AllowedChange[] = [
   {
     as: TRADESPERSON,
     route: /\/(documents|posts)\b/,

@@ -1,8 +1,11 @@
-/** Compares a recorded answer with today's, field by field. Added fields and columns are no difference. */
+/**
+ * Compares a recorded response with the current one, field by field. Added fields and columns don't count as
+ * differences.
+ */
 import { parse } from "csv-parse/sync";
 
 export interface Difference {
-  /** `items[].title` */
+  /** The field's path, such as `items[].title`. */
   field: string;
   was: unknown;
   is: unknown;
@@ -11,26 +14,29 @@ export interface Difference {
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
-export function differences(was: unknown, is: unknown, field = ""): Difference[] {
+export function findDifferences(was: unknown, is: unknown, field = ""): Difference[] {
   if (Array.isArray(was) && Array.isArray(is))
     return was.length === is.length
-      ? was.flatMap((item, index) => differences(item, is[index], `${field}[]`))
+      ? was.flatMap((item, index) => findDifferences(item, is[index], `${field}[]`))
       : [{ field: `${field}.length`, was: was.length, is: is.length }];
   if (isObject(was) && isObject(is))
     return Object.entries(was).flatMap(([name, value]) =>
-      differences(value, is[name], field ? `${field}.${name}` : name),
+      findDifferences(value, is[name], field ? `${field}.${name}` : name),
     );
   return was === is ? [] : [{ field, was, is }];
 }
 
-/** Takes CSV apart by the names of its columns, other text by its lines, and an event's consumers by their services. */
-export function fieldsOf(route: string, body: unknown): unknown {
+/**
+ * Converts a response body for comparison. It splits CSV into named columns and other text into lines, and keys an
+ * event's consumers by service.
+ */
+export function toComparable(route: string, body: unknown): unknown {
   if (
     route === "/ops/events/{eventId}" &&
     isObject(body) &&
     Array.isArray(body.consumers)
   ) {
-    const byService = body.consumers.map((one) => [one.service, one]);
+    const byService = body.consumers.map((consumer) => [consumer.service, consumer]);
     return { ...body, consumers: Object.fromEntries(byService) };
   }
   if (typeof body !== "string") return body;

@@ -1,4 +1,4 @@
-/** The bookkeeper's corrections, which releases have from format 4 on. */
+/** Adds bookkeeping corrections to a recording. Releases support them from format 4 on. */
 import { send } from "./activity.ts";
 import type { Office } from "./books.ts";
 

@@ -1,4 +1,4 @@
-/** Copies the databases of a world out and in, with their indexes and exact BSON types. */
+/** Dumps and restores the databases of a test installation, with their indexes and exact BSON types. */
 import { BSON, type Document, type IndexDescription, type MongoClient } from "mongodb";
 import { databasesOf } from "../../../proof/world/databases.ts";
 
@@ -43,9 +43,9 @@ export async function loadDatabases(
   prefix: string,
   stored: readonly StoredCollection[],
 ): Promise<void> {
-  for (const one of stored) {
+  for (const storedCollection of stored) {
     const { service, name, options, indexes, documents }: Contents =
-      BSON.EJSON.deserialize(one, CANONICAL);
+      BSON.EJSON.deserialize(storedCollection, CANONICAL);
     const db = client.db(`${prefix}_${service}`);
     const collection = await db.createCollection(name, options);
     await db.command({ createIndexes: name, indexes });
@@ -53,19 +53,22 @@ export async function loadDatabases(
   }
 }
 
-/** MongoDB writes these by its own clock, which stays in the present. Left there, they would expire within a week. */
+/**
+ * Shifts the events' publication times to the recording's simulated date. MongoDB wrote them with its real clock, so
+ * they would otherwise expire within a week.
+ */
 export async function movePublicationTimes(
   client: MongoClient,
   prefix: string,
 ): Promise<void> {
   const { localTime } = await client.db("admin").command({ hello: 1 });
-  const ahead = Date.now() - localTime.getTime();
+  const offsetMs = Date.now() - localTime.getTime();
   const fields = { outbox: "publishedAt", outbox_receipts: "at" };
   for (const db of await databasesOf(client, prefix))
     for (const [name, field] of Object.entries(fields))
       await db
         .collection(name)
         .updateMany({ [field]: { $lte: localTime } }, [
-          { $set: { [field]: { $add: [`$${field}`, ahead] } } },
+          { $set: { [field]: { $add: [`$${field}`, offsetMs] } } },
         ]);
 }

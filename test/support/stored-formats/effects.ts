@@ -1,30 +1,40 @@
-/** What people see once waiting events are handled, without the ids and times that each run makes anew. */
+/**
+ * Reads what users see after a recording's waiting events are handled, without the ids and times that differ in each
+ * run.
+ */
 import { ADMIN, type Body, type Rest } from "../../../proof/world/product.ts";
 import type { Recording } from "./recording.ts";
 import { MANAGER } from "./recording.ts";
 
-/** Sorted lines, by where they were seen. */
+/** Sorted summary lines, keyed by the user and the path that returned them. */
 export type Effects = Record<string, string[]>;
 
-/** The word in all that was written while its events could not be handled. */
+/**
+ * A marker word in all content that was written while its events could not be handled, so that a search can find that
+ * content.
+ */
 export const MARK = "zeppelin";
 
-export async function effectsOf(
+export async function readEffects(
   rest: Rest,
   sessions: Recording["sessions"],
 ): Promise<Effects> {
   const effects: Effects = {};
-  const note = async (as: string, path: string, line: (item: Body) => string) => {
+  const recordList = async (as: string, path: string, line: (item: Body) => string) => {
     const caller = rest.as({ token: sessions[as]?.token ?? "" });
     const { body } = await rest.ok(200, caller.get(path));
     effects[`${as} ${path}`] = body.items.map(line).sort();
   };
   for (const as of Object.keys(sessions)) {
-    await note(as, "/notifications?limit=100", ({ type }) => type);
-    await note(as, "/buildings", ({ id }) => id);
+    await recordList(as, "/notifications?limit=100", ({ type }) => type);
+    await recordList(as, "/buildings", ({ id }) => id);
   }
-  await note(MANAGER, `/search?q=${MARK}`, ({ type, id }) => `${type} ${id}`);
-  await note(ADMIN.email, "/ops/dead-letters?status=open", ({ eventId }) => eventId);
+  await recordList(MANAGER, `/search?q=${MARK}`, ({ type, id }) => `${type} ${id}`);
+  await recordList(
+    ADMIN.email,
+    "/ops/dead-letters?status=open",
+    ({ eventId }) => eventId,
+  );
   return effects;
 }
 

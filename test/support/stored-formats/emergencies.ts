@@ -1,4 +1,4 @@
-/** What releases have from format 8 on: people's own word on an emergency. */
+/** Adds tickets whose reporter says whether they are an emergency. Releases support this from format 8 on. */
 import { type House, send } from "./activity.ts";
 
 export async function declareEmergencies(house: House): Promise<void> {
@@ -11,7 +11,7 @@ export async function declareEmergencies(house: House): Promise<void> {
       isEmergency,
     });
   await report("It smells of gas in the kitchen", false);
-  // The last one is beyond a person's alarms of a day.
+  // The fourth emergency exceeds the number of alarms that one person may raise in a day.
   for (const place of ["yard", "attic", "garage", "laundry"])
     await report(`Something is wrong in the ${place}`, true);
 }

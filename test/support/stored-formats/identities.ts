@@ -1,9 +1,12 @@
-/** What releases have from format 6 on: payers known by their records, entries of a shared bank account, copied comments. */
+/**
+ * Adds the data that releases have from format 6 on: payers identified by their contact records, entries of a shared
+ * bank account, and comments copied between merged tickets.
+ */
 import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { IBAN, type Office } from "./books.ts";
 
-export async function keepIdentities(house: House, office: Office): Promise<void> {
+export async function addIdentities(house: House, office: Office): Promise<void> {
   await changePayers(office);
   await importCharges(office);
   await shareBankAccount(office);
@@ -11,7 +14,7 @@ export async function keepIdentities(house: House, office: Office): Promise<void
   await office.quiet();
 }
 
-/** After a month is issued, its plan gets another amount, one owner another name, and one flat is removed. */
+/** Issues a month's fees, and then changes the plan's amount, renames one owner, and removes one flat. */
 async function changePayers(office: Office): Promise<void> {
   const { rest, building, people, post, quiet } = office;
   const addFlat = async (unit: string, name: string) => {
@@ -44,7 +47,7 @@ async function changePayers(office: Office): Promise<void> {
   await quiet();
 }
 
-/** The building remembers which column held the amounts. */
+/** Imports charges from CSV with an explicit amount column, which the building stores for later imports. */
 async function importCharges(office: Office): Promise<void> {
   await send(
     office,
@@ -58,8 +61,8 @@ async function importCharges(office: Office): Promise<void> {
 async function shareBankAccount(office: Office): Promise<void> {
   const { rest, building, people, list, upload, quiet } = office;
   const { buildingId, manager } = await rest.newBuilding(people.admin, "Ash");
-  const other = `/buildings/${buildingId}`;
-  await send(office, manager, `PATCH ${other}/billing`, {
+  const otherBuilding = `/buildings/${buildingId}`;
+  await send(office, manager, `PATCH ${otherBuilding}/billing`, {
     currency: "EUR",
     country: "DE",
     iban: IBAN,
@@ -73,7 +76,7 @@ async function shareBankAccount(office: Office): Promise<void> {
   await send(
     office,
     manager,
-    `POST ${other}/statements?name=shared.xml`,
+    `POST ${otherBuilding}/statements?name=shared.xml`,
     Buffer.from(camt(entries, IBAN)),
   );
   await quiet();

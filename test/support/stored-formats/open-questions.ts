@@ -1,4 +1,7 @@
-/** What releases have from format 9 on: a withdrawn danger, a deleted photo and a credit note, which all wait for a decision. */
+/**
+ * Adds the data that releases have from format 9 on: a cancelled ticket about a danger, a deleted photo and a credit
+ * note, which all still need a decision.
+ */
 import { PNG } from "../../../proof/world/product.ts";
 import { type House, report, send } from "./activity.ts";
 import type { Office } from "./books.ts";
@@ -9,7 +12,7 @@ export async function leaveQuestionsOpen(house: House, office: Office): Promise<
   await correctCreditedFee(office);
 }
 
-/** The ticket is then merged into one without a danger of its own. */
+/** Cancels a ticket about a danger but keeps the danger open, and merges it into a ticket without a danger. */
 async function withdrawDanger(house: House): Promise<void> {
   const { resident, staff } = house.people;
   const main = await report(house, "The cooker is broken");
@@ -39,7 +42,10 @@ async function deleteReportedPhoto(house: House): Promise<void> {
   await house.rest.ok(204, house.rest.as(neighbour).call("DELETE", `/files/${photo.id}`));
 }
 
-/** Of two credit notes, the manager says only that one was for the removed days. */
+/**
+ * Corrects a fee with two credit notes. The manager says that one was for the removed days, and leaves the other
+ * undecided.
+ */
 async function correctCreditedFee(office: Office): Promise<void> {
   const { building, people, post, list, quiet } = office;
   const from = "2079-01-01";

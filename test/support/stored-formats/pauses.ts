@@ -1,4 +1,7 @@
-/** What releases have from format 7 on: pauses, a bank entry that two buildings divide, a room's picture, a booking that ended early. */
+/**
+ * Adds the data that releases have from format 7 on: pauses, a bank entry split between two buildings, a room's
+ * picture, and a booking that ended early.
+ */
 import { MINUTE_MS } from "#backbone/basics";
 import { PNG } from "../../../proof/world/product.ts";
 import { camt } from "../camt.ts";
@@ -8,7 +11,7 @@ import { travelTo } from "./time.ts";
 
 export const PAUSED = { service: "integrations", reason: "The receiver is moving." };
 
-/** One pause has ended, and one is in force. */
+/** Leaves one pause that has ended, and one that is still active. */
 export async function pauseConsumers(house: House): Promise<void> {
   const { admin } = house.people;
   const ended = { service: "search", reason: "A short look." };
@@ -17,12 +20,12 @@ export async function pauseConsumers(house: House): Promise<void> {
   await send(house, admin, "POST /ops/pauses", PAUSED);
 }
 
-/** The office's building books a part, and the rest waits in another one. */
+/** Imports one bank entry in two buildings. The first books a part of it, and the rest stays open in the second. */
 export async function divideBankEntry(office: Office): Promise<void> {
   const { rest, building, people, post, list, upload, quiet } = office;
   const { buildingId, manager } = await rest.newBuilding(people.admin, "Yew");
-  const other = `/buildings/${buildingId}`;
-  await send(office, manager, `PATCH ${other}/billing`, {
+  const otherBuilding = `/buildings/${buildingId}`;
+  await send(office, manager, `PATCH ${otherBuilding}/billing`, {
     currency: "EUR",
     country: "DE",
     iban: IBAN,
@@ -32,7 +35,7 @@ export async function divideBankEntry(office: Office): Promise<void> {
     { amount: "55.00", day: "2080-01-09", name: "An Uncle", text: "For both flats" },
   ];
   const file = Buffer.from(camt(entries, IBAN));
-  await send(office, manager, `POST ${other}/statements?name=divided.xml`, file);
+  await send(office, manager, `POST ${otherBuilding}/statements?name=divided.xml`, file);
   await upload("divided.xml", entries);
   const [carl] = await list(`${building}/payer-accounts?q=Carl`);
   const waiting = await list(`${building}/transfers?status=open`);
@@ -43,7 +46,10 @@ export async function divideBankEntry(office: Office): Promise<void> {
   await quiet();
 }
 
-/** @returns the step that ends the booking while it runs */
+/**
+ * Books a sauna from the next slot on.
+ * @returns a function that ends the booking early, while it is running
+ */
 export async function bookSauna(house: House): Promise<() => Promise<void>> {
   const { manager, resident } = house.people;
   const slotMs = 5 * MINUTE_MS;

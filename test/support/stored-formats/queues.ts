@@ -1,4 +1,4 @@
-/** Copies the durable queues of a vhost out and in: arguments, bindings and messages. */
+/** Dumps and restores the durable queues of a vhost, with their arguments, bindings and messages. */
 import amqp, { type ConfirmChannel, type Options } from "amqplib";
 import { management } from "../../../proof/world/servers.ts";
 
@@ -26,7 +26,7 @@ export async function withChannel<T>(
   }
 }
 
-export async function topologyAt(
+export async function readTopology(
   amqpUrl: string,
 ): Promise<Omit<StoredQueues, "messages">> {
   const vhost = new URL(amqpUrl).pathname;
@@ -39,23 +39,23 @@ export async function topologyAt(
     `/api/bindings${vhost}?columns=source,destination,routing_key`,
   );
   return {
-    // The transporter's queues hold nothing that has to last.
+    // Skips the queues of Moleculer's transporter, because they hold nothing durable.
     queues: queues.filter(({ name }) => !name.startsWith("MOL")),
-    // Those of the default exchange exist by themselves.
+    // Skips the bindings of the default exchange, because RabbitMQ creates them automatically.
     bindings: bindings.filter(({ source }) => source !== ""),
   };
 }
 
-/** Empties the queues. */
+/** Removes all messages from the queues, and returns them. */
 export async function takeMessages(amqpUrl: string): Promise<StoredMessage[]> {
-  const { queues } = await topologyAt(amqpUrl);
+  const { queues } = await readTopology(amqpUrl);
   return withChannel(amqpUrl, async (channel) => {
     const messages: StoredMessage[] = [];
     for (const { name: queue } of queues)
       for (;;) {
-        const got = await channel.get(queue, { noAck: true });
-        if (!got) break;
-        const { content, properties } = got;
+        const message = await channel.get(queue, { noAck: true });
+        if (!message) break;
+        const { content, properties } = message;
         messages.push({ queue, content: content.toString(), properties });
       }
     return messages;

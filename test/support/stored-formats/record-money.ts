@@ -1,4 +1,7 @@
-/** `record-money.ts <checkout of 1.2.0> <checkout of 1.3.0>`: records the fees and transfers that need an upgrade (README.md). */
+/**
+ * Records fees and transfers of releases 1.2.0 and 1.3.0 that later releases must upgrade (see README.md). Usage:
+ * `record-money.ts <checkout of 1.2.0> <checkout of 1.3.0>`.
+ */
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { gzipSync } from "node:zlib";
@@ -10,19 +13,23 @@ import { dumpDatabases, loadDatabases, type StoredCollection } from "./databases
 import { openRelease } from "./release.ts";
 import { RECORDING_BEGINS, travelTo } from "./time.ts";
 
-const KEPT = ["residency", "billing"];
-const SERVICES = ["gateway", "relay", "iam", ...KEPT];
-/** The PDFs, and what the library keeps for itself. */
-const LEFT_OUT = /^(documents\.|outbox|inbox|job_kinds|jobs|migrations|idempotency)/;
+const RECORDED_SERVICES = ["residency", "billing"];
+const SERVICES = ["gateway", "relay", "iam", ...RECORDED_SERVICES];
+/** The collections that are not recorded: the PDFs, and the library's own collections. */
+const SKIPPED_COLLECTIONS =
+  /^(documents\.|outbox|inbox|job_kinds|jobs|migrations|idempotency)/;
 const [NOVEMBER, DECEMBER, JANUARY] = ["2079-11", "2079-12", "2080-01"];
 
-type Ask = (request: string, body?: unknown) => Promise<Body>;
+type SendRequest = (request: string, body?: unknown) => Promise<Body>;
 
-/** @returns what the release has stored after `work` */
-async function run(
+/**
+ * Starts the release in `checkout` on the data in `before`, and runs `work` against it.
+ * @returns the collections that the release has stored afterwards
+ */
+async function runRelease(
   checkout: string,
   before: StoredCollection[],
-  work: (ask: Ask) => Promise<void>,
+  work: (ask: SendRequest) => Promise<void>,
 ): Promise<StoredCollection[]> {
   const { world, start } = await openRelease(resolve(checkout));
   try {
@@ -37,14 +44,15 @@ async function run(
       return answer.body;
     });
     return (await dumpDatabases(world.client, world.env.DB_PREFIX)).filter(
-      ({ service, name }) => KEPT.includes(service) && !LEFT_OUT.test(name),
+      ({ service, name }) =>
+        RECORDED_SERVICES.includes(service) && !SKIPPED_COLLECTIONS.test(name),
     );
   } finally {
     await world.dispose();
   }
 }
 
-async function openHouse(ask: Ask, name: string, rows: object[], billing = {}) {
+async function openHouse(ask: SendRequest, name: string, rows: object[], billing = {}) {
   const place = { name, address: "1 Test Street", timeZone: "Europe/Berlin" };
   const path = `/buildings/${(await ask("POST /buildings", place)).id}`;
   await ask(`PATCH ${path}/billing`, { currency: "EUR", country: "DE", ...billing });
@@ -57,15 +65,18 @@ async function openHouse(ask: Ask, name: string, rows: object[], billing = {}) {
   return { path, addPlan };
 }
 
-async function charge(ask: Ask, plans: Body[], period: string): Promise<void> {
+async function charge(ask: SendRequest, plans: Body[], period: string): Promise<void> {
   for (const { id } of plans) {
     const drafted = await ask(`POST /charge-plans/${id}/runs`, { period });
     await ask(`POST /charge-runs/${drafted.id}/issue`, {});
   }
 }
 
-/** Two flats are removed. Theo rents the first to its end; Tom has left the second before. */
-async function removeFlats(ask: Ask, name: string) {
+/**
+ * Creates a building, charges two months, and removes two flats. Theo rents the first flat until its removal, while Tom
+ * has left the second earlier.
+ */
+async function removeFlats(ask: SendRequest, name: string) {
   const { path, addPlan } = await openHouse(ask, name, [
     { unit: "1", name: "Rita Owner" },
     { unit: "1", name: "Theo Renter", relation: "tenant" },
@@ -75,7 +86,7 @@ async function removeFlats(ask: Ask, name: string) {
   ]);
   const plans = [await addPlan(25_000), await addPlan(8_000, "tenant")];
   const flats = (await ask(`GET ${path}/people`)).items.slice(0, 2);
-  const tom = flats[1].people.find((one) => one.name === "Tom Gone");
+  const tom = flats[1].people.find((person) => person.name === "Tom Gone");
   await ask(`PATCH /contacts/${tom.contactId}`, { to: `${NOVEMBER}-30` });
   for (const period of [NOVEMBER, DECEMBER]) await charge(ask, plans, period);
   for (const { unitId } of flats)
@@ -86,16 +97,19 @@ async function removeFlats(ask: Ask, name: string) {
   return { path, plans, flats };
 }
 
-/** Stan pays in both buildings from one IBAN, and so does Tia. Each building imports all entries. */
-async function shareAccount(ask: Ask): Promise<void> {
+/**
+ * Creates two buildings that share a bank account, and imports all entries in both. Stan and Tia are payers in both
+ * buildings, each with one IBAN.
+ */
+async function shareAccount(ask: SendRequest): Promise<void> {
   const paths = [];
-  for (const [name, prefix, amount, other] of [
+  for (const [name, prefix, amount, otherPayer] of [
     ["Linden 1", "LA", 25_000, "Al Alpha"],
     ["Linden 3", "LB", 30_000, "Bo Beta"],
   ] as const) {
-    const rows = ["Stan Order", "Tia Twice", other].map((one, at) => ({
-      unit: `${at}`,
-      name: one,
+    const rows = ["Stan Order", "Tia Twice", otherPayer].map((payerName, index) => ({
+      unit: `${index}`,
+      name: payerName,
     }));
     const { path, addPlan } = await openHouse(ask, name, rows, { iban: IBAN, prefix });
     await charge(ask, [await addPlan(amount)], JANUARY);
@@ -118,28 +132,28 @@ async function shareAccount(ask: Ask): Promise<void> {
     const { id } = items.find(({ name }) => name === "Tia Twice");
     await ask(`POST /transfers/${id}/assign`, { parts: [{ accountId }] });
   }
-  // The next day comes in two forms.
+  // The next day's entry is imported as CAMT in one building, and as CSV in the other.
   const next = { day: `${JANUARY}-09`, amount: "250.00", name: "Al Alpha" };
   const files = [
     camt([{ ...next, text: "LA-2080-3 für Januar" }]),
     "Datum;Name;Text;Betrag\n09.01.2080;ALPHA, AL;LA-2080-3 FUER JANUAR;250,00",
   ];
-  for (const [at, path] of paths.entries())
-    await ask(`POST ${path}/statements?name=b`, Buffer.from(files[at]));
+  for (const [index, path] of paths.entries())
+    await ask(`POST ${path}/statements?name=b`, Buffer.from(files[index]));
 }
 
 travelTo(RECORDING_BEGINS);
 let followed: Awaited<ReturnType<typeof removeFlats>>;
-const earlier = await run(process.argv[2], [], async (ask) => {
+const earlier = await runRelease(process.argv[2], [], async (ask) => {
   await removeFlats(ask, "Removed");
   followed = await removeFlats(ask, "Followed");
   await shareAccount(ask);
 });
-// The manual of 1.3.0 had managers enter the payers of removed flats.
-const stored = await run(process.argv[3], earlier, async (ask) => {
+// Enters the payers of the removed flats manually, as the manual of 1.3.0 told managers to do.
+const stored = await runRelease(process.argv[3], earlier, async (ask) => {
   const { path, plans, flats } = followed;
-  const units = ["Rita Owner", "Olga Owner"].map((name, at) => ({
-    unitId: flats[at].unitId,
+  const units = ["Rita Owner", "Olga Owner"].map((name, index) => ({
+    unitId: flats[index].unitId,
     holders: [{ name }],
   }));
   await ask(`PUT ${path}/fee-units`, { units });

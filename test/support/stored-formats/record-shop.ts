@@ -1,11 +1,14 @@
-/** `record-shop.ts <release> <checkout>`: records what the shop stores and leaves waiting with that library (README.md). */
+/**
+ * Records the data and the waiting messages of the example shop with a release of the library (see README.md). Usage:
+ * `record-shop.ts <release> <checkout>`.
+ */
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import type { Body } from "../../../proof/world/product.ts";
 import { createVhost } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
-import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
+import { putMessages, readTopology, takeMessages, withChannel } from "./queues.ts";
 import { installLibrary, type ShopRecording, shopRecordingFile } from "./shop.ts";
 import { RECORDING_BEGINS, travelTo } from "./time.ts";
 
@@ -14,12 +17,12 @@ if (!release || !checkout || existsSync(shopRecordingFile(release))) {
   console.error("Usage: record-shop.ts <frozen release without a recording> <checkout>");
   process.exit(2);
 }
-await using later = new AsyncDisposableStack();
+await using cleanup = new AsyncDisposableStack();
 const { folder, mongoUrl, client } = await installLibrary(resolve(checkout), (close) =>
-  later.defer(async () => void (await close())),
+  cleanup.defer(async () => void (await close())),
 );
 const { amqpUrl, dispose } = await createVhost();
-later.defer(dispose);
+cleanup.defer(dispose);
 cpSync(join(checkout, "examples/shop/shop.mjs"), join(folder, "shop.mjs"));
 Object.assign(process.env, { MONGO_URL: mongoUrl, AMQP_URL: amqpUrl });
 travelTo(RECORDING_BEGINS);
@@ -27,7 +30,7 @@ const { broker } = await import(join(folder, "shop.mjs"));
 const shipping = broker.getLocalService("shipping").originalSchema;
 broker.createService((await import(join(folder, "survey.mjs"))).survey);
 broker.createService((await import(join(folder, "digest.mjs"))).digest);
-later.defer(() => broker.stop());
+cleanup.defer(() => broker.stop());
 await broker.start();
 
 await broker.call("digest.jobsRunNow", { kind: "write" });
@@ -61,7 +64,7 @@ await putMessages(amqpUrl, messages);
 broker.createService(shipping);
 await broker.waitForServices("shipping");
 
-const waitForLetter = (): Promise<Body> =>
+const waitForDeadLetter = (): Promise<Body> =>
   waitFor(
     async () =>
       (await broker.call("shipping.deadLetters.list", { status: "open" })).items[0],
@@ -77,7 +80,7 @@ const [junk] = await takeMessages(amqpUrl);
 await putMessages(amqpUrl, [junk]);
 broker.createService(shipping);
 await broker.waitForServices("shipping");
-const { id } = await waitForLetter();
+const { id } = await waitForDeadLetter();
 await broker.call("shipping.deadLetters.edit", { id, payload: { sku: "B-6" } });
 await broker.call("shipping.deadLetters.discard", { id, reason: "Nobody wants it." });
 const resent = { ...JSON.parse(junk.content), timestamp: new Date() };
@@ -85,7 +88,7 @@ messages.push({ ...junk, content: JSON.stringify(resent) });
 
 console.log("a2 is a dead letter");
 await place("a2");
-await waitForLetter();
+await waitForDeadLetter();
 
 console.log("a3 waits for its last retry");
 await place("a3");
@@ -105,7 +108,7 @@ await movePublicationTimes(client, "app");
 const recording: ShopRecording = {
   at: new Date().toISOString(),
   collections: await dumpDatabases(client, "app"),
-  rabbit: { ...(await topologyAt(amqpUrl)), messages },
+  rabbit: { ...(await readTopology(amqpUrl)), messages },
   placed,
   pause,
   discarded,

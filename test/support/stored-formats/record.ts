@@ -1,4 +1,4 @@
-/** `record.ts <format> <checkout>`: records what that release stores and answers (README.md). */
+/** Records what a release stores and what its API returns (see README.md). Usage: `record.ts <format> <checkout>`. */
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -14,24 +14,24 @@ import { paidAt, SECRET, webhooksOf } from "../../../proof/world/paying.ts";
 import { ADMIN, type Body, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import {
-  bustle,
+  addFilesAndSecrets,
+  addWebhook,
+  causeEvents,
   charge,
-  entrust,
   type House,
-  integrate,
   report,
   seedHouse,
 } from "./activity.ts";
-import { type Reading, read, readEverything, storedRoutes } from "./answers.ts";
-import { keepBooks } from "./books.ts";
+import { filterStoredRoutes, type Reading, read, readEverything } from "./answers.ts";
+import { addBookkeeping } from "./books.ts";
 import { correctBooks } from "./corrections.ts";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
-import { effectsOf, replayAll } from "./effects.ts";
+import { readEffects, replayAll } from "./effects.ts";
 import { declareEmergencies } from "./emergencies.ts";
-import { keepIdentities } from "./identities.ts";
+import { addIdentities } from "./identities.ts";
 import { leaveQuestionsOpen } from "./open-questions.ts";
 import { bookSauna, divideBankEntry, pauseConsumers } from "./pauses.ts";
-import { putMessages, takeMessages, topologyAt, withChannel } from "./queues.ts";
+import { putMessages, readTopology, takeMessages, withChannel } from "./queues.ts";
 import {
   API_KEY,
   INVITED,
@@ -47,7 +47,7 @@ import {
   UNVERIFIED,
   writeRecording,
 } from "./recording.ts";
-import { giveUpJob, keepRecords } from "./records.ts";
+import { addRecords, storeFailedJob } from "./records.ts";
 import { openRelease, type Release } from "./release.ts";
 import { RECORDING_BEGINS, travelTo } from "./time.ts";
 
@@ -77,18 +77,20 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
 
   console.log("The demo, links and dead letters");
   let node = await start(services);
-  const house = await moveIn(release, node.rest, later);
-  const secrets = services.includes("integrations") ? await entrust(house) : undefined;
+  const house = await seedBuilding(release, node.rest, later);
+  const secrets = services.includes("integrations")
+    ? await addFilesAndSecrets(house)
+    : undefined;
   const others = services.includes("marketplace") ? ["clara.clean@example.com"] : [];
   if (await release.load("services/billing/payers/contract.ts")) {
     const leaveSauna = format >= 7 ? await bookSauna(house) : undefined;
-    const office = await keepBooks(house, sandbox.url, () => quiet(world));
+    const office = await addBookkeeping(house, sandbox.url, () => quiet(world));
     if (format >= 4) await correctBooks(office);
     if (format >= 5) {
-      await keepRecords(office);
-      await giveUpJob(release, node.broker);
+      await addRecords(office);
+      await storeFailedJob(release, node.broker);
     }
-    if (format >= 6) await keepIdentities(house, office);
+    if (format >= 6) await addIdentities(house, office);
     if (format >= 8) await declareEmergencies(house);
     if (format >= 9) await leaveQuestionsOpen(house, office);
     if (format >= 7) {
@@ -98,13 +100,13 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
     }
     others.push(LINKED);
   }
-  const links = await mailLinks(world, house);
-  await failThree(world, house, () => node.broker.stop());
+  const links = await collectMailedTokens(world, house);
+  await createDeadLetters(world, house, () => node.broker.stop());
 
   console.log("Events in queues");
   const deadLetters = await takeMessages(AMQP_URL);
   node = await start(withoutRelay);
-  await bustle({ ...house, rest: node.rest }, "Queued");
+  await causeEvents({ ...house, rest: node.rest }, "Queued");
   await node.broker.stop();
   const relay = await release.start(["relay"], { env, clock });
   await waitFor(() => hasMessages(AMQP_URL), { message: "the relay" });
@@ -115,15 +117,16 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   console.log("Events in outboxes");
   const published = await outboxIds(world);
   node = await start(withoutRelay);
-  await bustle({ ...house, rest: node.rest }, "Unsent");
+  await causeEvents({ ...house, rest: node.rest }, "Unsent");
   const sessions = await signIn(node.rest, others);
-  // A code of the second factor counts only once in its 30 s, so the reader needs a later one.
+  // Stops the clock a minute ahead. A second-factor code works only once in its 30 s, so a test that loads the
+  // recording needs a later code.
   stoppedAt = new Date(Date.now() + MINUTE_MS);
   await quiet(world);
   await movePublicationTimes(world.client, DB_PREFIX);
   const collections = await dumpDatabases(world.client, DB_PREFIX);
   const waitingInOutboxes = [...(await outboxIds(world)).difference(published)];
-  const rabbit = { ...(await topologyAt(AMQP_URL)), messages };
+  const rabbit = { ...(await readTopology(AMQP_URL)), messages };
 
   console.log("Answers");
   const readings = await readAll({ ...house, rest: node.rest }, sessions, secrets);
@@ -135,7 +138,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   await quiet(world);
   await replayAll(node.rest.as(house.people.admin));
   await quiet(world);
-  const effects = await effectsOf(node.rest, sessions);
+  const effects = await readEffects(node.rest, sessions);
   const at = stoppedAt.toISOString();
   return {
     at,
@@ -150,7 +153,7 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   };
 }
 
-async function moveIn(
+async function seedBuilding(
   release: Release,
   rest: Rest,
   later: AsyncDisposableStack,
@@ -174,14 +177,17 @@ async function moveIn(
     const receiver = later.use(createServer((_, answer) => answer.writeHead(204).end()));
     await once(receiver.listen(0, "127.0.0.1"), "listening");
     const { port } = receiver.address() as AddressInfo;
-    await integrate(house, `http://127.0.0.1:${port}/hooks`);
+    await addWebhook(house, `http://127.0.0.1:${port}/hooks`);
   }
   return house;
 }
 
-async function mailLinks(world: World, house: House): Promise<Recording["links"]> {
+async function collectMailedTokens(
+  world: World,
+  house: House,
+): Promise<Recording["links"]> {
   const { rest, people } = house;
-  const mailed = (to: string, pattern: RegExp): Promise<string> =>
+  const waitForMailedToken = (to: string, pattern: RegExp): Promise<string> =>
     waitFor(
       async () => {
         const { body } = await rest.as(people.admin).get(`/ops/deliveries?to=${to}`);
@@ -194,22 +200,26 @@ async function mailLinks(world: World, house: House): Promise<Recording["links"]
   const account = { email: UNVERIFIED, password: PASSWORD, displayName: "Una" };
   await rest.ok(201, rest.post("/auth/register", account));
   await rest.ok(202, rest.post("/auth/forgot-password", { email: STAFF }));
-  const verify = await mailed(UNVERIFIED, token);
-  // Until then, the newest token in that mailbox is the one that verified the address.
+  const verify = await waitForMailedToken(UNVERIFIED, token);
+  // Waits for the reset e-mail. Until it arrives, the newest token in that mailbox is the one that verified the
+  // address.
   await quiet(world);
   const invites =
     (await rest.as(people.admin).get(`/ops/deliveries?to=${INVITED}`)).body.items.length >
     0;
   return {
     verify,
-    reset: await mailed(STAFF, token),
-    unsubscribe: await mailed(RESIDENT, /unsubscribe\?token=(\S+)/),
-    ...(invites && { invitation: await mailed(INVITED, token) }),
+    reset: await waitForMailedToken(STAFF, token),
+    unsubscribe: await waitForMailedToken(RESIDENT, /unsubscribe\?token=(\S+)/),
+    ...(invites && { invitation: await waitForMailedToken(INVITED, token) }),
   };
 }
 
-/** The search's database refuses three tickets. One letter stays in the dead-letter queue, the others are archived. */
-async function failThree(
+/**
+ * Creates three dead letters by making the search database reject three tickets. One stays in the dead-letter queue,
+ * and the others are archived.
+ */
+async function createDeadLetters(
   world: World,
   house: House,
   stopProduct: () => Promise<void>,
@@ -255,7 +265,9 @@ async function readAll(
   sessions: Recording["sessions"],
   secrets: Secrets | undefined,
 ): Promise<Reading[]> {
-  const routes = storedRoutes(parseOperations((await rest.get("/openapi.json")).body));
+  const routes = filterStoredRoutes(
+    parseOperations((await rest.get("/openapi.json")).body),
+  );
   const year = RECORDING_BEGINS.getUTCFullYear();
   const query = {
     buildingId,
@@ -271,8 +283,8 @@ async function readAll(
   const readings: Reading[] = [];
   for (const [as, { token }] of Object.entries(sessions)) {
     const { body } = await rest.ok(200, rest.as({ token }).get("/buildings"));
-    const own = { ...query, buildingIds: body.items.map(({ id }) => id).join() };
-    readings.push(...(await readEverything(rest.url, { as, token }, routes, own)));
+    const userQuery = { ...query, buildingIds: body.items.map(({ id }) => id).join() };
+    readings.push(...(await readEverything(rest.url, { as, token }, routes, userQuery)));
   }
   if (secrets) {
     const { apiKey: token, calendarPath: path } = secrets;
@@ -302,7 +314,10 @@ async function outboxIds({ client, env }: World): Promise<Set<string>> {
   return new Set(ids);
 }
 
-/** Releases have no common way to say that they are idle, so this waits until no event is written or handled. */
+/**
+ * Waits until no more events are written or handled. It counts them, because the releases have no common way to report
+ * that they are idle.
+ */
 async function quiet({ client, env }: World): Promise<void> {
   const count = async (): Promise<number> => {
     let sum = 0;

@@ -1,4 +1,7 @@
-/** What a release has stored and answered, as one file for each stored format. */
+/**
+ * Reads and writes recordings. A recording is one file per stored format, with a release's stored data and API
+ * responses.
+ */
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
@@ -9,19 +12,19 @@ import type { Effects } from "./effects.ts";
 import type { StoredQueues } from "./queues.ts";
 
 export interface Recording {
-  /** The product's clock stood still at this time while it answered. */
+  /** The time at which the product's clock was stopped while the responses were recorded. */
   at: string;
   collections: StoredCollection[];
   rabbit: StoredQueues;
-  /** By e-mail address. */
+  /** The users' tokens, by e-mail address. */
   sessions: Record<string, { token: string; refreshToken: string }>;
-  /** Tokens from e-mails that nobody has used yet. `invitation`: if the release had them. */
+  /** Unused tokens from e-mailed links. `invitation` is set only if the release had invitations. */
   links: { verify: string; reset: string; unsubscribe: string; invitation?: string };
   secrets?: Secrets;
   readings: Reading[];
   /** Ids of the events that were not yet published. */
   waitingInOutboxes: string[];
-  /** What the release itself made of the waiting events and the dead letters. */
+  /** What users saw after the recorded release itself had handled the waiting events and the dead letters. */
   effects: Effects;
 }
 
@@ -31,7 +34,7 @@ export interface Secrets {
   secondFactor: { email: string; secret: string; recoveryCode: string };
 }
 
-/** `Reading.as` for what was read with `Secrets.apiKey`. */
+/** The value of `Reading.as` for responses that were read with the API key. */
 export const API_KEY = "the API key";
 export const PASSWORD = "a password of the demo";
 export const MANAGER = "mara.manager@example.com";
@@ -43,7 +46,7 @@ export const UNVERIFIED = "una.unverified@example.com";
 export const INVITED = "ida.invited@example.com";
 
 const FOLDER = join(ROOT, "test/support/stored-formats");
-const fileOf = (format: number): string => join(FOLDER, `${format}.json.gz`);
+const getRecordingPath = (format: number): string => join(FOLDER, `${format}.json.gz`);
 
 export const recordedFormats = (): number[] =>
   readdirSync(FOLDER)
@@ -52,10 +55,17 @@ export const recordedFormats = (): number[] =>
     .sort((a, b) => a - b);
 
 export const readRecording = (format: number): Recording =>
-  JSON.parse(gunzipSync(readFileSync(fileOf(format))).toString());
+  JSON.parse(gunzipSync(readFileSync(getRecordingPath(format))).toString());
 
-/** @throws Error if this format is recorded already */
+/**
+ * Writes a new recording.
+ * @throws Error if this format is already recorded
+ */
 export const writeRecording = (format: number, recording: Recording): void =>
-  writeFileSync(fileOf(format), gzipSync(JSON.stringify(recording), { level: 9 }), {
-    flag: "wx",
-  });
+  writeFileSync(
+    getRecordingPath(format),
+    gzipSync(JSON.stringify(recording), { level: 9 }),
+    {
+      flag: "wx",
+    },
+  );

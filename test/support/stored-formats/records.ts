@@ -1,9 +1,12 @@
-/** What releases have from format 5 on: flats with dates, a payer without her login, a building's order, a failed job. */
+/**
+ * Adds the data that releases have from format 5 on: flats with dates, a payer who has deleted her user account, an
+ * order by a building, and a failed job.
+ */
 import { send } from "./activity.ts";
 import type { Office } from "./books.ts";
 import type { Release } from "./release.ts";
 
-export async function keepRecords(office: Office): Promise<void> {
+export async function addRecords(office: Office): Promise<void> {
   const { building, post, list, quiet } = office;
   await dateFlats(office);
   await deleteOwnersLogin(office);
@@ -60,8 +63,8 @@ async function orderForBuilding(office: Office): Promise<void> {
   await quiet();
 }
 
-/** No job of the product fails on request, so the release's own function stores one. */
-export async function giveUpJob(release: Release, { backbone }): Promise<void> {
+/** Stores a failed job with the release's own function, because no job of the product can be made to fail on request. */
+export async function storeFailedJob(release: Release, { backbone }): Promise<void> {
   const { keepFailedJob } = await release.load("mixins/jobs/failed-jobs.ts");
   const job = { _id: "recorded/1", kind: "recorded", data: { n: 1 }, cause: {} };
   const failure = { service: "tickets", job, failures: 6, error: new Error("Broken.") };

@@ -1,4 +1,4 @@
-/** Runs the code of another checkout in this process, on databases and a vhost of its own on the test servers. */
+/** Runs the code of another checkout in this process, with its own databases and vhost on the test servers. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -11,7 +11,7 @@ import { testServers } from "../../../proof/world/servers.ts";
 export interface Release {
   world: World;
   services: string[];
-  /** Imports the first of these files that the checkout has. undefined: it has none. */
+  /** Imports the first of these files that exists in the checkout. Returns undefined if none exists. */
   load: (...files: string[]) => Promise<Body>;
   start: (
     services: readonly string[],
@@ -28,14 +28,14 @@ export async function openRelease(root: string): Promise<Release> {
   const { contracts } = await load("services/contracts.ts");
   const settings = { RELAY_LEASE_MS: 5_000, REQUEST_TIMEOUT_MS: 60_000 };
   const world: World = await createWorld(settings, testServers());
-  const schemaOf = async (name: string) =>
+  const loadSchema = async (name: string) =>
     (await load(`services/${name}/${name}.service.ts`)).default;
   return {
     world,
     services: listServiceNames(root),
     load,
     start: async (names, options) => {
-      const services = await Promise.all(names.map(schemaOf));
+      const services = await Promise.all(names.map(loadSchema));
       return world.startBroker({ contracts, services, ...options });
     },
   };

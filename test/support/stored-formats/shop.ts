@@ -1,4 +1,7 @@
-/** The library's shop in an empty folder, on servers of its own, because it uses the default names of databases and queues. */
+/**
+ * Installs the library for the example shop in an empty folder. The shop gets its own servers, because it uses the
+ * default database and queue names.
+ */
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { MongoClient } from "mongodb";
@@ -15,18 +18,24 @@ export interface ShopRecording {
   at: string;
   collections: StoredCollection[];
   rabbit: StoredQueues;
-  /** The answers to `orders.place`, by article. The article is also the idempotency key. */
+  /** The responses of `orders.place`, by article. The article is also the idempotency key. */
   placed: Record<string, { orderId: string }>;
-  /** From 1.4.0: the shop has a schedule, whose kind of job is paused. */
+  /** From 1.4.0 on: the pause of the shop's scheduled job type. */
   pause?: { service: string; kind: string; reason: string };
-  /** From 1.5.0: the article of a discarded event, whose copy waits in the queue. The schedule has also run once. */
+  /**
+   * From 1.5.0 on: the article of a discarded event, a copy of which waits in the queue. In these recordings, the
+   * schedule has also run once.
+   */
   discarded?: string;
 }
 
 export const shopRecordingFile = (release: string): string =>
   join(ROOT, "test/released/programs", release, "shop.json");
 
-/** Builds the library of the checkout `root`, and installs it in a new folder. Its peers are those of this repository. */
+/**
+ * Builds the library of the checkout `root`, installs it in a new folder, and starts a MongoDB for it. Its peer
+ * dependencies come from this repository.
+ */
 export async function installLibrary(root: string, defer: Defer) {
   const folder = makeScratch();
   defer(() => rmSync(folder, { recursive: true, force: true }));

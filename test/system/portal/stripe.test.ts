@@ -7,7 +7,7 @@ import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
-import { KEY, StripePeer, signed } from "../../support/peers/stripe.ts";
+import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
 
 const SCRIPT = "https://js.stripe.com/v3/";
 
@@ -41,7 +41,7 @@ const STAND_IN = `window.Stripe = (key) => {
 };`;
 
 async function tellOf(intent, type) {
-  const { body, signature } = signed(type, intent, "whsec_1");
+  const { body, signature } = buildSignedWebhook(type, intent, "whsec_1");
   await rest.ok(
     200,
     rest.call("POST", "/webhooks/stripe", body, { "stripe-signature": signature }),

@@ -1,4 +1,4 @@
-// Gives the shop a schedule with two times a day, which a recording misses both.
+// Adds a schedule to the shop that is due twice a day. Both times pass while the recorded shop is stopped.
 import { jobsMixin } from "@residents/backbone";
 
 const write = {

@@ -1,4 +1,5 @@
-// `resume.mjs <article>...` opens the shop again: customers repeat their orders, and an operator corrects the dead letters and ends the pauses.
+// Restarts the recorded shop. Customers repeat their orders, and an operator corrects the dead letters and ends the
+// pauses. Usage: `resume.mjs <article>...`.
 import { setTimeout as delay } from "node:timers/promises";
 import { settled } from "@residents/backbone/testing";
 import { digest } from "./digest.mjs";

@@ -1,4 +1,4 @@
-// Gives the shop timers to leave waiting: a survey is sent an hour after each order.
+// Adds a service that sends a survey an hour after each order, so that a recording contains waiting timers.
 import { consumerMixin, jobsMixin } from "@residents/backbone";
 
 const ask = {
