@@ -1,4 +1,7 @@
-/** Many stories. `SEED` chooses others. */
+/**
+ * Tests with many generated scenarios that billing's results don't depend on the order of entry. Set `SEED` to generate
+ * other scenarios.
+ */
 import { it } from "@jest/globals";
 import fc from "fast-check";
 import { playInAnyOrder, story } from "../support/services/any-order.ts";
@@ -12,10 +15,10 @@ const seed = Number(process.env.SEED ?? 2);
 
 it.each(fc.sample(story, { seed, numRuns: 25 }))(
   `the same facts give the same balances in any order, story %# of seed ${seed}`,
-  (told) => playInAnyOrder(billing, told),
+  (scenario) => playInAnyOrder(billing, scenario),
 );
 
 it.each(fc.sample(feeStory, { seed, numRuns: 25 }))(
   "fees follow the dated facts, whenever those are entered: %j",
-  (told) => playFees(world, told),
+  (scenario) => playFees(world, scenario),
 );

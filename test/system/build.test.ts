@@ -1,3 +1,4 @@
+/** Tests the build that turns the TypeScript sources into the released JavaScript. */
 import { execFileSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -8,8 +9,11 @@ import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
 
-/** @returns the folder of the build, under node_modules, where Node refuses TypeScript */
-function buildOf(files: Record<string, string>): string {
+/**
+ * Builds a project with the given files, and returns the output folder. That folder is under node_modules, where Node
+ * refuses to run TypeScript.
+ */
+function buildProject(files: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), "residents-build-"));
   defer(() => rmSync(folder, { recursive: true }));
   for (const [file, text] of Object.entries(files)) {
@@ -23,7 +27,7 @@ function buildOf(files: Record<string, string>): string {
 
 describe("the build", () => {
   it("runs with its imports map, workers, assets and services, and leaves other strings alone", () => {
-    const dist = buildOf({
+    const dist = buildProject({
       "package.json": JSON.stringify({
         type: "module",
         imports: {
@@ -55,7 +59,7 @@ describe("the build", () => {
   });
 
   it("takes only the scripts that a command needs, and no tests", () => {
-    const dist = buildOf({
+    const dist = buildProject({
       "cli/residents.mjs": 'const COMMANDS = { start: ["./start.ts"] };',
       "cli/start.ts": 'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
       "cli/lib/say.ts": "",
@@ -76,10 +80,10 @@ describe("the build", () => {
   });
 
   it("names a file that it can't build, and one that needs the proof", () => {
-    expect(() => buildOf({ "repl/a.ts": "enum A { b }" })).toThrow(
+    expect(() => buildProject({ "repl/a.ts": "enum A { b }" })).toThrow(
       "repl/a.ts can't be built",
     );
-    expect(() => buildOf({ "repl/a.ts": 'import "../proof/b.ts";' })).toThrow(
+    expect(() => buildProject({ "repl/a.ts": 'import "../proof/b.ts";' })).toThrow(
       "repl/a.ts needs proof/b.ts",
     );
   });

@@ -1,4 +1,7 @@
-/** More careers than test/e2e/careers.test.ts plays. `CAREER_SEEDS=7,8` plays others. */
+/**
+ * Tests rights and debts against a model, with more random sequences of changes than test/e2e/careers.test.ts. Set
+ * `CAREER_SEEDS=7,8` to use other seeds.
+ */
 import { expect, it } from "@jest/globals";
 import { openCareers, playCareers } from "../support/careers/play.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -1,6 +1,6 @@
 /**
- * Asks every list of the API for one item at a time, and follows its cursor. The demo building provides the items; a
- * list in which nobody sees two has no cursor.
+ * Tests pagination: requests every list of the API one item at a time, and follows its cursors. The demo building
+ * provides the items. A list in which no user sees two items has no cursor, and is not checked.
  */
 import { expect, it } from "@jest/globals";
 import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
@@ -11,21 +11,21 @@ import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 
-// There is no payment provider, which the demo finds out by trying to pay.
+// Allows 503 responses, because the demo tries to pay although no payment provider is configured.
 allowServerErrors(503);
 
 const password = "a password of the demo";
 const lists = buildRoutes(contracts).filter(({ inQuery }) => inQuery.includes("cursor"));
-/** Fills lists of which the demo building has fewer than two items. */
+/** Adds items to the lists in which the demo building has fewer than two. */
 async function addTwoOfEach(rest: Rest, people: readonly Person[]): Promise<void> {
   const [, manager, , ...neighbours] = people as [Person, Person, Person, Person, Person];
   const as = rest.as(manager);
-  const firstOf = async (path: string): Promise<string> =>
+  const loadFirstId = async (path: string): Promise<string> =>
     (await as.get(path)).body.items[0].id;
-  const buildingId = await firstOf("/buildings");
+  const buildingId = await loadFirstId("/buildings");
   const building = `/buildings/${buildingId}`;
-  const unitId = await firstOf(`${building}/units`);
-  const ticketId = await firstOf("/tickets");
+  const unitId = await loadFirstId(`${building}/units`);
+  const ticketId = await loadFirstId("/tickets");
   for (const [n, { id }] of neighbours.slice(0, 2).entries()) {
     const name = `Number ${n}`;
     const bodies = {
@@ -58,8 +58,11 @@ const { rest, people } = await setUp(async (defer) => {
 
 const MAX_PAGES = 30;
 
-/** @returns false if this person gets no cursor */
-async function follow(person: Person, path: string): Promise<boolean> {
+/**
+ * Follows a list's cursors as `person`, and checks each page.
+ * @returns false if the first page has no cursor
+ */
+async function followCursors(person: Person, path: string): Promise<boolean> {
   const first = `${path}?limit=1${path === "/search" ? "&q=the" : ""}`;
   const cursors: string[] = [];
   let { body } = await rest.as(person).get(first);
@@ -75,31 +78,34 @@ async function follow(person: Person, path: string): Promise<boolean> {
   return cursors.length > 0;
 }
 
-/** The paths of a list. An `{id}` is filled from the lists that are named like the segment before it. */
-async function pathsOf({ path }: Route): Promise<string[]> {
+/**
+ * Returns the concrete paths of a list route. An `{id}` is filled with ids from the lists that are named like the
+ * segment before it: `/tickets/{id}/comments` uses the ids from `/tickets`.
+ */
+async function resolvePaths({ path }: Route): Promise<string[]> {
   const parent = /(\/[\w-]+)\/\{id\}/.exec(path)?.[1];
   if (parent === undefined) return [path];
   const ids = new Set<string>();
-  for (const list of lists.filter((one) => one.path.endsWith(parent)))
-    for (const place of await pathsOf(list))
+  for (const list of lists.filter((route) => route.path.endsWith(parent)))
+    for (const parentPath of await resolvePaths(list))
       for (const person of people.slice(0, 2)) {
-        const { items = [] } = (await rest.as(person).get(place)).body;
+        const { items = [] } = (await rest.as(person).get(parentPath)).body;
         for (const { id } of items as Body[]) ids.add(id);
       }
   return [...ids].map((id) => path.replace("{id}", id));
 }
 
-async function isFollowed(list: Route): Promise<boolean> {
-  for (const path of await pathsOf(list))
-    for (const person of people) if (await follow(person, path)) return true;
+async function hasWorkingCursor(list: Route): Promise<boolean> {
+  for (const path of await resolvePaths(list))
+    for (const person of people) if (await followCursors(person, path)) return true;
   return false;
 }
 
 it("every list accepts the cursors that it hands out", async () => {
   const followed: string[] = [];
-  for (const list of lists) if (await isFollowed(list)) followed.push(list.path);
+  for (const list of lists) if (await hasWorkingCursor(list)) followed.push(list.path);
   expect(followed.length).toBeGreaterThanOrEqual(30);
-  // The keys of these lists are not plain ids.
+  // These lists must be among the checked ones, because their cursors are not plain ids.
   expect(followed).toEqual(
     expect.arrayContaining(["/ai/results", "/posts", "/ops/counts"]),
   );

@@ -1,4 +1,4 @@
-/** The demo of `npm start` with its history, on a machine where everything goes wrong. */
+/** Tests that the demo data of `npm start`, with its history, is created correctly despite crashes and lost responses. */
 import { mkdtempDisposableSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -14,7 +14,7 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 
-// There is no payment provider, which the demo finds out by trying to pay.
+// Allows 503 responses, because the demo tries to pay although no payment provider is configured.
 allowServerErrors(503);
 
 const password = "a password of the demo";
@@ -40,17 +40,20 @@ const seed = (more = {}) =>
     past,
     ...more,
   });
-const offer = async () => {
+const listOfferedRoles = async () => {
   const options = { file: join(dataDir, "offer"), password, isChanged: true };
   return (await updateLoginsFile(new Client(rest.url), options)).map(({ role }) => role);
 };
-const send = fetch;
+const realFetch = fetch;
 
-/** The first request with this in its address takes effect, and the start ends without its answer. */
+/**
+ * Seeds the demo, and simulates a crash at the first request that matches `part`. That request takes effect, but its
+ * response is lost.
+ */
 async function crashAt(part, more = {}) {
   const stop = new AbortController();
   using _ = jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
-    const response = await send(url, init);
+    const response = await realFetch(url, init);
     if (!`${init.method} ${url}`.match(part)) return response;
     stop.abort();
     throw new Error("Stopped");
@@ -60,16 +63,16 @@ async function crashAt(part, more = {}) {
 
 it("offers an account only when it works", async () => {
   await crashAt("/auth/verify-email");
-  expect(await offer()).toEqual([]);
+  expect(await listOfferedRoles()).toEqual([]);
   await crashAt("POST .*/codes");
-  expect(await offer()).toEqual(["manager", "staff", "observer", "admin"]);
+  expect(await listOfferedRoles()).toEqual(["manager", "staff", "observer", "admin"]);
 });
 
 it("leaves the steps of a missing service to a start that has it", async () => {
   for (const part of ["POST .*/bookings$", "POST .*/files", "/accept-invitation"])
     await crashAt(part, { services: [] });
   expect(await seed({ services: [], past: undefined })).toBe(true);
-  expect(await offer()).toEqual([
+  expect(await listOfferedRoles()).toEqual([
     "manager",
     "staff",
     "resident",
@@ -83,18 +86,18 @@ it("makes everything once, however often it is interrupted or loses an answer", 
   for (const part of ["/offers", "/common-areas$", "/opening-balances/import", "&runId="])
     await crashAt(part);
   {
-    const lost = new Set();
+    const failedRequests = new Set();
     using _ = jest.spyOn(globalThis, "fetch").mockImplementation(async (url, init) => {
-      const response = await send(url, init);
+      const response = await realFetch(url, init);
       const request = `${url} ${init.headers["idempotency-key"]}`;
-      if (lost.has(request)) return response;
-      lost.add(request);
+      if (failedRequests.has(request)) return response;
+      failedRequests.add(request);
       return Response.json({ code: "COMMIT_UNKNOWN" }, { status: 503 });
     });
     expect([isUnfinished(dataDir), await seed()]).toEqual([true, true]);
   }
   expect([isUnfinished(dataDir), await seed()]).toEqual([false, false]);
-  expect(await offer()).toHaveLength(8);
+  expect(await listOfferedRoles()).toHaveLength(8);
 
   await rest.settled();
   const manager = rest.as(await rest.login("mara.manager@example.com", password));

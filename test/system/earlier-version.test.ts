@@ -1,4 +1,7 @@
-/** The data of an earlier version (test/support/earlier-version) under this code: upgraded at the start, and read by all. */
+/**
+ * Tests that data of an earlier version (test/support/earlier-version) is upgraded at startup and can be read by all
+ * its users.
+ */
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
@@ -48,24 +51,24 @@ describe("the data of an earlier version", () => {
     );
     const faults: string[] = [];
     const read = async (
-      as: Rest,
+      client: Rest,
       operation: Operation,
       path: string,
     ): Promise<Answer> => {
-      const answer = await as.get(path.slice(PREFIX.length));
-      const fault = faultOf(operation, answer);
+      const answer = await client.get(path.slice(PREFIX.length));
+      const fault = findContractViolation(operation, answer);
       if (fault) faults.push(`${path}: ${fault}`);
       return answer;
     };
     let items = 0;
     for (const { email, password } of people) {
-      const as = rest.as(await rest.login(email, password));
+      const client = rest.as(await rest.login(email, password));
       for (const list of lists) {
-        const { body } = await read(as, list, list.path);
-        const one = reads.find(({ path }) => path === `${list.path}/{id}`);
-        for (const { id } of (one && body?.items) ?? []) {
+        const { body } = await read(client, list, list.path);
+        const detailRoute = reads.find(({ path }) => path === `${list.path}/{id}`);
+        for (const { id } of (detailRoute && body?.items) ?? []) {
           items++;
-          if (one) await read(as, one, `${list.path}/${id}`);
+          if (detailRoute) await read(client, detailRoute, `${list.path}/${id}`);
         }
       }
     }
@@ -74,9 +77,9 @@ describe("the data of an earlier version", () => {
   });
 
   it("is found by the words that later versions look for", async () => {
-    const as = rest.as(await rest.login("mara.manager@example.com", PASSWORD));
-    const buildings = (await rest.ok(200, as.get("/buildings/search?q=linden"))).body;
-    const tickets = (await rest.ok(200, as.get("/tickets?text=radiator"))).body;
+    const client = rest.as(await rest.login("mara.manager@example.com", PASSWORD));
+    const buildings = (await rest.ok(200, client.get("/buildings/search?q=linden"))).body;
+    const tickets = (await rest.ok(200, client.get("/tickets?text=radiator"))).body;
     expect([buildings.items, tickets.items]).toMatchObject([
       [{ name: "Linden Court" }],
       [{ title: "Radiator stays cold" }],
@@ -84,29 +87,35 @@ describe("the data of an earlier version", () => {
   });
 
   it("goes on: a resident finds the old ticket, and the next one has the next number", async () => {
-    const as = rest.as(await rest.login("rita.resident@example.com", PASSWORD));
-    const { items } = (await rest.ok(200, as.get("/tickets"))).body;
+    const client = rest.as(await rest.login("rita.resident@example.com", PASSWORD));
+    const { items } = (await rest.ok(200, client.get("/tickets"))).body;
     const old = items.find(({ title }: Body) => title === "Leaking tap in the kitchen");
     const numbers = items.map(({ number }: Body) => number);
     const next = { unitId: old.unitId, category: "other", title: "A squeaking door" };
     const { body } = await rest.ok(
       201,
-      as.post("/tickets", { ...next, description: "At night." }),
+      client.post("/tickets", { ...next, description: "At night." }),
     );
     expect(body.number).toBeGreaterThan(Math.max(...numbers));
     const found = async () => {
-      const hits = (await as.get("/search?q=squeaking")).body.items;
+      const hits = (await client.get("/search?q=squeaking")).body.items;
       return hits.some(({ id }: Body) => id === body.id);
     };
     await waitFor(found, { message: "the new ticket in the search" });
-    expect((await as.get("/search?q=leaking")).body.items).toMatchObject([
+    expect((await client.get("/search?q=leaking")).body.items).toMatchObject([
       { id: old.id },
     ]);
   });
 });
 
-/** 403 and 404 are no faults, because not every caller may read everything. */
-function faultOf(operation: Operation, { status, body }: Answer): string | undefined {
+/**
+ * Returns how a response violates the OpenAPI document, if it does. A documented 403 or 404 is valid, because not every
+ * caller may read everything.
+ */
+function findContractViolation(
+  operation: Operation,
+  { status, body }: Answer,
+): string | undefined {
   const content = operation.responses.get(status);
   if (status >= 500 || !content) return `${status} ${JSON.stringify(body)}`;
   const [first] = content.get("application/json")?.check(body) ?? [];

@@ -1,4 +1,4 @@
-/** An emergency passes a whole building's invitations in the queue and among the jobs. */
+/** Tests that an emergency e-mail overtakes a bulk of invitations, both in the event queue and in the job queue. */
 import { expect, it } from "@jest/globals";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -16,9 +16,9 @@ it("mails an emergency before many of the 400 invitations that another building 
     address: "2 Oak Street",
     timeZone: "UTC",
   });
-  const rows = Array.from({ length: 400 }, (_, at) => ({
-    unit: `W ${at}`,
-    email: `owner${at}@example.com`,
+  const rows = Array.from({ length: 400 }, (_, index) => ({
+    unit: `W ${index}`,
+    email: `owner${index}@example.com`,
   }));
   await rest.ok(200, asAdmin.post(`/buildings/${oak.id}/import`, { rows }));
   await rest.settled();
@@ -33,8 +33,10 @@ it("mails an emergency before many of the 400 invitations that another building 
     }),
   );
   await rest.settled();
-  const own = await asAdmin.get(`/ops/deliveries?to=${encodeURIComponent(ann.email)}`);
-  expect(own.body.items[0].text).toContain("Leave.");
+  const annsMails = await asAdmin.get(
+    `/ops/deliveries?to=${encodeURIComponent(ann.email)}`,
+  );
+  expect(annsMails.body.items[0].text).toContain("Leave.");
   const newest = await asAdmin.get("/ops/deliveries?limit=100");
   expect(newest.body.items.filter(({ to }) => to.startsWith("owner"))).toHaveLength(100);
 });

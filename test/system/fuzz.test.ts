@@ -1,4 +1,4 @@
-/** The short form of the fuzz; the full size is `npm run fuzz`. */
+/** Runs a short version of the fuzz tests. `npm run fuzz` runs the full version. */
 import { setImmediate } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createRegistry } from "#shared/domain/registry";
@@ -33,8 +33,10 @@ describe("the decoder under fuzz", () => {
   });
 
   it("is noticed where it loses whole messages", () => {
-    const deaf = { ...registry, event: () => undefined };
-    expect(fuzzDecoder(deaf, 100, SEED).finding).toMatch(/a whole message is refused/);
+    const emptyRegistry = { ...registry, event: () => undefined };
+    expect(fuzzDecoder(emptyRegistry, 100, SEED).finding).toMatch(
+      /a whole message is refused/,
+    );
   });
 });
 
@@ -64,11 +66,11 @@ describe("the judge", () => {
   const verdict = (
     status: number,
     body: unknown,
-    asked: object = {},
+    overrides: object = {},
   ): string | undefined =>
     findProblem(
       operation as NonNullable<typeof operation>,
-      { ...request, corruptionKinds: [], ...asked },
+      { ...request, corruptionKinds: [], ...overrides },
       { status, headers, body: Buffer.from(JSON.stringify(body)), durationMs: 1 },
     );
 
@@ -82,8 +84,8 @@ describe("the judge", () => {
     ["the body does not fit its schema", 200, { id: 1 }, {}],
     ["without a token", 200, { id: "a" }, { caller: "anonymous" }],
     ["that the document forbids", 200, { id: "a" }, { json: { value: {} } }],
-  ])("notices: %s", (fault, status, body, asked) => {
-    expect(verdict(status, body, asked)).toContain(fault);
+  ])("notices: %s", (fault, status, body, overrides) => {
+    expect(verdict(status, body, overrides)).toContain(fault);
   });
 });
 
@@ -112,17 +114,19 @@ const product = await setUp(async (defer) => {
 
 describe("the product under fuzz", () => {
   it("takes a registration at its limits, and refuses one past them", async () => {
-    // A product of its own, because each kind of run registers the same people.
-    const own = await openProduct();
-    const costs = await fuzzLimits({ ...own, seed: SEED, only: "register" }).finally(() =>
-      own.world.dispose(),
-    );
-    const statusesOf = (words: string) =>
+    // This test opens its own product, because each kind of fuzz run registers the same users.
+    const freshProduct = await openProduct();
+    const costs = await fuzzLimits({
+      ...freshProduct,
+      seed: SEED,
+      only: "register",
+    }).finally(() => freshProduct.world.dispose());
+    const listStatuses = (words: string) =>
       costs
         .filter(({ description: what }) => what.includes(words))
         .map(({ status }) => status);
-    expect(Math.min(...statusesOf("at its limits"))).toBeLessThan(300);
-    expect(statusesOf("password past its limit")).toEqual([422]);
+    expect(Math.min(...listStatuses("at its limits"))).toBeLessThan(300);
+    expect(listStatuses("password past its limit")).toEqual([422]);
     expect(costs.filter(({ status }) => status >= 500)).toEqual([]);
   });
 

@@ -1,6 +1,6 @@
 /**
- * No list, search or report reads more as other buildings or past years grow. Every GET route of the contracts is asked
- * three times, while the history grows, and MongoDB's profiler counts the keys and documents that it examines.
+ * Tests that no list, search or report reads more data as other buildings or past years are added. Every GET route of
+ * the contracts is called at three sizes of the history, and MongoDB's profiler counts the examined keys and documents.
  */
 import { expect, it } from "@jest/globals";
 import { startHistory } from "../../proof/world/history/history.ts";
@@ -16,37 +16,48 @@ import { clearPlanCaches, profileReads, type Read } from "../support/examined.ts
 import { setUp } from "../support/fixtures/set-up.ts";
 import { type Fault, isExcused, UNANSWERED } from "../support/growth-exceptions.ts";
 
-/** The first months fill a page, so a list that stops at its end reads the same later. */
+/**
+ * The page size. The first months already fill a page, so a list that stops reading at the end of the page reads the
+ * same amount later.
+ */
 const PAGE = 3;
 const [FIRST_MONTHS, MONTHS, MORE_BUILDINGS] = [6, 36, 14];
-/** One more read for each new building or month is over this limit. Another plan for the same rows is not. */
-const isMore = (before: number, after: number): boolean => after > before * 1.2 + 10;
-/** For fewer rows, MongoDB may prefer a sort to an index that has their order. */
-const MOST_SORTED = 30;
+/**
+ * Returns whether the reads have grown beyond a tolerance. The tolerance allows for a different query plan, but not for
+ * one extra read per new building or month.
+ */
+const hasGrown = (before: number, after: number): boolean => after > before * 1.2 + 10;
+/** In-memory sorts of up to this many rows are allowed, because MongoDB may then prefer a sort to a suitable index. */
+const MAX_SORTED_ROWS = 30;
 
 interface Finding {
   readonly fault: Fault;
   readonly text: string;
 }
 
-const examinedIn = (reads: readonly Read[], name: string): number =>
-  reads.reduce((sum, one) => sum + (one.collection === name ? one.examined : 0), 0);
+const countExamined = (reads: readonly Read[], name: string): number =>
+  reads.reduce((sum, read) => sum + (read.collection === name ? read.examined : 0), 0);
 
-function findingsOf(
+function findProblems(
   question: Question,
   grown: Fault,
   before: readonly Read[],
   after: readonly Read[],
 ): Finding[] {
   return after.flatMap(({ collection, examined, plan, sorts, command }) => {
-    const [was, is] = [examinedIn(before, collection), examinedIn(after, collection)];
+    const [countBefore, countAfter] = [
+      countExamined(before, collection),
+      countExamined(after, collection),
+    ];
     const faults: Fault[] = [
-      ...(isMore(was, is) ? [grown] : []),
+      ...(hasGrown(countBefore, countAfter) ? [grown] : []),
       ...(plan.includes("COLLSCAN") ? ["scan" as const] : []),
-      ...(sorts && is > was && examined > MOST_SORTED ? ["sort" as const] : []),
+      ...(sorts && countAfter > countBefore && examined > MAX_SORTED_ROWS
+        ? ["sort" as const]
+        : []),
     ];
     const query = JSON.stringify(command.filter ?? command.pipeline);
-    const text = `${nameOf(question)}: ${was}, then ${is} of ${collection}; ${plan} for ${query}`;
+    const text = `${nameOf(question)}: ${countBefore}, then ${countAfter} of ${collection}; ${plan} for ${query}`;
     return faults
       .filter((fault) => !isExcused(question, collection, fault))
       .map((fault) => ({ fault, text }));
@@ -60,7 +71,7 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
   defer(history.close);
   await history.reachBack(FIRST_MONTHS);
   await history.addBuildings(1);
-  // The first pause creates the collection, and a missing one is never scanned.
+  // Pauses a service once to create the collection of pauses. A scan of a missing collection would go unnoticed.
   const { rest } = history.till;
   const pause = { service: "search", reason: "A drill." };
   for (const path of ["/ops/pauses", "/ops/pauses/resume"])
@@ -69,7 +80,7 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
   const measure = (some: readonly Question[]): Promise<Read[][]> =>
     profileReads(
       world,
-      some.map((one) => () => history.till.rest.ok(200, ask(history, one))),
+      some.map((question) => () => history.till.rest.ok(200, ask(history, question))),
     );
   const reads = new Map<Question, Read[]>();
   const measureAll = async (): Promise<void> => {
@@ -84,16 +95,18 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
     await add();
     sizes.push(history.size());
     await measureAll();
-    const judge = (one: Question): Finding[] =>
-      findingsOf(one, what, before.get(one) ?? [], reads.get(one) ?? []);
-    const suspects = () => questions.filter((one) => judge(one).length > 0);
-    // A timer of the product may have read meanwhile. It does not meet the same request three times.
-    for (let again = 0; again < 2 && suspects().length > 0; again++) {
-      const asked = suspects();
-      for (const [n, found] of (await measure(asked)).entries())
-        reads.set(asked[n] as Question, found);
+    const checkQuestion = (question: Question): Finding[] =>
+      findProblems(question, what, before.get(question) ?? [], reads.get(question) ?? []);
+    const suspects = () =>
+      questions.filter((question) => checkQuestion(question).length > 0);
+    // Measures suspicious requests up to twice more, because a background timer's reads may have been counted for them.
+    // That is unlikely to happen three times.
+    for (let retry = 0; retry < 2 && suspects().length > 0; retry++) {
+      const suspectQuestions = suspects();
+      for (const [n, found] of (await measure(suspectQuestions)).entries())
+        reads.set(suspectQuestions[n] as Question, found);
     }
-    findings.push(...questions.flatMap(judge));
+    findings.push(...questions.flatMap(checkQuestion));
   };
   await measureAll();
   await grow("buildings", () => history.addBuildings(MORE_BUILDINGS));
@@ -101,35 +114,38 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
   return { questions, findings, sizes };
 });
 
-const found = (fault: Fault): string[] => [
-  ...new Set(findings.filter((one) => one.fault === fault).map(({ text }) => text)),
+const listFindings = (fault: Fault): string[] => [
+  ...new Set(
+    findings.filter((finding) => finding.fault === fault).map(({ text }) => text),
+  ),
 ];
 
 it("the history grows, and answers on every route", () => {
   const [first = 0, withBuildings = 0, withYears = 0] = sizes;
   expect(withBuildings).toBeGreaterThan(5 * first);
   expect(withYears - withBuildings).toBeGreaterThan(100 * (MONTHS - FIRST_MONTHS));
-  // A route for one resource reads by its key, and the month does not make one of each.
-  const unasked = READING_ROUTES.filter(
-    (route) => !questions.some((one) => one.route === route),
+  // Routes for a single resource may be missing. They read by key, and the generated month does not create every kind
+  // of resource.
+  const uncheckedPaths = READING_ROUTES.filter(
+    (route) => !questions.some((question) => question.route === route),
   )
     .map(({ path }) => path)
     .filter((path) => !/\}(\.\w+)?$/.test(path) && !UNANSWERED.includes(path));
-  expect(unasked).toEqual([]);
+  expect(uncheckedPaths).toEqual([]);
 });
 
 it("nothing reads more with more buildings", () => {
-  expect(found("buildings")).toEqual([]);
+  expect(listFindings("buildings")).toEqual([]);
 });
 
 it("nothing reads more with more years", () => {
-  expect(found("years")).toEqual([]);
+  expect(listFindings("years")).toEqual([]);
 });
 
 it("nothing scans a collection", () => {
-  expect(found("scan")).toEqual([]);
+  expect(listFindings("scan")).toEqual([]);
 });
 
 it("nothing sorts what piles up", () => {
-  expect(found("sort")).toEqual([]);
+  expect(listFindings("sort")).toEqual([]);
 });

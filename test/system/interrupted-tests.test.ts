@@ -1,3 +1,4 @@
+/** Tests that interrupting a test run leaves no server process behind. */
 import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
@@ -10,7 +11,10 @@ import { itOnLinux } from "../support/linux.ts";
 
 const defer = deferPerTest();
 
-/** Like RabbitMQ, it has its own process group, and starts a daemon. It prints the pids of both. */
+/**
+ * A shell command that imitates RabbitMQ: it runs in its own process group and starts a daemon. It prints its own pid
+ * and the daemon's.
+ */
 const SERVER = "echo $$ $(sleep 600 >/dev/null & echo $!); exec sleep 600";
 const OPTIONS = {
   detached: true,

@@ -1,4 +1,4 @@
-/** Jest as an editor starts it: by itself, and with the system's Node. */
+/** Tests Jest as an editor starts it: directly, and with the system's Node. */
 import { execFile } from "node:child_process";
 import { rmSync, writeFileSync } from "node:fs";
 import { delimiter, join, relative } from "node:path";

@@ -1,4 +1,4 @@
-/** The AI service with the real model, which the first run downloads into `.data/test/model`. */
+/** Tests the ai service with the real language model, which the first run downloads into `.data/test/model`. */
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -43,7 +43,7 @@ const ai = await setUpService(schema, { env: { AI_MODEL_DIR } });
 const encoder: Encoder = ai.broker.getLocalService("ai").deps.encoder;
 
 const INSULT = "You are a worthless parasite and I wish you had never been born.";
-/** In French, of which the rules know nothing. */
+/** A report of a fire in French, a language that the rules don't cover. */
 const DANGER = "Il y a un incendie chez le voisin, ça brûle.";
 
 async function report(description: string) {
@@ -160,14 +160,17 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
     join(ROOT, "docs/contributors/measuring-rules.md"),
     "utf8",
   ).split("\n");
-  /** A text at the threshold may go either way on another processor. */
-  function hold(row: string, outcomes: readonly boolean[]): void {
+  /**
+   * Expects the score that the page's table gives for `row`. One result fewer is allowed, because a text at the
+   * threshold may be judged differently on another processor.
+   */
+  function expectDocumentedScore(row: string, outcomes: readonly boolean[]): void {
     const good = outcomes.filter(Boolean).length;
     process.stdout.write(`${row}: ${good} of ${outcomes.length}\n`);
-    const [, all, , least] =
+    const [, total, , minimum] =
       page.find((line) => line.startsWith(`| ${row} |`))?.split(" | ") ?? [];
-    expect(outcomes).toHaveLength(Number(all));
-    expect(good).toBeGreaterThanOrEqual(Number.parseInt(least ?? "", 10) - 1);
+    expect(outcomes).toHaveLength(Number(total));
+    expect(good).toBeGreaterThanOrEqual(Number.parseInt(minimum ?? "", 10) - 1);
   }
   const reports = rowsOf("triage", "unseen");
   const posts = rowsOf("moderation", "later");
@@ -192,16 +195,19 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
       posts.filter((row) => row[1] === "harmless"),
       false,
     ],
-  ])("%s", async (name, judge, rows, wanted) => {
+  ])("%s", async (name, judge, rows, expected) => {
     const verdicts = await encoder.use((embed) =>
       Array.fromAsync(rows, (row) => judge(embed, row.at(-1) ?? "")),
     );
-    hold(name, verdicts?.map((verdict) => verdict.includes(true) === wanted) ?? []);
+    expectDocumentedScore(
+      name,
+      verdicts?.map((verdict) => verdict.includes(true) === expected) ?? [],
+    );
   });
 
   it("names the kind of a danger only if it is sure", async () => {
     const dangers = reports.filter((row) => row[2] !== "-");
-    const told = await encoder.use((embed) =>
+    const results = await encoder.use((embed) =>
       Array.fromAsync(dangers, async ([, , kind, text = ""]) => {
         const [byRules] = recogniseDangers(text);
         const named = byRules
@@ -210,13 +216,13 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
         return { kind, named: named ?? "other" };
       }),
     );
-    hold(
+    expectDocumentedScore(
       "Dangers with the advice for their kind",
-      told?.map(({ kind, named }) => named === kind) ?? [],
+      results?.map(({ kind, named }) => named === kind) ?? [],
     );
-    hold(
+    expectDocumentedScore(
       "Dangers with no advice for another kind",
-      told?.map(({ kind, named }) => [kind, "other"].includes(named)) ?? [],
+      results?.map(({ kind, named }) => [kind, "other"].includes(named)) ?? [],
     );
   });
 });

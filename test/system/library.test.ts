@@ -1,4 +1,7 @@
-/** The library as a Moleculer team installs it: from its tarball into an empty folder, with the peers that npm chooses. */
+/**
+ * Tests the library as a Moleculer team installs it: from its tarball into an empty folder, with the peer dependencies
+ * that npm chooses.
+ */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -43,9 +46,9 @@ const env = {
 };
 const systemPath = (process.env.PATH ?? "")
   .split(":")
-  .filter((one) => !one.includes("node_modules"))
+  .filter((folder) => !folder.includes("node_modules"))
   .join(":");
-/** The oldest peers on the system's Node, and the newest on ours. */
+/** The oldest supported peer dependencies run on the system's Node, and the newest on the project's Node. */
 const SET_UPS = [
   {
     name: "oldest",
@@ -78,7 +81,7 @@ const run = async ({ folder, PATH = systemPath }, file, ...args) =>
 const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
   const scratch = mkdtempSync(join(tmpdir(), "backbone-"));
   defer(() => rmSync(scratch, { recursive: true, force: true }));
-  // Not in the checkout, where other tests would see the build.
+  // The library is built outside the checkout, so that other tests don't see the build.
   const staged = join(scratch, "staged");
   await buildLibrary(ROOT, join(staged, "dist"));
   for (const file of ["package.json", "README.md", "docs"])
@@ -97,7 +100,7 @@ const { apps, tarball, mongoUrl, client } = await setUp(async (defer) => {
     await install(...peers, "moleculer-db", "moleculer-db-adapter-mongo");
     apps.push({ ...app, added: await install(tarball) });
   }
-  // A server of its own, because the programs use the default names of databases.
+  // The tests start their own MongoDB, because the example programs use the default database names.
   const mongod = await startMongod({
     dataDir: scratch,
     binDir: BIN_DIR,
@@ -114,8 +117,8 @@ const defer = deferPerTest();
 const openPage = await setUp(openChromium);
 
 const readme = readManual(join(ROOT, "mixins"));
-const exampleWith = (text) => findExample(readme, text);
-const program = exampleWith("await broker.start()");
+const findReadmeExample = (text) => findExample(readme, text);
+const program = findReadmeExample("await broker.start()");
 const asCommonJs = (code) => {
   const lines = code.split("\n");
   const imports = lines.filter((line) => line.startsWith("import "));
@@ -131,8 +134,11 @@ const asCommonJs = (code) => {
 };
 const collection = (service, name) => client.db(`app_${service}`).collection(name);
 
-/** Empty servers. @returns a function that starts a program on them */
-async function emptyServers({ folder, PATH } = newest) {
+/**
+ * Drops the programs' databases and creates a new RabbitMQ virtual host.
+ * @returns a function that starts a program on these servers
+ */
+async function resetServers({ folder, PATH } = newest) {
   for (const service of ["orders", "shipping", "relay", "products", "mail", "stock"])
     await client.db(`app_${service}`).dropDatabase();
   const vhost = await createVhost();
@@ -205,10 +211,10 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   const { folder } = app;
   it("types the README's programs, with and without contracts", () => {
     const check = (name, files) => {
-      const at = join(folder, name);
-      mkdirSync(at);
+      const directory = join(folder, name);
+      mkdirSync(directory);
       for (const [file, code] of Object.entries(files))
-        writeFileSync(join(at, file), code);
+        writeFileSync(join(directory, file), code);
       const compilerOptions = {
         strict: true,
         module: "nodenext",
@@ -217,10 +223,13 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         skipLibCheck: true,
         types: ["node"],
       };
-      writeFileSync(join(at, "tsconfig.json"), JSON.stringify({ compilerOptions }));
-      return compile(at);
+      writeFileSync(
+        join(directory, "tsconfig.json"),
+        JSON.stringify({ compilerOptions }),
+      );
+      return compile(directory);
     };
-    const untyped = `${program} ${app === newest ? exampleWith("shell.repl()").replace("process.env.AMQP_URL", '"TCP"') : ""}
+    const untyped = `${program} ${app === newest ? findReadmeExample("shell.repl()").replace("process.env.AMQP_URL", '"TCP"') : ""}
       broker.createService({ name: "x", mixins: [outboxMixin()], actions: { y(ctx) {
         // @ts-expect-error: tx has a type
         return this.transaction(ctx, async (tx) => tx.publis("a.b", {}));
@@ -242,9 +251,11 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       }),
     ).toBe("");
     const jobs = readFileSync(join(ROOT, "test/support/typed-jobs.txt"), "utf8");
-    expect(check("jobs", { "a.mts": exampleWith("jobKind<"), "b.mts": jobs })).toBe("");
-    expect(check("ids", { "a.mts": exampleWith("collection<Order>") })).toBe("");
-    const typed = `${exampleWith("defineContract")}
+    expect(check("jobs", { "a.mts": findReadmeExample("jobKind<"), "b.mts": jobs })).toBe(
+      "",
+    );
+    expect(check("ids", { "a.mts": findReadmeExample("collection<Order>") })).toBe("");
+    const typed = `${findReadmeExample("defineContract")}
       import { ServiceBroker } from "moleculer";
       import { consumerMixin } from "@residents/backbone";
       new ServiceBroker({}).createService({ name: "orders", mixins: [consumerMixin()], consumes: {
@@ -257,7 +268,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
         },
       } });`;
     expect(check("typed", { "a.mts": typed })).toBe("");
-    const adopted = `${exampleWith("backbone/service-types")}
+    const adopted = `${findReadmeExample("backbone/service-types")}
       import { Service, ServiceBroker } from "moleculer";
       import mongoose from "mongoose";
       import { mongooseTransactions } from "@residents/backbone/mongoose";
@@ -294,7 +305,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ["with a transporter", "cluster.mjs", withTransporter],
   ])("ships the order %s", async (_, file, code) => {
     writeFileSync(join(folder, file), code);
-    const started = (await emptyServers(app))([file]);
+    const started = (await resetServers(app))([file]);
     await started.until(() =>
       collection("shipping", "shipments").countDocuments({ sku: "A-1" }),
     );
@@ -303,7 +314,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
 
   it("goes on with its moleculer-db service, job, contract and test", async () => {
     writeFileSync(join(folder, "all.mjs"), joinExamples(readme));
-    const started = (await emptyServers(app))(["all.mjs"]);
+    const started = (await resetServers(app))(["all.mjs"]);
     expect([await started.ended, started.output()]).toEqual([
       0,
       expect.stringContaining("mail for A-1"),
@@ -322,7 +333,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       "utf8",
     );
     writeFileSync(join(folder, "process.mjs"), findExample(page, "onDeadLetter"));
-    const started = (await emptyServers(app))(["process.mjs"]);
+    const started = (await resetServers(app))(["process.mjs"]);
     const shown = [...page.matchAll(/^ {4}(\w+: \w+, stock .*)$/gm)].map(
       ([, line]) => line,
     );
@@ -346,7 +357,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       }, 30_000);`,
     );
     const jest = join(ROOT, "node_modules/jest/bin/jest.js");
-    const started = (await emptyServers(app))([jest, "--forceExit", "isolate.test.js"], {
+    const started = (await resetServers(app))([jest, "--forceExit", "isolate.test.js"], {
       NODE_OPTIONS: "",
     });
     expect([await started.ended, started.output()]).toEqual([
@@ -357,7 +368,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
 
   it("keeps its guarantees for Mongoose models, alone and under moleculer-db", async () => {
     cpSync(join(ROOT, "test/support/mongoose-program.mjs"), join(folder, "models.mjs"));
-    const started = (await emptyServers(app))(["--test-reporter=tap", "models.mjs"], {
+    const started = (await resetServers(app))(["--test-reporter=tap", "models.mjs"], {
       OTHER_MONGO_URL: testServers().mongoUrl,
     });
     await started.until(() => started.output().includes("# fail"));
@@ -369,13 +380,13 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   });
 
   it("is watched from the REPL of a node without the backbone", async () => {
-    const start = await emptyServers(app);
+    const start = await resetServers(app);
     const transporter = "  transporter: process.env.AMQP_URL,\n  middlewares:";
     writeFileSync(
       join(folder, "node.mjs"),
       program.replace("  middlewares:", transporter),
     );
-    let code = exampleWith("shell.repl()").replace(
+    let code = findReadmeExample("shell.repl()").replace(
       "shell.repl()",
       'await shell.waitForServices(["relay", "shipping"]); shell.repl()',
     );
@@ -385,7 +396,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       `import { ServiceBroker } from "moleculer";\n${code}`,
     );
     start(["node.mjs"]);
-    // moleculer-repl keeps its history in the home folder.
+    // Sets HOME to a temporary folder, because moleculer-repl writes its history there.
     const shell = start(["shell.mjs"], { HOME: folder });
     await shell.until(() => shell.output().includes("mol $"));
     for (const [line, answer] of [
@@ -414,7 +425,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
       );
       defer(() => mongod.kill("SIGKILL") && once(mongod, "exit"));
       writeFileSync(join(folder, "program.mjs"), program);
-      const started = (await emptyServers(app))(["program.mjs"], {
+      const started = (await resetServers(app))(["program.mjs"], {
         MONGO_URL: `mongodb://127.0.0.1:${port}/${query}`,
       });
       await started.until(() => /standalone server.*--replSet/.test(started.output()));
@@ -424,7 +435,10 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
 });
 
 describe.each(apps)("the example applications with the $name peers", (app) => {
-  /** Starts it with moleculer-runner. @param stored the collections that it had before the library */
+  /**
+   * Starts an example application with moleculer-runner.
+   * @param stored for each collection, a document that the application had before it adopted the library
+   */
   async function startExample(name, stored = {}) {
     const folder = join(app.folder, name);
     cpSync(join(ROOT, "examples", name), folder, { recursive: true });
@@ -436,7 +450,7 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
     await client.db(name).dropDatabase();
     for (const [collection, document] of Object.entries(stored))
       await client.db(name).collection(collection).insertOne(document);
-    const start = await emptyServers({
+    const start = await resetServers({
       ...app,
       folder: join(folder, isTyped ? "dist" : ""),
     });
@@ -530,16 +544,17 @@ describe("the tutorial", () => {
     expect(Object.fromEntries(shown)).toEqual(Object.fromEntries(files));
   });
 
-  // One folder, so that the packages are downloaded once. They are the newest in their ranges.
+  // Both runs share one folder, so that the packages are downloaded only once. npm installs the newest versions in
+  // their ranges.
   it.each(apps)(
     "has the results that it shows, on the Node of the $name peers",
     async ({ PATH }) => {
       const folder = join(newest.folder, "../tutorial");
       mkdirSync(folder, { recursive: true });
       cpSync(tarball, join(folder, basename(tarball)));
-      for (const made of ["services", "test", "dist"])
-        rmSync(join(folder, made), { recursive: true, force: true });
-      const start = await emptyServers({ folder, PATH });
+      for (const generatedFolder of ["services", "test", "dist"])
+        rmSync(join(folder, generatedFolder), { recursive: true, force: true });
+      const start = await resetServers({ folder, PATH });
       const more = {
         npm_config_prefer_offline: "false",
         npm_config_update_notifier: "false",
@@ -552,7 +567,7 @@ describe("the tutorial", () => {
 
 describe("the shop", () => {
   it("corrects and replays a dead letter", async () => {
-    const started = (await emptyServers())(["dead-letter.mjs"]);
+    const started = (await resetServers())(["dead-letter.mjs"]);
     expect([await started.ended, started.output()]).toEqual([
       0,
       expect.stringContaining("Dead after 6 attempts: a1 is not in the warehouse."),
@@ -563,7 +578,7 @@ describe("the shop", () => {
   });
 
   it("is killed three times under load, and has placed and shipped each order once", async () => {
-    const start = await emptyServers();
+    const start = await resetServers();
     const total = 1_500;
     const count = (service, name) => collection(service, name).countDocuments();
     const kills = [
@@ -584,8 +599,11 @@ describe("the shop", () => {
     ]);
     const skus = async (service, name) =>
       (await collection(service, name).find().toArray()).map(({ sku }) => sku).sort();
-    const each = Array.from({ length: total }, (_, number) => `A-${number}`).sort();
-    expect(await skus("orders", "orders")).toEqual(each);
-    expect(await skus("shipping", "shipments")).toEqual(each);
+    const expectedSkus = Array.from(
+      { length: total },
+      (_, number) => `A-${number}`,
+    ).sort();
+    expect(await skus("orders", "orders")).toEqual(expectedSkus);
+    expect(await skus("shipping", "shipments")).toEqual(expectedSkus);
   });
 });

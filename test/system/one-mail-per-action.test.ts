@@ -1,4 +1,4 @@
-/** What people find in their mailbox after each thing that somebody does: at most one e-mail, which says it all. */
+/** Tests that each action sends each person at most one e-mail, and that this e-mail has all the information. */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
 import { testClock } from "../../proof/world/clock.ts";
@@ -42,19 +42,21 @@ const mailbox = async (email: string): Promise<Body[]> =>
   (await rest.as(admin).get(`/ops/deliveries?limit=100&channel=email&to=${email}`)).body
     .items;
 
-/** @returns the action's result, and each new e-mail as its subject and text */
-async function mailsOf<T>(action: () => Promise<T>) {
+/** Runs an action, and returns its result and each person's new e-mails, as subject and text. */
+async function captureMails<T>(action: () => Promise<T>) {
   const read = () => Promise.all([ann, manager, pat].map(({ email }) => mailbox(email)));
-  // The action begins early in a period of gathering, so that its events fall into the same.
+  // Starts the action at the beginning of a gathering window, so that all its events fall into that window.
   await rest.settled();
   await clock.advance(GATHER_WINDOW_MS - (clock().getTime() % GATHER_WINDOW_MS) + 1);
-  const known = new Set((await read()).flat().map(({ id }) => id));
+  const existingIds = new Set((await read()).flat().map(({ id }) => id));
   const result = await action();
-  // E-mails about many objects wait for each other.
+  // Advances the clock, because e-mails about several objects are held back to be combined.
   await clock.advance(61_000);
   await rest.renew(admin, ann, manager, pat);
   const [toAnn = [], toManager = [], toPat = []] = (await read()).map((mails) =>
-    mails.filter(({ id }) => !known.has(id)).map((one) => `${one.subject}\n${one.text}`),
+    mails
+      .filter(({ id }) => !existingIds.has(id))
+      .map((mail) => `${mail.subject}\n${mail.text}`),
   );
   return { result, toAnn, toManager, toPat };
 }
@@ -64,7 +66,7 @@ function expectOne(mails: string[], ...parts: (string | RegExp)[]): void {
   for (const part of parts) expect(mails[0]).toMatch(part);
 }
 
-/** The provider's webhook is on its way, which `settled` can't see. */
+/** Pays, and polls until the payment has succeeded, because `settled` does not wait for the provider's webhook. */
 async function pay(subjectId: string): Promise<void> {
   await till.payFor(ann, subjectId);
   await waitFor(
@@ -74,13 +76,14 @@ async function pay(subjectId: string): Promise<void> {
     },
   );
 }
-const refunded = (subjectId: string) =>
+const waitForRefund = (subjectId: string) =>
   waitFor(
     async () => {
       const { id } = await till.paymentOf(ann, subjectId);
       const { items } = (await rest.as(ann).get("/notifications?limit=100")).body;
       return items.some(
-        (one: Body) => one.template === "refund_issued" && one.subject.id === id,
+        (notification: Body) =>
+          notification.template === "refund_issued" && notification.subject.id === id,
       );
     },
     { message: "the refund in the app" },
@@ -95,34 +98,34 @@ describe("a booking", () => {
       openingHours: ALWAYS_OPEN,
       ...rules,
     });
-  const slotOf = ({ id: resourceId }: Body) => {
+  const buildSlot = ({ id: resourceId }: Body) => {
     const from = (Math.floor(clock().getTime() / HOUR) + 100) * HOUR;
     const [start, end] = [from, from + HOUR].map((ms) => new Date(ms).toISOString());
     return { resourceId, from: start, to: end };
   };
   const book = async (rules: object = {}) =>
-    post(ann, "/bookings", slotOf(await newSauna({ price: 1_200, ...rules })));
+    post(ann, "/bookings", buildSlot(await newSauna({ price: 1_200, ...rules })));
 
   it("makes one e-mail when it is made, one when it is paid, and one when it is cancelled", async () => {
-    const made = await mailsOf(book);
-    const { id } = made.result;
+    const created = await captureMails(book);
+    const { id } = created.result;
     expectOne(
-      made.toAnn,
+      created.toAnn,
       "Hello Ann,",
       "Building: Lime, 1 Lime Street",
       /Please pay €12\.00 by \d+ \w+ \d{4}, \d\d:\d\d\./,
       `${APP}/bookings/${id}`,
     );
-    const paid = await mailsOf(() => pay(id));
+    const paid = await captureMails(() => pay(id));
     expectOne(
       paid.toAnn,
       "Sauna is confirmed",
       "Amount: €12.00",
       "invoices/document?token=",
     );
-    const cancelled = await mailsOf(async () => {
+    const cancelled = await captureMails(async () => {
       await post(ann, `/bookings/${id}/cancel`);
-      await refunded(id);
+      await waitForRefund(id);
     });
     expectOne(cancelled.toAnn, "Sauna was cancelled", "You get back €12.00");
   });
@@ -130,12 +133,12 @@ describe("a booking", () => {
   it("that is paid and then rejected tells of the refund in the same e-mail", async () => {
     const { id } = await book({ needsApproval: true });
     await rest.settled();
-    const paid = await mailsOf(() => pay(id));
+    const paid = await captureMails(() => pay(id));
     expectOne(paid.toAnn, "Sauna waits for approval");
     expectOne(paid.toManager, "Please approve or reject it before");
-    const rejected = await mailsOf(async () => {
+    const rejected = await captureMails(async () => {
       await post(manager, `/bookings/${id}/reject`, { reason: "It is being repaired." });
-      await refunded(id);
+      await waitForRefund(id);
     });
     expectOne(rejected.toAnn, "Reason: It is being repaired.", "You get back €12.00");
   });
@@ -145,7 +148,7 @@ describe("a booking", () => {
       rest.ok(200, rest.as(ann).call("PUT", "/notifications/preferences", { types }));
     await choose({ payments: { email: false } });
     const { id } = await book();
-    const { toAnn } = await mailsOf(() => pay(id));
+    const { toAnn } = await captureMails(() => pay(id));
     await choose({});
     expectOne(toAnn, /^Your booking of Sauna is confirmed\n/);
   });
@@ -153,13 +156,13 @@ describe("a booking", () => {
   it("that a manager refunds by hand tells of it once", async () => {
     const { id } = await book();
     await pay(id);
-    const { toAnn } = await mailsOf(async () => {
+    const { toAnn } = await captureMails(async () => {
       const payment = await till.paymentOf(ann, id);
       await post(manager, `/payments/${payment.id}/refunds`, {
         amount: 300,
         reason: "goodwill",
       });
-      await refunded(id);
+      await waitForRefund(id);
     });
     expectOne(toAnn, "You get back €3.00", "For: Sauna");
   });
@@ -170,11 +173,11 @@ describe("a booking", () => {
     const path = `/buildings/${house.buildingId}`;
     for (const name of ["Loft", "Gym"]) {
       const room = { name, kind: "room", unit: "hour", openingHours: ALWAYS_OPEN };
-      const made = await post(house.manager, `${path}/resources`, room);
-      await post(ann, "/bookings", slotOf(made));
+      const created = await post(house.manager, `${path}/resources`, room);
+      await post(ann, "/bookings", buildSlot(created));
     }
     const timeZone = "Asia/Tokyo";
-    const { toAnn } = await mailsOf(async () => {
+    const { toAnn } = await captureMails(async () => {
       const preview = `${path}/time-zone-preview?timeZone=${timeZone}`;
       const { affected } = (await rest.as(house.manager).get(preview)).body;
       await post(house.manager, `${path}/time-zone`, { timeZone, affected });
@@ -183,13 +186,15 @@ describe("a booking", () => {
   });
 
   it("of a series is approved in one e-mail for all dates", async () => {
-    const slot = slotOf(await newSauna({ needsApproval: true }));
+    const slot = buildSlot(await newSauna({ needsApproval: true }));
     const { id } = await post(ann, "/booking-series", {
       ...slot,
       every: "day",
       count: 3,
     });
-    const { toAnn } = await mailsOf(() => post(manager, `/booking-series/${id}/approve`));
+    const { toAnn } = await captureMails(() =>
+      post(manager, `/booking-series/${id}/approve`),
+    );
     expectOne(toAnn, "Hello Ann,", /(Sauna is confirmed.*){3}/s);
   });
 });
@@ -201,7 +206,9 @@ it("an invoice names purpose, period, amount, bank account and reference", async
     lines: [{ text: "Garage", unitPrice: 2_500 }],
     period: { from: "2020-03-01", to: "2020-03-31" },
   });
-  const { result, toAnn } = await mailsOf(() => post(manager, `/invoices/${id}/issue`));
+  const { result, toAnn } = await captureMails(() =>
+    post(manager, `/invoices/${id}/issue`),
+  );
   expectOne(
     toAnn,
     "For: Garage",
@@ -227,42 +234,42 @@ describe("a ticket", () => {
     post(manager, `/tickets/${id}/transitions`, body);
 
   it("says in every e-mail of its life what and where it is", async () => {
-    const made = await mailsOf(() => report("Kitchen tap"));
-    const { id, unitName } = made.result;
-    const what = [
+    const created = await captureMails(() => report("Kitchen tap"));
+    const { id, unitName } = created.result;
+    const commonLines = [
       "Problem: Kitchen tap",
       "Building: Lime",
       `Where: ${unitName}`,
       `${APP}/tickets/${id}`,
     ];
-    expectOne(made.toAnn, ...what);
+    expectOne(created.toAnn, ...commonLines);
     expectOne(
-      made.toManager,
-      ...what,
+      created.toManager,
+      ...commonLines,
       "Ann has reported",
       "> It drips.\n> All night.",
       "To be solved by",
     );
     const comment = (visibility: string) =>
-      mailsOf(() =>
+      captureMails(() =>
         post(manager, `/tickets/${id}/comments`, { body: "At nine?", visibility }),
       );
     expect((await comment("internal")).toAnn).toEqual([]);
-    expectOne((await comment("public")).toAnn, ...what, "> At nine?");
-    const begun = await mailsOf(() => step(id, { to: "in_progress" }));
-    expectOne(begun.toAnn, ...what, "is being worked on");
-    const resolved = await mailsOf(async () => {
+    expectOne((await comment("public")).toAnn, ...commonLines, "> At nine?");
+    const begun = await captureMails(() => step(id, { to: "in_progress" }));
+    expectOne(begun.toAnn, ...commonLines, "is being worked on");
+    const resolved = await captureMails(async () => {
       await step(id, { to: "resolved", resolution: "A new seal." });
     });
-    expectOne(resolved.toAnn, ...what, "A new seal.", "reopen the ticket by");
+    expectOne(resolved.toAnn, ...commonLines, "A new seal.", "reopen the ticket by");
     expect(resolved.toManager).toEqual([]);
   });
 
   it("that is merged into one in progress makes one e-mail", async () => {
-    const [main, twin] = [await report("Lift"), await report("Lift again")];
+    const [main, duplicate] = [await report("Lift"), await report("Lift again")];
     await step(main.id, { to: "in_progress" });
-    const { toAnn } = await mailsOf(() =>
-      post(manager, `/tickets/${main.id}/merge`, { duplicateIds: [twin.id] }),
+    const { toAnn } = await captureMails(() =>
+      post(manager, `/tickets/${main.id}/merge`, { duplicateIds: [duplicate.id] }),
     );
     expectOne(toAnn, "is looked after together with");
   });
@@ -279,10 +286,10 @@ describe("a ticket", () => {
       await report("Bell"),
       await report("Lamp"),
     ];
-    const begin = (...some: Body[]) =>
-      mailsOf(() =>
+    const begin = (...ticketList: Body[]) =>
+      captureMails(() =>
         post(manager, "/tickets/transitions", {
-          ids: some.map(({ id }) => id),
+          ids: ticketList.map(({ id }) => id),
           to: "in_progress",
         }),
       );
@@ -299,7 +306,7 @@ describe("a ticket", () => {
     const sent = { title: "Lift stands still", text: "We know." };
     const { id } = await post(manager, `/buildings/${buildingId}/incidents`, sent);
     await post(manager, `/incidents/${id}/tickets`, { ticketIds: [ticketId] });
-    const { toAnn } = await mailsOf(() =>
+    const { toAnn } = await captureMails(() =>
       post(manager, `/incidents/${id}/resolve`, { resolution: "A new motor." }),
     );
     expectOne(
@@ -318,7 +325,7 @@ describe("a ticket", () => {
       assigns: true,
     };
     await post(manager, `/buildings/${buildingId}/teams`, team);
-    const { result, toManager } = await mailsOf(() => report("Drums", "noise"));
+    const { result, toManager } = await captureMails(() => report("Drums", "noise"));
     expect(result.assigneeId).toBe(manager.id);
     expectOne(toManager, "Problem: Drums");
   });
@@ -335,7 +342,7 @@ it("who joins by invitation is welcomed once, and is not asked to claim the flat
   await rest.settled();
   const [{ text }] = await mailbox(email);
   const token = decodeURIComponent(/join#token=(\S+)/.exec(text)?.[1] ?? "");
-  await mailsOf(() =>
+  await captureMails(() =>
     rest.post("/auth/accept-invitation", { token, password, displayName: "Ida" }),
   );
   expect((await mailbox(email)).map(({ subject }) => subject).sort()).toEqual([
@@ -349,7 +356,7 @@ it("who joins by invitation is welcomed once, and is not asked to claim the flat
 });
 
 it("who is on the list and has not joined is offered the flat by e-mail", async () => {
-  const { toPat } = await mailsOf(() =>
+  const { toPat } = await captureMails(() =>
     post(manager, `/units/${unitId}/contacts`, { email: pat.email, relation: "family" }),
   );
   expectOne(toPat, "is ready for you", `${APP}/\n`);
@@ -363,22 +370,22 @@ describe("a job of the marketplace", () => {
   });
 
   it("makes one e-mail a step, with price, time and deadline", async () => {
-    const offered = await mailsOf(() =>
+    const offered = await captureMails(() =>
       market.offered(ann, pat, listing, workTime(clock(), 200)),
     );
     expectOne(offered.toPat, "> Six windows.", "Building: Lime, 1 Lime Street");
     expectOne(offered.toAnn, "€80.00", "When: ", "The offer is valid until");
-    const accepted = await mailsOf(() =>
+    const accepted = await captureMails(() =>
       market.ok(200, market.accept(ann, offered.result)),
     );
     const { jobId } = accepted.result;
     expectOne(accepted.toPat, "Price: €80.00", "Your customer has until");
-    const paid = await mailsOf(() => pay(offered.result.id));
+    const paid = await captureMails(() => pay(offered.result.id));
     for (const mails of [paid.toAnn, paid.toPat])
       expectOne(mails, "paid and booked", "Price: €80.00");
-    const delivered = await mailsOf(() => market.step(pat, jobId, "delivered"));
+    const delivered = await captureMails(() => market.step(pat, jobId, "delivered"));
     expectOne(delivered.toAnn, "the work counts as accepted");
-    const completed = await mailsOf(() => market.step(ann, jobId, "completed"));
+    const completed = await captureMails(() => market.step(ann, jobId, "completed"));
     expectOne(completed.toAnn, "The job is completed.", "invoices/document?token=");
     expectOne(completed.toPat, "is completed");
   });
@@ -388,9 +395,9 @@ describe("a job of the marketplace", () => {
     ["provider", () => pat, 400],
   ])("that the %s cancels tells of the refund in one e-mail", async (_, who, inHours) => {
     const job = await market.booked(ann, pat, listing, workTime(clock(), inHours));
-    const { toAnn } = await mailsOf(async () => {
+    const { toAnn } = await captureMails(async () => {
       await market.ok(200, market.step(who(), job.id, "cancelled", "I am ill."));
-      await refunded(job.quoteId);
+      await waitForRefund(job.quoteId);
     });
     expectOne(toAnn, "was cancelled", "You get back €80.00");
   });
@@ -399,7 +406,7 @@ describe("a job of the marketplace", () => {
     const job = await market.booked(ann, pat, listing, workTime(clock(), 500));
     await market.ok(200, market.step(pat, job.id, "delivered"));
     await market.ok(200, market.step(ann, job.id, "disputed", "Still dirty."));
-    const { toAnn } = await mailsOf(() =>
+    const { toAnn } = await captureMails(() =>
       market.ok(200, market.step(manager, job.id, "completed", "They look clean.")),
     );
     expectOne(toAnn, "They look clean.", "invoices/document?token=");
@@ -414,7 +421,7 @@ describe("a job of the marketplace", () => {
     const { jobId } = await market.ok(200, market.accept(manager, quote));
     await market.paid(manager, { quoteId: quote.id });
     await market.becomes(manager, jobId, "booked");
-    const { toManager } = await mailsOf(() =>
+    const { toManager } = await captureMails(() =>
       market.ok(200, market.step(pat, jobId, "cancelled", "I am ill.")),
     );
     expectOne(toManager, "was cancelled", "Problem: Skylight");
@@ -429,7 +436,7 @@ it("a danger makes one e-mail for staff, with or without a team", async () => {
     title: "Hall",
     description: "I smell gas.",
   };
-  const report = () => mailsOf(() => post(ann, "/tickets", sent));
+  const report = () => captureMails(() => post(ann, "/tickets", sent));
   const alone = await report();
   await post(manager, `/buildings/${buildingId}/teams`, {
     name: "Boilers",
@@ -458,7 +465,7 @@ it("a reminder and the invoice for its fee come in one e-mail, with both referen
   await clock.advance(2 * GATHER_WINDOW_MS);
   await rest.renew(admin);
   const mails = (await mailbox(pat.email)).map(({ text }) => text as string);
-  const told = mails.filter((text) => text.includes("€2.50"));
-  expectOne(told, "Fee for reminder 1", /Reference:.*Reference:/s);
-  expect(told[0]?.replaceAll(" ", "")).toContain(reference.replaceAll(" ", ""));
+  const feeMails = mails.filter((text) => text.includes("€2.50"));
+  expectOne(feeMails, "Fee for reminder 1", /Reference:.*Reference:/s);
+  expect(feeMails[0]?.replaceAll(" ", "")).toContain(reference.replaceAll(" ", ""));
 });

@@ -1,4 +1,7 @@
-/** The section "On one server" of docs/operators/deployment.md. The tests are its steps, and build on each other. */
+/**
+ * Tests the section "On one server" of docs/operators/deployment.md. The tests follow its steps, and each depends on
+ * the ones before.
+ */
 import { chmodSync, cpSync, existsSync, realpathSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
@@ -33,7 +36,7 @@ const { home, read, run, startUnit, startProxy, smtp, newPage } = await setUp(
   },
 );
 const publicPort = await claimRandomPort();
-// Not claimed here, because the start claims it itself.
+// This port is not reserved here, because the service reserves it itself when it starts.
 const port = await findFreePort(publicPort - 1_000);
 const publicUrl = `https://127.0.0.1:${publicPort}`;
 const rest = new Rest(`http://127.0.0.1:${port}`);
@@ -42,7 +45,7 @@ const residents = (line: string, env = {}) =>
     NODE_EXTRA_CA_CERTS: join(home, "ca.pem"),
     ...env,
   });
-const running = (): RunFile => JSON.parse(read(".data/run.json"));
+const readRunFile = (): RunFile => JSON.parse(read(".data/run.json"));
 const withoutLogin = (url: string): string => url.replace(/\w+:\w+@/, "");
 
 async function succeed(command: ReturnType<typeof run>): Promise<string> {
@@ -100,7 +103,7 @@ it(
         { NODE_EXTRA_CA_CERTS, npm_config_registry: registry, DO_NOT_TRACK: "1" },
       ),
     );
-    // The servers that the tests had to download.
+    // Reuses the server binaries that the tests have already downloaded.
     if (existsSync(BIN_DIR)) symlinkSync(realpathSync(BIN_DIR), join(home, ".data/bin"));
     makeCertificates(home, ["server"]);
     chmodSync(join(home, "server.key"), 0o644);
@@ -110,7 +113,7 @@ it(
       ),
     );
     const remarks = await shell(home, "systemd-analyze verify etc/systemd/* 2>&1");
-    // systemd dislikes the user that this test borrows.
+    // Ignores systemd's warning about the user `nobody`, as which this test runs the service.
     expect(remarks.replace(/^.*Special user nobody.*$/gm, "")).not.toContain("residents");
 
     const written = () => [".env", "etc/nginx.conf"].map(read);
@@ -130,14 +133,14 @@ it(
   "starts with the unit's command, on a MongoDB that demands a login",
   async () => {
     await startService();
-    const stranger = new MongoClient(withoutLogin(running().mongoUrl));
-    defer(() => stranger.close());
-    await expect(stranger.db("app_iam").collection("users").findOne()).rejects.toThrow(
-      "authentication",
-    );
-    const own = new MongoClient(running().mongoUrl);
-    defer(() => own.close());
-    await own
+    const anonymousClient = new MongoClient(withoutLogin(readRunFile().mongoUrl));
+    defer(() => anonymousClient.close());
+    await expect(
+      anonymousClient.db("app_iam").collection("users").findOne(),
+    ).rejects.toThrow("authentication");
+    const authenticatedClient = new MongoClient(readRunFile().mongoUrl);
+    defer(() => authenticatedClient.close());
+    await authenticatedClient
       .db("app_iam")
       .collection("users")
       .findOne({ displayName: { $ne: "Slow Sue" }, $where: "sleep(200) || true" });
@@ -214,7 +217,7 @@ it(
 it(
   "is restored and gets a new password while it is stopped, and starts without ADMIN_PASSWORD",
   async () => {
-    const { mongoUrl, amqpUrl } = running();
+    const { mongoUrl, amqpUrl } = readRunFile();
     expect(await stop(service)).toBe(0);
     expect((await residents("doctor")).output).toMatch(
       /✗ service +Nothing is running.+✗ TLS/s,
@@ -237,16 +240,16 @@ it(
 it(
   "has a doctor that finds eight planted faults, each with a remedy",
   async () => {
-    const { mongoUrl, metricsUrl } = running();
+    const { mongoUrl, metricsUrl } = readRunFile();
     chmodSync(join(home, ".env"), 0o644);
     smtp.onRecipient = () => ({ code: 554, text: "5.7.1 Relay access denied" });
-    const careless = read("etc/nginx.conf")
+    const misconfiguredNginx = read("etc/nginx.conf")
       .replace(/client_max_body_size.+/, "")
       .replace(
         /proxy_set_header X-Forwarded-For.+/,
         "proxy_ignore_headers X-Accel-Buffering;",
       );
-    await startProxy("nginx", careless, publicPort);
+    await startProxy("nginx", misconfiguredNginx, publicPort);
     const mongo = new MongoClient(
       withoutLogin(mongoUrl),
       prepareLogin(join(home, ".data"), true)?.systemUserOptions,

@@ -1,4 +1,4 @@
-/** The other ways to get the product: a git URL, a checkout and the image. */
+/** Tests the ways to install the product other than the tarball: a git URL, a checkout and the Docker image. */
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
@@ -26,7 +26,10 @@ async function gitUrl(): Promise<string> {
   return `git+file://${copy}`;
 }
 
-/** The install from a tarball starts servers of its own; this one saves that time. */
+/**
+ * Returns settings that use the shared test servers. This saves time, and the tarball's test already covers starting
+ * separate servers.
+ */
 async function settingsOfTestServers(prefix: string): Promise<string[]> {
   const { mongoUrl } = testServers();
   const vhost = await createVhost();
@@ -50,7 +53,7 @@ describe("the package", () => {
       join(folder, "package.json"),
       JSON.stringify({ name: "a", version: VERSION, scripts }),
     );
-    // With only this file there, an attempt to build fails.
+    // Only this file is copied, so any attempt to build fails.
     cpSync(
       join(ROOT, "scripts/build/prepare.mjs"),
       join(folder, "scripts/build/prepare.mjs"),

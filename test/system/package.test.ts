@@ -1,4 +1,4 @@
-/** The released tarball, on servers that it starts itself. */
+/** Tests the released tarball, with the MongoDB and RabbitMQ servers that the package starts itself. */
 import { it } from "@jest/globals";
 import {
   expectPackageToWork,

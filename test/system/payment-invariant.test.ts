@@ -1,6 +1,6 @@
 /**
- * Within minutes, every successful payment has bought what it was for, has been refunded, or is listed as stuck.
- * `PAYMENT_SEED` and `PAYMENT_RUNS` search further.
+ * Tests that, within minutes, every successful payment has bought what it was for, has been refunded, or is listed as
+ * stuck. Set `PAYMENT_SEED` and `PAYMENT_RUNS` to try more sequences.
  */
 import { expect, it } from "@jest/globals";
 import fc from "fast-check";
@@ -14,7 +14,7 @@ const anyStep = anyOf(
   ...["pauseOwners", "pauseBilling", "resume", "replay", "discard", "restore"],
   ...["compensate", "refund", "minutesPass", "hoursPass"],
 );
-/** A payment comes early, because a sequence without one shows nothing. */
+/** Random sequences of steps. The second step is always a payment, because a sequence without one would test nothing. */
 const sequences = fc.sample(
   fc.tuple(
     anyOf("minutesPass", "pauseOwners", "pauseBilling"),
@@ -35,7 +35,7 @@ it.each(sequences.map((steps) => [steps.flat()]))("holds after %j", async (steps
     expect(owed).toBeGreaterThanOrEqual(0);
     expect(isStuck).toBe(owed > 0);
   }
-  // Whatever has happened, an operator can put it right, and old messages then do no harm.
+  // After any sequence, an operator can resolve all payments, and replaying old messages afterwards changes nothing.
   await take(
     "resume",
     "discard",

@@ -1,4 +1,7 @@
-/** The long search for a program whose result differs from that of the plain mode. A failure names its seed. */
+/**
+ * Tests with many random programs that the library's optimisations give the same result as its plain mode. A failure
+ * names its seed.
+ */
 import { it } from "@jest/globals";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { openComparison } from "../support/programs/compare.ts";

@@ -1,4 +1,7 @@
-/** No text may keep a regular expression busy: `recheck` looks for input that takes more than linear time. */
+/**
+ * Tests that no input can make a regular expression slow. `recheck` searches for input that takes more than linear
+ * time.
+ */
 import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
@@ -13,8 +16,8 @@ import {
 } from "../support/regular-expressions.ts";
 
 const { raw } = String;
-/** By reason: how the expressions begin that are not checked. */
-const EXCUSED: Record<string, string[]> = {
+/** The expressions that are not checked, grouped by the reason. Each entry is the beginning of an expression's source. */
+const EXEMPTIONS: Record<string, string[]> = {
   "sees only settings": [raw`\/+$`, raw`^(amqps?:\/\/)([^/?#]*)`, raw`^(mailto:\S+@\S+|`],
   "sees only the errors of our own servers": [
     "inequivalent arg '",
@@ -34,7 +37,7 @@ const EXCUSED: Record<string, string[]> = {
   "has the v flag too; each repetition is followed only by optional parts, so it never goes back":
     ["(?<run>"],
 };
-const beginnings = Object.values(EXCUSED).flat();
+const exemptPrefixes = Object.values(EXEMPTIONS).flat();
 
 /** Steps are counted instead of time, so that the verdict is the same on every machine. */
 const STEPS_ONLY = {
@@ -42,13 +45,20 @@ const STEPS_ONLY = {
   attackTimeout: null,
   incubationTimeout: null,
   seedingTimeout: null,
-  // Larger ones take the exact method many seconds, and are fuzzed instead.
+  // Larger automata are fuzzed instead, because the exact analysis would take many seconds.
   maxNFASize: 5_000,
 };
 
-async function faultsOf(expressions: readonly Expression[]): Promise<string[]> {
+async function findSlowExpressions(
+  expressions: readonly Expression[],
+): Promise<string[]> {
   const faults: string[] = [];
-  const byText = new Map(expressions.map((one) => [`/${one.source}/${one.flags}`, one]));
+  const byText = new Map(
+    expressions.map((expression) => [
+      `/${expression.source}/${expression.flags}`,
+      expression,
+    ]),
+  );
   for (const [text, { source, flags, place }] of byText) {
     const verdict = await check(source, flags, STEPS_ONLY);
     if (verdict.status === "vulnerable")
@@ -72,18 +82,20 @@ describe("the regular expressions of the product", () => {
     "in schemas": findSchemaPatterns(contracts),
   };
 
-  it.each(Object.entries(kinds))("take linear time: those %s", async (_, all) => {
-    expect(all.length).toBeGreaterThan(5);
-    const checked = all.filter(
-      ({ source }) => !beginnings.some((one) => source.startsWith(one)),
+  it.each(Object.entries(kinds))("take linear time: those %s", async (_, expressions) => {
+    expect(expressions.length).toBeGreaterThan(5);
+    const checked = expressions.filter(
+      ({ source }) => !exemptPrefixes.some((prefix) => source.startsWith(prefix)),
     );
-    expect(await faultsOf(checked)).toEqual([]);
+    expect(await findSlowExpressions(checked)).toEqual([]);
   });
 
   it("include every one that is excused", () => {
-    const all = Object.values(kinds).flat();
+    const expressions = Object.values(kinds).flat();
     expect(
-      beginnings.filter((one) => !all.some(({ source }) => source.startsWith(one))),
+      exemptPrefixes.filter(
+        (prefix) => !expressions.some(({ source }) => source.startsWith(prefix)),
+      ),
     ).toEqual([]);
   });
 });
@@ -92,7 +104,7 @@ describe("the check itself", () => {
   it("finds exponential and quadratic expressions, and takes no division for one", async () => {
     const code =
       "const a: number = 4 / 2 / 1; /^(a|a)*$/.test(x); x.replace(/ +$/, ''); /^a+$/;";
-    expect((await faultsOf(findLiterals(code, "x.ts"))).sort()).toEqual([
+    expect((await findSlowExpressions(findLiterals(code, "x.ts"))).sort()).toEqual([
       expect.stringContaining("/ +$/ is 2nd degree"),
       expect.stringContaining("/^(a|a)*$/ is exponential"),
     ]);

@@ -1,4 +1,7 @@
-/** Today's built library under the programs of each release, and on what that release's shop has left. */
+/**
+ * Tests the current build of the library with the programs of each earlier release, and with the data that each
+ * release's shop example stored.
+ */
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -38,12 +41,12 @@ const listArticles = async (service: string, collection: string): Promise<string
 describe.each(readFrozenLibraries())(
   "a program written against %s",
   (release, { programs }) => {
-    async function emptyServers() {
+    async function resetServers() {
       writeFiles(folder, programs);
       await dropDatabases(client, "app");
       const { amqpUrl, dispose } = await createVhost();
       defer(dispose);
-      // moleculer-repl keeps its history in the home folder.
+      // Sets HOME to the test's folder, because moleculer-repl writes its history there.
       const env = { MONGO_URL: mongoUrl, AMQP_URL: amqpUrl, HOME: folder };
       const run = (...args: string[]) =>
         promisify(execFile)(process.execPath, args, {
@@ -70,7 +73,7 @@ describe.each(readFrozenLibraries())(
     });
 
     it("runs the README's services, job, contract and test", async () => {
-      const { run } = await emptyServers();
+      const { run } = await resetServers();
       const { stdout } = await run("--import", "./contract.mts", "all.mjs");
       expect(stdout).toContain("mail for A-1");
       expect(stdout).toContain("found Lamp");
@@ -78,7 +81,7 @@ describe.each(readFrozenLibraries())(
     });
 
     it("opens the README's REPL", async () => {
-      const shell = (await emptyServers()).run("shell.mjs");
+      const shell = (await resetServers()).run("shell.mjs");
       const ended = shell.catch(() => {});
       defer(() => shell.child.kill("SIGKILL") && ended);
       let output = "";
@@ -93,9 +96,10 @@ describe.each(readFrozenLibraries())(
     it("finishes what its shop has left waiting, and does nothing twice", async () => {
       const { at, collections, rabbit, placed, pause, discarded }: ShopRecording =
         JSON.parse(readFileSync(shopRecordingFile(release), "utf8"));
-      const { amqpUrl, run } = await emptyServers();
+      const { amqpUrl, run } = await resetServers();
       await loadDatabases(client, "app", collections);
-      // The resume token is a place in the history of another MongoDB.
+      // Removes the resume token, because it is a position in the history of the MongoDB on which the data was
+      // recorded.
       await client
         .db("app_relay")
         .collection("leases")
@@ -118,7 +122,8 @@ describe.each(readFrozenLibraries())(
         pauses: pause ? [expect.objectContaining(pause)] : [],
         digestsWhilePaused: earlierDigests.length,
       });
-      // A stored schedule makes up for both missed times with one run. A new one begins now.
+      // If the recording has a stored schedule, one run catches up on both missed times. Otherwise the schedule is new
+      // and starts now, with no run yet.
       expect(await readAll("digest", "digests")).toMatchObject(
         pause ? [...earlierDigests, { dueAt: new Date("2080-01-09T10:15:00Z") }] : [],
       );

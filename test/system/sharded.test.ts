@@ -1,4 +1,7 @@
-/** The library and the operator's commands on two real shards. The fault run `shard-killed` has the whole product on them. */
+/**
+ * Tests the library and the operators' commands on two real MongoDB shards. The fault test `shard-killed` runs the
+ * whole product on shards.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -18,11 +21,12 @@ import { waitFor } from "../../proof/world/waits.ts";
 import { libraryGround } from "../integration/library/ground.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
-const note = ({ payload }, tx) => tx.collection("effects").insertOne({ ...payload });
+const recordEffect = ({ payload }, tx) =>
+  tx.collection("effects").insertOne({ ...payload });
 const consumer = (name, type) => ({
   name,
   mixins: [consumerMixin()],
-  consumes: { [type]: note },
+  consumes: { [type]: recordEffect },
 });
 
 const { cluster, ground, folder, servers, shop, node } = await setUp(async (defer) => {
@@ -41,7 +45,7 @@ const { cluster, ground, folder, servers, shop, node } = await setUp(async (defe
   ])
     await cluster.admin({ shardCollection, key: { _id: "hashed" } });
   const orders = () => ({ name: "orders", mixins: [outboxMixin()] });
-  // Without a transporter, its hints are lost.
+  // This node has no transporter, so its hints (messages that tell the relay of new outbox rows) are lost.
   const shop = await ground.start([orders()], { amqpUrl: false });
   const node = await ground.start(
     [orders(), consumer("shipping", "order.placed"), consumer("ledger", "order.paid")],
@@ -156,7 +160,9 @@ describe("a start", () => {
       isMongos: true,
     });
     expect((await readClusterMembers(db("unused"))).hosts.sort()).toEqual(
-      cluster.shards.flatMap(({ members }) => members.map((one) => one.host)).sort(),
+      cluster.shards
+        .flatMap(({ members }) => members.map((member) => member.host))
+        .sort(),
     );
   });
 

@@ -1,4 +1,7 @@
-/** If a quorum queue needs more than 250 ms, RabbitMQ answers in its place that it has no messages and no consumers. */
+/**
+ * Tests that `settled` does not mistake a slow queue for an empty one. If a quorum queue takes more than 250 ms to
+ * respond, RabbitMQ reports that it has no messages and no consumers.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";

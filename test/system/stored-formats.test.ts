@@ -1,4 +1,6 @@
-/** Today's code on what each release has stored (test/support/stored-formats). */
+/**
+ * Tests the current code on recordings of the data that each earlier release stored (see test/support/stored-formats).
+ */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
@@ -50,7 +52,7 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
     loadDatabases(world.client, DB_PREFIX, recording.collections),
     declareQueues(AMQP_URL, recording.rabbit),
   ]);
-  // As a restore does: the resume token is a place in the history of another MongoDB.
+  // Removes the resume token, as a restore does, because it is a position in the history of another MongoDB.
   const leases = world.client.db(`${DB_PREFIX}_relay`).collection("leases");
   await leases.updateMany({}, FORGET_TOKEN_UPDATE);
   const loadService = async (name: string) =>
@@ -65,7 +67,10 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
     await broker.waitForServices("relay", 0, 20);
   };
   const billing = broker.backbone.database("billing");
-  /** The clock stands still, so the job never becomes due. */
+  /**
+   * Schedules the check of payments and waits for it. The regular job would never become due, because the test's clock
+   * stands still.
+   */
   async function checkPayments(): Promise<void> {
     const job = { kind: "check-payments", key: "test", data: {} };
     await broker.backbone
@@ -93,8 +98,8 @@ it("the formats are recorded without a gap", () => {
 
 it("the latest format has answers about money across buildings", () => {
   const { readings } = readRecording(recordedFormats().length);
-  const filled = readings.filter(({ body }) => body.items?.length > 1);
-  expect(filled.map(({ route }) => route)).toEqual(
+  const nonTrivialLists = readings.filter(({ body }) => body.items?.length > 1);
+  expect(nonTrivialLists.map(({ route }) => route)).toEqual(
     expect.arrayContaining(["/fees", "/overview"]),
   );
 });
@@ -104,7 +109,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   const recording = readRecording(format);
   const { sessions, links, secrets } = recording;
   const effects = omitTradespersonPosts(recording.effects);
-  const tokenOf = (as: string): string =>
+  const findToken = (as: string): string =>
     (as === API_KEY ? secrets?.apiKey : sessions[as]?.token) ?? "";
   const opened = new AsyncDisposableStack();
   const product = {} as Awaited<ReturnType<typeof open>>;
@@ -113,22 +118,22 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
   it("is answered as its release answered, to the access tokens of that release", async () => {
     const allowed = CHANGED.filter((changed) => (changed.format ?? format) === format);
-    // One example for each field of a route.
+    // Keeps only one example of a difference for each field of a route.
     const faults = new Map<string, string>();
     for (const { as, route, path, body } of recording.readings) {
-      const today = await read(product.rest.url, tokenOf(as), path);
+      const today = await read(product.rest.url, findToken(as), path);
       const found =
         today.status === 200
           ? findDifferences(toComparable(route, body), toComparable(route, today.body))
           : [{ field: "(status)", was: 200, is: today }];
       for (const { field, was, is } of found) {
         const isAllowed = allowed.some(
-          (one) =>
-            (one.as ?? as) === as &&
-            one.route.test(route) &&
-            one.field.test(field) &&
-            (one.was?.test(String(was)) ?? true) &&
-            (one.is?.test(String(is)) ?? true),
+          (change) =>
+            (change.as ?? as) === as &&
+            change.route.test(route) &&
+            change.field.test(field) &&
+            (change.was?.test(String(was)) ?? true) &&
+            (change.is?.test(String(is)) ?? true),
         );
         if (!isAllowed)
           faults.set(`${route} ${field}`, `${as} ${path} ${JSON.stringify({ was, is })}`);
@@ -140,7 +145,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
   it("has its waiting events handled and its dead letters replayed, with the same effects", async () => {
     const { rest, letEventsGo } = product;
-    const admin = rest.as({ token: tokenOf(ADMIN.email) });
+    const admin = rest.as({ token: findToken(ADMIN.email) });
     const { messages } = recording.rabbit;
     const deadLetters = async (): Promise<number> =>
       (await admin.get("/ops/dead-letters?status=open")).body.items.length;
@@ -151,7 +156,8 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     for (const count of [archived, unarchived, queued, waitingInOutboxes.length])
       expect(count).toBeGreaterThan(0);
 
-    // The route also answers for an event that still waits in its outbox.
+    // Checks that analytics has handled the event, because the route also returns an event that still waits in its
+    // outbox.
     const isLogged = async (id: string | undefined): Promise<boolean> =>
       (await admin.get(`/ops/events/${id}`)).body.consumers?.some(
         ({ service, state }: Body) => service === "analytics" && state === "done",
@@ -170,14 +176,14 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
     const isSame = async (): Promise<boolean> =>
       findDifferences(effects, await readEffects(rest, sessions)).length === 0;
-    // If they never become the same, the comparison below shows how they differ.
+    // A timeout is ignored, because the comparison below then shows the differences.
     await waitFor(isSame, { message: "the same effects", everyMs: 200 }).catch(() => {});
     expect(await readEffects(rest, sessions)).toEqual(effects);
   });
 
   if (format >= 7)
     it("keeps its consumer paused, and lets the events go when it is resumed", async () => {
-      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const queue = `${PAUSED.service}.q`;
       const countWaiting = async (): Promise<number> =>
         (await admin.get("/ops/queues")).body.items.find(({ name }) => name === queue)
@@ -185,7 +191,9 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       const { items, history } = (await admin.get("/ops/pauses")).body;
       expect(items).toMatchObject([PAUSED]);
       expect(history).toContainEqual(expect.objectContaining({ service: "search" }));
-      const recorded = recording.rabbit.messages.filter((one) => one.queue === queue);
+      const recorded = recording.rabbit.messages.filter(
+        (message) => message.queue === queue,
+      );
       expect(recorded.length).toBeGreaterThan(0);
       expect(await countWaiting()).toBeGreaterThanOrEqual(recorded.length);
 
@@ -195,7 +203,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
   if (format >= 7)
     it("lets the other building book only the rest of a divided bank entry", async () => {
-      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const { items: buildings } = (await admin.get("/buildings")).body;
       const { id } = buildings.find(({ name }) => name.startsWith("Yew"));
       const [transfer] = (await admin.get(`/buildings/${id}/transfers?status=open`)).body
@@ -215,7 +223,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   it("has only payments that the check finds in order", async () => {
     const payments = product.billing.collection("payments");
     const paid = { status: "succeeded", "subject.type": { $ne: "invoice" } };
-    // Only a check that gets its answers removes this mark.
+    // Marks all these payments as stuck first. Only a check that really runs and gets its responses removes the mark.
     await payments.updateMany(paid, {
       $set: { unhonoured: { since: new Date(0), reason: "" } },
     });
@@ -225,9 +233,9 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
   it("finds the same once an outdated search index is rebuilt", async () => {
     const { rest, time } = product;
-    const admin = rest.as({ token: tokenOf(ADMIN.email) });
+    const admin = rest.as({ token: findToken(ADMIN.email) });
     const isIdle = async (): Promise<boolean> => {
-      // A rebuild pauses between its phases, by the product's clock.
+      // Advances the product's clock, because a rebuild pauses between its phases.
       time.now += 1_000;
       return (await admin.get("/ops/search/rebuild")).body.state === "idle";
     };
@@ -238,14 +246,14 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
 
   if (format === 2)
     it("takes the manual's requests that apply credit and rebuild the search", async () => {
-      const admin = product.rest.as({ token: tokenOf(ADMIN.email) });
+      const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const page = readFileSync(join(ROOT, "docs/operators/older-releases.md"), "utf8");
       const [, filter, apply] = /payer-accounts\?(\S+)`.*credit with `POST (\S+)`/.exec(
         page,
       );
       const [, rebuild] = /`GET (\S+)` shows no rebuild.*`POST \1`/.exec(page);
       const { body } = await product.rest
-        .as({ token: tokenOf(RESIDENT) })
+        .as({ token: findToken(RESIDENT) })
         .get("/invoices?status=partly_paid");
       const [{ id, accountId, buildingId, rest }] = body.items;
       const paid = await admin.get(
@@ -263,7 +271,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     it("lists the link that was made by name, and undoes it", async () => {
       const { rest, billing } = product;
       const [admin, login] = [ADMIN.email, LINKED].map((as) =>
-        rest.as({ token: tokenOf(as) }),
+        rest.as({ token: findToken(as) }),
       );
       const [{ id, buildingId, payerId }] = (await login.get("/payer-accounts")).body
         .items;
@@ -313,7 +321,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     expect((await rest.post("/auth/reset-password", reset)).status).toBeLessThan(300);
     await rest.login(STAFF, NEW_PASSWORD);
 
-    const resident = rest.as({ token: tokenOf(RESIDENT) });
+    const resident = rest.as({ token: findToken(RESIDENT) });
     const preferences = async () =>
       (await rest.ok(200, resident.get("/notifications/preferences"))).body.types;
     const before = await preferences();

@@ -1,6 +1,6 @@
 /**
- * Stripe's own stripe-mock checks each request against Stripe's OpenAPI description. It keeps no state and sends
- * no webhooks; the protocol peer of providers.test.ts does.
+ * Tests the Stripe adapter against stripe-mock, which validates each request against Stripe's OpenAPI description.
+ * stripe-mock keeps no state and sends no webhooks, so providers.test.ts covers those with a fake server.
  */
 import { spawn } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
@@ -30,21 +30,21 @@ describe("Stripe's own description takes", () => {
       url,
     });
     const subject = { type: "booking", id: "019b0000-0000-7000-8000-000000000002" };
-    const asked = {
+    const payment = {
       key: "payment/1",
       paymentId: "p",
       amount: 1_250,
       currency: "EUR",
       subject,
     };
-    const { ref, clientSecret } = await stripe.start(asked);
+    const { ref, clientSecret } = await stripe.start(payment);
     expect([ref, clientSecret]).toEqual([
       expect.stringMatching(/^pi_/),
       expect.any(String),
     ]);
     expect(await stripe.read(ref)).toMatchObject({ ref, amount: expect.any(Number) });
     await stripe.cancel(ref);
-    const back = {
+    const refund = {
       ref,
       amount: 100,
       currency: "EUR",
@@ -52,16 +52,17 @@ describe("Stripe's own description takes", () => {
       refundId: "r",
       attempt: 1,
     };
-    expect(await stripe.refund(back)).toMatchObject({
+    expect(await stripe.refund(refund)).toMatchObject({
       ref: expect.stringMatching(/^re_/),
     });
     const account = "acct_123";
-    await stripe.start({ ...asked, account, canWait: true });
+    await stripe.start({ ...payment, account, canWait: true });
     await stripe.cancel(ref, account);
-    await stripe.refund({ ...back, account });
-    for (const which of [{ since: new Date() }, { payout: "po_123" }])
+    await stripe.refund({ ...refund, account });
+    for (const movementFilter of [{ since: new Date() }, { payout: "po_123" }])
       expect(
-        (await stripe.movements({ account, filter: which, after: "txn_123" })).items,
+        (await stripe.movements({ account, filter: movementFilter, after: "txn_123" }))
+          .items,
       ).not.toEqual([]);
     for (const kind of ["building", "provider"] as const) {
       const opened = await stripe.openAccount({

@@ -1,4 +1,7 @@
-/** The blocks of docs/operators/several-machines.md, from the package, on three hosts that can reach nothing but each other. */
+/**
+ * Tests docs/operators/several-machines.md by running its code blocks with the package, on three hosts that can reach
+ * only each other.
+ */
 import { chmodSync, cpSync, globSync, mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "@jest/globals";
@@ -13,11 +16,17 @@ import { itUnless } from "../support/linux.ts";
 const SLOW_MS = 2_400_000;
 const SUPPORT = join(ROOT, "test/support/machines");
 const LOGS = join(ROOT, ".data/three-machines");
-/** The upgrade goes to the same code under this number. Other tests run two releases side by side. */
+/**
+ * The version to upgrade to, which is the same code with a higher number. Other tests run two real releases side by
+ * side.
+ */
 const NEXT = VERSION.replace(/\d+$/, (patch) => String(Number(patch) + 1));
 const defer = deferPerTest();
 
-/** Makes both packages, and fills a cache from which npm installs them. @returns the hosts' environment */
+/**
+ * Builds the packages of both versions, and fills a cache from which npm can install them offline.
+ * @returns the environment variables for the hosts
+ */
 async function prepare(folder: string): Promise<NodeJS.ProcessEnv> {
   chmodSync(folder, 0o755);
   await ensureTool("caddy");

@@ -1,6 +1,6 @@
 /**
- * Fourteen months of one building, against a model that only adds up who was charged and who has paid. In the end,
- * hledger reads the journal, and must find the model's balances for the end of every month.
+ * Tests fourteen months of one building's books against a model that only adds up charges and payments. At the end,
+ * hledger reads the exported journal, and must find the model's balances for the end of every month.
  */
 import { execFileSync } from "node:child_process";
 import { expect, it } from "@jest/globals";
@@ -14,34 +14,37 @@ if (!which("hledger")) await aptInstall("hledger");
 const desk = await setUpBookkeeper("2089-12-28");
 const { house, ann, building, on, get, send, post, upload, mailsTo } = desk;
 
-const MONTHS = Array.from({ length: 14 }, (_, at) =>
-  DateTime.fromISO("2090-01-01").plus({ months: at }).toFormat("yyyy-MM"),
+const MONTHS = Array.from({ length: 14 }, (_, index) =>
+  DateTime.fromISO("2090-01-01").plus({ months: index }).toFormat("yyyy-MM"),
 );
-const lastDayOf = (month) => DateTime.fromISO(month).endOf("month").toISODate();
+const getLastDay = (month) => DateTime.fromISO(month).endOf("month").toISODate();
 const BUDGET = 120_000;
 const REMINDER_FEE = 500;
 
-/** Who owns which share in a month. Sam sells from May on, and Rita's flat is joined to Dirk's from October on. */
-const sharesIn = (month) => ({
+/**
+ * Returns each owner's share in a month. Sam sells to Bea from May on, Rita's flat is joined to Dirk's from October on,
+ * and Nora's is added in 2091.
+ */
+const listShares = (month) => ({
   Ann: 100,
   [month < "2090-05" ? "Sam" : "Bea"]: 200,
   ...(month < "2090-10" ? { Dirk: 200, Rita: 100 } : { Dirk: 300 }),
   ...(month >= "2091-01" && { Nora: 200 }),
 });
-function feesIn(month) {
-  const shares = Object.entries(sharesIn(month));
-  const whole = shares.reduce((sum, [, share]) => sum + share, 0);
+function computeFees(month) {
+  const shares = Object.entries(listShares(month));
+  const totalShares = shares.reduce((sum, [, share]) => sum + share, 0);
   return Object.fromEntries(
-    shares.map(([name, share]) => [name, (BUDGET * share) / whole]),
+    shares.map(([name, share]) => [name, (BUDGET * share) / totalShares]),
   );
 }
-/** Above 0 a charge. */
+/** The model's entries. A positive amount is a charge, and a negative one reduces the debt. */
 const model = [];
-const note = (day, name, amount) => model.push({ day, name, amount });
-function owedOn(day) {
+const addToModel = (day, name, amount) => model.push({ day, name, amount });
+function computeBalances(day) {
   const owed = {};
-  for (const one of model)
-    if (one.day <= day) owed[one.name] = (owed[one.name] ?? 0) + one.amount;
+  for (const entry of model)
+    if (entry.day <= day) owed[entry.name] = (owed[entry.name] ?? 0) + entry.amount;
   return Object.fromEntries(Object.entries(owed).filter(([, sum]) => sum !== 0));
 }
 
@@ -77,62 +80,63 @@ await post(`${building}/charge-plans`, {
   from: "2090-01-01",
   automatic: "issue",
 });
-const accountOf = async (name) =>
-  (await get(`${building}/payer-accounts`)).items.find((one) => one.name === name).id;
+const findAccountId = async (name) =>
+  (await get(`${building}/payer-accounts`)).items.find((account) => account.name === name)
+    .id;
 
-/** What the bank knows, and the manager not yet. */
+/** The bank's transfers that the manager has not imported yet. */
 let unbooked: BankLine[] = [];
 function transfer(day, name, amount) {
   unbooked.push([day, amount, `House fee of ${name}, ${day}`]);
-  note(day, name, -amount);
+  addToModel(day, name, -amount);
 }
 async function bookBank() {
   await upload("csv", unbooked);
   unbooked = [];
   for (const { id, text } of (await get(`${building}/transfers?status=open`)).items)
     await post(`/transfers/${id}/assign`, {
-      parts: [{ accountId: await accountOf(/of (\w+)/.exec(text)[1]) }],
+      parts: [{ accountId: await findAccountId(/of (\w+)/.exec(text)[1]) }],
     });
 }
 
-/** What the manager enters on the 5th of a month. */
-const LATE_FACTS = {
+/** What the manager enters on the 5th of each month. */
+const LATE_ENTRIES = {
   "2090-02": async () => {
     await post(
       `${building}/opening-balances/import?day=2090-01-01`,
       "Wohnung;Rückstand\nFlat of Dirk;750,00",
       "text/csv",
     );
-    note("2090-01-01", "Dirk", 75_000);
+    addToModel("2090-01-01", "Dirk", 75_000);
   },
-  // Her fee for February was not paid, so the reminder of the day before yesterday was right.
-  "2090-03": () => note("2090-03-03", "Ann", REMINDER_FEE),
+  // Ann did not pay her fee for February, so the reminder fee of 3 March stays.
+  "2090-03": () => addToModel("2090-03-03", "Ann", REMINDER_FEE),
   "2090-04": async () => {
     const sheet =
       "unit,text,amount,due\nFlat of Sam,Heating,60.00,2090-04-28\nFlat of Rita,Heating,-45.00,2090-04-28";
     await post(
       `/charge-runs/${(await post(`${building}/charges/import`, sheet, "text/csv")).runId}/issue`,
     );
-    note("2090-04-05", "Sam", 6_000);
-    note("2090-04-05", "Rita", -4_500);
+    addToModel("2090-04-05", "Sam", 6_000);
+    addToModel("2090-04-05", "Rita", -4_500);
   },
-  // The cash that she has brought in June disproves the fee of the day before yesterday.
+  // Ann paid in cash in June. Recording that cancels the reminder fee of 3 July.
   "2090-07": async () =>
-    post(`/payer-accounts/${await accountOf("Ann")}/receipts`, {
+    post(`/payer-accounts/${await findAccountId("Ann")}/receipts`, {
       way: "cash",
       day: "2090-06-08",
-      amount: feesIn("2090-06").Ann,
+      amount: computeFees("2090-06").Ann,
     }),
   "2090-12": async () => {
-    await post(`/payer-accounts/${await accountOf("Dirk")}/write-offs`, {
+    await post(`/payer-accounts/${await findAccountId("Dirk")}/write-offs`, {
       day: "2090-11-30",
       reason: "Insolvent.",
     });
-    note("2090-11-30", "Dirk", -owedOn("2090-11-30").Dirk);
+    addToModel("2090-11-30", "Dirk", -computeBalances("2090-11-30").Dirk);
   },
 };
-/** And what she enters on the 2nd, before the statement. */
-const EARLY_FACTS = {
+/** What the manager enters on the 2nd of each month, before importing the bank statement. */
+const EARLY_ENTRIES = {
   "2090-06": async () => {
     await send("PATCH", `/contacts/${contacts.Sam}`, { to: "2090-04-30" });
     await post(`/units/${units.Sam}/contacts`, {
@@ -143,8 +147,8 @@ const EARLY_FACTS = {
     await post(`${building}/fee-corrections`);
   },
 };
-/** And on the 20th, when the month is issued. These name no day. */
-const UNDATED_FACTS = {
+/** What the manager enters on the 20th, when the month's fees are already issued. These changes have no date. */
+const UNDATED_ENTRIES = {
   "2090-09": async () => {
     await post(`/units/${units.Rita}/retire`, { affected: { contacts: 1 } });
     await send("PATCH", `/units/${units.Dirk}`, { share: 300 });
@@ -152,17 +156,17 @@ const UNDATED_FACTS = {
   "2090-12": () => addFlat("Nora", 200),
 };
 /** The server is off from 28 October to 2 December, so November is issued late. */
-const OFF = "2090-11";
+const DOWNTIME_MONTH = "2090-11";
 
 async function close(month) {
-  const until = lastDayOf(month);
+  const until = getLastDay(month);
   const check = await get(`${building}/period-check?until=${until}`);
-  expect([month, check.warnings.filter((one) => one !== "bank_unproven")]).toEqual([
+  expect([
     month,
-    [],
-  ]);
+    check.warnings.filter((warning) => warning !== "bank_unproven"),
+  ]).toEqual([month, []]);
   await post(`${building}/periods`, { until });
-  const debts = Object.entries(owedOn(until)).filter(([, sum]) => sum > 0);
+  const debts = Object.entries(computeBalances(until)).filter(([, sum]) => sum > 0);
   const { items } = await get(`${building}/debtors?date=${until}`);
   expect(Object.fromEntries(items.map(({ name, open }) => [name, open]))).toEqual(
     Object.fromEntries(debts),
@@ -170,25 +174,25 @@ async function close(month) {
 }
 
 it.each(MONTHS)("%s", async (month) => {
-  const at = MONTHS.indexOf(month);
-  for (const [name, fee] of Object.entries(feesIn(month)))
-    note(month === OFF ? "2090-12-02" : `${month}-02`, name, fee);
-  if (month !== OFF) {
+  const monthIndex = MONTHS.indexOf(month);
+  for (const [name, fee] of Object.entries(computeFees(month)))
+    addToModel(month === DOWNTIME_MONTH ? "2090-12-02" : `${month}-02`, name, fee);
+  if (month !== DOWNTIME_MONTH) {
     await on(`${month}-02`);
-    await EARLY_FACTS[month]?.();
-    if (at > 0) await bookBank();
+    await EARLY_ENTRIES[month]?.();
+    if (monthIndex > 0) await bookBank();
     await on(`${month}-03`);
     await on(`${month}-05`);
-    await LATE_FACTS[month]?.();
-    // A month stays open for the next one, in which its late facts arrive.
-    if (at > 1) await close(MONTHS[at - 2]);
+    await LATE_ENTRIES[month]?.();
+    // Closes the month before last. A month stays open during the next one, in which its late entries arrive.
+    if (monthIndex > 1) await close(MONTHS[monthIndex - 2]);
     await on(`${month}-20`);
-    await UNDATED_FACTS[month]?.();
+    await UNDATED_ENTRIES[month]?.();
     if (month === "2090-10") await on("2090-10-28");
   }
-  for (const [name, fee] of Object.entries(feesIn(month))) {
+  for (const [name, fee] of Object.entries(computeFees(month))) {
     if (name === "Dirk" || (name === "Ann" && month === "2090-02")) continue;
-    if (name === "Ann" && month === "2090-06") note("2090-06-08", name, -fee);
+    if (name === "Ann" && month === "2090-06") addToModel("2090-06-08", name, -fee);
     else
       transfer(
         `${month}-08`,
@@ -196,7 +200,7 @@ it.each(MONTHS)("%s", async (month) => {
         name === "Ann" && month === "2090-03" ? 2 * fee + REMINDER_FEE : fee,
       );
   }
-  unbooked.push([`${month}-27`, -9_000 - at, "Water"]);
+  unbooked.push([`${month}-27`, -9_000 - monthIndex, "Water"]);
 });
 
 it("a debtor gets about one reminder a month, and a punctual payer none", async () => {
@@ -224,12 +228,12 @@ it("hledger finds the model's balances in the journal", async () => {
       ].join("\n"),
     )
     .join("\n\n");
-  // It refuses an entry that does not add up.
+  // Computes balances with hledger, which also rejects any entry that does not balance.
   const balances = (account, day) => {
-    const asked = ["-f", "-", "balance", account, "--flat", "-N", "-O", "csv"];
+    const args = ["-f", "-", "balance", account, "--flat", "-N", "-O", "csv"];
     const end = DateTime.fromISO(day).plus({ days: 1 }).toISODate();
     const found = desk.rowsOf(
-      execFileSync("hledger", [...asked, "-e", end], {
+      execFileSync("hledger", [...args, "-e", end], {
         input: journal,
         encoding: "utf8",
       }),
@@ -241,8 +245,8 @@ it("hledger finds the model's balances in the journal", async () => {
       ]),
     );
   };
-  for (const day of MONTHS.map(lastDayOf))
-    expect([day, balances("receivable", day)]).toEqual([day, owedOn(day)]);
+  for (const day of MONTHS.map(getLastDay))
+    expect([day, balances("receivable", day)]).toEqual([day, computeBalances(day)]);
   expect(balances("revenue", "2091-02-28")).toEqual({
     revenue: -(MONTHS.length * BUDGET + REMINDER_FEE + 6_000 - 4_500),
   });

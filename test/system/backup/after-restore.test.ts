@@ -1,3 +1,4 @@
+/** Tests the state after a restore: invoice and ticket numbers, pauses, and the restore drill. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";

@@ -1,3 +1,4 @@
+/** Tests that a backup is complete and consistent, and that old backups are deleted. */
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -20,7 +21,7 @@ const WINDOW = "minSnapshotHistoryWindowInSeconds";
 const client = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
-  // A backup changes how much history the whole server keeps.
+  // Backup tests run one at a time, because a backup changes how much snapshot history the whole server keeps.
   defer(await takeTurn(client, "backups"));
   return client;
 });
@@ -28,7 +29,7 @@ const client = await setUp(async (defer) => {
 const afterTest = deferPerTest();
 
 /** Returns two unused database prefixes and an empty folder, which are removed after the test. */
-function newPlaces() {
+function createTargets() {
   const [prefix, copy] = [uniquePrefix(), uniquePrefix()];
   const to = mkdtempSync(join(tmpdir(), "residents-backup-"));
   afterTest(async () => {
@@ -42,8 +43,8 @@ describe("a backup", () => {
   const db = (of: string, service: string): Db => client.db(`${of}_${service}`);
   const settings = (of: string) => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: of });
 
-  /** Raw documents of a collection, by their bytes. */
-  const bytesOf = async (from: Db, name: string): Promise<string[]> => {
+  /** Returns the bytes of a collection's documents as sorted hex strings. */
+  const readRawDocuments = async (from: Db, name: string): Promise<string[]> => {
     const found = await from.collection(name).find({}, { raw: true }).toArray();
     return found
       .map((raw) => Buffer.from(raw as unknown as Uint8Array).toString("hex"))
@@ -51,7 +52,7 @@ describe("a backup", () => {
   };
 
   it("brings back every byte, index and option, into another prefix too", async () => {
-    const { prefix, copy, to } = newPlaces();
+    const { prefix, copy, to } = createTargets();
     const tickets = db(prefix, "tickets");
     await tickets.createCollection("things", {
       validator: { text: { $type: "string" } },
@@ -84,7 +85,9 @@ describe("a backup", () => {
     const restored = db(copy, "tickets");
     expect(await names(restored)).toEqual(await names(tickets));
     for (const name of await names(tickets)) {
-      expect(await bytesOf(restored, name)).toEqual(await bytesOf(tickets, name));
+      expect(await readRawDocuments(restored, name)).toEqual(
+        await readRawDocuments(tickets, name),
+      );
       expect(await restored.collection(name).indexes()).toEqual(
         await tickets.collection(name).indexes(),
       );
@@ -95,7 +98,7 @@ describe("a backup", () => {
   });
 
   it("is of one moment, whatever is written meanwhile, and leaves MongoDB as it was", async () => {
-    const { prefix, copy, to } = newPlaces();
+    const { prefix, copy, to } = createTargets();
     const admin = client.db("admin");
     const window = async () =>
       (await admin.command({ getParameter: 1, [WINDOW]: 1 }))[WINDOW];
@@ -103,7 +106,7 @@ describe("a backup", () => {
     const write = (n: number) =>
       client.withSession((session) =>
         session.withTransaction(async () => {
-          // The first database is read long before the last one.
+          // Writes to two databases that the backup reads far apart in time, because the filler lies between them.
           for (const service of ["ai", "tickets"])
             await db(prefix, service)
               .collection<{ _id: number }>("numbers")
@@ -124,17 +127,17 @@ describe("a backup", () => {
     await writing;
     await operate(settings(copy), "restore", "--from", to);
     const [first, last] = await Promise.all(
-      ["ai", "tickets"].map((service) => bytesOf(db(copy, service), "numbers")),
+      ["ai", "tickets"].map((service) => readRawDocuments(db(copy, service), "numbers")),
     );
     expect(first).toEqual(last);
     expect(first?.length).toBeGreaterThan(0);
-    const all = await db(prefix, "ai").collection("numbers").countDocuments();
-    expect(first?.length).toBeLessThan(all);
+    const totalCount = await db(prefix, "ai").collection("numbers").countDocuments();
+    expect(first?.length).toBeLessThan(totalCount);
     expect(await window()).toBe(before);
   });
 
   it("lets nobody go on from a place in a history that is no more", async () => {
-    const { prefix, copy, to } = newPlaces();
+    const { prefix, copy, to } = createTargets();
     const counter = { _id: "entries" as never, last: 7 };
     await db(prefix, "stream").collection("counters").insertOne(counter);
     await operate(settings(prefix), "backup", "--to", to);
@@ -149,7 +152,7 @@ describe("a backup", () => {
   });
 
   it("is kept for as long as --keep says", async () => {
-    const { prefix, to } = newPlaces();
+    const { prefix, to } = createTargets();
     await db(prefix, "ai").collection("things").insertOne({});
     for (const earlier of ["2020-01-01T00-00-00Z", "2021-01-01T00-00-00Z", "notes"])
       mkdirSync(join(to, earlier));

@@ -1,3 +1,4 @@
+/** Tests that backup and restore fail safely, with an error message that names a remedy. */
 import { createHash } from "node:crypto";
 import {
   appendFileSync,
@@ -31,18 +32,24 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 const SERVICES = ["ai", "booking", "tickets"];
 const DOCUMENTS = 3_000;
 
-/** Expects one sentence with its remedy, and no stack trace. */
-function expectClear({ code, output }: Done, sentence: RegExp): void {
+/** Expects exit code 1, and an error message with a remedy but no stack trace. */
+function expectErrorWithRemedy({ code, output }: Done, sentence: RegExp): void {
   expect(output).toMatch(sentence);
   expect(output).toMatch(/; remedy: /);
   expect(output).not.toMatch(/\n\s+at .*\(|node:internal/);
   expect(code).toBe(1);
 }
 
-const { client, prefix, taken, settings, things } = await setUp(async (defer) => {
+const {
+  client,
+  prefix,
+  taken: backupFolder,
+  settings,
+  things,
+} = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
-  // A backup changes how much history the whole server keeps.
+  // Backup tests run one at a time, because a backup changes how much snapshot history the whole server keeps.
   defer(await takeTurn(client, "backups"));
   const prefix = uniquePrefix();
   defer(async () => {
@@ -50,8 +57,8 @@ const { client, prefix, taken, settings, things } = await setUp(async (defer) =>
       await client.db(`${prefix}_${service}`).dropDatabase();
   });
   // The backup is taken once, and each test gets a copy.
-  const taken = mkdtempSync(join(tmpdir(), "residents-backup-"));
-  defer(() => rmSync(taken, { recursive: true, force: true }));
+  const backupFolder = mkdtempSync(join(tmpdir(), "residents-backup-"));
+  defer(() => rmSync(backupFolder, { recursive: true, force: true }));
   const settings = () => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: prefix });
   const things = (service: string) =>
     client.db(`${prefix}_${service}`).collection("things");
@@ -61,18 +68,18 @@ const { client, prefix, taken, settings, things } = await setUp(async (defer) =>
     await things(service).insertMany(
       Array.from({ length: DOCUMENTS }, () => ({ text: text() })),
     );
-  await operate(settings(), "backup", "--to", taken);
-  return { client, prefix, taken, settings, things };
+  await operate(settings(), "backup", "--to", backupFolder);
+  return { client, prefix, taken: backupFolder, settings, things };
 });
 
 describe("what can go wrong with a backup is told in a sentence, and harms nothing", () => {
-  const to = `${taken}-copy`;
+  const to = `${backupFolder}-copy`;
   const restore = (...args: string[]) =>
     begin(settings(), "restore", ["--from", to, ...args]).done;
   const folder = () => join(to, readdirSync(to)[0] ?? "");
 
   beforeEach(() => {
-    cpSync(taken, to, { recursive: true });
+    cpSync(backupFolder, to, { recursive: true });
   });
   afterEach(() => rmSync(to, { recursive: true, force: true }));
 
@@ -85,7 +92,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     writeFileSync(ai as string, bytes);
     truncateSync(booking as string, 100);
     rmSync(tickets as string);
-    expectClear(
+    expectErrorWithRemedy(
       await restore("--replace"),
       /damaged, nothing was restored: ai\/things.* has a different SHA-256, booking\/things.* has 100 bytes instead of \d+, tickets\/things.* is missing/,
     );
@@ -125,7 +132,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
       const args = ["--from", to, "--replace"];
       const attempt = (more = {}) =>
         begin({ ...settings(), AMQP_URL, ...more }, "restore", args).done;
-      expectClear(
+      expectErrorWithRemedy(
         await attempt(),
         /belong to another installation; nothing was restored/,
       );
@@ -142,7 +149,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
       if (manifest) writeManifest(folder(), { ...manifest, product });
     };
     madeBy("99.0.0");
-    expectClear(
+    expectErrorWithRemedy(
       await restore("--replace"),
       /created by version 99\.0\.0.*restore it with version 99\.0\.0 or later, .+ --at /,
     );
@@ -154,7 +161,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
 
   it("data that are there already are left alone, unless told", async () => {
     await things("ai").insertOne({ text: "later" });
-    expectClear(
+    expectErrorWithRemedy(
       await restore(),
       /The databases of \w+_ai, \w+_booking, \w+_tickets contain data/,
     );
@@ -174,7 +181,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     await expect(assertNoUnfinishedRestore(client, prefix)).rejects.toThrow(
       /partly restored.*run the same `npm run restore` command again/,
     );
-    expectClear(
+    expectErrorWithRemedy(
       await restore("--service", "ai"),
       /was interrupted, and .*tickets would stay partly restored/,
     );
@@ -196,7 +203,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     await channel.assertQueue(queue, { arguments: { "x-queue-type": "quorum" } });
     await channel.consume(queue, () => {});
     const args = ["--from", to, "--replace"];
-    expectClear(
+    expectErrorWithRemedy(
       await begin({ ...settings(), AMQP_URL }, "restore", args).done,
       /Nodes still run tickets/,
     );
@@ -207,7 +214,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
   it("a folder without room, or that can't be written, and nothing is left in it", async () => {
     const other = join(to, "other");
     const full = begin(settings(), "backup", ["--to", other], "ulimit -f 100");
-    expectClear(
+    expectErrorWithRemedy(
       await full.done,
       /Not enough space for the backup in .*the incomplete backup was deleted/,
     );

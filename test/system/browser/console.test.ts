@@ -1,4 +1,4 @@
-/** What operators see and do in the console, in a real browser. */
+/** Tests the operators' console in a real browser. */
 
 import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
@@ -35,9 +35,9 @@ describeInChromium("in Chromium", () => {
     await page.getByRole("link", { name: "1", exact: true }).waitFor();
     const titles = await page.getByRole("heading", { level: 2 }).allTextContents();
     expect(titles.slice(0, 3)).toEqual(["State", "Needs action", "Flow"]);
-    const asked: string[] = [];
+    const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
-      asked.push(dialog.message());
+      dialogMessages.push(dialog.message());
       void dialog.accept("A test.");
     });
     await page.getByRole("link", { name: "Business" }).click();
@@ -56,7 +56,7 @@ describeInChromium("in Chromium", () => {
     await showBuilding(charge.buildingId);
     await stuck.getByRole("button", { name: "Ask the provider" }).click();
     await stuck.getByText("No payment is stuck.").waitFor();
-    expect(asked).toEqual(["Reason for asking the provider now:"]);
+    expect(dialogMessages).toEqual(["Reason for asking the provider now:"]);
     expect(faults).toEqual([]);
   });
 
@@ -90,27 +90,29 @@ describeInChromium("in Chromium", () => {
       200,
       rest.as(admin).post(`/users/${olga.id}/roles`, { role: "observer" }),
     );
-    const asked: string[] = [];
-    const page = await logIn(olga.email, olga.password, async (opened) =>
-      opened.on("request", (request) => asked.push(new URL(request.url()).pathname)),
+    const requestedPaths: string[] = [];
+    const page = await logIn(olga.email, olga.password, async (newPage) =>
+      newPage.on("request", (request) =>
+        requestedPaths.push(new URL(request.url()).pathname),
+      ),
     );
     const hide = (value: boolean) =>
       page.evaluate(`
         Object.defineProperty(document, "hidden", { value: ${value}, configurable: true });
         document.dispatchEvent(new Event("visibilitychange"));`);
-    const closes = (step: () => Promise<unknown>) =>
+    const expectStreamToClose = (step: () => Promise<unknown>) =>
       Promise.all([page.waitForEvent("requestfailed"), step()]);
-    const opens = (step: () => Promise<unknown>) =>
+    const expectStreamToOpen = (step: () => Promise<unknown>) =>
       Promise.all([page.waitForResponse("**/ops/overview?*"), step()]);
     await page.getByRole("link", { name: "tickets.q" }).waitFor();
-    expect(asked.filter((path) => /ops|health/.test(path))).toEqual([
+    expect(requestedPaths.filter((path) => /ops|health/.test(path))).toEqual([
       "/api/v1/ops/overview",
     ]);
-    await closes(() => hide(true));
+    await expectStreamToClose(() => hide(true));
     expect(await page.getByRole("alert").count()).toBe(0);
-    await opens(() => hide(false));
-    await closes(() => page.getByRole("link", { name: "Audit" }).click());
-    await opens(() => page.goBack());
+    await expectStreamToOpen(() => hide(false));
+    await expectStreamToClose(() => page.getByRole("link", { name: "Audit" }).click());
+    await expectStreamToOpen(() => page.goBack());
     await rest.ok(204, rest.as(admin).delete(`/users/${olga.id}/roles/observer`));
     await page.getByRole("button", { name: "Log in" }).waitFor();
     expect(faults).toEqual([]);
@@ -118,8 +120,8 @@ describeInChromium("in Chromium", () => {
 
   it("the overview shows the state even while its stream is refused", async () => {
     const json = { detail: "No token can be checked." };
-    const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
-      opened.route("**/ops/overview?*", (route) => route.fulfill({ status: 503, json })),
+    const page = await logIn(ADMIN.email, ADMIN.password, (newPage) =>
+      newPage.route("**/ops/overview?*", (route) => route.fulfill({ status: 503, json })),
     );
     await page.getByText(json.detail).first().waitFor();
     await page.getByText("MongoDB").waitFor();
@@ -163,9 +165,9 @@ describeInChromium("in Chromium", () => {
 
   it("an operator pauses a queue of the picture and a kind of job, and resumes them", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
-    const asked: string[] = [];
+    const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
-      asked.push(dialog.message());
+      dialogMessages.push(dialog.message());
       void dialog.accept("<b>Broken</b>");
     });
     const press = (role: "link" | "button", name: string | RegExp) =>
@@ -193,8 +195,8 @@ describeInChromium("in Chromium", () => {
     await press("link", "Audit");
     await press("button", "Resume the consumer of search");
     await page.getByRole("button", { name: /^Resume/ }).waitFor({ state: "detached" });
-    expect(asked[0]).toContain("While it is paused: New content is not found");
-    expect(asked[1]).toContain("not even a password reset");
+    expect(dialogMessages[0]).toContain("While it is paused: New content is not found");
+    expect(dialogMessages[1]).toContain("not even a password reset");
     const resumed = { pausedBy: admin.id, resumedBy: admin.id };
     expect((await rest.as(admin).get("/ops/pauses")).body).toMatchObject({
       items: [],
@@ -236,9 +238,9 @@ describeInChromium("in Chromium", () => {
 
   it("an operator rebuilds the search index, once asked", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
-    const asked: string[] = [];
+    const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
-      asked.push(dialog.message());
+      dialogMessages.push(dialog.message());
       void dialog.accept();
     });
     await page.getByRole("link", { name: "System" }).click();
@@ -246,8 +248,8 @@ describeInChromium("in Chromium", () => {
     await page.getByRole("button", { name: "Rebuild the index" }).click();
     await page.getByText(/^[1-9]\d* events read/).waitFor();
     await page.getByRole("button", { name: "Rotate keys" }).click();
-    await waitFor(() => asked.length === 2, { message: "both questions" });
-    expect(asked).toEqual([
+    await waitFor(() => dialogMessages.length === 2, { message: "both questions" });
+    expect(dialogMessages).toEqual([
       "Rebuild the search index?",
       "Sign with a new key from now on?",
     ]);
@@ -316,9 +318,9 @@ describeInChromium("in Chromium", () => {
     for (const n of [1, 2, 3])
       await poison(broker, world, `01980000-0000-7000-8000-00000000000${n}`);
     const page = await logIn(ADMIN.email, ADMIN.password);
-    const asked: string[] = [];
+    const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
-      asked.push(dialog.message());
+      dialogMessages.push(dialog.message());
       void dialog.accept("of a test");
     });
     await page.getByRole("link", { name: "CONTRACT_VIOLATED" }).first().click();
@@ -333,7 +335,7 @@ describeInChromium("in Chromium", () => {
     await page.goBack();
     await page.getByRole("button", { name: "Discard all open ones" }).click();
     await page.getByText("3 discarded, 0 refused, 0 left, of 3").waitFor();
-    expect(asked).toEqual([
+    expect(dialogMessages).toEqual([
       "Replay 3 dead letters (search 3)?\n\nOne is replayed first, the others after it was handled. The operation pauses after 10 failures.",
       "Discard 3 dead letters (search 3)? Why?",
     ]);

@@ -1,4 +1,4 @@
-/** The console's page of deliveries that have failed for good, in a real browser. */
+/** Tests the console's page of permanently failed deliveries in a real browser. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ADMIN } from "../../../proof/world/product.ts";

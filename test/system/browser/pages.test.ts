@@ -1,4 +1,6 @@
-/** The pages load from this server alone, let the right people in, and are accessible. */
+/**
+ * Tests the console and the API references: they load only from this server, admit the right users, and are accessible.
+ */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Locator } from "playwright-core";
@@ -34,10 +36,10 @@ describe("what a browser is given", () => {
     expect(response.headers.get("content-security-policy")?.split("; ")).toEqual(
       expect.arrayContaining(["script-src 'self'", "style-src 'self'"]),
     );
-    const named = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map(
+    const targets = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map(
       ([, target]) => target as string,
     );
-    const files = named.filter((target) => /\.(js|css)$/.test(target));
+    const files = targets.filter((target) => /\.(js|css)$/.test(target));
     expect(files.length).toBeGreaterThan(0);
     for (const file of files) {
       const { status, headers } = await fetch(`${rest.url}${file}`);
@@ -46,7 +48,7 @@ describe("what a browser is given", () => {
         /^text\/(javascript|css); charset=utf-8$/,
       );
     }
-    for (const target of named) expect(target).toMatch(/^(\/|#|data:,$)/);
+    for (const target of targets) expect(target).toMatch(/^(\/|#|data:,$)/);
     expect(page).not.toMatch(/<script(?![^>]*\bsrc=)|<style|\son\w+=/);
   });
 
@@ -169,7 +171,7 @@ describeInChromium("in Chromium", () => {
       await page.reload();
       const [{ eventId, correlationId }] = (await rest.as(admin).get("/ops/events")).body
         .items;
-      const wrong: string[] = [];
+      const flaws: string[] = [];
       for (const view of [
         "",
         "dead-letters",
@@ -190,14 +192,15 @@ describeInChromium("in Chromium", () => {
       ]) {
         await page.goto(`${rest.url}/console#/${view}`);
         await page.locator("main h1").waitFor();
-        // The Overview's stream never lets the network rest.
+        // The overview's open stream means that the network is never idle, so this waits for the busy indicator
+        // instead.
         if (view === "")
           await page.locator('[aria-busy="true"]').first().waitFor({ state: "detached" });
         else await page.waitForLoadState("networkidle");
         await page.getByText("Loading …").first().waitFor({ state: "hidden" });
-        wrong.push(...(await flawsOf(page, colorScheme)));
+        flaws.push(...(await flawsOf(page, colorScheme)));
       }
-      expect(wrong).toEqual([]);
+      expect(flaws).toEqual([]);
       faults.length = 0;
     },
   );
@@ -215,8 +218,8 @@ describeInChromium("in Chromium", () => {
       await page.getByRole("heading", { level: 1, name: "Overview" }).waitFor();
       await page.setViewportSize({ width: 390, height: 844 });
       await page.addInitScript({ path: AXE });
-      const wrong: string[] = [];
-      for (const [path, drawn] of [
+      const flaws: string[] = [];
+      for (const [path, readyElement] of [
         ["/docs", page.locator(".opblock-tag")],
         ["/docs/events", page.getByText("ticket.status_changed")],
         [`/console#/dead-letters/${id}`, page.getByLabel("Payload")],
@@ -226,15 +229,15 @@ describeInChromium("in Chromium", () => {
         ],
       ] as const) {
         await page.goto(`${rest.url}${path}`);
-        await drawn.first().waitFor();
-        wrong.push(...(await flawsOf(page, colorScheme)));
+        await readyElement.first().waitFor();
+        flaws.push(...(await flawsOf(page, colorScheme)));
       }
       await page.close();
       await rest.ok(
         200,
         rest.as(admin).post(`/ops/dead-letters/${id}/discard`, { reason: "Seen." }),
       );
-      expect(wrong).toEqual([]);
+      expect(flaws).toEqual([]);
     },
   );
 
@@ -248,16 +251,16 @@ describeInChromium("in Chromium", () => {
       await tabTo(target);
       await page.keyboard.type(`${text}\n`);
     };
-    const shows = (name: string) =>
+    const waitForHeading = (name: string) =>
       page.getByRole("heading", { level: 1, name }).waitFor();
     await tabTo(page.getByLabel("E-mail"));
     await page.keyboard.type(ADMIN.email);
     await enter(page.getByLabel("Password"), ADMIN.password);
-    await shows("Overview");
+    await waitForHeading("Overview");
     await enter(page.getByRole("link", { name: "Audit", exact: true }));
-    await shows("Audit");
+    await waitForHeading("Audit");
     await enter(page.getByRole("searchbox", { name: "Find an id" }), eventId);
-    await shows(eventType);
+    await waitForHeading(eventType);
     await enter(page.getByRole("button", { name: "Log out" }));
     await page.getByRole("button", { name: "Log in" }).waitFor();
     expect(faults).toEqual([]);

@@ -1,4 +1,4 @@
-/** A paid booking in a browser: the provider's page, and its saga in the console. */
+/** Tests a paid booking in a browser: the payment provider's page, and the booking's saga in the console. */
 import { expect, it } from "@jest/globals";
 import { CARD } from "../../../proof/world/paying.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
@@ -38,8 +38,10 @@ describeInChromium("a saga that is stuck", () => {
     await waitFor(async () => (await refunds())[0]?.status === "failed", {
       message: "the refund to fail",
     });
-    const there = till.sandbox.book.all.find(({ reference }) => reference === paymentId);
-    if (there) there.keepsRefunds = false;
+    const providerPayment = till.sandbox.book.all.find(
+      ({ reference }) => reference === paymentId,
+    );
+    if (providerPayment) providerPayment.keepsRefunds = false;
     await wait(80 * MINUTE);
 
     const page = await newPage({ viewport: { width: 1280, height: 800 } });

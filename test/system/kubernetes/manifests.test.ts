@@ -1,4 +1,7 @@
-/** deploy/kubernetes: do the manifests fit each other, docker-compose.yml, the settings, and what the docs promise? */
+/**
+ * Tests that the manifests in deploy/kubernetes are consistent with each other, docker-compose.yml, the settings and
+ * the docs.
+ */
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -26,51 +29,56 @@ const folder = mkdtempSync(join(tmpdir(), "residents-kubernetes-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const deployments = all.filter(({ kind }) => kind === "Deployment");
-const environment = (one: Manifest): Record<string, string> =>
+const environment = (manifest: Manifest): Record<string, string> =>
   Object.assign(
     {},
-    ...listContainers(one).map((container) => buildEnvironment(all, container)),
+    ...listContainers(manifest).map((container) => buildEnvironment(all, container)),
   );
-const changed = (one: Manifest, change: (copy: Manifest) => void): Manifest[] => {
-  const copy = structuredClone(one);
+const withChange = (manifest: Manifest, change: (copy: Manifest) => void): Manifest[] => {
+  const copy = structuredClone(manifest);
   change(copy);
-  return all.map((other) => (other === one ? copy : other));
+  return all.map((other) => (other === manifest ? copy : other));
 };
 
 describe("the nodes", () => {
   const compose = parse(read("docker-compose.yml"), { merge: true }).services;
-  const SAME = ["SERVICES", "NODE_OPTIONS", "MALLOC_ARENA_MAX"];
-  const shapeOf = (env: Record<string, unknown>): object =>
+  const COMPARED_SETTINGS = ["SERVICES", "NODE_OPTIONS", "MALLOC_ARENA_MAX"];
+  const pickComparedSettings = (env: Record<string, unknown>): object =>
     Object.fromEntries(
-      SAME.flatMap((name) => (name in env ? [[name, String(env[name])]] : [])),
+      COMPARED_SETTINGS.flatMap((name) =>
+        name in env ? [[name, String(env[name])]] : [],
+      ),
     );
 
   it("are those of docker-compose.yml, each with its services and its memory", () => {
-    const wanted = Object.entries<{ environment?: object }>(compose).flatMap(
+    const expected = Object.entries<{ environment?: object }>(compose).flatMap(
       ([name, { environment = {} }]) =>
         "SERVICES" in environment
-          ? [[name, shapeOf(environment as Record<string, unknown>)]]
+          ? [[name, pickComparedSettings(environment as Record<string, unknown>)]]
           : [],
     );
-    expect(wanted.length).toBeGreaterThan(3);
+    expect(expected.length).toBeGreaterThan(3);
     expect(
       Object.fromEntries(
-        deployments.map((one) => [one.metadata.name, shapeOf(environment(one))]),
+        deployments.map((manifest) => [
+          manifest.metadata.name,
+          pickComparedSettings(environment(manifest)),
+        ]),
       ),
-    ).toEqual(Object.fromEntries(wanted));
+    ).toEqual(Object.fromEntries(expected));
     expect(only("Deployment", "relay").spec.replicas).toBe(compose.relay.deploy.replicas);
     expect(listContainers(only("Job", "setup"))[0]?.command?.at(-1)).toBe(
       compose.setup.command.at(-1),
     );
   });
 
-  it.each(deployments.map((one) => [one.metadata.name, one] as const))(
+  it.each(deployments.map((manifest) => [manifest.metadata.name, manifest] as const))(
     "%s starts with its settings, and has the time to stop that they promise",
-    (name, one) => {
-      const env = readAsMounted(environment(one));
+    (name, manifest) => {
+      const env = readAsMounted(environment(manifest));
       expect(env.MONGO_URL).toContain(name === "relay" ? "//app-relay:" : "//app-node:");
-      const { terminationGracePeriodSeconds } = one.spec.template.spec;
-      // docs/operators/deployment.md: a node stops within 15 s and a DRAIN_NOTICE_MS.
+      const { terminationGracePeriodSeconds } = manifest.spec.template.spec;
+      // According to docs/operators/deployment.md, a node stops within 15 s plus DRAIN_NOTICE_MS.
       expect(terminationGracePeriodSeconds * 1_000).toBeGreaterThan(
         Math.max(15_000, env.REQUEST_TIMEOUT_MS + 500) + env.DRAIN_NOTICE_MS,
       );
@@ -84,24 +92,24 @@ describe("the nodes", () => {
       "MALLOC_ARENA_MAX",
       "NODE_EXTRA_CA_CERTS",
     ]);
-    const strange = deployments.flatMap((one) =>
-      Object.keys(environment(one)).filter(
+    const unknownSettings = deployments.flatMap((manifest) =>
+      Object.keys(environment(manifest)).filter(
         (name) => !known.has(name.replace(/_FILE$/, "")),
       ),
     );
-    expect(strange).toEqual([]);
+    expect(unknownSettings).toEqual([]);
     const users = read("deploy/users.mjs");
-    const ofSetup = Object.keys(environment(only("Job", "setup"))).filter(
+    const unknownSetupSettings = Object.keys(environment(only("Job", "setup"))).filter(
       (name) =>
         name !== "NODE_EXTRA_CA_CERTS" &&
         !users.includes(`"${name.replace(/_FILE$/, "")}"`),
     );
-    expect(ofSetup).toEqual([]);
+    expect(unknownSetupSettings).toEqual([]);
   });
 
   it("run without rights: no root, no writable image, no privileges, no token of the cluster", () => {
-    for (const one of all.filter(({ kind }) => WORKLOADS.includes(kind))) {
-      const { spec } = getPodTemplate(one);
+    for (const manifest of all.filter(({ kind }) => WORKLOADS.includes(kind))) {
+      const { spec } = getPodTemplate(manifest);
       expect(spec).toMatchObject({
         automountServiceAccountToken: false,
         securityContext: { runAsNonRoot: true, runAsUser: 1000 },
@@ -115,7 +123,7 @@ describe("the nodes", () => {
     }
   });
 
-  /** The settings as the node reads them, its secrets from files. */
+  /** Parses the settings as a node would, with its secrets mounted as files. */
   function readAsMounted(given: Record<string, string>): Env {
     const authority = join(folder, "ca.crt");
     writeFileSync(authority, "an authority");
@@ -140,17 +148,17 @@ describe("the manifests", () => {
   });
 
   it("are told when they do not", () => {
-    const service = changed(only("Service"), ({ spec }) => {
+    const service = withChange(only("Service"), ({ spec }) => {
       spec.selector["app.kubernetes.io/component"] = "gate";
     });
     expect(selectorFaults(service)).toEqual(["Service gateway selects no pod"]);
-    const policy = changed(only("NetworkPolicy", "gateway"), ({ spec }) => {
+    const policy = withChange(only("NetworkPolicy", "gateway"), ({ spec }) => {
       spec.ingress[0].ports[0].port = "https";
     });
     expect(selectorFaults(policy)).toEqual([
       "NetworkPolicy gateway: no pod that it selects has the port https",
     ]);
-    const probe = changed(only("Deployment", "relay"), ({ spec }) => {
+    const probe = withChange(only("Deployment", "relay"), ({ spec }) => {
       spec.template.spec.containers[0].readinessProbe.httpGet.port = "http";
       spec.template.spec.volumes.pop();
     });
@@ -158,7 +166,7 @@ describe("the manifests", () => {
       "Deployment relay: a probe asks the port http",
       "Deployment relay: no volume tmp",
     ]);
-    const scaler = changed(only("HorizontalPodAutoscaler"), ({ spec }) => {
+    const scaler = withChange(only("HorizontalPodAutoscaler"), ({ spec }) => {
       spec.scaleTargetRef.name = "api";
     });
     expect(referenceFaults(scaler)).toEqual([
@@ -186,7 +194,7 @@ describe("three members of each server", () => {
     );
   });
 
-  // internal/rabbitmqclient/client.go of the Cluster Operator 2.22.
+  // These requirements come from internal/rabbitmqclient/client.go of the RabbitMQ Cluster Operator 2.22.
   it("and RabbitMQ's operator can reach its management port, trust it, and log in", () => {
     const { metadata, spec } = only("RabbitmqCluster");
     const secret = `${metadata.name}-default-user`;

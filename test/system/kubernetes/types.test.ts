@@ -1,4 +1,7 @@
-/** deploy/kubernetes against the types of Kubernetes and of the operators: the compiler refuses a field that none knows. */
+/**
+ * Type-checks the manifests in deploy/kubernetes against the types of Kubernetes and its operators, so that an unknown
+ * field is a compile error.
+ */
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -11,20 +14,23 @@ const CUSTOM = fileURLToPath(new URL("../../types/custom-kinds.ts", import.meta.
 const scratch = makeScratch();
 afterAll(() => rmSync(scratch, { recursive: true }));
 
-/** `apps/v1` and `networking.k8s.io/v1` are Kubernetes' own; any other group with a dot is an operator's. */
-function moduleOf(apiVersion: string): string {
+/**
+ * Returns the module with the types for an `apiVersion`. Groups such as `apps` and `networking.k8s.io` belong to
+ * Kubernetes. Any other group with a dot belongs to an operator.
+ */
+function findTypesModule(apiVersion: string): string {
   const [group, version] = apiVersion.includes("/")
     ? apiVersion.split("/")
     : ["core", apiVersion];
-  const isOwn = !group?.includes(".") || group.endsWith(".k8s.io");
-  return isOwn ? `kubernetes-types/${group?.split(".")[0]}/${version}.js` : CUSTOM;
+  const isBuiltIn = !group?.includes(".") || group.endsWith(".k8s.io");
+  return isBuiltIn ? `kubernetes-types/${group?.split(".")[0]}/${version}.js` : CUSTOM;
 }
 
-const sourceOf = (manifests: readonly Manifest[]): string =>
+const toTypeScript = (manifests: readonly Manifest[]): string =>
   manifests
-    .map((one, index) => {
-      const type = `import("${moduleOf(one.apiVersion)}").${one.kind}`;
-      return `export const m${index}: ${type} = ${JSON.stringify(one)};`;
+    .map((manifest, index) => {
+      const type = `import("${findTypesModule(manifest.apiVersion)}").${manifest.kind}`;
+      return `export const m${index}: ${type} = ${JSON.stringify(manifest)};`;
     })
     .join("\n");
 
@@ -36,8 +42,8 @@ describe("the manifests of deploy/kubernetes", () => {
     misspelled.spec.template.spec.terminationGracePeriodSecond = 1;
     const cluster = all.find(({ kind }) => kind === "RabbitmqCluster") as Manifest;
     const unsafe = { ...cluster, spec: { ...cluster.spec, replicas: 2 } };
-    writeFileSync(join(scratch, "all.ts"), sourceOf(all));
-    writeFileSync(join(scratch, "wrong.ts"), sourceOf([misspelled, unsafe]));
+    writeFileSync(join(scratch, "all.ts"), toTypeScript(all));
+    writeFileSync(join(scratch, "wrong.ts"), toTypeScript([misspelled, unsafe]));
     writeFileSync(join(scratch, "tsconfig.json"), configFor(["./*.ts"]));
     const faults = compile(scratch)
       .split("\n")

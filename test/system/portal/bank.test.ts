@@ -1,4 +1,4 @@
-/** A manager brings the books in line with the bank, and closes them. */
+/** Tests how a manager reconciles the books with the bank in the portal, and closes a month. */
 import { expect, it } from "@jest/globals";
 import { IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";

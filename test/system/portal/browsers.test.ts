@@ -1,4 +1,4 @@
-/** What people do with a browser: many tabs, reloads, Back, no connection, and photos. */
+/** Tests the portal with several tabs, reloads, the Back button, a lost connection, and photos. */
 import { expect, it } from "@jest/globals";
 import type { Page, Request } from "playwright-core";
 import sharp from "sharp";
@@ -31,7 +31,7 @@ const createPhoto = async (name: string, background: string) => ({
     .jpeg()
     .toBuffer(),
 });
-const countKeptDrafts = (page: Page) =>
+const countStoredDrafts = (page: Page) =>
   page.evaluate(
     () =>
       new Promise((resolve) => {
@@ -51,8 +51,11 @@ describeInChromium("the portal in a browser", () => {
     const first = await logIn(manager, TICKET);
     const context = first.context();
     const streams = new Set<Request>();
-    context.on("request", (one) => one.url().endsWith("/stream") && streams.add(one));
-    context.on("requestfailed", (one) => streams.delete(one));
+    context.on(
+      "request",
+      (request) => request.url().endsWith("/stream") && streams.add(request),
+    );
+    context.on("requestfailed", (request) => streams.delete(request));
     for (let tabs = 1; tabs < 7; tabs++) {
       const tab = await context.newPage();
       await tab.goto(`${rest.url}/app/menu`);
@@ -64,8 +67,8 @@ describeInChromium("the portal in a browser", () => {
       await first.getByRole("log").getByText(body).waitFor();
     };
     await comment("Heard from another tab.");
-    const takenOver = context.waitForEvent("response", (one) =>
-      one.url().endsWith("/stream"),
+    const takenOver = context.waitForEvent("response", (response) =>
+      response.url().endsWith("/stream"),
     );
     await [...streams][0].frame().page().close({ runBeforeUnload: true });
     await takenOver;
@@ -81,13 +84,13 @@ describeInChromium("the portal in a browser", () => {
         await createPhoto("door.jpg", "#864"),
         { name: "floor.heic", mimeType: "image/heic", buffer: HEIC },
       ]);
-    expect(await countKeptDrafts(page)).toBe(1);
+    expect(await countStoredDrafts(page)).toBe(1);
     await page.reload();
     await button(page, "Remove wall.jpg").waitFor();
     await button(page, "Send").click();
     await page.getByRole("link").getByText("floor.heic").waitFor();
     await button(page, "Remove wall.jpg").waitFor({ state: "detached" });
-    expect(await countKeptDrafts(page)).toBe(0);
+    expect(await countStoredDrafts(page)).toBe(0);
     await look(page, "photos");
 
     await page.getByRole("link", { name: "wall.jpg" }).click();
@@ -104,18 +107,18 @@ describeInChromium("the portal in a browser", () => {
     const photo = await createPhoto("private.jpg", "#468");
     await page.getByLabel("Add photos").setInputFiles(photo);
     await page.getByLabel("Your comment").fill("Never mind");
-    expect(await countKeptDrafts(page)).toBe(1);
+    expect(await countStoredDrafts(page)).toBe(1);
     await page.reload();
     await button(page, "Remove private.jpg").waitFor();
     await button(page, "Discard it").click();
-    expect(await countKeptDrafts(page)).toBe(0);
+    expect(await countStoredDrafts(page)).toBe(0);
 
     await page.getByLabel("Add photos").setInputFiles(photo);
-    expect(await countKeptDrafts(page)).toBe(1);
+    expect(await countStoredDrafts(page)).toBe(1);
     await page.goto(`${rest.url}/app/menu`);
     await button(page, "Log out").click();
     await button(page, "Log in").waitFor();
-    expect(await countKeptDrafts(page)).toBe(0);
+    expect(await countStoredDrafts(page)).toBe(0);
   });
 
   it("closes a dialog with Back, and needs no extra Back for one that is closed", async () => {

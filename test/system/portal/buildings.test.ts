@@ -1,4 +1,4 @@
-/** A firm's jobs across its buildings. */
+/** Tests the portal's views that span all buildings of a management firm. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
@@ -24,15 +24,15 @@ const post = async (path: string, body: object, as = admin): Promise<Body> => {
   expect(answer.status).toBeLessThan(300);
   return answer.body;
 };
-const build = (name: string): Promise<Body> =>
+const createBuilding = (name: string): Promise<Body> =>
   post("/buildings", {
     name,
     address: `2 ${name} Street, 10115 Berlin`,
     timeZone: "Europe/Berlin",
     managerId: manager.id,
   });
-const [oak, ash] = [await build("Oak"), await build("Ash")];
-const foreign = await rest.newBuilding(admin, "Foreign");
+const [oak, ash] = [await createBuilding("Oak"), await createBuilding("Ash")];
+const otherFirmsBuilding = await rest.newBuilding(admin, "Foreign");
 await rest.settled();
 await rest.renew(manager);
 await seedFees(rest, home, { flats: 2, months: 1 });
@@ -60,7 +60,7 @@ await post(`/buildings/${ash.id}/charge-plans`, {
   interval: "month",
   from: `${today.slice(0, 7)}-01`,
 });
-await post(`/buildings/${foreign.buildingId}/import`, {
+await post(`/buildings/${otherFirmsBuilding.buildingId}/import`, {
   rows: [{ unit: "9", name: "Udo Dörfler" }],
 });
 const resident = await rest.newPerson(admin, "Resident");
@@ -71,14 +71,18 @@ await rest.settled();
 const openDesk = (path: string): Promise<Page> =>
   logIn(manager, `/app/b/${buildingId}${path}`, { viewport: DESK });
 
-/** With the five of the frame. */
+/**
+ * Reloads the page, and returns the number of distinct API calls. The count includes the five calls that the app shell
+ * makes.
+ */
 async function countCalls(page: Page): Promise<number> {
   const calls = new Set<string>();
-  const note = (one) => one.url().includes("/api/v1/") && calls.add(one.url());
-  page.on("request", note);
+  const recordCall = (request) =>
+    request.url().includes("/api/v1/") && calls.add(request.url());
+  page.on("request", recordCall);
   await page.reload();
   await page.locator("#content:has(h1):not(:has([aria-busy=true]))").waitFor();
-  page.off("request", note);
+  page.off("request", recordCall);
   return calls.size;
 }
 
@@ -141,12 +145,12 @@ describeInChromium("across buildings", () => {
   it("lists the same steps of the month on the start page and under Money", async () => {
     const page = await openDesk("/");
     await link(page, /^To charge: /).waitFor();
-    const due = await page
+    const stepCount = await page
       .locator(`main li a[href^="/app/b/${buildingId}/money/"]`)
       .count();
     await page.goto(`${rest.url}/app/b/${buildingId}/money`);
     await row(page, /is not charged yet.*To do/).waitFor();
-    expect(await row(page, "To do").count()).toBe(due);
+    expect(await row(page, "To do").count()).toBe(stepCount);
   });
 
   it("previews and issues the month's fees, says what can't be issued, and prints the letters", async () => {
@@ -231,22 +235,22 @@ describeInChromium("across buildings", () => {
   });
 
   it("removes a manager from all buildings in one step, also from a retired one", async () => {
-    const elm = await build("Elm");
+    const elm = await createBuilding("Elm");
     await post(`/buildings/${elm.id}/retire`, {});
     await post(`/users/${manager.id}/roles`, {
       role: "staff",
-      buildingId: foreign.buildingId,
+      buildingId: otherFirmsBuilding.buildingId,
     });
     await rest.settled();
     const page = await logIn(admin, `/app/admin/users/${manager.id}`, { viewport: DESK });
     await button(page, "Remove from all buildings").click();
     await page.getByLabel("Who takes over").waitFor();
     await look(page, "remove-everywhere");
-    await submitDialog(page, { "Who takes over": foreign.manager.id });
+    await submitDialog(page, { "Who takes over": otherFirmsBuilding.manager.id });
     const { roles } = (await rest.as(admin).get(`/users/${manager.id}`)).body;
     expect(roles.filter(({ buildingId }) => buildingId)).toEqual([]);
     expect((await rest.as(admin).get(`/buildings/${oak.id}`)).body.managerId).toBe(
-      foreign.manager.id,
+      otherFirmsBuilding.manager.id,
     );
   });
 });

@@ -1,4 +1,4 @@
-/** A ticket as a conversation between a resident and a caretaker, and the ways to it. */
+/** Tests a ticket's conversation between a resident and a caretaker in the portal, and the start page's links. */
 import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -23,13 +23,13 @@ async function report(title: string): Promise<string> {
   return `/tickets/${(await rest.ok(201, rest.as(ann).post("/tickets", ticket))).body.id}`;
 }
 const read = async (path: string) => (await rest.as(manager).get(path)).body;
-const logs = (page: Page, text: string | RegExp) =>
+const waitForLogEntry = (page: Page, text: string | RegExp) =>
   page.getByRole("log").getByText(text).first().waitFor();
 const readStage = (page: Page) => page.locator("[aria-current=step]").textContent();
 async function reply(page: Page, text: string, name = "Send"): Promise<void> {
   await page.getByLabel("Your comment").fill(text);
   await button(page, name).click();
-  await logs(page, text);
+  await waitForLogEntry(page, text);
   await page.locator(".composer [aria-disabled=false]").waitFor();
 }
 
@@ -50,21 +50,21 @@ describeInChromium("a ticket", () => {
     await submitDialog(caretaker, { "Day and time": "2100-03-02T09:00" });
     await sees(start, /Visit: Tue,? 2 Mar, 0?9:00/);
     await inDialog(caretaker, "Change the visit", { "Day and time": "2100-03-03T14:30" });
-    await logs(resident, /Visit: Wed,? 3 Mar, 14:30/);
+    await waitForLogEntry(resident, /Visit: Wed,? 3 Mar, 14:30/);
     await button(caretaker, "Change the visit").click();
     await caretaker.getByLabel("Cancel the visit").check();
     await submitDialog(caretaker);
-    await logs(resident, "Visit cancelled");
+    await waitForLogEntry(resident, "Visit cancelled");
 
     await rest.ok(200, rest.as(manager).patch(path, { priority: "low" }));
-    await logs(caretaker, "Priority: Low");
+    await waitForLogEntry(caretaker, "Priority: Low");
     await reply(caretaker, "I have oiled the hinge.", "Send and resolve");
     expect(await read(path)).toMatchObject({
       status: "resolved",
       resolution: "I have oiled the hinge.",
       assigneeName: "Carl",
     });
-    await logs(resident, "I have oiled the hinge.");
+    await waitForLogEntry(resident, "I have oiled the hinge.");
     expect(await readStage(resident)).toBe("Done");
     expect(await resident.getByRole("log").textContent()).not.toContain("Priority");
     await look(resident, "conversation-resident");
@@ -99,7 +99,7 @@ describeInChromium("a ticket", () => {
     await button(desk, "False alarm").click();
     await look(desk, "false-alarm");
     await submitDialog(desk);
-    await logs(desk, "There is no danger.");
+    await waitForLogEntry(desk, "There is no danger.");
     expect(await read(path)).toMatchObject({
       status: "open",
       priority: "normal",
@@ -115,10 +115,10 @@ describeInChromium("a ticket", () => {
         rest.as(carl).post(`${path}/comments`, { body: `News ${number}.` }),
       );
     const page = await logIn(ann, `/app${path}`);
-    await logs(page, "News 15.");
+    await waitForLogEntry(page, "News 15.");
     expect(await page.getByRole("article").count()).toBe(11);
     await button(page, "Show 5 earlier entries").click();
-    await logs(page, "News 1.");
+    await waitForLogEntry(page, "News 1.");
   });
 
   it("leads back to the same place in its list, by the link and by the browser's button", async () => {
@@ -135,7 +135,7 @@ describeInChromium("a ticket", () => {
         const [address, top] = [page.url(), await page.evaluate("scrollY")];
         expect(top).toBeGreaterThan(500);
         await oldest.click();
-        await logs(page, "Lamp 1.");
+        await waitForLogEntry(page, "Lamp 1.");
         await goBack();
         await page.waitForFunction((expected) => scrollY === expected, top);
         expect(page.url()).toBe(address);

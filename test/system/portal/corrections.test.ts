@@ -1,4 +1,6 @@
-/** A manager corrects a fee twice, and then writes it off. Each test goes on from the one before. */
+/**
+ * Tests how a manager corrects a fee twice in the portal, and then writes it off. Each test depends on the one before.
+ */
 import { it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { describeInChromium } from "../../support/fixtures/pages.ts";

@@ -1,4 +1,4 @@
-/** Tickets, the desk, the start view, posts and messages, as residents and staff use them. */
+/** Tests everyday work in the portal: tickets, the staff's desk, the start page, posts and messages. */
 import { describe, expect, it } from "@jest/globals";
 import type { Locator, Page, Request } from "playwright-core";
 import sharp from "sharp";
@@ -51,7 +51,7 @@ const report = (person: Person, title: string, more: object = {}): Promise<Body>
   });
 
 const MARKUP = `<img src=x onerror="alert(1)"><b>bold</b>`;
-/** Noise, so that it is as large as a camera's photo. */
+/** Creates a JPEG filled with noise, so that the file is as large as a real photo. */
 const photo = async (name: string, width: number) => ({
   name,
   mimeType: "image/jpeg",
@@ -84,8 +84,8 @@ async function confirm(page: Page, name: string): Promise<void> {
   await button(page.getByRole("dialog"), name).click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
-/** The server does what these requests ask, but its answers get lost. */
-const loseAnswers = (page: Page, pattern: string) =>
+/** Lets matching POST requests reach the server, but drops their responses. */
+const dropResponses = (page: Page, pattern: string) =>
   page.route(pattern, async (route) => {
     if (route.request().method() !== "POST") return route.continue();
     await route.fetch();
@@ -127,7 +127,8 @@ describeInChromium("everyday work in the portal", () => {
       await link(page, "Report a problem").tap();
       await page.getByLabel("What is wrong?").tap();
       await page.keyboard.insertText("Burst pipe, water is flooding the kitchen");
-      // The advice scrolls the form, and a tap that misses its target is repeated.
+      // Waits for the advice first, because it scrolls the form. A tap that missed its target would be repeated and
+      // counted twice.
       await page.getByText("Close the main water valve").waitFor();
       await page.getByText("Water", { exact: true }).tap();
       const [camera] = await Promise.all([
@@ -176,7 +177,7 @@ describeInChromium("everyday work in the portal", () => {
       await button(page, "Send ticket").click();
       await noConnection.waitFor();
       await page.context().setOffline(false);
-      await loseAnswers(page, "**/api/v1/tickets");
+      await dropResponses(page, "**/api/v1/tickets");
       await page.reload();
       expect(await title.inputValue()).toBe("The bell is silent");
       await button(page, "Send ticket").dblclick();
@@ -186,7 +187,7 @@ describeInChromium("everyday work in the portal", () => {
       await page
         .getByLabel("Add photos")
         .setInputFiles([await photo("a.jpg", 80), await photo("b.jpg", 120)]);
-      await loseAnswers(page, "**/attachments");
+      await dropResponses(page, "**/attachments");
       await button(page, "Send ticket").click();
       await noConnection.waitFor();
       await page.unrouteAll();
@@ -271,13 +272,14 @@ describeInChromium("everyday work in the portal", () => {
       });
       const { id } = await report(olga, "The window does not close");
       await market.offered(olga, pat, listing, time());
-      // Until then the announcement can be withdrawn. Its notification would make the view read again.
+      // Waits out the time in which the announcement can be withdrawn. Otherwise its delayed notification would make
+      // the page reload its data.
       await clock.advance(20_000);
       await rest.settled();
       const before = await logIn(olga, "/app/menu");
       const storageState = await before.context().storageState();
       await before.close();
-      // A new profile has the login, and nothing in its cache.
+      // Opens a new browser profile that is logged in but has an empty cache.
       const page = await open("/app/assets/icon.svg", { storageState });
       const requests: Request[] = [];
       page.on("request", (request) => requests.push(request));
@@ -286,10 +288,12 @@ describeInChromium("everyday work in the portal", () => {
       await sees(page, "Water is off on Tuesday");
       const stream = (await streaming).request();
       const sizes = await Promise.all(
-        requests.filter((one) => one !== stream).map((one) => one.sizes()),
+        requests
+          .filter((request) => request !== stream)
+          .map((request) => request.sizes()),
       );
       const bytes = sizes.reduce(
-        (sum, one) => sum + one.responseHeadersSize + one.responseBodySize,
+        (sum, size) => sum + size.responseHeadersSize + size.responseBodySize,
         0,
       );
       expect(requests.flatMap(apiPath).sort()).toEqual([
@@ -307,16 +311,16 @@ describeInChromium("everyday work in the portal", () => {
       await look(page, "start-resident");
 
       const unread = async () => (await get(olga, "/unread")).notifications;
-      const all = await unread();
+      const unreadBefore = await unread();
       await page
         .getByRole("banner")
-        .getByRole("link", { name: `Notifications ${all} unread` })
+        .getByRole("link", { name: `Notifications ${unreadBefore} unread` })
         .click();
       await link(page, "The window does not close").waitFor();
       await look(page, "notifications");
       await link(page, "The window does not close").click();
       await page.waitForURL(`**/app/tickets/${id}`);
-      await waitFor(async () => (await unread()) === all - 1, {
+      await waitFor(async () => (await unread()) === unreadBefore - 1, {
         message: "one notification to be read",
       });
       await page.goBack();
@@ -437,17 +441,18 @@ describeInChromium("everyday work in the portal", () => {
           ),
         );
         await rest.settled();
-        const asked = new Set<string>();
+        const requestedUrls = new Set<string>();
         page.on(
           "request",
           (request) =>
-            request.url().includes("/api/v1/tickets?") && asked.add(request.url()),
+            request.url().includes("/api/v1/tickets?") &&
+            requestedUrls.add(request.url()),
         );
         await page.goto(`${rest.url}/app/desk`);
         await link(page, "Next page").waitFor();
         const isDangers = (url: string) => Number(url.includes("danger=true"));
         return {
-          asked: [...asked].sort().sort((a, b) => isDangers(a) - isDangers(b)),
+          asked: [...requestedUrls].sort().sort((a, b) => isDangers(a) - isDangers(b)),
           rows: await page.locator("tbody tr").count(),
         };
       }

@@ -1,4 +1,7 @@
-/** The advice on a danger and the author's answer, in German, and without the service ai. */
+/**
+ * Tests the portal's safety advice and emergency question for texts that sound like a danger. It runs in German, and
+ * without the ai service.
+ */
 import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
 import { PNG } from "../../../proof/world/product.ts";
@@ -21,8 +24,8 @@ const open = (path: string) => logIn(ann, path, { locale: "de" });
 const submit = (page: Page) => page.locator("#content [type=submit]").click();
 const advice = (page: Page, text: string) =>
   page.getByRole("alert").filter({ hasText: text });
-/** What the manager was told about the ticket that the page shows. */
-async function listNotices(page: Page): Promise<string[]> {
+/** Returns the templates of the manager's notifications about the ticket that the page shows. */
+async function listManagerNotifications(page: Page): Promise<string[]> {
   await page.waitForURL(/tickets\/[\da-f-]{36}/);
   await rest.settled();
   const { items } = (await rest.as(manager).get("/notifications?limit=100")).body;
@@ -47,12 +50,12 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.reload();
     await page.getByRole("radio", { name: NO, checked: true }).waitFor();
     await submit(page);
-    expect(await listNotices(page)).toEqual(["ticket_reported"]);
+    expect(await listManagerNotifications(page)).toEqual(["ticket_reported"]);
     const desk = await logIn(manager, "/app/desk");
     await desk.getByText("Sounds like “Gas”").waitFor();
     await look(desk, "danger-desk");
 
-    // A later comment needs no click, and does not wait for its photo.
+    // A later comment about gas alerts staff without an answer, and the alert does not wait for the photo's upload.
     await page.unrouteAll();
     await page.route("**/attachments", () => {});
     await page.locator("[name=body]").fill(GAS);
@@ -64,7 +67,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await look(page, "danger-comment");
     await submit(page);
     await page.getByRole("log").getByText(GAS).waitFor();
-    expect(await listNotices(page)).toContain("danger_alert");
+    expect(await listManagerNotifications(page)).toContain("danger_alert");
   });
 
   it("is sent while the check hangs, and says when the limit has withheld the alarm", async () => {
@@ -74,7 +77,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByLabel(YES).check();
     await advice(page, "112").waitFor();
     await submit(page);
-    expect(await listNotices(page)).toContain("danger_alert");
+    expect(await listManagerNotifications(page)).toContain("danger_alert");
     for (const body of ["Eins", "Zwei", "Drei"]) {
       await page.locator("[name=body]").fill(body);
       await page.getByLabel(YES).check();
@@ -84,7 +87,9 @@ describeInChromium("a text that sounds like a danger", () => {
     }
     expect(await advice(page, "Tageslimit").textContent()).toContain("112");
     expect(
-      (await listNotices(page)).filter((one) => one === "danger_alert"),
+      (await listManagerNotifications(page)).filter(
+        (template) => template === "danger_alert",
+      ),
     ).toHaveLength(3);
     await look(page, "danger-limit");
   });
@@ -111,7 +116,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByLabel(NO).waitFor();
     await look(page, "danger-from-post");
     await submit(page);
-    expect(await listNotices(page)).toContain("danger_alert");
+    expect(await listManagerNotifications(page)).toContain("danger_alert");
 
     const path = `/tickets/${page.url().slice(-36)}`;
     await rest.as(manager).patch(path, { priority: "low" });
@@ -129,7 +134,7 @@ describeInChromium("a text that sounds like a danger", () => {
   }
 
   it("on a resolved ticket is sent only with an answer, and alarms only if the problem is back", async () => {
-    // Ann has used up her alarms.
+    // Uses a new resident, because Ann has reached her daily limit of alerts.
     const eva = await rest.newPerson(admin, "Eva");
     await rest.moveIn(eva, manager, unitId);
     await rest.ok(200, rest.as(eva).patch("/users/me", { locale: "de" }));
@@ -155,7 +160,7 @@ describeInChromium("a text that sounds like a danger", () => {
       await page.getByRole("log").getByText(text).waitFor();
       await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
       expect((await rest.as(manager).get(path)).body.status).toBe(status);
-      const notices = await listNotices(page);
+      const notices = await listManagerNotifications(page);
       expect(notices.filter((template) => template === "danger_alert")).toHaveLength(
         alarms,
       );
@@ -179,12 +184,15 @@ describeInChromium("a text that sounds like a danger", () => {
   });
 
   it("from a neighbour who confirms the gas keeps her ticket merged, so that she gets the warning", async () => {
-    const [main, own] = [await report(GAS), await report("Seltsamer Geruch im Flur")];
+    const [main, duplicate] = [
+      await report(GAS),
+      await report("Seltsamer Geruch im Flur"),
+    ];
     await rest.ok(
       200,
-      rest.as(manager).post(`${main}/merge`, { duplicateIds: [own.slice(-36)] }),
+      rest.as(manager).post(`${main}/merge`, { duplicateIds: [duplicate.slice(-36)] }),
     );
-    const page = await open(`/app${own}`);
+    const page = await open(`/app${duplicate}`);
     await page.locator("[name=body]").fill(GAS);
     await advice(page, "als Notfall gesendet").waitFor();
     await submit(page);
@@ -289,8 +297,10 @@ describeInChromium("a text that sounds like a danger", () => {
       await submit(page);
       await page.getByRole("log").getByText(text).waitFor();
       await page.locator("#content [type=submit][aria-disabled=false]").waitFor();
-      const notices = await listNotices(page);
-      expect(notices.filter((one) => one === "danger_alert")).toHaveLength(alarms);
+      const notices = await listManagerNotifications(page);
+      expect(notices.filter((template) => template === "danger_alert")).toHaveLength(
+        alarms,
+      );
     }
     await page.getByRole("button", { name: "Withdraw" }).click();
     await page.getByRole("dialog").locator("[name=reason]").fill("It was the drain.");
@@ -321,7 +331,7 @@ describeInChromium("a text that sounds like a danger", () => {
       await page.getByText("Das Licht im Flur").first().waitFor();
       const rows = await page.locator("tbody .desk-title").allInnerTexts();
       expect(rows.map((row) => /^\s*(Gas|Possible danger) · /.test(row))).toEqual(
-        rows.map((_, at) => at < items.length),
+        rows.map((_, index) => index < items.length),
       );
     }
     await look(page, "danger-first");

@@ -1,4 +1,4 @@
-/** The first minutes in the demo. */
+/** Tests the guided first steps of the demo in a browser. */
 import { expect, it } from "@jest/globals";
 import { OPERATORS, PEOPLE } from "../../../cli/demo/accounts.ts";
 import { seedDemo } from "../../../cli/demo/demo.ts";
@@ -9,7 +9,7 @@ import { button, link, sees } from "../../support/fixtures/portal-steps.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 
-// There is no payment provider, which the demo finds out by trying to pay.
+// Allows 503 responses, because the demo tries to pay although no payment provider is configured.
 allowServerErrors(503);
 
 const password = "a password of the demo";

@@ -1,4 +1,4 @@
-/** The staff's desk: the building in the address, the overview, the search, and repairs. */
+/** Tests the staff's desk in the portal: the building in the URL, the overview, the search, and repairs. */
 
 import { expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
@@ -67,13 +67,14 @@ const exportLines = async (page: Page): Promise<string[]> =>
 describeInChromium("the desk", () => {
   it("keeps each tab in its building, and takes an old link to the building of its record", async () => {
     const page = await openDesk("/money/bank");
-    const shown = (tab: Page): Locator => tab.getByRole("combobox", { name: "Building" });
+    const buildingPicker = (tab: Page): Locator =>
+      tab.getByRole("combobox", { name: "Building" });
     const other = await page.context().newPage();
     await other.goto(`${rest.url}/app/money/bank`);
-    await shown(other).selectOption("Oak");
+    await buildingPicker(other).selectOption("Oak");
     await other.waitForURL(`**/app/b/${oak.id}/money/bank`);
     await page.reload();
-    expect(await shown(page).inputValue()).toBe(buildingId);
+    expect(await buildingPicker(page).inputValue()).toBe(buildingId);
     await other.reload();
     expect(
       await other.getByRole("link", { name: "Ticket desk" }).getAttribute("href"),
@@ -89,7 +90,10 @@ describeInChromium("the desk", () => {
     const page = await openDesk("/overview");
     await link(page, "Unpaid €4,870.50").waitFor();
     const calls = new Set<string>();
-    page.on("request", (one) => one.url().includes("/api/v1/") && calls.add(one.url()));
+    page.on(
+      "request",
+      (request) => request.url().includes("/api/v1/") && calls.add(request.url()),
+    );
     await page.reload();
     await sees(page, "EUR, by days overdue");
     await look(page, "overview");
@@ -146,19 +150,19 @@ describeInChromium("the desk", () => {
   });
 
   it("merges, changes and exports several tickets, and says which it could not change", async () => {
-    const [main, twin, odd] = [
+    const [main, duplicate, odd] = [
       await report("Lamp is dark"),
       await report("Lamp is out"),
       await report("=Lamp()"),
     ];
     const page = await openDesk("/desk?text=lamp&status=all");
-    await select(page, main, twin);
+    await select(page, main, duplicate);
     await look(page, "desk-selected");
     await press(page, "Merge");
     await look(page, "desk-merge");
     await submitDialog(page);
     await link(page, "Lamp is out").waitFor({ state: "detached" });
-    await sees(page, `+ No. ${twin.number} · A1 · Ann`);
+    await sees(page, `+ No. ${duplicate.number} · A1 · Ann`);
     for (const [action, label, choice] of [
       ["Assign", "Assigned to", "Lime-manager"],
       ["Change priority", "Priority", "Low"],
@@ -180,7 +184,7 @@ describeInChromium("the desk", () => {
     await field(page, "What was done").fill("A new bulb.");
     await submitDialog(page);
     await page.getByRole("alert").getByText("=Lamp()").waitFor();
-    expect(await get(`/tickets/${twin.id}`)).toMatchObject({ status: "resolved" });
+    expect(await get(`/tickets/${duplicate.id}`)).toMatchObject({ status: "resolved" });
     expect((await exportLines(page)).slice(1)).toEqual([
       expect.stringContaining(",'=Lamp(),"),
       expect.stringContaining(",A1,Ann,Resolved,Low,Lime-manager,"),
@@ -241,25 +245,25 @@ describeInChromium("the desk", () => {
     const { pathname, hash } = new URL(
       mail.text.split(/\s/).find((word: string) => word.includes("#token=")),
     );
-    const van = await open(pathname + hash);
-    await van.getByLabel(/name/i).fill("Pipe & Son");
-    await van.getByLabel("New password").fill("seven green kettles sing");
-    await van.locator("[type=submit]").click();
-    await link(van, "Requests to answer").click();
+    const providerPage = await open(pathname + hash);
+    await providerPage.getByLabel(/name/i).fill("Pipe & Son");
+    await providerPage.getByLabel("New password").fill("seven green kettles sing");
+    await providerPage.locator("[type=submit]").click();
+    await link(providerPage, "Requests to answer").click();
 
     await page.reload();
     await page.getByLabel("Pipe & Son").check();
     await look(page, "ask-tradesperson");
     await press(page, "Send the request");
-    await link(van, "The tap drips").click();
-    const photo = van.getByRole("img", { name: "tap.png" });
+    await link(providerPage, "The tap drips").click();
+    const photo = providerPage.getByRole("img", { name: "tap.png" });
     await photo.evaluate((image: HTMLImageElement) => image.decode());
-    await look(van, "request-photo");
-    await link(van, "Make an offer").click();
-    await van.getByLabel("Item 1").fill("A new washer");
-    await van.getByLabel("Price").fill("80");
-    await van.getByLabel("Day", { exact: true }).fill(inDays(3));
-    await press(van, "Send the offer");
+    await look(providerPage, "request-photo");
+    await link(providerPage, "Make an offer").click();
+    await providerPage.getByLabel("Item 1").fill("A new washer");
+    await providerPage.getByLabel("Price").fill("80");
+    await providerPage.getByLabel("Day", { exact: true }).fill(inDays(3));
+    await press(providerPage, "Send the offer");
     await press(page, "Accept the offer");
     await submitDialog(page);
     await rest.settled();

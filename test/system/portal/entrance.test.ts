@@ -1,3 +1,4 @@
+/** Tests registration, login, language choice and invalid links in the portal. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";

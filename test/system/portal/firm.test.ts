@@ -1,4 +1,4 @@
-/** The firm's name, logo and legal pages, from the settings to the screen. */
+/** Tests that the firm's name, logo and legal pages from the settings appear in the portal. */
 import { expect, it } from "@jest/globals";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { createFirmSettings } from "../../support/fixtures/firm.ts";

@@ -1,4 +1,7 @@
-/** A new firm, from an empty installation to a closed month. Except for reading mails, everything happens in the browser. */
+/**
+ * Tests a new firm's path from an empty installation to a closed month. Except for reading e-mails, everything happens
+ * in the browser.
+ */
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import type { Page } from "playwright-core";
@@ -45,7 +48,7 @@ async function accept(email: string, name: string): Promise<Page> {
   return page;
 }
 
-/** @returns the page of the invited manager */
+/** Sets up a building as the administrator, and returns the page of the invited manager. */
 async function setUpBuilding(page: Page): Promise<Page> {
   await sees(page, "Set up your first building");
   await button(page, "Deutsch").click();
@@ -81,7 +84,7 @@ async function setUpBuilding(page: Page): Promise<Page> {
   });
   await button(page, "Add a plan").click();
   await page.locator("[name=basis]").selectOption("share");
-  // The mistake: it should be 500.
+  // The amount is deliberately wrong. A later step corrects it to 500.
   await submitDialog(page, {
     Name: "House fee",
     "Amount (EUR)": "5000",

@@ -1,3 +1,4 @@
+/** Tests the portal's forms: ambiguous numbers, restored drafts, and conflicting edits. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
@@ -53,7 +54,7 @@ describeInChromium("forms", () => {
     await page.reload();
     await page.getByText("What you typed earlier is restored.").waitFor();
     const [request] = await Promise.all([
-      page.waitForRequest((one) => one.method() === "PATCH"),
+      page.waitForRequest((request) => request.method() === "PATCH"),
       press(page, "Save"),
     ]);
     expect(request.postDataJSON()).toEqual({ reminderFees: [0, 250] });
@@ -65,7 +66,7 @@ describeInChromium("forms", () => {
   it.each([
     ["Keep mine", { paymentDays: 30, country: "AT" }],
     ["Take their change", { paymentDays: 10, country: "FR" }],
-  ])("ask before they overwrite a colleague's change: %s", async (choice, kept) => {
+  ])("ask before they overwrite a colleague's change: %s", async (choice, expected) => {
     const page = await openSettings();
     await page.getByLabel("Owner").fill("The Owners");
     await page.getByLabel("Days to pay").fill("30");
@@ -81,7 +82,7 @@ describeInChromium("forms", () => {
     await press(page, "Save");
     await page.getByText("Saved.").waitFor();
     expect(await stored()).toMatchObject({
-      ...kept,
+      ...expected,
       ownerName: "The Owners",
       iban: NEW_IBAN,
     });

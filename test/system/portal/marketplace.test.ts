@@ -1,3 +1,4 @@
+/** Tests the marketplace in the portal, as providers, residents and managers use it. */
 import { expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { wallClock } from "../../../portal/marketplace/wall-clock.ts";
@@ -21,12 +22,12 @@ const button = (page, name) => page.getByRole("button", { name, exact: true });
 const link = (page, name) => page.getByRole("main").getByRole("link", { name });
 const sees = (page, text) => page.getByRole("main").getByText(text).first().waitFor();
 const go = (page, path) => page.goto(`${rest.url}/app${path}`);
-const idOf = (page) => page.url().split("/").at(-1);
+const readIdFromUrl = (page) => page.url().split("/").at(-1);
 async function submit(page) {
   await page.locator("dialog [type=submit]").click();
   await page.getByRole("dialog").waitFor({ state: "detached" });
 }
-/** Opens a dialog, fills its fields by their labels, and sends it. */
+/** Opens a dialog with the named button, fills its fields by their labels, and submits it. */
 async function act(page, name, fields = {}) {
   await button(page, name).click();
   for (const [label, value] of Object.entries(fields))
@@ -89,7 +90,7 @@ describeInChromium("the marketplace", () => {
     await page.getByAltText("tap.jpg").waitFor();
     await look(page, "service-own");
     expect(
-      await market.ok(200, rest.as(olga).get(`/listings/${idOf(page)}`)),
+      await market.ok(200, rest.as(olga).get(`/listings/${readIdFromUrl(page)}`)),
     ).toMatchObject({
       priceFrom: 4_990,
       category: "plumbing",
@@ -112,11 +113,11 @@ describeInChromium("the marketplace", () => {
     await waitFor(async () => (await rest.as(rosa).get("/users/me")).status === 401, {
       message: "the lost role to end her sessions",
     });
-    const again = await logIn(rosa, "/app/provider");
-    await sees(again, "The insurance is missing.");
-    await look(again, "provider-suspended");
+    const newSession = await logIn(rosa, "/app/provider");
+    await sees(newSession, "The insurance is missing.");
+    await look(newSession, "provider-suspended");
     await button(office, "Lift the suspension").click();
-    await link(again, "Add a service").waitFor();
+    await link(newSession, "Add a service").waitFor();
   });
 
   it("a verified provider applies to more buildings, whose managers admit for themselves", async () => {
@@ -136,18 +137,18 @@ describeInChromium("the marketplace", () => {
     await button(office, "End the admission").waitFor();
 
     const page = await logIn(tom, "/app/provider");
-    const standing = (name, status) =>
+    const waitForAdmission = (name, status) =>
       page
         .getByRole("listitem")
         .filter({ hasText: name })
         .getByText(status, { exact: true })
         .waitFor();
-    await standing("Oak", "Admitted");
-    await standing("Ash", "Not admitted");
+    await waitForAdmission("Oak", "Admitted");
+    await waitForAdmission("Ash", "Not admitted");
     await link(page, "Edit").click();
     await page.getByRole("checkbox", { name: "Ash" }).uncheck();
     await button(page, "Save").click();
-    await standing("Oak", "Admitted");
+    await waitForAdmission("Oak", "Admitted");
     expect(
       await market.ok(200, rest.as(tom).get(`/providers/${provider.id}`)),
     ).toMatchObject({
@@ -168,35 +169,37 @@ describeInChromium("the marketplace", () => {
     await look(page, "quote-new");
     await press(button(page, "Send the request"));
     await sees(page, "Waits for an offer");
-    const quoteId = idOf(page);
+    const quoteId = readIdFromUrl(page);
 
-    // A provider who is travelling still names the building's time.
-    const van = await logIn(pat, "/app/quotes", { timezoneId: "America/New_York" });
-    await look(van, "quotes");
-    await link(van, WINDOWS.title).click();
-    await link(van, "Make an offer").click();
+    // The provider's browser is in another time zone, but the times that he enters must be in the building's time zone.
+    const providerPage = await logIn(pat, "/app/quotes", {
+      timezoneId: "America/New_York",
+    });
+    await look(providerPage, "quotes");
+    await link(providerPage, WINDOWS.title).click();
+    await link(providerPage, "Make an offer").click();
     const day = wallClock(time().from, timeZone).slice(0, 10);
-    await van.getByLabel("Item 1").fill("Six windows");
-    await van.getByLabel("Price").fill("80");
-    await van.getByLabel("VAT").fill("19");
-    await button(van, "Add an item").click();
-    await van.getByLabel("Item 2").fill("Travel");
-    await van.getByLabel("Price").nth(1).fill("10.50");
-    await van.getByLabel("Day", { exact: true }).fill(day);
-    await van.reload();
-    await van.getByLabel("Item 2").waitFor();
-    await look(van, "offer-new");
-    await button(van, "Send the offer").dblclick();
+    await providerPage.getByLabel("Item 1").fill("Six windows");
+    await providerPage.getByLabel("Price").fill("80");
+    await providerPage.getByLabel("VAT").fill("19");
+    await button(providerPage, "Add an item").click();
+    await providerPage.getByLabel("Item 2").fill("Travel");
+    await providerPage.getByLabel("Price").nth(1).fill("10.50");
+    await providerPage.getByLabel("Day", { exact: true }).fill(day);
+    await providerPage.reload();
+    await providerPage.getByLabel("Item 2").waitFor();
+    await look(providerPage, "offer-new");
+    await button(providerPage, "Send the offer").dblclick();
 
     await sees(page, "€90.50");
     await act(page, "Propose a change", { Price: "80", Message: "Without the travel?" });
-    await sees(van, "Without the travel?");
-    await look(van, "quote-countered");
-    await link(van, "Make a new offer").click();
-    await van.getByLabel("Item 2").fill("");
-    await van.getByLabel("Price").nth(1).fill("");
-    await van.getByLabel("Duration").selectOption("60");
-    await button(van, "Send the offer").click();
+    await sees(providerPage, "Without the travel?");
+    await look(providerPage, "quote-countered");
+    await link(providerPage, "Make a new offer").click();
+    await providerPage.getByLabel("Item 2").fill("");
+    await providerPage.getByLabel("Price").nth(1).fill("");
+    await providerPage.getByLabel("Duration").selectOption("60");
+    await button(providerPage, "Send the offer").click();
     await sees(page, "1 hour within this time");
     await look(page, "quote");
     await button(page, "Accept the offer").click();
@@ -210,7 +213,7 @@ describeInChromium("the marketplace", () => {
     await look(page, "job-unpaid");
     await till.payFor(olga, quoteId);
     await button(page, "Propose another time").waitFor();
-    const job = await market.job(olga, idOf(page));
+    const job = await market.job(olga, readIdFromUrl(page));
     expect([
       job.amount,
       wallClock(job.from, timeZone),
@@ -220,21 +223,21 @@ describeInChromium("the marketplace", () => {
     await button(page, "Propose another time").click();
     await page.getByLabel("Until").selectOption("11:00");
     await submit(page);
-    await go(van, "/jobs");
-    await link(van, WINDOWS.title).waitFor();
-    await look(van, "jobs");
-    await link(van, WINDOWS.title).click();
-    await sees(van, "Olga");
-    await sees(van, "1 Lime Street · A1");
-    await look(van, "job-booked");
-    await button(van, "Accept this time").click();
+    await go(providerPage, "/jobs");
+    await link(providerPage, WINDOWS.title).waitFor();
+    await look(providerPage, "jobs");
+    await link(providerPage, WINDOWS.title).click();
+    await sees(providerPage, "Olga");
+    await sees(providerPage, "1 Lime Street · A1");
+    await look(providerPage, "job-booked");
+    await button(providerPage, "Accept this time").click();
     await sees(page, /30\s*–\s*11:00$/);
-    await button(van, "Begin the work").click();
-    await sees(van, "In progress");
-    await act(van, "Report as done");
+    await button(providerPage, "Begin the work").click();
+    await sees(providerPage, "In progress");
+    await act(providerPage, "Report as done");
     await act(page, "Ask for changes", { "What is still": "The kitchen window." });
-    await sees(van, "The kitchen window.");
-    await act(van, "Report as done");
+    await sees(providerPage, "The kitchen window.");
+    await act(providerPage, "Report as done");
     await button(page, "Confirm the work").waitFor();
     await look(page, "job-delivered");
     await press(button(page, "Confirm the work"));
@@ -242,23 +245,23 @@ describeInChromium("the marketplace", () => {
     await page.getByLabel("Comment").fill("Spotless.");
     await look(page, "job-review");
     await button(page, "Send the review").click();
-    await van.getByLabel("4 ★ Good").check();
-    await button(van, "Send the review").click();
-    await sees(van, "Spotless.");
+    await providerPage.getByLabel("4 ★ Good").check();
+    await button(providerPage, "Send the review").click();
+    await sees(providerPage, "Spotless.");
     await link(page, "Invoice").waitFor();
     await link(page, "Bright Windows").click();
     await sees(page, "Spotless.");
     await look(page, "provider");
 
-    await go(van, "/earnings");
-    await act(van, "Add the account", {
+    await go(providerPage, "/earnings");
+    await act(providerPage, "Add the account", {
       "Account holder": "Pat Bright",
       IBAN: "DE89 3704 0044 0532 0130 00",
     });
-    await sees(van, "€80.00 less");
-    await look(van, "earnings");
-    const saved = van.waitForEvent("download");
-    await act(van, "Statement");
+    await sees(providerPage, "€80.00 less");
+    await look(providerPage, "earnings");
+    const saved = providerPage.waitForEvent("download");
+    await act(providerPage, "Statement");
     expect((await saved).suggestedFilename()).toBe("earnings.pdf");
   });
 
@@ -282,13 +285,15 @@ describeInChromium("the marketplace", () => {
     await look(office, "quote-ticket");
     await button(office, "Send the request").click();
     await sees(office, "Other providers that you have asked");
-    const [asked] = (await market.ok(200, rest.as(sam).get("/quotes"))).items;
-    expect(asked.description).toContain(report.description);
+    const [quoteRequest] = (await market.ok(200, rest.as(sam).get("/quotes"))).items;
+    expect(quoteRequest.description).toContain(report.description);
     await market.ok(
       200,
-      rest.as(sam).post(`/quotes/${asked.id}/offers`, { lines: line(12_000), ...time() }),
+      rest
+        .as(sam)
+        .post(`/quotes/${quoteRequest.id}/offers`, { lines: line(12_000), ...time() }),
     );
-    await go(office, `/quotes/${asked.id}`);
+    await go(office, `/quotes/${quoteRequest.id}`);
     await act(office, "Accept the offer");
     await sees(office, "on the building's account");
     await look(office, "job-on-account");
@@ -297,19 +302,19 @@ describeInChromium("the marketplace", () => {
       rest.as(manager).get(`/quotes?ticketId=${ticket.id}`),
     );
     expect(items.map(({ status }) => status).sort()).toEqual(["accepted", "closed"]);
-    expect(await market.job(manager, idOf(office))).toMatchObject({
+    expect(await market.job(manager, readIdFromUrl(office))).toMatchObject({
       status: "booked",
       onAccount: true,
     });
   });
 
   it("a resident declines, cancels with a preview, and disputes; the manager decides", async () => {
-    const dear = await market.offered(bob, pat, listing, time(), 50_000);
+    const expensiveQuote = await market.offered(bob, pat, listing, time(), 50_000);
     const unwanted = await market.booked(bob, pat, listing, time());
-    const spoilt = await market.booked(bob, pat, listing, time());
-    await market.ok(200, market.step(pat, spoilt.id, "delivered"));
+    const disputedJob = await market.booked(bob, pat, listing, time());
+    await market.ok(200, market.step(pat, disputedJob.id, "delivered"));
 
-    const page = await logIn(bob, `/app/quotes/${dear.id}`);
+    const page = await logIn(bob, `/app/quotes/${expensiveQuote.id}`);
     await act(page, "Decline", { Reason: "Too dear." });
     await sees(page, "Declined");
     await go(page, `/jobs/${unwanted.id}`);
@@ -318,7 +323,7 @@ describeInChromium("the marketplace", () => {
     await look(page, "job-cancel");
     await submit(page);
     await sees(page, "Cancelled");
-    await go(page, `/jobs/${spoilt.id}`);
+    await go(page, `/jobs/${disputedJob.id}`);
     await act(page, "Open a dispute", { "What went wrong?": "A pane is cracked." });
 
     const office = await logIn(manager, "/app/providers", { viewport: DESK });
@@ -327,7 +332,7 @@ describeInChromium("the marketplace", () => {
     await look(office, "job-disputed");
     await act(office, "Decide for the customer", { Reason: "The photo shows it." });
     await sees(page, "The photo shows it.");
-    expect(await market.job(bob, spoilt.id)).toMatchObject({
+    expect(await market.job(bob, disputedJob.id)).toMatchObject({
       status: "cancelled",
       refundAmount: 8_000,
     });
@@ -341,11 +346,11 @@ describeInChromium("the marketplace", () => {
     await button(page, "Gegenvorschlag machen").click();
     await page.getByLabel("Zu einem anderen Termin").check();
     await look(page, "counter-de");
-    const van = await logIn(pat, `/app/quotes/${quote.id}/offer`);
-    await button(van, "Надіслати пропозицію").waitFor();
-    await look(van, "offer-uk");
-    await go(van, "/provider");
-    await link(van, "Додати послугу").waitFor();
-    await look(van, "provider-uk");
+    const providerPage = await logIn(pat, `/app/quotes/${quote.id}/offer`);
+    await button(providerPage, "Надіслати пропозицію").waitFor();
+    await look(providerPage, "offer-uk");
+    await go(providerPage, "/provider");
+    await link(providerPage, "Додати послугу").waitFor();
+    await look(providerPage, "provider-uk");
   });
 });

@@ -1,4 +1,4 @@
-/** A manager's money jobs beside the month's routine. Each test goes on from the one before. */
+/** Tests a manager's occasional billing tasks in the portal. Each test depends on the one before. */
 
 import { expect, it } from "@jest/globals";
 import { line } from "../../../proof/world/market.ts";

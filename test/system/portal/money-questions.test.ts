@@ -1,4 +1,7 @@
-/** What only a manager can decide about money: signs, double accounts, doubtful transfers and a flat's last day. */
+/**
+ * Tests the billing decisions for which the portal asks the manager: signs in an import, duplicate accounts, doubtful
+ * transfers and a flat's last day.
+ */
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { camt, IBAN } from "../../support/camt.ts";
@@ -20,40 +23,40 @@ const now = DateTime.now().setZone("Europe/Berlin");
 const month = now.minus({ months: 1 }).toFormat("yyyy-MM");
 const open = (path) => logIn(manager, `/app${path}`, { viewport: DESK });
 
-async function ask(method, path, body?) {
+async function callApi(method, path, body?) {
   const answer = await rest.as(manager).call(method, path, body);
   expect(answer.status).toBeLessThan(300);
   await rest.settled();
   return answer.body;
 }
 const findAccount = async (q) =>
-  (await ask("GET", `${building}/payer-accounts?q=${q}`)).items[0];
+  (await callApi("GET", `${building}/payer-accounts?q=${q}`)).items[0];
 async function writeInvoice(name, text) {
   const buyer = { name, address: "9 Far Road" };
-  const { id } = await ask("POST", "/invoices", {
+  const { id } = await callApi("POST", "/invoices", {
     buildingId,
     buyer,
     lines: [{ text, unitPrice: 9_000 }],
   });
-  return ask("POST", `/invoices/${id}/issue`, {});
+  return callApi("POST", `/invoices/${id}/issue`, {});
 }
 
 await setUp(async () => {
-  const rows = ["Ann Oak", "Ben Ash", "Sam Seller"].map((name, at) => ({
-    unit: `B${at + 1}`,
+  const rows = ["Ann Oak", "Ben Ash", "Sam Seller"].map((name, index) => ({
+    unit: `B${index + 1}`,
     name,
     relation: "owner",
     ...(name === "Sam Seller" && { email: "sam.seller@example.com" }),
   }));
-  await ask("POST", `${building}/import`, { rows });
-  await ask("PATCH", `${building}/billing`, { currency: "EUR", iban: IBAN });
+  await callApi("POST", `${building}/import`, { rows });
+  await callApi("PATCH", `${building}/billing`, { currency: "EUR", iban: IBAN });
   const fee = { name: "Fee", basis: "unit", amount: 30_000, interval: "month" };
-  const plan = await ask("POST", `${building}/charge-plans`, {
+  const plan = await callApi("POST", `${building}/charge-plans`, {
     ...fee,
     from: `${month}-01`,
   });
-  const run = await ask("POST", `/charge-plans/${plan.id}/runs`, { period: month });
-  await ask("POST", `/charge-runs/${run.id}/issue`, {});
+  const run = await callApi("POST", `/charge-plans/${plan.id}/runs`, { period: month });
+  await callApi("POST", `/charge-runs/${run.id}/issue`, {});
 });
 
 describeInChromium("a manager", () => {
@@ -81,7 +84,8 @@ describeInChromium("a manager", () => {
     const page = await open(`/money/payers/${(await findAccount("Ann")).id}`);
     await button(page, "Merge with another account").click();
     await look(page, "questions-merge");
-    // The message lasts four seconds, and on a busy machine the dialog may close later.
+    // Waits for the message while submitting, because it is shown for only four seconds, and on a busy machine the
+    // dialog may close later.
     await Promise.all([
       sees(page, "Merged."),
       submitDialog(page, { "other account": accountId }),
@@ -91,10 +95,10 @@ describeInChromium("a manager", () => {
 
   it("sees what a buyer was invoiced by hand before correcting the fees", async () => {
     await writeInvoice("Bea Buyer", "Rest of the month");
-    const { items } = await ask("GET", `/invoices?buildingId=${buildingId}`);
+    const { items } = await callApi("GET", `/invoices?buildingId=${buildingId}`);
     const { id } = items.find(({ buyer }) => buyer.name === "Sam Seller");
     const note = { amount: 2_000, reason: "Wrong price", isMistake: true };
-    await ask("POST", `/invoices/${id}/credit-notes`, note);
+    await callApi("POST", `/invoices/${id}/credit-notes`, note);
     const page = await open("/people");
     await link(page, /^B3$/).click();
     await button(page, "Edit").click();
@@ -113,10 +117,10 @@ describeInChromium("a manager", () => {
     await button(page, "Correct these").click();
     await sees(page, /^How much of this credit note is a discount/);
     const dialog = page.getByRole("dialog");
-    const kept = Math.round((30_000 * 21) / now.minus({ months: 1 }).daysInMonth);
+    const sellersShare = Math.round((30_000 * 21) / now.minus({ months: 1 }).daysInMonth);
     for (const [answer, amount] of [
-      ["20", kept - 2_000],
-      ["0", kept],
+      ["20", sellersShare - 2_000],
+      ["0", sellersShare],
     ]) {
       await dialog.getByLabel("How much").fill(answer);
       await dialog.getByLabel("How much").blur();
@@ -124,18 +128,23 @@ describeInChromium("a manager", () => {
     }
     await look(page, "questions-credit-note");
     await submitDialog(page);
-    expect((await findAccount("Sam")).balances).toMatchObject([{ balance: kept }]);
+    expect((await findAccount("Sam")).balances).toMatchObject([
+      { balance: sellersShare },
+    ]);
   });
 
   it("is not told that days go to nobody if a credit note covers the seller's days", async () => {
     const { id: accountId } = await findAccount("Sam");
     const [{ id }] = (
-      await ask("GET", `/invoices?accountId=${accountId}&status=issued`)
+      await callApi("GET", `/invoices?accountId=${accountId}&status=issued`)
     ).items.filter(({ kind }) => kind !== "credit_note");
-    await ask("POST", `/invoices/${id}/credit-notes`, { amount: 15_000, reason: "Sold" });
-    const { items } = await ask("GET", `/buildings/${buildingId}/contacts`);
+    await callApi("POST", `/invoices/${id}/credit-notes`, {
+      amount: 15_000,
+      reason: "Sold",
+    });
+    const { items } = await callApi("GET", `/buildings/${buildingId}/contacts`);
     const bea = items.find(({ name }) => name === "Bea Buyer");
-    await ask("PATCH", `/contacts/${bea.id}`, { from: `${month}-06` });
+    await callApi("PATCH", `/contacts/${bea.id}`, { from: `${month}-06` });
     const page = await open("/money/fees");
     await button(page, "Correct these").click();
     const dialog = page.getByRole("dialog");
@@ -155,7 +164,7 @@ describeInChromium("a manager", () => {
 
   it("says whether a list corrects a person", async () => {
     const rows = [{ unit: "B1", name: "Ann Oak", email: "ann.oak@example.com" }];
-    await ask("POST", `${building}/import`, { rows });
+    await callApi("POST", `${building}/import`, { rows });
     const page = await open("/people/import");
     await uploadCsv(page, [
       "unit,name,email,from",
@@ -177,7 +186,11 @@ describeInChromium("a manager", () => {
       name: "Stan Order",
       text: number,
     };
-    await ask("POST", `${building}/statements?name=a.xml`, Buffer.from(camt([entry])));
+    await callApi(
+      "POST",
+      `${building}/statements?name=a.xml`,
+      Buffer.from(camt([entry])),
+    );
     await world.client
       .db(`${world.env.DB_PREFIX}_billing`)
       .collection("transfers")

@@ -1,4 +1,4 @@
-/** One month of a manager, in order: each test goes on from the one before. */
+/** Tests one month of a manager's bookkeeping in the portal. Each test depends on the one before. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
@@ -25,7 +25,7 @@ const upload = (page, name, lines) =>
   page
     .locator("[type=file]")
     .setInputFiles({ name, mimeType: "text/csv", buffer: Buffer.from(lines.join("\n")) });
-/** Opens a dialog, fills it in and sends it. */
+/** Opens a dialog, fills its fields by their labels, and submits it. */
 async function inDialog(page, title, fields = {}, submit = title) {
   await button(page, title).click();
   const dialog = page.getByRole("dialog");
@@ -34,7 +34,7 @@ async function inDialog(page, title, fields = {}, submit = title) {
   await button(dialog, submit).click();
   await dialog.waitFor({ state: "detached" });
 }
-async function saved(page, name) {
+async function downloadText(page, name) {
   const [file] = await Promise.all([
     page.waitForEvent("download"),
     button(page, name).click(),
@@ -106,7 +106,7 @@ describeInChromium("a manager's month", () => {
     await inDialog(page, "Issue all");
     await page.getByText("Issued: 3 invoices.").waitFor();
     await page.getByText(/LIME-\d+-3/).waitFor();
-    expect(await saved(page, "Letters to print")).toMatch(/^%PDF/);
+    expect(await downloadText(page, "Letters to print")).toMatch(/^%PDF/);
   });
 
   it("imports charges, and discards one of their drafts", async () => {
@@ -121,7 +121,7 @@ describeInChromium("a manager's month", () => {
     await page.getByText("To charge: 2 invoices, €57.50 in all.").waitFor();
     await look(page, "money-charges");
     await button(page, "Draft the invoices").click();
-    // Until then, his name is the preview's link to his account.
+    // Waits for the drafts first. Until they exist, Bernd's name links to his account and not to his draft.
     await page.getByText("Drafted: 2 invoices.").waitFor();
     await link(page, "Bernd Brandt").click();
     await inDialog(page, "Discard the draft");
@@ -181,12 +181,15 @@ describeInChromium("a manager's month", () => {
     await choose("Notariat Weiss");
     await page.getByLabel("Another payer, or several").check();
     await button(page, "Divide: add a payer").click();
-    for (const [at, index, amount] of [
+    for (const [partIndex, index, amount] of [
       [0, 1, "50"],
       [1, 3, "90"],
     ]) {
-      await page.getByLabel("Payer", { exact: true }).nth(at).selectOption({ index });
-      await page.getByLabel("Amount (EUR)").nth(at).fill(amount);
+      await page
+        .getByLabel("Payer", { exact: true })
+        .nth(partIndex)
+        .selectOption({ index });
+      await page.getByLabel("Amount (EUR)").nth(partIndex).fill(amount);
     }
     await button(page, "Book").click();
     await page.getByText("The amounts must add up").waitFor();
@@ -323,7 +326,7 @@ describeInChromium("a manager's month", () => {
     await look(page, "money-check");
     await page.getByLabel("Close despite these warnings").check();
     await button(page, "Close for good").click();
-    expect(await saved(page, "Journal (CSV)")).toContain("Zinsen");
+    expect(await downloadText(page, "Journal (CSV)")).toContain("Zinsen");
     await look(page, "money-books");
     expect((await get(`${building}/periods`)).items).toMatchObject([
       { until: lastMonth.endOf("month").toISODate() },

@@ -1,4 +1,7 @@
-/** Follows docs/contributors/translating.md in a copy of the sources, with a pseudo-language that puts English in guillemets. */
+/**
+ * Tests docs/contributors/translating.md by following it in a copy of the sources. The new pseudo-language wraps each
+ * English text in guillemets.
+ */
 import { execFile } from "node:child_process";
 import { cp, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -29,9 +32,9 @@ const { copy, newPage } = await setUp(async (defer) => {
     await symlink(join(ROOT, name), join(copy, name));
 
   for (const folder of ["portal/locales", "services/shared/locales"]) {
-    // The formats are left out, so that English has to stand in for them.
+    // The formats are left out, to test that English is used as the fallback.
     const { formats: _, ...english } = readCatalog(join(copy, folder), "en");
-    const pseudo = mapValues(english, (all) => mapValues(all, (text) => `«${text}»`));
+    const pseudo = mapValues(english, (texts) => mapValues(texts, (text) => `«${text}»`));
     await writeFile(join(copy, folder, "eo.json"), JSON.stringify(pseudo));
   }
   const list = join(copy, "services/shared/languages.ts");

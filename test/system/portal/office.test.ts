@@ -1,4 +1,4 @@
-/** The office's jobs around buildings, flats and people. */
+/** Tests the administration of buildings, flats and people in the portal. */
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { generate } from "otplib";
@@ -30,13 +30,13 @@ const post = async (path: string, body: object, status = 201): Promise<Body> =>
 const open = (person: Person, path: string) =>
   logIn(person, `/app${path}`, { viewport: { width: 1440, height: 900 } });
 
-/** Staircase A has 3 flats, and B has 21. Each is charged ten times its share. */
+/** Sets up 3 flats in staircase A and 21 in staircase B. Each flat is charged €10 for each point of its share. */
 const { olga, carl } = await setUp(async () => {
-  const rows = Array.from({ length: 24 }, (_, at) => ({
-    unit: at < 3 ? `A${at + 1}` : `B${at - 2}`,
-    floor: at % 5,
-    share: at + 1,
-    name: `Owner ${at + 1}`,
+  const rows = Array.from({ length: 24 }, (_, index) => ({
+    unit: index < 3 ? `A${index + 1}` : `B${index - 2}`,
+    floor: index % 5,
+    share: index + 1,
+    name: `Owner ${index + 1}`,
     relation: "owner",
   }));
   await post(`${building}/import`, { rows }, 200);

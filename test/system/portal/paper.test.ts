@@ -1,4 +1,4 @@
-/** What staff put on paper: tickets, lists, statements and notices. */
+/** Tests printing from the portal: tickets, lists, account statements and notices. */
 import { expect, it } from "@jest/globals";
 import { seedFees } from "../../../proof/world/fee-house.ts";
 import { type Body, PNG } from "../../../proof/world/product.ts";
@@ -41,12 +41,12 @@ describeInChromium("paper", () => {
       201,
       rest.as(manager).call("POST", `/tickets/${id}/attachments?name=gate.png`, PNG),
     );
-    const twin = await report("The gate sticks", {
+    const duplicate = await report("The gate sticks", {
       caller: { name: "Mr Ash", phone: "030 654321" },
     });
     await rest.ok(
       200,
-      rest.as(manager).post(`/tickets/${id}/merge`, { duplicateIds: [twin.id] }),
+      rest.as(manager).post(`/tickets/${id}/merge`, { duplicateIds: [duplicate.id] }),
     );
     const page = await openDesk(`/tickets/${id}`);
     await button(page, "Correct the place").click();

@@ -1,3 +1,4 @@
+/** Tests passkeys in the portal, with a virtual authenticator. */
 import { it } from "@jest/globals";
 import { claimPorts } from "../../../cli/system/ports.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -6,7 +7,7 @@ import { openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { manager, logIn } = await setUp(async (defer) => {
-  // Passkeys need a domain, and the server must know it with its port.
+  // Passkeys need a domain name, and the server must know its origin in advance, so the port is reserved first.
   const [PORT] = await claimPorts(1, 31_000, [], "127.0.0.1");
   const house = await openHouse(defer, { PORT });
   return { ...house, ...(await openBrowser(defer, `http://localhost:${PORT}`)) };

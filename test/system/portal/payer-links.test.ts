@@ -1,3 +1,4 @@
+/** Tests how a manager links users to payer accounts, and merges split accounts, in the portal. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
@@ -72,7 +73,7 @@ describeInChromium("an account that a corrected name has split", () => {
     const run = await post(`/charge-plans/${plan.id}/runs`, { period: "2025-03" });
     await rest.ok(200, office.post(`/charge-runs/${run.id}/issue`));
     await rest.settled();
-    // As release 1.2.0 has left them.
+    // Changes the name without the contact record ids, as release 1.2.0 would have stored it.
     const { database } = broker.backbone;
     await database("residency")
       .collection("contacts")

@@ -1,3 +1,4 @@
+/** Tests paying for bookings and invoices in the portal, with the sandbox payment provider. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
@@ -53,7 +54,7 @@ async function payWith(page, number) {
   await page.locator("[name=number]").fill(number);
   await button(page, "Pay").click();
 }
-async function saved(page, name) {
+async function downloadText(page, name) {
   const [file] = await Promise.all([
     page.waitForEvent("download"),
     button(page, name).click(),
@@ -101,7 +102,7 @@ describeInChromium("paying", () => {
     await page.getByText("Please pay by").waitFor();
     await page.getByText(/^Party room · .*18:00/).waitFor();
     await page.getByText("After that, nothing is refunded.").waitFor();
-    // Whoever leaves the payment is not sent back to it.
+    // A user who leaves the payment page is not redirected back to it.
     await link(page, "Back").click();
     await link(page, "Pay").click();
     await page.getByText("Please pay by").waitFor();
@@ -115,7 +116,8 @@ describeInChromium("paying", () => {
     await page.getByText("Thank you.").waitFor();
     await link(page, "To the booking").click();
     await page.getByText("Confirmed").waitFor();
-    // A payment that is refunded before its invoice is issued gets none, and opens no account.
+    // Waits for the invoice before cancelling. A payment that is refunded earlier would get no invoice and no payer
+    // account.
     await rest.settled();
 
     await button(page, "Cancel the booking").click();
@@ -144,7 +146,7 @@ describeInChromium("paying", () => {
     await page.getByRole("row", { name: /^Refund/ }).waitFor();
     await page.getByText("Nothing to pay").waitFor();
     await look(page, "own-statement");
-    expect(await saved(page, "Download PDF")).toMatch(/^%PDF/);
+    expect(await downloadText(page, "Download PDF")).toMatch(/^%PDF/);
   });
 
   it("a resident moves a paid booking only while cancelling it would cost nothing more", async () => {
@@ -181,7 +183,7 @@ describeInChromium("paying", () => {
     );
     await page.getByRole("row", { name: "2 × Spare key €47.60" }).waitFor();
     await look(page, "invoice");
-    expect(await saved(page, "Download PDF")).toMatch(/^%PDF/);
+    expect(await downloadText(page, "Download PDF")).toMatch(/^%PDF/);
 
     await press(button(page, "Pay by card"));
     await press(button(page, "Continue to payment"));
@@ -225,8 +227,12 @@ describeInChromium("paying", () => {
     const { id } = await charge(dan, "Cellar", 2_000);
     const payment = (await rest.as(dan).post(`/invoices/${id}/pay`)).body;
     await rest.ok(200, rest.as(dan).post(`/payments/${payment.id}/confirm`));
-    const there = sandbox.book.all.find(({ reference }) => reference === payment.id);
-    expect(new URL(there.returnUrl).pathname).toBe(`/app/payments/${payment.id}`);
+    const providerPayment = sandbox.book.all.find(
+      ({ reference }) => reference === payment.id,
+    );
+    expect(new URL(providerPayment.returnUrl).pathname).toBe(
+      `/app/payments/${payment.id}`,
+    );
   });
 
   it("a manager opens the building's own account at the provider", async () => {

@@ -1,3 +1,4 @@
+/** Tests how people get into a building through the portal: imported lists, invitations and claims. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -14,9 +15,9 @@ const link = (page, name) => page.getByRole("main").getByRole("link", { name });
 const row = (page, hasText) => page.locator("li, tr").filter({ hasText });
 const upload = (page, name, buffer) =>
   page.locator("[name=file]").setInputFiles({ name, mimeType: "text/csv", buffer });
-const flatsOf = async (q) =>
+const findFlats = async (q) =>
   (await rest.as(manager).get(`${building}/people?q=${q}`)).body.items;
-const invitationTo = (email) =>
+const waitForInvitation = (email) =>
   waitFor(
     async () => {
       const { items } = (await rest.as(admin).get(`/ops/deliveries?to=${email}`)).body;
@@ -51,7 +52,7 @@ describeInChromium("a manager's first day", () => {
     await office.getByText("3 new, 0 changed").waitFor();
     await office.locator("[role=alert]:focus").waitFor();
     await look(office, "import-preview");
-    expect(await flatsOf("W")).toEqual([]);
+    expect(await findFlats("W")).toEqual([]);
     await office.getByLabel("Skip the lines with errors").check();
     await button(office, "Import").dblclick();
     await row(office, "W 2").getByText("Käthe Weiß").waitFor();
@@ -68,7 +69,7 @@ describeInChromium("a manager's first day", () => {
     ]);
     expect((await readFile(await saved.path())).toString("latin1", 0, 4)).toBe("%PDF");
 
-    const anna = await open(await invitationTo("anna@example.com"));
+    const anna = await open(await waitForInvitation("anna@example.com"));
     await anna.getByLabel("New password").fill("a long password for the flat");
     await look(anna, "invitation");
     await button(anna, "Accept the invitation").click();
@@ -86,12 +87,12 @@ describeInChromium("a manager's first day", () => {
     await look(office, "person-new");
     await button(office, "Save").click();
     await row(office, "Max Weiß").getByText("+4930901820").waitFor();
-    await invitationTo("max@example.com");
+    await waitForInvitation("max@example.com");
     await button(row(office, "Käthe"), "Edit").click();
     await office.getByLabel("E-mail").fill("kaethe@example.com");
     await button(office, "Save").click();
     await button(row(office, "Käthe"), "Invite").click();
-    await invitationTo("kaethe@example.com");
+    await waitForInvitation("kaethe@example.com");
     await button(row(office, "Käthe"), "Record a move-out").click();
     await office.getByLabel("Last day").fill("2024-03-31");
     await button(office, "Save").click();
@@ -191,7 +192,7 @@ describeInChromium("a manager's first day", () => {
     await office.keyboard.press("Enter");
     await button(row(office, "carl@example.com"), "Withdraw").waitFor();
     await look(office, "staff");
-    const carl = await open(await invitationTo("carl@example.com"));
+    const carl = await open(await waitForInvitation("carl@example.com"));
     await carl.getByLabel("Your name").fill("Carl");
     await carl.getByLabel("New password").fill("a long password for the work");
     await carl.keyboard.press("Enter");

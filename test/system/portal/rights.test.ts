@@ -1,3 +1,4 @@
+/** Tests what remains in the portal after an account is deleted or a manager leaves, and what a tradesperson can see. */
 import { expect, it } from "@jest/globals";
 import { line, workTime } from "../../../proof/world/market.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
@@ -19,7 +20,7 @@ async function newWorker(name, role) {
 }
 const sees = (page, text) => page.getByRole("main").getByText(text).first().waitFor();
 const press = (page, name) => page.getByRole("button", { name }).last().click();
-const speak = (person, locale) =>
+const setLocale = (person, locale) =>
   rest.ok(200, rest.as(person).patch("/users/me", { locale }));
 
 describeInChromium("records and rights", () => {
@@ -31,13 +32,13 @@ describeInChromium("records and rights", () => {
       relation: "owner",
     });
     await post(ida, "/residencies", { unitId });
-    const own = await logIn(ida, "/app/settings");
-    await press(own, "Delete my account");
-    await own.getByText("You still owe your fees").waitFor();
-    await look(own, "delete-account");
-    await own.getByRole("dialog").getByRole("textbox").fill(ida.email);
-    await press(own, "Delete my account");
-    await own.getByText("Your account is deleted.").waitFor();
+    const ownerPage = await logIn(ida, "/app/settings");
+    await press(ownerPage, "Delete my account");
+    await ownerPage.getByText("You still owe your fees").waitFor();
+    await look(ownerPage, "delete-account");
+    await ownerPage.getByRole("dialog").getByRole("textbox").fill(ida.email);
+    await press(ownerPage, "Delete my account");
+    await ownerPage.getByText("Your account is deleted.").waitFor();
     await rest.settled();
 
     const page = await logIn(manager, "/app/notifications");
@@ -56,7 +57,7 @@ describeInChromium("records and rights", () => {
       .collection("residencies")
       .updateMany({}, { $unset: { isContinued: 1 } });
     const page = await logIn(manager, "/app/people");
-    await speak(manager, "de");
+    await setLocale(manager, "de");
     await page.reload();
     await sees(page, "Eigentümer, Zugang am");
     await look(page, "lost-payers");
@@ -66,7 +67,7 @@ describeInChromium("records and rights", () => {
     await page.locator("dialog [type=submit]").click();
     await page.getByText("Eigentümer, Zugang am").waitFor({ state: "detached" });
     await sees(page, "Ida Winter");
-    await speak(manager, "en");
+    await setLocale(manager, "en");
   });
 
   it("a successor accepts the building's offer, and the tradesperson has no neighbours' pages", async () => {
@@ -99,16 +100,16 @@ describeInChromium("records and rights", () => {
     await sees(page, "Offer accepted");
     await sees(page, "Leaver");
     await look(page, "building-order");
-    await speak(manager, "de");
+    await setLocale(manager, "de");
     await page.reload();
     await sees(page, "Angebot angenommen");
     await look(page, "building-order-de");
 
-    const work = await logIn(joe, "/app/");
-    await look(work, "tradesperson-start");
-    expect(await work.locator("a[href$='/posts']").count()).toBe(0);
-    await work.goto(`${rest.url}/app/conversations/new`);
-    await sees(work, "Lime-manager");
-    await look(work, "tradesperson-writes");
+    const providerPage = await logIn(joe, "/app/");
+    await look(providerPage, "tradesperson-start");
+    expect(await providerPage.locator("a[href$='/posts']").count()).toBe(0);
+    await providerPage.goto(`${rest.url}/app/conversations/new`);
+    await sees(providerPage, "Lime-manager");
+    await look(providerPage, "tradesperson-writes");
   });
 });

@@ -1,3 +1,4 @@
+/** Tests booking rooms in the portal. */
 import { expect, it } from "@jest/globals";
 import { PNG } from "../../../proof/world/product.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
@@ -7,7 +8,7 @@ import { inDialog, link, row, sees } from "../../support/fixtures/portal-steps.t
 const house = await setUpPortal();
 const { rest, clock, admin, manager, unitId, buildingId } = house;
 
-// It is New Year's Eve in the building, and New Year's Day for the browser.
+// Sets the clock so that it is New Year's Eve in the building's time zone, and New Year's Day in the browser's.
 const YEAR = new Date().getUTCFullYear() + 2;
 await clock.setAhead(Date.parse(`${YEAR - 1}-12-31T13:10+01:00`) - Date.now());
 await rest.renew(admin, manager);
@@ -172,9 +173,9 @@ describeInChromium("rooms", () => {
       .getByRole("alert")
       .getByText("Somebody was quicker.")
       .elementHandle();
-    await page.waitForFunction((one) => {
-      const { x, bottom } = one.getBoundingClientRect();
-      return one.contains(document.elementFromPoint(x + 20, bottom - 5));
+    await page.waitForFunction((element) => {
+      const { x, bottom } = element.getBoundingClientRect();
+      return element.contains(document.elementFromPoint(x + 20, bottom - 5));
     }, refusal);
     await button(page, "The month after").click();
     await sees(page, "Somebody was quicker.");
@@ -216,7 +217,9 @@ describeInChromium("rooms", () => {
     await office.goto(`${rest.url}/app/rooms/week?day=${YEAR}-01-08`);
     await link(office, "Zoe, A1 · Lapses unless paid by").waitFor();
     const cell = office.getByRole("rowheader", { name });
-    expect(await cell.evaluate((one) => one.scrollWidth - one.clientWidth)).toBe(0);
+    expect(
+      await cell.evaluate((element) => element.scrollWidth - element.clientWidth),
+    ).toBe(0);
     await office.evaluate(() => scrollTo(0, document.body.scrollHeight));
     expect((await office.locator("thead").boundingBox()).y).toBeGreaterThanOrEqual(0);
   });

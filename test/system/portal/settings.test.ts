@@ -1,3 +1,4 @@
+/** Tests documents, search, account settings and push notifications in the portal. */
 import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
 import { generate } from "otplib";
@@ -58,25 +59,29 @@ describeInChromium("documents, search and settings", () => {
 
   it("a resident's picture replaces her initials for the neighbours, with one request for a list", async () => {
     const [eva, finn] = [await newResident("Eva"), await newResident("Finn")];
-    const own = await logIn(eva, "/app/settings");
-    await own
+    const evasPage = await logIn(eva, "/app/settings");
+    await evasPage
       .getByLabel("Choose a picture")
       .setInputFiles({ name: "me.png", mimeType: "image/png", buffer: PNG });
-    await press(own, "Save");
-    await own.locator(".avatar img[src^='/api/']").waitFor();
-    await look(own, "profile-picture");
+    await press(evasPage, "Save");
+    await evasPage.locator(".avatar img[src^='/api/']").waitFor();
+    await look(evasPage, "profile-picture");
 
     const page = await logIn(finn, "/app/menu");
-    const asked = [];
-    page.on("request", (one) => one.url().endsWith("/avatar-links") && asked.push(one));
+    const avatarRequests = [];
+    page.on(
+      "request",
+      (request) =>
+        request.url().endsWith("/avatar-links") && avatarRequests.push(request),
+    );
     await page.goto(`${rest.url}/app/conversations/new`);
     const row = page.getByRole("listitem").filter({ hasText: "Eva" });
     await row.locator("img").waitFor();
-    // One for the management, and one for the neighbours.
-    expect(asked.length).toBeLessThanOrEqual(2);
+    // There is one request for the list of the management, and one for the list of neighbours.
+    expect(avatarRequests.length).toBeLessThanOrEqual(2);
 
-    await press(own, "Remove the picture");
-    await press(own, "Save");
+    await press(evasPage, "Remove the picture");
+    await press(evasPage, "Save");
     await waitFor(
       async () => {
         const { body } = await rest.as(finn).post("/avatar-links", { userIds: [eva.id] });
@@ -157,20 +162,20 @@ describeInChromium("documents, search and settings", () => {
     }));
     await rest.ok(201, rest.as(dora).post("/push-subscriptions", old));
     const page = await logIn(dora, "/app/settings", { permissions: ["notifications"] });
-    // A real subscription needs the push service of the browser's maker.
+    // Fakes the push manager, because a real subscription would need the browser vendor's push service.
     await page.addInitScript(
       ([old, fresh]) => {
-        let own = {
+        let subscription = {
           ...old,
           options: { applicationServerKey: new ArrayBuffer(65) },
           unsubscribe: async () => {
-            own = null;
+            subscription = null;
           },
         };
         const pushManager = {
-          getSubscription: async () => own,
+          getSubscription: async () => subscription,
           async subscribe({ applicationServerKey }) {
-            if (own) throw new DOMException("Another key", "InvalidStateError");
+            if (subscription) throw new DOMException("Another key", "InvalidStateError");
             window.subscribedWith = applicationServerKey;
             return { toJSON: () => fresh };
           },
@@ -181,7 +186,8 @@ describeInChromium("documents, search and settings", () => {
     );
     await Promise.all([
       page.waitForResponse(
-        (one) => one.url().endsWith("/push-subscriptions") && one.status() === 201,
+        (response) =>
+          response.url().endsWith("/push-subscriptions") && response.status() === 201,
       ),
       page.reload(),
     ]);

@@ -1,4 +1,7 @@
-/** A manager takes over a building's balances and fees from spreadsheets, and decides a doubtful transfer. */
+/**
+ * Tests how a manager imports a building's balances and fees from spreadsheets, and how a conflicting transfer is
+ * shown.
+ */
 import { expect, it } from "@jest/globals";
 import { IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";

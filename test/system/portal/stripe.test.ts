@@ -1,4 +1,4 @@
-/** Stripe is never called: its API is a peer of the tests, and its script a stand-in. */
+/** Tests paying with Stripe in the portal. The real Stripe is never called: both its API and its script are fakes. */
 import { IncomingMessage, ServerResponse } from "node:http";
 import { Socket } from "node:net";
 import { expect, it } from "@jest/globals";
@@ -25,7 +25,7 @@ const { rest, admin, manager, buildingId, unitId, peer, logIn } = await setUp(
   },
 );
 
-const STAND_IN = `window.Stripe = (key) => {
+const FAKE_STRIPE_SCRIPT = `window.Stripe = (key) => {
   const field = Object.assign(document.createElement("input"), { ariaLabel: "Card number" });
   const listeners = {};
   const element = {
@@ -40,7 +40,7 @@ const STAND_IN = `window.Stripe = (key) => {
   };
 };`;
 
-async function tellOf(intent, type) {
+async function sendWebhook(intent, type) {
   const { body, signature } = buildSignedWebhook(type, intent, "whsec_1");
   await rest.ok(
     200,
@@ -69,12 +69,12 @@ describeInChromium("paying with Stripe", () => {
     await page.route(SCRIPT, (route) =>
       ++loads === 1
         ? route.abort()
-        : route.fulfill({ contentType: "text/javascript", body: STAND_IN }),
+        : route.fulfill({ contentType: "text/javascript", body: FAKE_STRIPE_SCRIPT }),
     );
     const confirmed = [];
-    await page.exposeFunction("atStripe", (asked) => {
-      confirmed.push(asked);
-      return asked.card === "4242"
+    await page.exposeFunction("atStripe", (params) => {
+      confirmed.push(params);
+      return params.card === "4242"
         ? {}
         : { error: { message: "Your card was declined." } };
     });
@@ -102,7 +102,7 @@ describeInChromium("paying with Stripe", () => {
     });
 
     peer.pay(intent.id, "processing");
-    await tellOf(intent, "payment_intent.processing");
+    await sendWebhook(intent, "payment_intent.processing");
     await page.getByText("The payment is on its way.").waitFor();
     await page.getByRole("link", { name: "To the invoice" }).click();
     await page.getByRole("heading", { name: /^Invoice / }).waitFor();
@@ -110,7 +110,7 @@ describeInChromium("paying with Stripe", () => {
     expect(await button("Pay by card").count()).toBe(0);
     await page.goBack();
     peer.pay(intent.id);
-    await tellOf(intent, "payment_intent.succeeded");
+    await sendWebhook(intent, "payment_intent.succeeded");
     await page.getByText("Thank you.").waitFor();
   });
 

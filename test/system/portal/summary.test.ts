@@ -1,4 +1,4 @@
-/** Summaries of long threads. */
+/** Tests the summaries of long threads in the portal. */
 import { expect, it } from "@jest/globals";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";

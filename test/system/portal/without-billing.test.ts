@@ -1,4 +1,4 @@
-/** An installation without the optional services. */
+/** Tests the portal in an installation without the optional services: billing, marketplace and ai. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { allServices } from "../../../proof/world/product.ts";

@@ -1,4 +1,7 @@
-/** Three processes that book the same things at the same moment: no time is given twice, and nobody gets a 5xx. */
+/**
+ * Tests three processes that book the same resources at the same moment: no slot is booked twice, and no request gets a
+ * 5xx.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
@@ -10,17 +13,17 @@ import type { BookableDoc } from "../../../services/booking/resources/resource.t
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
-const ATOM = 5 * 60_000;
+const CLAIM_MS = 5 * 60_000;
 const OPEN = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
-/** The first process runs all services, the others only those that decide on a booking. */
-const PARTS: Record<string, string>[] = [
+/** The first process runs all services. The other two run only the gateway and the booking service. */
+const NODE_SETTINGS: Record<string, string>[] = [
   {},
   { SERVICES: "gateway,booking" },
   { SERVICES: "gateway,booking" },
 ];
 
-/** The generator is seeded, so that runs are repeatable. */
-function random(seed: number): (below: number) => number {
+/** Returns a seeded generator of random integers below a limit, so that runs are repeatable. */
+function createRandom(seed: number): (below: number) => number {
   let state = seed;
   return (below) => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
@@ -29,7 +32,8 @@ function random(seed: number): (below: number) => number {
 }
 
 const nodes: NodeProcess[] = [];
-const at = (index: number): Rest => (nodes[index % nodes.length] as NodeProcess).rest;
+const restOfNode = (index: number): Rest =>
+  (nodes[index % nodes.length] as NodeProcess).rest;
 
 const { world, manager, residents, buildingId } = await setUp(async (defer) => {
   const world = await createWorld();
@@ -47,29 +51,35 @@ const { world, manager, residents, buildingId } = await setUp(async (defer) => {
     await node.ready();
   };
   // The first node starts alone, because it creates the databases and queues.
-  const [first = {}, ...others] = PARTS;
+  const [first = {}, ...others] = NODE_SETTINGS;
   await launch(first, 0);
   await Promise.all(others.map((part, index) => launch(part, index + 1)));
-  const admin = await at(0).admin();
-  const home = await at(0).newBuilding(admin, "Lime");
+  const admin = await restOfNode(0).admin();
+  const home = await restOfNode(0).newBuilding(admin, "Lime");
   const { buildingId, manager } = home;
   const names = ["Ann", "Bob", "Eve", "Dan", "Liz"];
-  const residents = await Promise.all(names.map((name) => at(0).newPerson(admin, name)));
-  for (const person of residents) await at(0).moveIn(person, manager, home.unitId);
-  const known = async () =>
+  const residents = await Promise.all(
+    names.map((name) => restOfNode(0).newPerson(admin, name)),
+  );
+  for (const person of residents)
+    await restOfNode(0).moveIn(person, manager, home.unitId);
+  const areResidentsKnown = async () =>
     (
       await Promise.all(
         nodes.flatMap((_, n) =>
-          residents.map((one) => at(n).as(one).get(`/buildings/${buildingId}`)),
+          residents.map((resident) =>
+            restOfNode(n).as(resident).get(`/buildings/${buildingId}`),
+          ),
         ),
       )
     ).every(({ status }) => status === 200);
-  await waitFor(known, { message: "every node to know the residents" });
+  await waitFor(areResidentsKnown, { message: "every node to know the residents" });
   return { world, manager, residents, buildingId };
 });
 
 describe("bookings from three processes", () => {
-  const as = (n: number): Rest => at(n).as(residents[n % residents.length] as Person);
+  const as = (n: number): Rest =>
+    restOfNode(n).as(residents[n % residents.length] as Person);
   const start = (Math.floor(Date.now() / HOUR) + 24) * HOUR;
   const span = (hour: number, hours = 1) => ({
     from: new Date(start + hour * HOUR).toISOString(),
@@ -84,9 +94,9 @@ describe("bookings from three processes", () => {
       ...rules,
     };
     return (
-      await at(0).ok(
+      await restOfNode(0).ok(
         201,
-        at(0).as(manager).post(`/buildings/${buildingId}/resources`, court),
+        restOfNode(0).as(manager).post(`/buildings/${buildingId}/resources`, court),
       )
     ).body.id;
   };
@@ -94,7 +104,7 @@ describe("bookings from three processes", () => {
     world.client.db(`${world.env.DB_PREFIX}_booking`).collection<D>(name);
 
   /** Checks that the claims match the bookings, and that no resource is booked beyond its capacity. */
-  async function check(resourceIds: readonly string[]): Promise<void> {
+  async function expectConsistentClaims(resourceIds: readonly string[]): Promise<void> {
     const [resources, bookings, claims] = await Promise.all([
       collection<BookableDoc>("resources")
         .find({ _id: { $in: [...resourceIds] } })
@@ -106,13 +116,15 @@ describe("bookings from three processes", () => {
         .find({ resourceId: { $in: [...resourceIds] } })
         .toArray(),
     ]);
-    const held = bookings.filter(({ status }) => !RELEASED_STATUSES.includes(status));
+    const activeBookings = bookings.filter(
+      ({ status }) => !RELEASED_STATUSES.includes(status),
+    );
     expect(claims.map(({ _id }) => _id).sort()).toEqual(
-      held.map(({ _id }) => _id).sort(),
+      activeBookings.map(({ _id }) => _id).sort(),
     );
     const claimed = new Map(claims.map((claim) => [claim._id, claim]));
-    const there = new Map<string, number>();
-    for (const booking of held) {
+    const bookingsPerSlot = new Map<string, number>();
+    for (const booking of activeBookings) {
       const resource = resources.find(
         ({ _id }) => _id === booking.resourceId,
       ) as BookableDoc;
@@ -120,14 +132,14 @@ describe("bookings from three processes", () => {
       const { slots = [], startsAt, endsAt } = claimed.get(booking._id) ?? {};
       expect([booking._id, slots.length, startsAt, endsAt]).toEqual([
         booking._id,
-        (+block.to - +block.from) / ATOM,
+        (+block.to - +block.from) / CLAIM_MS,
         booking.from,
         booking.to,
       ]);
-      for (let time = +block.from; time < +block.to; time += ATOM) {
+      for (let time = +block.from; time < +block.to; time += CLAIM_MS) {
         const key = `${resource._id}/${time}`;
-        there.set(key, (there.get(key) ?? 0) + 1);
-        expect([key, (there.get(key) as number) <= resource.capacity]).toEqual([
+        bookingsPerSlot.set(key, (bookingsPerSlot.get(key) ?? 0) + 1);
+        expect([key, (bookingsPerSlot.get(key) as number) <= resource.capacity]).toEqual([
           key,
           true,
         ]);
@@ -143,7 +155,7 @@ describe("bookings from three processes", () => {
     return count;
   };
 
-  const winners = (answers: readonly Answer[]): Record<string, number> => {
+  const countOutcomes = (answers: readonly Answer[]): Record<string, number> => {
     const {
       "201": made,
       "409 SLOT_TAKEN": taken = 0,
@@ -160,8 +172,8 @@ describe("bookings from three processes", () => {
         as(n).post("/bookings", { resourceId, ...span(0) }),
       ),
     );
-    expect(winners(answers)).toEqual({ made: 1, refused: 199 });
-    await check([resourceId]);
+    expect(countOutcomes(answers)).toEqual({ made: 1, refused: 199 });
+    await expectConsistentClaims([resourceId]);
   });
 
   it("of 200 for ten places of one slot exactly ten are", async () => {
@@ -171,8 +183,8 @@ describe("bookings from three processes", () => {
         as(n).post("/bookings", { resourceId, ...span(0) }),
       ),
     );
-    expect(winners(answers)).toEqual({ made: 10, refused: 190 });
-    await check([resourceId]);
+    expect(countOutcomes(answers)).toEqual({ made: 10, refused: 190 });
+    await expectConsistentClaims([resourceId]);
   });
 
   it("2,000 random bookings, moves and cancellations leave no overlap and no orphan claim", async () => {
@@ -182,20 +194,23 @@ describe("bookings from three processes", () => {
       newResource({ capacity: 2, bufferAfterMinutes: 60 }),
       newResource({ capacity: 3, maxSlots: 8 }),
     ]);
-    const below = random(20_270_301);
+    const randomBelow = createRandom(20_270_301);
     /** `n` identifies the resident who made the booking. */
-    const made: { id: string; n: number }[] = [];
+    const createdBookings: { id: string; n: number }[] = [];
     const results: Record<string, Answer[]> = { create: [], move: [], cancel: [] };
-    const one = async (n: number): Promise<void> => {
-      const dice = below(100);
-      const when = span(below(60), 1 + below(3));
-      const target = made.length > 0 ? made[below(made.length)] : undefined;
+    const runRandomRequest = async (n: number): Promise<void> => {
+      const dice = randomBelow(100);
+      const when = span(randomBelow(60), 1 + randomBelow(3));
+      const target =
+        createdBookings.length > 0
+          ? createdBookings[randomBelow(createdBookings.length)]
+          : undefined;
       if (dice < 55 || !target) {
         const answer = await as(n).post("/bookings", {
-          resourceId: resourceIds[below(4)],
+          resourceId: resourceIds[randomBelow(4)],
           ...when,
         });
-        if (answer.status === 201) made.push({ id: answer.body.id, n });
+        if (answer.status === 201) createdBookings.push({ id: answer.body.id, n });
         results.create?.push(answer);
       } else if (dice < 80)
         results.move?.push(await as(target.n).post(`/bookings/${target.id}/move`, when));
@@ -203,7 +218,7 @@ describe("bookings from three processes", () => {
     };
     let next = 0;
     const worker = async (): Promise<void> => {
-      while (next < 2_000) await one(next++);
+      while (next < 2_000) await runRandomRequest(next++);
     };
     await Promise.all(Array.from({ length: 60 }, worker));
     const counts = Object.fromEntries(
@@ -225,6 +240,6 @@ describe("bookings from three processes", () => {
         (count = 0) => count > 50,
       ),
     ).toBe(true);
-    await check(resourceIds);
+    await expectConsistentClaims(resourceIds);
   });
 });

@@ -1,7 +1,8 @@
 /**
- * A person lives in the house, uses everything, takes their data along, and deletes the account: afterwards nothing that
- * was theirs is found in any database, queue or line of the log. What they said in public stays, under "former resident",
- * and their name in the firm's record of the tenancy.
+ * Tests data export and erasure with a canary person, whose data consists of recognisable strings. The person uses
+ * every feature, exports their data and deletes the account. Afterwards their personal data must be in no database or
+ * log. What they wrote to others stays, under "Former resident", and so does their name in the firm's record of the
+ * tenancy.
  */
 
 import { describe, expect, it } from "@jest/globals";
@@ -12,9 +13,12 @@ const { node, home, person, exported, found } = await setUpCanaryPerson();
 
 describe("a canary person", () => {
   it("takes everything along that was theirs or that they said, from every service", () => {
-    const kept = { ...own, ...said };
-    // The first name was given up, the removed post and the earlier text were taken back.
-    const missing = Object.entries(kept).filter(([, text]) => !exported.includes(text));
+    const expectedTexts = { ...own, ...said };
+    // Two strings are not expected in the export: the original name, which the person has changed, and a post that was
+    // removed.
+    const missing = Object.entries(expectedTexts).filter(
+      ([, text]) => !exported.includes(text),
+    );
     expect(
       missing
         .map(([name]) => name)
@@ -74,17 +78,17 @@ describe("a canary person", () => {
 
   it("is in no line of the log", () => {
     expect(node.logs().split("\n").length).toBeGreaterThan(50);
-    const seen = Object.entries({ ...own, ...said }).filter(([, text]) =>
+    const loggedTexts = Object.entries({ ...own, ...said }).filter(([, text]) =>
       node.logs().toLowerCase().includes(text.toLowerCase()),
     );
-    expect(seen.map(([name]) => name)).toEqual([]);
+    expect(loggedTexts.map(([name]) => name)).toEqual([]);
   });
 
   it("can't log in, and the address is free again", async () => {
     const { email, password } = person;
     expect((await node.rest.post("/auth/login", { email, password })).status).toBe(401);
     expect((await node.rest.as(person).get("/users/me")).status).toBe(401);
-    const again = { email, password, displayName: "Somebody else" };
-    expect((await node.rest.post("/auth/register", again)).status).toBe(201);
+    const registration = { email, password, displayName: "Somebody else" };
+    expect((await node.rest.post("/auth/register", registration)).status).toBe(201);
   });
 });

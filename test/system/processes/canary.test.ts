@@ -1,4 +1,7 @@
-/** Secrets that are marked, sent the right way and the wrong way, and then looked for: in logs, answers and databases. */
+/**
+ * Tests that secrets don't leak. Recognisable secrets (canaries) are sent in valid and invalid requests, and then
+ * searched for in logs, responses and databases.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -17,36 +20,38 @@ const secrets: Record<string, string> = {
   "a broken body": "canary in a broken body",
 };
 const refusals: Answer[] = [];
-/** A day in the house, with every secret used rightly and wrongly. */
-async function live(rest: Rest): Promise<void> {
+/** Uses each secret in valid and invalid requests, and collects the error responses in `refusals`. */
+async function useSecrets(rest: Rest): Promise<void> {
   const email = "ann@example.com";
   const [password, next] = [secrets["the password"], secrets["the next password"]] as [
     string,
     string,
   ];
-  const refused = async (answer: Promise<Answer>): Promise<void> => {
-    const got = await answer;
-    expect(got.status).toBeGreaterThanOrEqual(400);
-    refusals.push(got);
+  const expectRejection = async (answer: Promise<Answer>): Promise<void> => {
+    const response = await answer;
+    expect(response.status).toBeGreaterThanOrEqual(400);
+    refusals.push(response);
   };
   const admin = await rest.login(
     "admin@example.com",
     secrets["the administrator's password"] as string,
   );
   const about = { email, displayName: "Ann" };
-  await refused(
+  await expectRejection(
     rest.post("/auth/register", { ...about, password: secrets["a weak password"] }),
   );
-  await refused(rest.post("/auth/register", { ...about, password, extra: password }));
+  await expectRejection(
+    rest.post("/auth/register", { ...about, password, extra: password }),
+  );
   await rest.ok(201, rest.post("/auth/register", { ...about, password }));
   const verification = await rest.mailedToken(admin, email);
   secrets["a verification token"] = verification;
   await rest.ok(200, rest.post("/auth/verify-email", { token: verification }));
-  await refused(rest.post("/auth/verify-email", { token: `${verification}x` }));
-  await refused(
+  await expectRejection(rest.post("/auth/verify-email", { token: `${verification}x` }));
+  await expectRejection(
     rest.post("/auth/login", { email, password: secrets["a wrong password"] }),
   );
-  await refused(
+  await expectRejection(
     rest.call(
       "POST",
       "/auth/login",
@@ -58,14 +63,14 @@ async function live(rest: Rest): Promise<void> {
     "an access token": ann.token,
     "a refresh token": ann.refreshToken,
   });
-  await refused(rest.as({ token: `${ann.token}x` }).get("/users/me"));
-  await refused(
+  await expectRejection(rest.as({ token: `${ann.token}x` }).get("/users/me"));
+  await expectRejection(
     rest.post("/auth/refresh", { refreshToken: ann.refreshToken, token: ann.token }),
   );
   const { unitId, manager } = await rest.newBuilding(admin, "Lime");
   const code = await rest.ok(201, rest.as(manager).post(`/units/${unitId}/codes`, {}));
   secrets["a unit's code"] = code.body.code;
-  await refused(
+  await expectRejection(
     rest
       .as(ann)
       .post("/residencies", { unitId, relation: "tenant", code: `${code.body.code}9` }),
@@ -79,13 +84,15 @@ async function live(rest: Rest): Promise<void> {
   const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
   const ticket = await rest.ok(201, rest.as(ann).post("/tickets", sent));
   const internal = { body: secrets["an internal comment"], visibility: "internal" };
-  await refused(rest.as(ann).post(`/tickets/${ticket.body.id}/comments`, internal));
+  await expectRejection(
+    rest.as(ann).post(`/tickets/${ticket.body.id}/comments`, internal),
+  );
   await rest.ok(
     201,
     rest.as(manager).post(`/tickets/${ticket.body.id}/comments`, internal),
   );
   const change = { currentPassword: password, newPassword: next };
-  await refused(
+  await expectRejection(
     rest.as(ann).post("/auth/change-password", { ...change, currentPassword: next }),
   );
   await rest.ok(204, rest.as(ann).post("/auth/change-password", change));
@@ -102,14 +109,14 @@ const { world, node } = await setUp(async (defer) => {
   });
   defer(() => node.stop());
   await node.ready();
-  await live(node.rest);
+  await useSecrets(node.rest);
   return { world, node };
 });
 
 describe("canaries", () => {
-  const seen = (text: string, but: readonly string[] = []): string[] =>
+  const findSecrets = (text: string, exceptions: readonly string[] = []): string[] =>
     Object.entries(secrets).flatMap(([name, secret]) =>
-      !but.includes(name) && text.includes(secret) ? [name] : [],
+      !exceptions.includes(name) && text.includes(secret) ? [name] : [],
     );
 
   it("are long enough to be found, and of every kind", () => {
@@ -126,7 +133,7 @@ describe("canaries", () => {
       .filter((line) => line !== "");
     expect(lines.length).toBeGreaterThan(20);
     expect(lines.filter((line) => !line.startsWith("{"))).toEqual([]);
-    expect(seen(node.logs())).toEqual([]);
+    expect(findSecrets(node.logs())).toEqual([]);
   });
 
   it("cost no request its line: each has its id, route and status", () => {
@@ -143,21 +150,21 @@ describe("canaries", () => {
   });
 
   it("are in no error's body", () => {
-    expect(seen(JSON.stringify(refusals.map(({ body }) => body)))).toEqual([]);
+    expect(findSecrets(JSON.stringify(refusals.map(({ body }) => body)))).toEqual([]);
   });
 
   it("are in no database, but for the comment in its own and the token in the embedded mailbox", async () => {
-    const own = await databasesOf(world.client, world.env.DB_PREFIX);
+    const databases = await databasesOf(world.client, world.env.DB_PREFIX);
     const found: string[] = [];
-    for (const db of own)
+    for (const db of databases)
       for (const collection of await db.collections()) {
         const text = JSON.stringify(await collection.find().toArray());
-        for (const secret of seen(text))
+        for (const secret of findSecrets(text))
           found.push(
             `${db.databaseName.split("_").at(-1)}.${collection.collectionName}: ${secret}`,
           );
       }
-    expect(own.length).toBeGreaterThan(5);
+    expect(databases.length).toBeGreaterThan(5);
     expect(found.sort()).toEqual([
       "notifications.deliveries: a verification token",
       "tickets.comments: an internal comment",

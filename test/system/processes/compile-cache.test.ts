@@ -1,4 +1,4 @@
-/** What a start takes over from earlier ones: the image's compile cache, and that of a node that was killed. */
+/** Tests that a starting node reuses Node's compile cache, both the image's and that of a node that was killed. */
 import { execFile } from "node:child_process";
 import { mkdtemp, open, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -15,7 +15,7 @@ import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
-const argumentsOf = (line: RegExp): string[] =>
+const readDockerArguments = (line: RegExp): string[] =>
   JSON.parse(line.exec(dockerfile)?.[1] ?? "").slice(1);
 
 it("a node finds all its services in the cache that the build has filled", async () => {
@@ -24,20 +24,28 @@ it("a node finds all its services in the cache that the build has filled", async
     NODE_ENV: "production",
     NODE_COMPILE_CACHE: join(image, ".compile-cache"),
   };
-  await promisify(execFile)(process.execPath, argumentsOf(/^RUN (\[.+warm.+)$/m), {
-    cwd: image,
-    env,
-  });
+  await promisify(execFile)(
+    process.execPath,
+    readDockerArguments(/^RUN (\[.+warm.+)$/m),
+    {
+      cwd: image,
+      env,
+    },
+  );
   const world = await createWorld();
   defer(() => world.dispose());
-  // Node.js drops its native debug lines while a pipe is full.
+  // The debug output goes to a file, because Node.js drops its native debug lines while a pipe is full.
   const debugLog = join(image, "debug.log");
   const file = await open(debugLog, "w");
   defer(() => file.close());
   const node = await startNode(
     world,
     { ...env, NODE_DEBUG_NATIVE: "COMPILE_CACHE" },
-    { root: image, flags: argumentsOf(/^CMD (.+)$/m).slice(0, -1), stderr: file.fd },
+    {
+      root: image,
+      flags: readDockerArguments(/^CMD (.+)$/m).slice(0, -1),
+      stderr: file.fd,
+    },
   );
   defer(node.stop);
   await node.ready();
@@ -86,10 +94,10 @@ it.each([
 ])(
   "the options of %s let Node use the compiled code of its own modules",
   async (_, flags) => {
-    const readTag = async (...given) =>
+    const readTag = async (...nodeFlags) =>
       (
         await promisify(execFile)(process.execPath, [
-          ...given,
+          ...nodeFlags,
           "-p",
           "v8.cachedDataVersionTag()",
         ])

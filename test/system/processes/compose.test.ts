@@ -1,4 +1,7 @@
-/** The Compose files as the real Compose reads them. There is no container engine, so commands run as processes. */
+/**
+ * Tests the Compose files as the real Docker Compose parses them. No container engine is available, so the containers'
+ * commands run as plain processes.
+ */
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -52,7 +55,10 @@ const { compose, folder } = await setUp(async (defer) => {
   return { folder, compose: await ensureTool("docker-compose") };
 });
 
-/** @param lines of .env, after a copy of .env.example and the passwords */
+/**
+ * Returns the services as Compose resolves them.
+ * @param lines extra lines for .env, which come after the content of .env.example and the passwords
+ */
 function readServices(...lines: string[]): Record<string, Service> {
   const example = readFileSync(join(ROOT, ".env.example"), "utf8");
   const passwords = PASSWORDS.map((name) => `${name}_PASSWORD='${PASSWORD}${name}'`);
@@ -63,7 +69,7 @@ function readServices(...lines: string[]): Record<string, Service> {
     encoding: "utf8",
     stdio: "pipe",
   });
-  // The output is a Compose file again, in which $ is doubled.
+  // The output is itself a Compose file, in which each $ is escaped as $$.
   return JSON.parse(json.replaceAll("$$", "$")).services;
 }
 

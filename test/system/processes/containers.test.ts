@@ -1,4 +1,7 @@
-/** What a container runs, with the users that `deploy/users.mjs` makes. (No container engine here: the process itself.) */
+/**
+ * Tests what a container runs, with the server accounts that `deploy/users.mjs` creates. No container engine is
+ * available, so the commands run as plain processes.
+ */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { chmodSync, readFileSync, statSync } from "node:fs";
@@ -98,30 +101,30 @@ describe("containers", () => {
   });
 
   it("a RabbitMQ that can't yet is asked again; what it refuses is told at once", async () => {
-    const asked: string[] = [];
+    const requestedUrls: string[] = [];
     const statuses = [500, 201, 204, 204, 401];
-    const busy = createServer(({ url }, response) => {
-      asked.push(String(url));
+    const fakeRabbit = createServer(({ url }, response) => {
+      requestedUrls.push(String(url));
       response.writeHead(statuses.shift() ?? 204).end();
     });
-    await new Promise<void>((resolve) => busy.listen(0, "127.0.0.1", resolve));
-    const { port } = busy.address() as AddressInfo;
+    await new Promise<void>((resolve) => fakeRabbit.listen(0, "127.0.0.1", resolve));
+    const { port } = fakeRabbit.address() as AddressInfo;
     try {
-      const made = makeUsers({
+      const setupRun = makeUsers({
         ...passwords,
         ...vhosts,
         RABBITMQ_ROOT_URL: `http://root:x@127.0.0.1:${port}`,
       });
-      await expect(made).rejects.toThrow(
+      await expect(setupRun).rejects.toThrow(
         `RabbitMQ refused vhosts/${vhosts.TRANSPORTER_VHOST}: 401`,
       );
-      expect(asked.slice(0, 2)).toEqual(
+      expect(requestedUrls.slice(0, 2)).toEqual(
         Array(2).fill(`/api/vhosts/${vhosts.EVENTS_VHOST}`),
       );
-      expect(asked).toHaveLength(5);
+      expect(requestedUrls).toHaveLength(5);
     } finally {
-      busy.closeAllConnections();
-      busy.close();
+      fakeRabbit.closeAllConnections();
+      fakeRabbit.close();
     }
   });
 
@@ -130,7 +133,7 @@ describe("containers", () => {
       .db("admin")
       .command({ rolesInfo: `${prefix}_node`, showPrivileges: true });
     const databases = found.roles[0].inheritedPrivileges.map(
-      (one: { resource: { db: string } }) => one.resource.db,
+      (privilege: { resource: { db: string } }) => privilege.resource.db,
     );
     expect(databases.length).toBeGreaterThan(0);
     expect(databases.filter((name: string) => !name.startsWith(`${prefix}_`))).toEqual(
@@ -174,7 +177,7 @@ describe("containers", () => {
       children.push(child);
       return () => text;
     };
-    const said = [
+    const outputs = [
       await run("gateway,relay", 3_500),
       await run(
         allServices.filter((name) => name !== "gateway" && name !== "relay").join(","),
@@ -190,14 +193,14 @@ describe("containers", () => {
         .catch(() => false);
     await waitFor(ready, { message: "the cluster", deadlineMs: 90_000 }).catch(
       (error) => {
-        throw new Error(`${error.message}\n${said.map((text) => text()).join("\n")}`);
+        throw new Error(`${error.message}\n${outputs.map((text) => text()).join("\n")}`);
       },
     );
     const rest = new Rest(`http://127.0.0.1:${port}`);
     const admin = await rest.admin();
     const person = await rest.newPerson(admin, "Cora");
     expect(person.token).toMatch(/^ey/);
-    // A file goes over the transporter as a stream, both ways.
+    // A file is streamed over the transporter, for both the upload and the download.
     const { unitId, manager } = await rest.newBuilding(admin, "Lime");
     await rest.moveIn(person, manager, unitId);
     const about = { unitId, category: "other", title: "A tap", description: "It drips." };
@@ -207,12 +210,14 @@ describe("containers", () => {
       Buffer.from("ffd8ffe000104a46494600010100000100010000", "hex"),
       randomBytes(3_000_000),
     ]);
-    const made = await rest.ok(
+    const attachment = await rest.ok(
       201,
       rest.as(person).call("POST", `${path}?name=a.jpg`, content),
     );
     const headers = { authorization: `Bearer ${manager.token}` };
-    const answer = await fetch(`${rest.url}/api/v1${path}/${made.body.id}`, { headers });
+    const answer = await fetch(`${rest.url}/api/v1${path}/${attachment.body.id}`, {
+      headers,
+    });
     expect(Buffer.from(await answer.arrayBuffer()).equals(content)).toBe(true);
   });
 

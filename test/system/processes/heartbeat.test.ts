@@ -1,4 +1,7 @@
-/** amqplib ignores a heartbeat that its URL does not name, so this test asks the broker what was negotiated. */
+/**
+ * Tests the heartbeat of the RabbitMQ connections. It asks the broker for the negotiated value, because amqplib ignores
+ * a heartbeat that is not in the URL.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
@@ -25,23 +28,23 @@ const world = await setUp(async (defer) => {
 describe("connections to RabbitMQ", () => {
   it("notice within seconds, not minutes, that the other side is gone: events, consumers, transporter", async () => {
     const vhost = new URL(world.env.AMQP_URL).pathname.slice(1);
-    const ours = await waitFor(
+    const nodeConnections = await waitFor(
       async () => {
-        const all: Connection[] = await management(
+        const connections: Connection[] = await management(
           "GET",
           `/api/connections?columns=vhost,timeout,client_properties`,
         );
-        const found = all.filter((one) => one.vhost === vhost);
+        const found = connections.filter((connection) => connection.vhost === vhost);
         return found.length >= 3 ? found : undefined;
       },
       { message: "all connections in the management's list" },
     );
     const kinds = new Set(
-      ours.map(
+      nodeConnections.map(
         ({ client_properties }) => client_properties.connection_name?.split(" ")[0],
       ),
     );
     expect(kinds).toEqual(new Set(["events", "consumers", "transporter"]));
-    for (const { timeout } of ours) expect(timeout).toBe(4);
+    for (const { timeout } of nodeConnections) expect(timeout).toBe(4);
   });
 });

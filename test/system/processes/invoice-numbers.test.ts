@@ -1,4 +1,4 @@
-/** Numbers of invoices have no gaps, whoever issues them at the same time and whatever ends them in between. */
+/** Tests that invoice numbers have no gaps, even when several processes issue at once or a process is killed. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
@@ -24,8 +24,8 @@ const SCRIPT = fileURLToPath(
   new URL("../../support/issuing-process.ts", import.meta.url),
 );
 const NOW = new Date();
-/** Starting processes and contending transactions take long on a busy machine. */
-const PATIENCE_MS = 360_000;
+/** The timeout is long, because process starts and conflicting transactions are slow on a busy machine. */
+const TEST_TIMEOUT_MS = 360_000;
 
 const name = `${uniquePrefix()}_billing`;
 
@@ -42,7 +42,7 @@ const db = await setUp(async (defer) => {
 });
 
 describe("numbers of invoices", () => {
-  /** A building with drafts, of one run. */
+  /** Creates a building with `count` draft invoices that belong to one run. */
   const seed = async (
     count: number,
   ): Promise<{ buildingId: string; runId: string; ids: string[] }> => {
@@ -72,11 +72,11 @@ describe("numbers of invoices", () => {
     });
     return { child, ended: new Promise((resolve) => child.once("exit", resolve)) };
   };
-  const issuedOf = (buildingId: string): Promise<InvoiceDoc[]> =>
+  const findIssuedInvoices = (buildingId: string): Promise<InvoiceDoc[]> =>
     invoices(db)
       .find({ buildingId, number: { $type: "string" } })
       .toArray();
-  const withoutGaps = (found: readonly InvoiceDoc[]): void => {
+  const expectNoGaps = (found: readonly InvoiceDoc[]): void => {
     const counts = found
       .map(({ number }) => Number(number?.split("-").at(-1)))
       .toSorted((a, b) => a - b);
@@ -92,11 +92,11 @@ describe("numbers of invoices", () => {
         shares.map((share) => start(buildingId, "each", ...share).ended),
       );
       expect(ends).toEqual([0, 0, 0]);
-      const found = await issuedOf(buildingId);
+      const found = await findIssuedInvoices(buildingId);
       expect(found).toHaveLength(100);
-      withoutGaps(found);
+      expectNoGaps(found);
     },
-    PATIENCE_MS,
+    TEST_TIMEOUT_MS,
   );
 
   it(
@@ -104,23 +104,26 @@ describe("numbers of invoices", () => {
     async () => {
       const { buildingId, runId } = await seed(150);
       const first = start(buildingId, "run", runId);
-      const some = async () =>
+      const hasIssuedInvoices = async () =>
         (await invoices(db).countDocuments({ runId, status: "issued" })) > 0;
-      await waitFor(some, { deadlineMs: 90_000, message: "the first batch" });
+      await waitFor(hasIssuedInvoices, {
+        deadlineMs: 90_000,
+        message: "the first batch",
+      });
       first.child.kill("SIGKILL");
       await first.ended;
-      const before = await issuedOf(buildingId);
-      withoutGaps(before);
+      const before = await findIssuedInvoices(buildingId);
+      expectNoGaps(before);
       expect(before.length).toBeLessThan(150);
       expect(await start(buildingId, "run", runId).ended).toBe(0);
-      const after = await issuedOf(buildingId);
+      const after = await findIssuedInvoices(buildingId);
       expect(after).toHaveLength(150);
-      withoutGaps(after);
-      // What was issued before stays as it was, its PDF too.
+      expectNoGaps(after);
+      // The invoices issued before the kill are unchanged, and so are their PDFs.
       const byId = new Map(after.map((invoice) => [invoice._id, invoice]));
       for (const invoice of before) expect(byId.get(invoice._id)).toEqual(invoice);
-      const [one] = before;
-      const pdf = one?.files?.pdf;
+      const [firstInvoice] = before;
+      const pdf = firstInvoice?.files?.pdf;
       if (!pdf) throw new Error("There is no PDF.");
       const bytes = await buffer(openFile(db, pdf));
       expect(createHash("sha256").update(bytes).digest("hex")).toBe(pdf.sha256);
@@ -128,6 +131,6 @@ describe("numbers of invoices", () => {
         2 * (await invoices(db).countDocuments({ status: "issued" })),
       );
     },
-    PATIENCE_MS,
+    TEST_TIMEOUT_MS,
   );
 });

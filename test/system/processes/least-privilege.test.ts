@@ -1,4 +1,4 @@
-/** The product with the users of `deploy/users.mjs`, on a mongod that enforces their permissions. */
+/** Tests the product with the accounts that `deploy/users.mjs` creates, on a mongod that enforces their permissions. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
@@ -15,7 +15,11 @@ import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const DAY_S = 24 * 3600;
 
-const { world, mongo, settingsOf } = await setUp(async (defer) => {
+const {
+  world,
+  mongo,
+  settingsOf: buildSettings,
+} = await setUp(async (defer) => {
   const mongo = await guardedMongod(defer);
   const servers = { ...testServers(), mongoUrl: mongo.urlOf("root") };
   const world = await createWorld({}, servers);
@@ -42,17 +46,17 @@ const { world, mongo, settingsOf } = await setUp(async (defer) => {
   });
   for (const vhost of [prefix, transporter.name])
     defer(() => management("DELETE", `/api/users/residents-${vhost}`));
-  const amqpUrlOf = (vhost: string) =>
+  const buildAmqpUrl = (vhost: string) =>
     `amqp://residents-${vhost}:${PASSWORD}@${host}/${vhost}`;
-  const settingsOf = (kind: "node" | "relay", services: readonly string[]) => ({
+  const buildSettings = (kind: "node" | "relay", services: readonly string[]) => ({
     NODE_ID: `${prefix}-${kind}`,
     SERVICES: services.join(","),
     MONGO_URL: mongo.urlOf(`${prefix}-${kind}`),
-    AMQP_URL: amqpUrlOf(prefix),
-    TRANSPORTER_URL: amqpUrlOf(transporter.name),
+    AMQP_URL: buildAmqpUrl(prefix),
+    TRANSPORTER_URL: buildAmqpUrl(transporter.name),
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl,
   });
-  return { world, mongo, settingsOf };
+  return { world, mongo, settingsOf: buildSettings };
 });
 
 const afterTest = deferPerTest();
@@ -68,8 +72,8 @@ describe("with the least-privilege users", () => {
     "the whole product runs, and no server refuses it anything",
     async () => {
       const others = allServices.filter((name) => name !== "relay");
-      const relay = await start(settingsOf("relay", ["relay"]));
-      const node = await start(settingsOf("node", others));
+      const relay = await start(buildSettings("relay", ["relay"]));
+      const node = await start(buildSettings("node", others));
       await node.ready();
       const { rest } = node;
       const admin = await rest.admin();
@@ -98,7 +102,7 @@ describe("with the least-privilege users", () => {
       const inbox = world.client.db(`${world.env.DB_PREFIX}_tickets`).collection("inbox");
       for (const days of [30, 45]) {
         const node = await start({
-          ...settingsOf("node", ["tickets"]),
+          ...buildSettings("node", ["tickets"]),
           INBOX_RETENTION_DAYS: String(days),
         });
         await waitFor(
@@ -108,10 +112,10 @@ describe("with the least-privilege users", () => {
           { deadlineMs: READY_MS, message: node.logs },
         );
         expect(mongo.refusals()).toEqual([]);
-        const lives = (await inbox.indexes()).flatMap(
-          (one) => one.expireAfterSeconds ?? [],
+        const ttlSeconds = (await inbox.indexes()).flatMap(
+          (index) => index.expireAfterSeconds ?? [],
         );
-        expect(lives).toEqual([days * DAY_S]);
+        expect(ttlSeconds).toEqual([days * DAY_S]);
         await node.stop();
       }
     },
@@ -119,7 +123,7 @@ describe("with the least-privilege users", () => {
   );
 
   it("a node may write to several collections with one command", async () => {
-    const client = new MongoClient(settingsOf("node", []).MONGO_URL);
+    const client = new MongoClient(buildSettings("node", []).MONGO_URL);
     afterTest(() => client.close());
     const db = client.db(`${world.env.DB_PREFIX}_tickets`);
     const [made, changed] = [db.collection("made"), db.collection("changed")];
@@ -133,7 +137,7 @@ describe("with the least-privilege users", () => {
   });
 
   it("a node can't read another program's database", async () => {
-    const client = new MongoClient(settingsOf("node", []).MONGO_URL);
+    const client = new MongoClient(buildSettings("node", []).MONGO_URL);
     afterTest(() => client.close());
     await expect(client.db("other").collection("things").findOne()).rejects.toMatchObject(
       {

@@ -1,4 +1,4 @@
-/** A handler that never returns ends its process; one that was merely stopped goes on. */
+/** Tests the loop guard, which kills a process whose event loop is blocked, but not a process that was only suspended. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as delay } from "node:timers/promises";
@@ -36,7 +36,7 @@ function start(then: string): { child: ChildProcess; said: () => string } {
 }
 
 describe("the loop guard", () => {
-  // One that loops would do so for ever.
+  // Kills leftover children, because a child in an endless loop would never exit.
   afterEach(() => {
     for (const child of children) child.kill("SIGKILL");
     children.clear();

@@ -1,4 +1,7 @@
-/** Follows docs/contributors/recipes.md in a copy of this repository. What comes out compiles, starts and works. */
+/**
+ * Tests docs/contributors/recipes.md by following it in a copy of this repository. The generated domain must compile,
+ * start and work.
+ */
 import { execFile } from "node:child_process";
 import {
   cpSync,
@@ -89,7 +92,7 @@ const { rest, admin } = await setUp(async (defer) => {
 });
 
 /** Waits for `count` events of an aggregate, and returns their types. */
-const eventsOf = (id: string, count: number) =>
+const waitForEventTypes = (id: string, count: number) =>
   waitFor(
     async () => {
       const { items } = (await rest.as(admin).get("/ops/events?limit=100")).body;
@@ -199,24 +202,29 @@ describe("npm run new:domain", () => {
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
       const ann = await rest.newPerson(admin, "Ann");
       await rest.moveIn(ann, manager, unitId);
-      const made = await rest.ok(
+      const created = await rest.ok(
         201,
         rest.as(ann).post("/parcels", { buildingId, title: "A box" }),
       );
-      const { id } = made.body;
-      expect(made.headers.get("location")).toBe(`/api/v1/parcels/${id}`);
+      const { id } = created.body;
+      expect(created.headers.get("location")).toBe(`/api/v1/parcels/${id}`);
       expect(
         (await rest.as(ann).post("/parcels", { buildingId: newId(), title: "A box" }))
           .status,
       ).toBe(404);
       expect((await rest.as(ann).post("/parcels", { buildingId })).status).toBe(422);
-      const [one, two] = await Promise.all(
+      const [firstResponse, secondResponse] = await Promise.all(
         [1, 2].map(() => rest.as(manager).post(`/parcels/${id}/finish`)),
       );
-      expect([one?.status, two?.status].sort()).toEqual([200, 409]);
-      expect(await eventsOf(id, 2)).toEqual(["parcel.created", "parcel.status_changed"]);
-      const own = await rest.ok(200, rest.as(ann).get("/users/me/export"));
-      expect(own.body.services.parcels.parcels).toMatchObject([{ id, status: "done" }]);
+      expect([firstResponse?.status, secondResponse?.status].sort()).toEqual([200, 409]);
+      expect(await waitForEventTypes(id, 2)).toEqual([
+        "parcel.created",
+        "parcel.status_changed",
+      ]);
+      const dataExport = await rest.ok(200, rest.as(ann).get("/users/me/export"));
+      expect(dataExport.body.services.parcels.parcels).toMatchObject([
+        { id, status: "done" },
+      ]);
       await rest.ok(204, rest.as(ann).delete("/users/me"));
       await waitFor(
         async () => (await rest.as(manager).get(`/parcels/${id}`)).body.ownerId === null,
@@ -240,11 +248,11 @@ describe("the recipes", () => {
     await rest.moveIn(ann, manager, unitId);
     const api = rest.as(ann);
     const report = { unitId, category: "other", title: "Tap", description: "It drips." };
-    const made = await rest.ok(
+    const created = await rest.ok(
       201,
       api.post("/tickets", { ...report, room: "Scullery" }),
     );
-    const { id } = made.body;
+    const { id } = created.body;
     await rest.ok(200, api.patch(`/tickets/${id}`, { title: "Faucet" }));
     for (const room of ["Pantry", "Scullery"])
       await rest.ok(200, api.patch(`/tickets/${id}`, { room }));
@@ -295,7 +303,7 @@ describe("the recipes", () => {
     const { api, path, id } = await newParcel("Elm");
     await rest.ok(200, api.post(`${path}/rename`, { title: "A crate" }));
     expect((await api.get(path)).body).toMatchObject({ title: "A crate", version: 2 });
-    expect(await eventsOf(id, 2)).toEqual(["parcel.created", "parcel.renamed"]);
+    expect(await waitForEventTypes(id, 2)).toEqual(["parcel.created", "parcel.renamed"]);
   });
 
   it("a consumer handles another service's event", async () => {

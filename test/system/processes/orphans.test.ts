@@ -1,4 +1,4 @@
-/** A process that is killed in a transaction: nobody waits for MongoDB's own limit of 60 s. */
+/** Tests that the transaction of a killed process is aborted without waiting for MongoDB's own limit of 60 s. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -19,7 +19,7 @@ const DYING = `
 describe("a transaction whose process was killed", () => {
   const { mongoUrl } = testServers();
   const database = uniquePrefix();
-  // The product's own concerns: the look at the sessions has to get along with them.
+  // Uses the product's own client, because the search for orphaned sessions must work with its read and write concerns.
   const client = createMongoClient(mongoUrl, "orphans-test");
   const things = client.db(database).collection<{ _id: string }>("things");
   beforeAll(() => client.db(database).createCollection("things"));

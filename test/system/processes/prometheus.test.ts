@@ -1,4 +1,4 @@
-/** A real Prometheus reads a real node: metrics as it wants them, alert rules and the dashboard of this code. */
+/** Tests the metrics, alert rules and Grafana dashboard with a real Prometheus that scrapes a real node. */
 import { execFileSync, spawn } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -38,12 +38,12 @@ const panels: { title: string; targets?: { expr: string }[] }[] =
 describe("the alerts", () => {
   it("have a section each in docs/operators/operations.md, and no section is of none", () => {
     const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map((match) => match[1]);
-    const told = [
+    const sections = [
       ...readFileSync(join(ROOT, "docs/operators/operations.md"), "utf8").matchAll(
         /^### (\w+)$/gm,
       ),
     ];
-    expect(told.map((match) => match[1]).sort()).toEqual([...alerts].sort());
+    expect(sections.map((match) => match[1]).sort()).toEqual([...alerts].sort());
     const links = [
       ...rules.matchAll(/runbook: docs\/operators\/operations\.md#(\w+)/g),
     ].map((match) => match[1]);
@@ -51,17 +51,17 @@ describe("the alerts", () => {
   });
 
   it("and the dashboard name only metrics that there are", () => {
-    const named = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
+    const referencedMetrics = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
       ([name]) => name,
     );
     const metrics = new PrometheusMetrics(undefined, buildMetricOptions(contracts));
     const known = new Set(
       Object.keys(metrics.table).map((name) => metrics.prometheusName(name)),
     );
-    const strange = named.filter(
+    const unknownMetrics = referencedMetrics.filter(
       (name) => !known.has(name) && !known.has(name.replace(/_(bucket|count|sum)$/, "")),
     );
-    expect(strange).toEqual([]);
+    expect(unknownMetrics).toEqual([]);
   });
 });
 
@@ -70,7 +70,10 @@ async function startPrometheus(defer: Defer) {
   defer(() => rmSync(data, { recursive: true, force: true }));
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const [metrics, own] = [await findFreePort(23_100), await findFreePort(23_200)];
+  const [metrics, prometheusPort] = [
+    await findFreePort(23_100),
+    await findFreePort(23_200),
+  ];
   const { broker, rest } = await startProduct(world, {
     metricsAt: { host: "127.0.0.1", port: metrics },
   });
@@ -88,12 +91,12 @@ async function startPrometheus(defer: Defer) {
   ];
   const server = spawn(
     binary("prometheus") ?? "",
-    [...args, `--web.listen-address=127.0.0.1:${own}`],
+    [...args, `--web.listen-address=127.0.0.1:${prometheusPort}`],
     { stdio: "ignore" },
   );
   defer(() => server.kill("SIGKILL"));
-  const api = `http://127.0.0.1:${own}/api/v1`;
-  // Prometheus answers so until it is ready.
+  const api = `http://127.0.0.1:${prometheusPort}/api/v1`;
+  // Allows 503 responses, because Prometheus returns them until it is ready.
   allowServerErrors(503);
   return { page, api };
 }
@@ -111,7 +114,7 @@ const { page, api } = binary("prometheus")
     ).json()) as never;
 
   it("finds nothing to complain of in the names and units of the page", () => {
-    // Moleculer's dashboards need the labels of errors in camel case.
+    // Moleculer's error metrics are not linted, because Moleculer's dashboards need their labels in camel case.
     const linted = page.replace(/^moleculer_\w+_error_total.*\n/gm, "");
     expect(promtool(["check", "metrics"], linted)).toBe("");
   });
@@ -134,12 +137,12 @@ const { page, api } = binary("prometheus")
   });
 
   it("understands every panel of the dashboard", async () => {
-    const asked = panels.flatMap(({ title, targets = [] }) =>
+    const panelQueries = panels.flatMap(({ title, targets = [] }) =>
       targets.map(({ expr }) => ({ title, expr })),
     );
-    expect(asked.length).toBeGreaterThan(20);
+    expect(panelQueries.length).toBeGreaterThan(20);
     const refused = [];
-    for (const { title, expr } of asked) {
+    for (const { title, expr } of panelQueries) {
       const { status, error } = await query(expr);
       if (status !== "success") refused.push({ title, error });
     }

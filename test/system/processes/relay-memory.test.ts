@@ -1,4 +1,7 @@
-/** The relay with the memory that `docker-compose.yml` leaves it: the largest events, more of them than fit at once. */
+/**
+ * Tests that the relay stays within its memory limit from `docker-compose.yml` when there are more maximum-size events
+ * than fit in memory.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_PAYLOAD_BYTES, OUTBOX } from "#backbone/operations";
@@ -57,7 +60,7 @@ describe("the deployed relay", () => {
       LOG_LEVEL: "warn",
       ...memoryOf("relay"),
     });
-    const allMarked = async () => {
+    const expectAllPublished = async () => {
       let unpublished = await countUnpublished(db);
       while (unpublished > 0 && node.child.signalCode === null) {
         const hasProgress = async () =>
@@ -74,10 +77,10 @@ describe("the deployed relay", () => {
       });
     };
     try {
-      await allMarked();
+      await expectAllPublished();
       // The change stream delivers these rows.
       await insert();
-      await allMarked();
+      await expectAllPublished();
     } finally {
       await node.stop();
     }

@@ -1,4 +1,7 @@
-/** SIGKILL between the commit of a command and its answer: the repeat gets the stored answer, and nothing is done twice. */
+/**
+ * Tests a SIGKILL between a command's commit and its response: the repeated request gets the stored response, and
+ * nothing is done twice.
+ */
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
@@ -59,7 +62,7 @@ describe("a process that is killed after the commit", () => {
       expect(
         await database.collection("tickets").countDocuments({ title: `Round ${round}` }),
       ).toBe(1);
-      const told = () =>
+      const countNotifications = () =>
         world.client
           .db(`${world.env.DB_PREFIX}_notifications`)
           .collection("notifications")
@@ -69,7 +72,9 @@ describe("a process that is killed after the commit", () => {
             template: "ticket_created",
             "variables.number": round,
           });
-      await waitFor(async () => (await told()) === 1, { message: "the notification" });
+      await waitFor(async () => (await countNotifications()) === 1, {
+        message: "the notification",
+      });
     }
     const events = database
       .collection("outbox")

@@ -1,4 +1,4 @@
-/** Three processes with every service each, on one cluster: what has to hold across them. */
+/** Tests what must hold across three processes of one cluster, each of which runs every service. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
@@ -29,11 +29,13 @@ const { world, nodes, at, admin, resident, unitId } = await setUp(async (defer) 
   const unitId = home.unitId;
   const resident = await at(1).newPerson(admin, "Ann");
   await at(2).moveIn(resident, home.manager, unitId);
-  // Each node caches actors, and hears of the new membership by itself.
-  const knows = async ({ rest }: NodeProcess) =>
+  // Waits for every node, because each node caches actors and learns of the new membership separately.
+  const knowsResident = async ({ rest }: NodeProcess) =>
     (await rest.as(resident).get(`/buildings/${home.buildingId}`)).status === 200;
   for (const node of nodes)
-    await waitFor(() => knows(node), { message: "every node to know the resident" });
+    await waitFor(() => knowsResident(node), {
+      message: "every node to know the resident",
+    });
   return { world, nodes, at, admin, resident, unitId };
 });
 
@@ -48,9 +50,9 @@ describe("three processes", () => {
           { unitId, category: "other", title: `Tap ${n}`, description: "It drips." },
           { "idempotency-key": `tap-${n}` },
         );
-    // Where the machine is too slow for a hundred at once, a client does what a 503 asks for, and then the 409 to a
-    // repeat of what still runs.
-    const patient = async (n: number) => {
+    // Retries as a client would, for as long as the response has Retry-After. A slow machine may return 503, and then
+    // 409 while the first request is still running.
+    const createWithRetries = async (n: number) => {
       for (;;) {
         const answer = await create(n);
         const retryAfter = answer.headers.get("retry-after");
@@ -58,7 +60,9 @@ describe("three processes", () => {
         await delay(Number(retryAfter) * 1_000);
       }
     };
-    const answers = await Promise.all(Array.from({ length: 100 }, (_, n) => patient(n)));
+    const answers = await Promise.all(
+      Array.from({ length: 100 }, (_, n) => createWithRetries(n)),
+    );
     expect(
       answers.filter(({ status }) => status !== 201).map(({ body }) => body),
     ).toEqual([]);
@@ -73,12 +77,12 @@ describe("three processes", () => {
     const post = (n: number) =>
       at(n).as(resident).post("/tickets", sent, { "idempotency-key": "at-once" });
     const answers = await Promise.all(Array.from({ length: 9 }, (_, n) => post(n)));
-    const made = answers.filter(({ status }) => status === 201);
-    expect(made.length).toBeGreaterThan(0);
-    expect(new Set(made.map(({ body }) => body.id)).size).toBe(1);
+    const createdAnswers = answers.filter(({ status }) => status === 201);
+    expect(createdAnswers.length).toBeGreaterThan(0);
+    expect(new Set(createdAnswers.map(({ body }) => body.id)).size).toBe(1);
     expect(
       answers.filter(({ status }) => status !== 201).map(({ status }) => status),
-    ).toEqual(Array(9 - made.length).fill(409));
+    ).toEqual(Array(9 - createdAnswers.length).fill(409));
   });
 
   it("a logout everywhere, a change of roles and a deletion are known everywhere within a second", async () => {
@@ -112,7 +116,7 @@ describe("three processes", () => {
         at(n).post("/auth/login", { email: resident.email, password: "wrong" }),
       ),
     );
-    // Each further process may let one more through.
+    // The count is not exact, because each additional process may let one more attempt through.
     const refused = tries.filter(({ status }) => status === 429).length;
     expect([3, 4, 5]).toContain(refused);
   });

@@ -1,4 +1,7 @@
-/** The watchdog faces a transporter that has lost its broker, and one that is connected but receives nothing. */
+/**
+ * Tests the transporter's watchdog in two cases: the broker is unreachable, or the connection is open but receives
+ * nothing.
+ */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { WATCHDOG_EXIT_CODE } from "#shared/node/watchdog";

@@ -1,4 +1,4 @@
-/** Two commands at the same time, in one clone or on one machine. */
+/** Tests two CLI commands that run at the same time, in one clone or on one machine. */
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import {
@@ -26,8 +26,8 @@ function newFolder(): string {
   return folder;
 }
 
-/** Runs code in a process that stays. Resolves at its first output. */
-async function other(code: string) {
+/** Runs code in a process that keeps running. Resolves when the process first prints something. */
+async function runInOtherProcess(code: string) {
   const child = spawn(
     process.execPath,
     ["--input-type=module", "-e", `setInterval(() => {}, 1000); ${code}`],
@@ -41,10 +41,10 @@ async function other(code: string) {
 
 describe("two commands at once", () => {
   it("get different ports before either listens, and a dead one's port is free again", async () => {
-    const wanted = await claimRandomPort();
-    const first = await other(`
+    const preferredPort = await claimRandomPort();
+    const first = await runInOtherProcess(`
       const { claimPort } = await import("./cli/system/ports.ts");
-      process.stdout.write(String(await claimPort(${wanted})));`);
+      process.stdout.write(String(await claimPort(${preferredPort})));`);
     const port = Number(first.output);
     expect(await isPortFree(port)).toBe(true);
     expect(await claimPort(port)).toBeGreaterThan(port);
@@ -54,7 +54,7 @@ describe("two commands at once", () => {
 
   it("wait for a lock, and take it in turn when its holder is killed", async () => {
     const file = join(newFolder(), "lock");
-    const holder = await other(`
+    const holder = await runInOtherProcess(`
       const { withLock } = await import("./cli/system/lock.mjs");
       await withLock(${JSON.stringify(file)}, () => new Promise(() => console.log("held")));`);
     const steps: string[] = [];
@@ -63,9 +63,9 @@ describe("two commands at once", () => {
       await new Promise(setImmediate);
       steps.push("out");
     };
-    const both = [1, 2].map(() => withLock(file, work, () => steps.push("waits")));
+    const waiters = [1, 2].map(() => withLock(file, work, () => steps.push("waits")));
     await holder.kill();
-    await Promise.all(both);
+    await Promise.all(waiters);
     expect(steps).toEqual(["waits", "waits", "in", "out", "in", "out"]);
   });
 
@@ -73,7 +73,8 @@ describe("two commands at once", () => {
     const clone = newFolder();
     for (const file of ["scripts/setup.mjs", "cli/system/lock.mjs", "package-lock.json"])
       cpSync(join(ROOT, file), join(clone, file));
-    // This npm installs only Node, and not before the other command has found the lock taken.
+    // This fake npm installs only Node. It waits until the other command has found the lock taken, or has called npm
+    // too.
     mkdirSync(join(clone, "bin"));
     const npm = `#!/bin/sh
       echo "$1" >> calls

@@ -1,4 +1,7 @@
-/** Servers that take TLS only, from clients with a certificate; then all certificates are replaced, the authority's too. */
+/**
+ * Tests servers that require TLS with client certificates, and the replacement of all certificates, including the
+ * authority's.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -13,7 +16,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 import { TlsEnd } from "../../support/tls-end.ts";
 
 const dir = mkdtempSync(join(tmpdir(), "residents-certificates-"));
-const at = (file: string): string => join(dir, file);
+const certificatePath = (file: string): string => join(dir, file);
 
 const { ends, urls, node, admin } = await setUp(async (defer) => {
   defer(() => rmSync(dir, { recursive: true, force: true }));
@@ -21,9 +24,12 @@ const { ends, urls, node, admin } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
   const { MONGO_URL, AMQP_URL } = world.env;
-  const endBefore = (url: string): Promise<TlsEnd> =>
+  const openTlsProxy = (url: string): Promise<TlsEnd> =>
     TlsEnd.open({ dir, target: Number(new URL(url).port), asksClients: true });
-  const [mongo, rabbit] = await Promise.all([endBefore(MONGO_URL), endBefore(AMQP_URL)]);
+  const [mongo, rabbit] = await Promise.all([
+    openTlsProxy(MONGO_URL),
+    openTlsProxy(AMQP_URL),
+  ]);
   const ends: TlsEnd[] = [mongo, rabbit];
   defer(() => {
     for (const end of ends) end.close();
@@ -31,8 +37,8 @@ const { ends, urls, node, admin } = await setUp(async (defer) => {
   const amqps = new URL(AMQP_URL.replace("amqp:", "amqps:"));
   amqps.port = String(rabbit.port);
   const urls: { mongo: string; rabbit: string } = {
-    mongo: `mongodb://127.0.0.1:${mongo.port}/?directConnection=true&tls=true&tlsCAFile=${at("ca.pem")}&tlsCertificateKeyFile=${at("node-both.pem")}`,
-    rabbit: `${amqps}?cacertfile=${at("ca.pem")}&certfile=${at("node.pem")}&keyfile=${at("node.key")}`,
+    mongo: `mongodb://127.0.0.1:${mongo.port}/?directConnection=true&tls=true&tlsCAFile=${certificatePath("ca.pem")}&tlsCertificateKeyFile=${certificatePath("node-both.pem")}`,
+    rabbit: `${amqps}?cacertfile=${certificatePath("ca.pem")}&certfile=${certificatePath("node.pem")}&keyfile=${certificatePath("node.key")}`,
   };
   const node = await startNode(world, {
     MONGO_URL: urls.mongo,
@@ -47,14 +53,17 @@ const { ends, urls, node, admin } = await setUp(async (defer) => {
 
 describe("servers that take TLS only, from clients with a certificate", () => {
   it("carry the product: requests, and events on their way", async () => {
-    // Its e-mail comes by an event that another service has published.
+    // Registering tests the events too, because an event from another service triggers the verification e-mail.
     expect((await node.rest.newPerson(admin, "Ann")).token).toMatch(/^ey/);
   });
 
   it("refuse whoever has none, which the start says with the remedy", async () => {
-    const without = (url: string): string => url.replace(/&(certfile|tlsCert).*$/, "");
-    await expect(checkRabbit(without(urls.rabbit))).rejects.toThrow(/certfile=/);
-    await expect(checkMongo(without(urls.mongo))).rejects.toThrow(
+    const removeClientCertificate = (url: string): string =>
+      url.replace(/&(certfile|tlsCert).*$/, "");
+    await expect(checkRabbit(removeClientCertificate(urls.rabbit))).rejects.toThrow(
+      /certfile=/,
+    );
+    await expect(checkMongo(removeClientCertificate(urls.mongo))).rejects.toThrow(
       /tlsCertificateKeyFile=/,
     );
   });

@@ -1,4 +1,7 @@
-/** `npm run dev`. The files are only touched, so other tests can use them meanwhile. */
+/**
+ * Tests `npm run dev`. Only the files' modification times are changed, so other tests can use the files at the same
+ * time.
+ */
 import { utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";

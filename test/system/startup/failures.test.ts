@@ -1,3 +1,4 @@
+/** Tests that a start that can't succeed exits with a clear message, and that a start waits for servers that are down. */
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
@@ -20,8 +21,8 @@ import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.t
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { isLinux, itUnless } from "../../support/linux.ts";
 
-/** Expects one sentence with its remedy, exit code 1, and no stack trace. */
-async function expectClearStop(started: Started, sentence: RegExp): Promise<void> {
+/** Expects exit code 1, and output that matches `sentence` and has no stack trace. */
+async function expectExitWithRemedy(started: Started, sentence: RegExp): Promise<void> {
   expect(await started.exited(40_000)).toBe(1);
   expect(started.output()).toMatch(sentence);
   expect(started.output()).not.toMatch(/\n\s+at .*\(|node:internal/);
@@ -36,20 +37,20 @@ function start(...args: Parameters<typeof npmStart>): Started {
 }
 
 describe("a start that can't succeed says why in one sentence and stops", () => {
-  const given = () => ({
+  const serverUrls = () => ({
     MONGO_URL: testServers().mongoUrl,
     AMQP_URL: testServers().amqpUrl,
   });
 
   it("names every invalid setting, and never its value", async () => {
     const started = start({
-      ...given(),
+      ...serverUrls(),
       PORT: "eighty",
       RELAY_LEASE_MS: "-5",
       ADMIN_PASSWORD: "short",
       AMQP_URL: " ",
     });
-    await expectClearStop(
+    await expectExitWithRemedy(
       started,
       /PORT must be a whole number.*RELAY_LEASE_MS must be.*|ADMIN_PASSWORD must be/,
     );
@@ -61,14 +62,17 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   });
 
   it("says that the logo is no picture", async () => {
-    const started = start({ ...given(), ...createFirmSettings(afterTest, "a text") });
-    await expectClearStop(started, /FIRM_LOGO must be an undamaged picture: save/);
+    const started = start({
+      ...serverUrls(),
+      ...createFirmSettings(afterTest, "a text"),
+    });
+    await expectExitWithRemedy(started, /FIRM_LOGO must be an undamaged picture: save/);
   });
 
   it("says that an address to listen on is not of this machine", async () => {
     // The address is in TEST-NET-1, so no machine has it.
-    const started = start({ ...given(), METRICS_HOST: "192.0.2.254" });
-    await expectClearStop(
+    const started = start({ ...serverUrls(), METRICS_HOST: "192.0.2.254" });
+    await expectExitWithRemedy(
       started,
       /METRICS_HOST is not an address of this machine; remedy: set METRICS_HOST to one of its/,
     );
@@ -76,16 +80,19 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
 
   it("refuses production with default secrets", async () => {
     const started = start({
-      ...given(),
+      ...serverUrls(),
       NODE_ENV: "production",
       DB_PREFIX: uniquePrefix(),
     });
-    await expectClearStop(started, /ADMIN_PASSWORD must be set when NODE_ENV=production/);
+    await expectExitWithRemedy(
+      started,
+      /ADMIN_PASSWORD must be set when NODE_ENV=production/,
+    );
   });
 
   it("names a service that does not exist", async () => {
-    const started = start({ ...given(), SERVICES: "relay,kitchen" });
-    await expectClearStop(
+    const started = start({ ...serverUrls(), SERVICES: "relay,kitchen" });
+    await expectExitWithRemedy(
       started,
       /SERVICES names kitchen, which does not exist; remedy: use some of/,
     );
@@ -95,8 +102,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     const port = await findFreePort(23_000);
     const server: Server = createServer().listen(port, "127.0.0.1");
     afterTest(() => new Promise((resolve) => server.close(resolve)));
-    const started = start({ ...given(), PORT: String(port) });
-    await expectClearStop(
+    const started = start({ ...serverUrls(), PORT: String(port) });
+    await expectExitWithRemedy(
       started,
       new RegExp(`Port ${port} is busy; remedy: stop what listens there`),
     );
@@ -105,8 +112,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   it("says that RabbitMQ refuses the login", async () => {
     const url = new URL(testServers().amqpUrl);
     url.password = "wrong";
-    const started = start({ ...given(), AMQP_URL: url.href });
-    await expectClearStop(started, /RabbitMQ refuses the login of AMQP_URL; remedy/);
+    const started = start({ ...serverUrls(), AMQP_URL: url.href });
+    await expectExitWithRemedy(started, /RabbitMQ refuses the login of AMQP_URL; remedy/);
   });
 
   it("says that the queues are another installation's", async () => {
@@ -114,8 +121,8 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     afterTest(() => world.dispose());
     const { AMQP_URL, DB_PREFIX } = world.env;
     await claimForRestore(AMQP_URL, world.client.db("original_relay"), false);
-    const started = start({ ...given(), AMQP_URL, DB_PREFIX });
-    await expectClearStop(
+    const started = start({ ...serverUrls(), AMQP_URL, DB_PREFIX });
+    await expectExitWithRemedy(
       started,
       /✗ The queue .+ belongs to another installation .+ Remedy/,
     );
@@ -124,14 +131,14 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
   it("says that the vhost does not exist", async () => {
     const url = new URL(testServers().amqpUrl);
     url.pathname = "/nowhere";
-    const started = start({ ...given(), AMQP_URL: url.href });
-    await expectClearStop(started, /no such vhost.*remedy: rabbitmqctl add_vhost/);
+    const started = start({ ...serverUrls(), AMQP_URL: url.href });
+    await expectExitWithRemedy(started, /no such vhost.*remedy: rabbitmqctl add_vhost/);
   });
 
   it("says that MongoDB refuses the login", async () => {
     const url = testServers().mongoUrl.replace("mongodb://", "mongodb://nobody:wrong@");
-    const started = start({ ...given(), MONGO_URL: url });
-    await expectClearStop(started, /MongoDB refuses the login of MONGO_URL; remedy/);
+    const started = start({ ...serverUrls(), MONGO_URL: url });
+    await expectExitWithRemedy(started, /MongoDB refuses the login of MONGO_URL; remedy/);
   });
 
   it("refuses a standalone mongod, and says how to make a replica set of it", async () => {
@@ -144,10 +151,13 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     });
     afterTest(() => stopProcess(mongod.pid as number));
     const started = start({
-      ...given(),
+      ...serverUrls(),
       MONGO_URL: `mongodb://127.0.0.1:${port}/?replicaSet=rs0`,
     });
-    await expectClearStop(started, /standalone server.*remedy: start it with --replSet/);
+    await expectExitWithRemedy(
+      started,
+      /standalone server.*remedy: start it with --replSet/,
+    );
   });
 
   const itWithMount = itUnless(
@@ -160,7 +170,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     if (mounted.status !== 0)
       throw new Error(`This test needs a small tmpfs (root): ${mounted.stderr}`);
     afterTest(() => spawnSync("umount", [dir]));
-    const started = start(given(), dir);
+    const started = start(serverUrls(), dir);
     expect(await started.exited()).toBe(1);
     expect(started.output()).toMatch(
       /The disk is full: \d+ MB are free in .*, but 300 MB are needed; remedy: free some space/,

@@ -1,4 +1,4 @@
-/** Several starts on the same servers, each with its own name and a part of the services. */
+/** Tests several `npm start` instances on the same servers, each with its own name and a subset of the services. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";

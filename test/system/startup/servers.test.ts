@@ -1,4 +1,4 @@
-/** MongoDB and RabbitMQ as `npm start` keeps them, killed in every way. */
+/** Tests how `npm start` supervises MongoDB and RabbitMQ when they or their supervisor are killed. */
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
@@ -17,11 +17,11 @@ const binDir = fileURLToPath(new URL("../../../.data/bin", import.meta.url));
 const QUEUE = "kept";
 
 /** Returns the program's name, to tell a server from a shell around it. */
-const programOf = (pid: number): string =>
+const readProgramName = (pid: number): string =>
   basename(readFileSync(`/proc/${pid}/cmdline`, "utf8").split("\0")[0] as string);
 
-/** Lists the processes that have this folder in their environment or on their command line. */
-const workingOn = (folder: string): string[] =>
+/** Lists the live processes that have this folder in their environment. */
+const listProcessesUsing = (folder: string): string[] =>
   readdirSync("/proc").filter((pid) => {
     try {
       return (
@@ -74,20 +74,20 @@ const { dataDir, servers, abandoned, said, seen } = await setUp(async (defer) =>
     amqpUrl,
     pids: [pids.mongod as number, pids.rabbitmq as number],
   };
-  // Without /proc, the next start would not find them.
+  // Starts again only on Linux, because a start needs /proc to find the abandoned servers.
   if (isLinux) servers = await start();
   return { dataDir, servers, abandoned, said, seen };
 });
 
 describe("the servers of a start", () => {
-  /** @returns documents and messages that are still there */
+  /** Returns the numbers of stored documents and of queued messages. */
   const read = async (): Promise<[number, number]> => {
     const client = new MongoClient(servers.mongoUrl, {
       serverSelectionTimeoutMS: 30_000,
     });
     const documents = await client.db("app").collection("kept").countDocuments();
     await client.close();
-    const messages = await waitFor(() => messagesIn(servers.amqpUrl), {
+    const messages = await waitFor(() => countMessages(servers.amqpUrl), {
       message: "a broker that answers",
       deadlineMs: 60_000,
     });
@@ -109,10 +109,10 @@ describe("the servers of a start", () => {
 
   it("are named by their own pids", () => {
     const { mongod, rabbitmq } = servers.pids;
-    expect([programOf(mongod as number), programOf(rabbitmq as number)]).toEqual([
-      "mongod",
-      "beam.smp",
-    ]);
+    expect([
+      readProgramName(mongod as number),
+      readProgramName(rabbitmq as number),
+    ]).toEqual(["mongod", "beam.smp"]);
   });
 
   it("come again on the same ports with the same data when both are killed, and say so", async () => {
@@ -144,15 +144,15 @@ describe("the servers of a start", () => {
     process.kill(servers.pids.rabbitmq as number, "SIGKILL");
     await waitFor(() => servers.pids.rabbitmq === null, { message: "its end" });
     await servers.stop();
-    expect(workingOn(dataDir)).toEqual([]);
+    expect(listProcessesUsing(dataDir)).toEqual([]);
   });
 });
 
-async function messagesIn(url: string): Promise<number | undefined> {
+async function countMessages(url: string): Promise<number | undefined> {
   try {
     const connection = await amqp.connect(url);
     const channel = await connection.createChannel();
-    // A quorum queue without its leader yet closes the channel.
+    // Ignores these errors, because a quorum queue that has no leader yet closes the channel.
     channel.on("error", () => {});
     connection.on("error", () => {});
     const found = await channel

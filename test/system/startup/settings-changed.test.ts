@@ -1,4 +1,4 @@
-/** The same databases, started again with another value of every number and list among the settings. */
+/** Tests a restart on the same databases after every numeric setting and several other settings have changed. */
 
 import { describe, expect, it } from "@jest/globals";
 import type { Collection } from "mongodb";
@@ -10,13 +10,16 @@ import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const DAY_S = 24 * 3600;
-/** These settings say where a node runs, not how it behaves. */
-const PLACE = ["PORT", "METRICS_PORT", "NODES"];
+/** These settings are left unchanged, because they say where a node runs and not how it behaves. */
+const PLACEMENT_SETTINGS = ["PORT", "METRICS_PORT", "NODES"];
 
-/** Adds one to each number, and changes the texts for which another value works on the same servers. */
-function changed(env: Env): Partial<Env> {
+/**
+ * Returns settings in which each number is increased by one. Also changes the other settings for which a different
+ * value works on the same servers.
+ */
+function changeSettings(env: Env): Partial<Env> {
   const numbers = Object.entries(env).filter(
-    ([name, value]) => typeof value === "number" && !PLACE.includes(name),
+    ([name, value]) => typeof value === "number" && !PLACEMENT_SETTINGS.includes(name),
   );
   const more = Object.fromEntries(
     numbers.map(([name, value]) => [name, (value as number) + 1]),
@@ -44,7 +47,10 @@ const world = await setUp(async (defer) => {
 });
 
 describe("a start with other settings than the one before", () => {
-  const life = async (database: string, collection: string): Promise<number[]> => {
+  const readTtlSeconds = async (
+    database: string,
+    collection: string,
+  ): Promise<number[]> => {
     const indexes = await world.client
       .db(`${world.env.DB_PREFIX}_${database}`)
       .collection(collection)
@@ -53,15 +59,15 @@ describe("a start with other settings than the one before", () => {
   };
 
   it("comes up, and what the settings shape has the new shape", async () => {
-    expect(await life("tickets", "inbox")).toEqual([30 * DAY_S]);
-    const { rest } = await startProduct(world, { env: changed(world.env) });
+    expect(await readTtlSeconds("tickets", "inbox")).toEqual([30 * DAY_S]);
+    const { rest } = await startProduct(world, { env: changeSettings(world.env) });
     await waitFor(async () => (await fetch(`${rest.url}/health/ready`)).ok, {
       message: "the product to be ready",
     });
     for (const service of ["tickets", "iam", "search"])
       for (const collection of ["inbox", "attempts", ERASED])
-        expect(await life(service, collection)).toEqual([31 * DAY_S]);
-    expect(await life("analytics", "events")).toEqual([91 * DAY_S]);
+        expect(await readTtlSeconds(service, collection)).toEqual([31 * DAY_S]);
+    expect(await readTtlSeconds("analytics", "events")).toEqual([91 * DAY_S]);
   });
 
   it("changes the life of an index, adds one that is new, and leaves the others", async () => {

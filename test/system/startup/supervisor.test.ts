@@ -1,3 +1,4 @@
+/** Tests the supervisor that `npm start` runs: its run.json, restarts of nodes, and shutdown. */
 import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { request } from "node:http";
@@ -94,9 +95,9 @@ describe("a running product", () => {
   });
 
   it("stops within 15 s also when a request never ends: kills the node, says so, and goes on when it is gone", async () => {
-    const again = npmStart(env, started.dataDir);
-    await again.said(/^ready /m);
-    const { url, pids } = again.run() as { url: string; pids: { nodes: number[] } };
+    const restarted = npmStart(env, started.dataDir);
+    await restarted.said(/^ready /m);
+    const { url, pids } = restarted.run() as { url: string; pids: { nodes: number[] } };
     const headers = { "content-type": "application/json", "content-length": "100" };
     const endless = request(`${url}/api/v1/auth/login`, { method: "POST", headers });
     const cut = new Promise((resolve) => endless.on("error", resolve));
@@ -104,11 +105,11 @@ describe("a running product", () => {
     await waitFor(() => endless.socket?.bytesWritten, {
       message: "the half of a request",
     });
-    again.child.kill("SIGTERM");
-    expect(await again.exited(15_000)).toBe(0);
+    restarted.child.kill("SIGTERM");
+    expect(await restarted.exited(15_000)).toBe(0);
     await cut;
     expect(pids.nodes.filter(isAlive)).toEqual([]);
-    expect(again.output()).toContain("node-1 did not stop within 8 s and was killed");
+    expect(restarted.output()).toContain("node-1 did not stop within 8 s and was killed");
   });
 });
 

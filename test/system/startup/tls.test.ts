@@ -1,4 +1,7 @@
-/** TLS is terminated in this process, in front of the test servers, with certificates made on the fly. */
+/**
+ * Tests TLS connections to MongoDB and RabbitMQ. This process terminates TLS in front of the test servers, with freshly
+ * generated certificates.
+ */
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -31,13 +34,13 @@ const { dir, rabbitPort, mongoPort } = await setUp(async (defer) => {
   });
   makeCertificates(dir, ["server"]);
   const { amqpUrl, mongoUrl } = testServers();
-  const portBefore = async (url: string): Promise<number> => {
+  const openTlsProxy = async (url: string): Promise<number> => {
     const end = await TlsEnd.open({ dir, target: Number(new URL(url).port) });
     ends.push(end);
     return end.port;
   };
-  const rabbitPort = await portBefore(amqpUrl);
-  const mongoPort = await portBefore(mongoUrl);
+  const rabbitPort = await openTlsProxy(amqpUrl);
+  const mongoPort = await openTlsProxy(mongoUrl);
   return { dir, rabbitPort, mongoPort };
 });
 
@@ -95,15 +98,15 @@ describe("servers that speak TLS, with an authority of our own", () => {
     });
   });
 
-  const unknown =
+  const unknownAuthorityError =
     /The certificate of the server at (\w+) was issued by an unknown authority.*remedy: /;
 
   it("end a start with reason and remedy where their authority is not known", async () => {
     const url = amqps(`127.0.0.1:${rabbitPort}`);
-    await expect(checkRabbit(url)).rejects.toThrow(unknown);
-    await expect(checkMongo(mongo())).rejects.toThrow(unknown);
+    await expect(checkRabbit(url)).rejects.toThrow(unknownAuthorityError);
+    await expect(checkMongo(mongo())).rejects.toThrow(unknownAuthorityError);
     const client = createMongoClient(mongo(), "tls");
-    await expect(waitForMongo(client, silent)).rejects.toThrow(unknown);
+    await expect(waitForMongo(client, silent)).rejects.toThrow(unknownAuthorityError);
     await client.close();
   });
 
@@ -127,8 +130,11 @@ describe("servers that speak TLS, with an authority of our own", () => {
       AMQP_URL: good(),
       TRANSPORTER_URL_FILE: file,
     });
-    const events = await startNode(nowhere(good()), { SERVICES: "relay", AMQP_URL: bad });
-    const transporter = await startNode(nowhere(good()), {
+    const events = await startNode(stubWorld(good()), {
+      SERVICES: "relay",
+      AMQP_URL: bad,
+    });
+    const transporter = await startNode(stubWorld(good()), {
       SERVICES: "relay",
       TRANSPORTER_URL: bad,
     });
@@ -152,5 +158,5 @@ describe("servers that speak TLS, with an authority of our own", () => {
 });
 
 /** Returns a stub world with this vhost and an unused database prefix. */
-const nowhere = (AMQP_URL: string): World =>
+const stubWorld = (AMQP_URL: string): World =>
   ({ env: { DB_PREFIX: uniquePrefix(), AMQP_URL } }) as World;

@@ -1,4 +1,7 @@
-/** Services of other teams beside the real product: the example in Python, the limits of a login, and their dead letters. */
+/**
+ * Tests other teams' services next to the real product: the limits of their RabbitMQ accounts, the Python example, and
+ * their dead letters.
+ */
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
@@ -31,7 +34,7 @@ const afterTest = deferPerTest();
 
 const read = async (path: string): Promise<Body> =>
   (await rest.ok(200, ops.get(path))).body;
-const letter = (id: string, status = "open"): Promise<Body> =>
+const waitForDeadLetter = (id: string, status = "open"): Promise<Body> =>
   waitFor(
     async () => {
       const { body } = await ops.get(`/ops/dead-letters/${id}`);
@@ -47,8 +50,11 @@ const envelope = (eventType: string, payload: object = {}) => ({
   payload,
 });
 
-/** A refusal closes the channel, so each step gets its own connection. */
-async function as<T>(
+/**
+ * Runs `step` on a new connection to `url`. Each step gets its own connection, because RabbitMQ closes the channel when
+ * it denies access.
+ */
+async function withChannel<T>(
   url: string,
   step: (channel: ConfirmChannel) => Promise<T>,
 ): Promise<T> {
@@ -68,9 +74,9 @@ const send =
     channel.publish(exchange, key, Buffer.from(JSON.stringify(body)), options);
     await channel.waitForConfirms();
   };
-/** Takes the next message of crm. */
+/** Takes the next message from the queue of the team `crm`. */
 const next = (): Promise<Body> =>
-  as(crm, async (channel) => {
+  withChannel(crm, async (channel) => {
     const message = await waitFor(() => channel.get("crm.q", { noAck: true }), {
       message: "a message in crm.q",
     });
@@ -101,25 +107,25 @@ describe("a team's login", () => {
     ["reach another retry queue", send("", "billing.retry.1s")],
     ["use a built-in exchange", send("amq.topic", "lead.created")],
   ])("can't %s", async (_, step) => {
-    await expect(as(crm, step)).rejects.toThrow(/ACCESS.REFUSED/);
+    await expect(withChannel(crm, step)).rejects.toThrow(/ACCESS.REFUSED/);
   });
 
   it("reaches only its own queue through its exchange and its retry queues, whatever the headers say", async () => {
     const { AMQP_URL } = world.env;
-    await as(AMQP_URL, (channel) => channel.assertQueue("other.q"));
-    await as(crm, send("crm.direct", "other.q"));
+    await withChannel(AMQP_URL, (channel) => channel.assertQueue("other.q"));
+    await withChannel(crm, send("crm.direct", "other.q"));
     const event = envelope("visit.planned");
     const headers = { "x-dead-letter-routing-key": "other.q" };
     const elsewhere = { CC: "other.q", BCC: "other.q", headers };
-    await as(crm, send("crm.direct", "crm.retry.1s", event, elsewhere));
+    await withChannel(crm, send("crm.direct", "crm.retry.1s", event, elsewhere));
     expect((await next()).event).toEqual(event);
-    expect(await as(AMQP_URL, (channel) => channel.get("other.q"))).toBe(false);
+    expect(await withChannel(AMQP_URL, (channel) => channel.get("other.q"))).toBe(false);
   });
 
   it("can't forge an event by putting it under a key of its own", async () => {
     const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
-    await as(crm, send("app.events", "lead.created", forged));
-    expect(await letter(`notifications:${forged.eventId}`)).toMatchObject({
+    await withChannel(crm, send("app.events", "lead.created", forged));
+    expect(await waitForDeadLetter(`notifications:${forged.eventId}`)).toMatchObject({
       code: "CONTRACT_VIOLATED",
       message: expect.stringContaining("routing key lead.created"),
     });
@@ -127,11 +133,11 @@ describe("a team's login", () => {
 
   it("can't forge an event by a CC header, which older brokers do not check", async () => {
     const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
-    const outcome = await as(
+    const outcome = await withChannel(
       crm,
       send("app.events", "lead.won", forged, { CC: "user.deleted" }),
     ).then(
-      async () => (await letter(`tickets:${forged.eventId}`)).message,
+      async () => (await waitForDeadLetter(`tickets:${forged.eventId}`)).message,
       (error: Error) => error.message,
     );
     expect(outcome).toMatch(/may be forged|ACCESS.REFUSED/);
@@ -150,7 +156,7 @@ describe("a team on a RabbitMQ with several hosts", () => {
   });
 
   it("is named by doctor until the example reads its queue, although the first host is down", async () => {
-    // This host ends every connection at once.
+    // This host closes every connection immediately.
     const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     await once(broken, "listening");
     afterTest(() => broken.close());
@@ -174,7 +180,7 @@ describe("a team on a RabbitMQ with several hosts", () => {
         (error) => error,
       );
     expect(String(await check())).not.toContain("audit.q");
-    await as(crm, send("app.events", "lead.created", envelope("lead.created")));
+    await withChannel(crm, send("app.events", "lead.created", envelope("lead.created")));
     const advice = await check();
     expect(advice).toBeInstanceOf(Advice);
     expect(advice.message).toContain("audit.q");
@@ -232,11 +238,14 @@ describe("the example in Python", () => {
       .database("tickets")
       .collection<{ _id: string; body: string }>("outbox")
       .findOne({ _id: properties.headers["x-causation-id"] });
-    const again = JSON.parse(cause?.body ?? "");
-    await as(world.env.AMQP_URL, send("app.events", "ticket.created", again));
-    const newer = { ...again, eventId: newId(), version: "v9" };
-    await as(world.env.AMQP_URL, send("", "visits.q", newer));
-    expect(await letter(`visits:${newer.eventId}`)).toMatchObject({
+    const duplicateEvent = JSON.parse(cause?.body ?? "");
+    await withChannel(
+      world.env.AMQP_URL,
+      send("app.events", "ticket.created", duplicateEvent),
+    );
+    const newer = { ...duplicateEvent, eventId: newId(), version: "v9" };
+    await withChannel(world.env.AMQP_URL, send("", "visits.q", newer));
+    expect(await waitForDeadLetter(`visits:${newer.eventId}`)).toMatchObject({
       code: "UNKNOWN_VERSION",
       attempts: 1,
     });
@@ -251,13 +260,13 @@ describe("the example in Python", () => {
       },
       { message: "the dead letter after all retries", everyMs: 500, deadlineMs: 90_000 },
     );
-    expect(await letter(id)).toMatchObject({
+    expect(await waitForDeadLetter(id)).toMatchObject({
       attempts: 6,
       payload: { ticketId: second },
     });
     await closed.deleteMany({});
     await rest.ok(200, ops.post(`/ops/dead-letters/${id}/replay`));
-    await letter(id, "resolved");
+    await waitForDeadLetter(id, "resolved");
     expect((await next()).event.payload.ticketId).toBe(second);
     const visits = await db.collection("visits").find().toArray();
     expect(visits.map(({ ticketId }) => ticketId).sort()).toEqual([first, second]);
@@ -265,14 +274,18 @@ describe("the example in Python", () => {
 });
 
 describe("operators", () => {
-  const bury = async (team: string, url: string, event: { eventId: string }) => {
+  const createDeadLetter = async (
+    team: string,
+    url: string,
+    event: { eventId: string },
+  ) => {
     const headers = { "x-error-code": "CRM_DOWN" };
-    await as(url, send(`${team}.direct`, `${team}.dlq`, event, { headers }));
-    return letter(`${team}:${event.eventId}`);
+    await withChannel(url, send(`${team}.direct`, `${team}.dlq`, event, { headers }));
+    return waitForDeadLetter(`${team}:${event.eventId}`);
   };
 
   it("see a team's queues in the list and in the metrics, and the vhost in AsyncAPI", async () => {
-    await bury("crm", crm, envelope("visit.missed"));
+    await createDeadLetter("crm", crm, envelope("visit.missed"));
     const { items } = await read("/ops/queues");
     expect(items.filter(({ name }: Body) => name.startsWith("crm."))).toHaveLength(6);
     expect(items).toContainEqual({ name: "crm.q", messages: 0, consumers: 0 });
@@ -296,22 +309,22 @@ describe("operators", () => {
   it("edit and replay the letters of one team, with events that no contract knows, and leave the other team's alone", async () => {
     const audits = await admit("audits", "--consumes", "visit.moved");
     const event = envelope("visit.moved", { day: "Mnday" });
-    const [own, other] = [
-      await bury("crm", crm, event),
-      await bury("audits", audits, event),
+    const [crmLetter, auditsLetter] = [
+      await createDeadLetter("crm", crm, event),
+      await createDeadLetter("audits", audits, event),
     ];
     const { items } = await read("/ops/dead-letters?eventType=visit.moved");
-    expect(items.map(({ id }: Body) => id)).toEqual([other.id, own.id]);
+    expect(items.map(({ id }: Body) => id)).toEqual([auditsLetter.id, crmLetter.id]);
     const payload = { day: "Monday" };
-    await rest.ok(200, ops.patch(`/ops/dead-letters/${own.id}`, { payload }));
-    const bulk = await rest.ok(201, ops.post("/ops/replays", { ids: [own.id] }));
+    await rest.ok(200, ops.patch(`/ops/dead-letters/${crmLetter.id}`, { payload }));
+    const bulk = await rest.ok(201, ops.post("/ops/replays", { ids: [crmLetter.id] }));
     expect((await next()).event).toEqual({ ...event, payload });
-    await as(crm, send("crm.direct", "handled", { eventId: event.eventId }));
-    await letter(own.id, "resolved");
+    await withChannel(crm, send("crm.direct", "handled", { eventId: event.eventId }));
+    await waitForDeadLetter(crmLetter.id, "resolved");
     expect((await read(`/ops/replays/${bulk.body.id}`)).became.resolved).toBe(1);
-    expect((await read(`/ops/dead-letters/${other.id}`)).status).toBe("open");
+    expect((await read(`/ops/dead-letters/${auditsLetter.id}`)).status).toBe("open");
     expect((await read("/ops/audit?consumer=audits")).items).toMatchObject([
-      { deadLetterId: other.id, step: "archived" },
+      { deadLetterId: auditsLetter.id, step: "archived" },
     ]);
   });
 
@@ -321,10 +334,10 @@ describe("operators", () => {
       .database("iam")
       .collection("outbox")
       .findOne({ eventType: "user.created", person: olga.id });
-    const { id, body } = await bury("crm", crm, JSON.parse(row?.body));
+    const { id, body } = await createDeadLetter("crm", crm, JSON.parse(row?.body));
     expect(body).toContain(olga.email);
     await rest.ok(204, ops.delete(`/users/${olga.id}`));
-    await waitFor(async () => !(await letter(id)).body.includes(olga.email), {
+    await waitFor(async () => !(await waitForDeadLetter(id)).body.includes(olga.email), {
       message: "the erasure",
     });
   });
@@ -335,7 +348,7 @@ describe("npm run team", () => {
     const DATA_DIR = mkdtempSync(join(tmpdir(), "residents-team-"));
     afterTest(() => rmSync(DATA_DIR, { recursive: true }));
     const { AMQP_URL: amqpUrl, MONGO_URL: mongoUrl, DB_PREFIX: vhost } = world.env;
-    // A supervisor is recognised by its command line.
+    // Starts a fake supervisor. A supervisor is recognised by `scripts/start.ts` on its command line.
     const supervisor = spawn(process.execPath, [
       "-e",
       "process.stdin.resume()",
@@ -369,7 +382,7 @@ describe("npm run team", () => {
       "unchanged",
     );
     expect(await patterns()).toEqual(["payment.*"]);
-    await expect(as(url, send("app.events", "cart.filled"))).rejects.toThrow(
+    await expect(withChannel(url, send("app.events", "cart.filled"))).rejects.toThrow(
       /ACCESS.REFUSED/,
     );
 
