@@ -406,7 +406,7 @@ describe("awaited inserts", () => {
 const secondNode = await setUp(start);
 
 (isNew ? it : it.skip)(
-  "a server that turns out to lack bulkWrite gets single commands",
+  "falls back to single commands if the server rejects bulkWrite as unknown",
   async () => {
     const write = async (tx: Tx): Promise<void> => {
       tx.publish("thing.made", {});

@@ -33,7 +33,7 @@ function loadLibrary(commit) {
 }
 
 (hasHistory ? it : it.skip).each([...COMMITS])(
-  "%s shares a queue and jobs with today's release, without a false alarm",
+  "release %s shares a queue and jobs with the current one, without a false alarm",
   async (release, commit) => {
     const [ground, earlier] = [await libraryGround(defer), await loadLibrary(commit)];
     const long = Promise.withResolvers();
