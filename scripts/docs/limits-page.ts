@@ -104,7 +104,7 @@ export function renderLimitsPage(contracts: readonly Contract[]): string {
     ],
     [
       "Spreadsheet as .xlsx",
-      `${formatCount(TABLE_LIMITS.maxCells)} cells, and ${formatSize(TABLE_LIMITS.maxUnpacked)} when unpacked`,
+      `${formatCount(TABLE_LIMITS.maxCells)} cells, and ${formatSize(TABLE_LIMITS.maxUnpackedBytes)} when unpacked`,
       "422 `TOO_MUCH_WORK`",
     ],
     [

@@ -170,7 +170,7 @@ function expandWords(
   const { vocabularies } = allowed;
   return Promise.all(
     words.map(async (queryWord) => {
-      const spellings = [queryWord.word, ...queryWord.also];
+      const spellings = [queryWord.word, ...queryWord.variants];
       const prefixes = spellings.filter((word) =>
         word === queryWord.word
           ? isUsableAsPrefix(word)

@@ -43,7 +43,7 @@ export function buildCloseTerms(
   stems: readonly string[],
   prefixMatches: readonly string[],
 ): ExpandedWord {
-  const { word, also: variants } = queryWord;
+  const { word, variants } = queryWord;
   const terms = new Map<string, number>();
   for (const term of prefixMatches) terms.set(term, PREFIX_WEIGHT);
   for (const term of [...stems, ...variants]) terms.set(term, STEM_WEIGHT);
@@ -85,7 +85,7 @@ export function addTypoTerms(
   queryWord: ExpandedWord,
   candidates: readonly string[],
 ): ExpandedWord {
-  const { word, also: variants, terms } = queryWord;
+  const { word, variants, terms } = queryWord;
   const maxTypos = getMaxTypos(word);
   const extendedTerms = new Map(terms);
   for (const candidate of candidates) {

@@ -32,9 +32,9 @@ export const loadTicketNames = (
       ]),
     ],
     units: tickets.map(({ unitId }) => unitId),
-    own: tickets.map(({ teamId }) => teamId),
+    localObjects: tickets.map(({ teamId }) => teamId),
     buildings: tickets.map(({ buildingId }) => buildingId),
-    atHand: preloadedNames,
+    preloaded: preloadedNames,
   });
 
 /**

@@ -77,7 +77,7 @@ describe("the thesaurus", () => {
   });
 
   it("a synonym in the title ranks below an inflection of the query word in the body", () => {
-    const terms = buildCloseTerms({ word: "elevator", also: [] }, ["elevators"], []);
+    const terms = buildCloseTerms({ word: "elevator", variants: [] }, ["elevators"], []);
     const query = [
       addSynonymTerms(terms, {
         synonyms: ["lift", "elevator"],

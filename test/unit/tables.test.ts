@@ -9,7 +9,7 @@ import { workbook, workbookParts, zip } from "../support/xlsx.ts";
 
 const now = new Date("2026-03-01T10:00:00Z");
 const CHARGES = {
-  unit: { type: "text", headings: "Wohnung, квартира", otherwise: "WE, Whg" },
+  unit: { type: "text", headings: "Wohnung, квартира", fallbackHeadings: "WE, Whg" },
   payer: { type: "text", headings: "Zahler, платник" },
   amount: { type: "amount", headings: "Betrag, сума" },
   due: { type: "date", headings: "fällig" },
@@ -414,7 +414,9 @@ describe(".xlsx workbooks", () => {
 
   it("rejects a workbook that is too large when unpacked, misstates its size or has too many cells", async () => {
     const parts = workbookParts([{ rows: [header, [1]] }]);
-    await expect(read(zip(parts, TABLE_LIMITS.maxUnpacked + 1))).rejects.toMatchObject({
+    await expect(
+      read(zip(parts, TABLE_LIMITS.maxUnpackedBytes + 1)),
+    ).rejects.toMatchObject({
       code: "TOO_MUCH_WORK",
     });
     await expect(read(zip(parts, 10))).rejects.toMatchObject({ code: "MALFORMED_BODY" });

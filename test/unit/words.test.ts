@@ -110,7 +110,7 @@ describe("splitting into words", () => {
       { word: "o", also: ["obrien"] },
       { word: "brien", also: ["obrien"] },
     ]);
-    expect(parseQueryWords("wi-fi").map(({ also }) => also)).toEqual([
+    expect(parseQueryWords("wi-fi").map(({ variants: also }) => also)).toEqual([
       ["wifi"],
       ["wifi"],
     ]);

@@ -26,7 +26,7 @@ export function findRealWords(files: readonly string[]): string {
   const realPrefixes = new Set<string>();
   for (const file of files)
     for (const word of readWords(file))
-      for (const { typed } of findCorrections(word))
+      for (const { typedText: typed } of findCorrections(word))
         if (!realPrefixes.has(typed) && !isInVocabulary(word)) realPrefixes.add(typed);
   return [...realPrefixes]
     .sort()

@@ -26,10 +26,11 @@ export function validate(examples: readonly Example[]): ClassifiedExample[] {
     return examples
       .filter((_, index) => index % FOLDS === fold)
       .map((example) => {
-        const { dangers, category, suspicion } = classifyReportWith(
-          weights,
-          example.text,
-        );
+        const {
+          dangers,
+          category,
+          dangerProbability: suspicion,
+        } = classifyReportWith(weights, example.text);
         const { kind = category, isSure = false } = dangers[0] ?? {};
         return { ...example, suspicion, found: kind, isSure };
       });

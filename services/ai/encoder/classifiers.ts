@@ -108,7 +108,11 @@ export function findDanger(
   if (recogniseDangers(fullText).length > 0) return undefined;
   const length = chunks.reduce((sum, { text }) => sum + text.length, 0);
   const findings = chunks.map(({ text, embedding }) =>
-    classifyDanger({ embedding, suspicion: classifyReport(text).suspicion, length }),
+    classifyDanger({
+      embedding,
+      suspicion: classifyReport(text).dangerProbability,
+      length,
+    }),
   );
   const [mostSevere] = DANGERS.flatMap((kind) =>
     findings.filter((finding) => finding?.kind === kind),

@@ -46,7 +46,8 @@ export function isNews(sentence: string): boolean {
  */
 export function isInformative(sentence: string): boolean {
   const words = splitIntoWords(sentence);
-  const isLong = words.filter(({ spelt }) => spelt).length >= MIN_INFORMATIVE_WORDS;
+  const isLong =
+    words.filter(({ normalized: spelt }) => spelt).length >= MIN_INFORMATIVE_WORDS;
   return (isLong || hasDay(sentence)) && findReactions(words).length === 0;
 }
 

@@ -52,7 +52,7 @@ const MAX_REASON_WORDS = 10;
 
 export function triage(text: string): Triage {
   const clauses = [DENIED, DENIED_AFTER].reduce(blankOut, toClauses(text));
-  const { dangers, because: keywords, ...classification } = classifyReport(text);
+  const { dangers, keywords, ...classification } = classifyReport(text);
   // If the text has no known keyword, the classifier has only fragments of words to go by, so its category gets a low
   // confidence.
   const { category, confidence } =
@@ -116,7 +116,7 @@ interface Urgency {
 
 function toDangerUrgency([danger]: readonly RecognisedDanger[]): Urgency | undefined {
   return (
-    danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.because }
+    danger && { category: words.DANGER_CATEGORIES[danger.kind], found: danger.keywords }
   );
 }
 

@@ -34,8 +34,9 @@ const openArchive = (archive: Buffer): Promise<ZippedFile[]> =>
   openZip(archive, {
     maxFiles: MAX_ARCHIVE_FILES,
     maxBytes: MAX_UNPACKED_MB * 1024 * 1024,
-    tooMany: () => new StatementTooLargeError(`${MAX_ARCHIVE_FILES} files in it`),
-    tooLarge: () =>
+    createTooManyFilesError: () =>
+      new StatementTooLargeError(`${MAX_ARCHIVE_FILES} files in it`),
+    createTooLargeError: () =>
       new StatementTooLargeError(`${MAX_UNPACKED_MB} MB when it is unpacked`),
   }).catch(rethrowAsDamaged());
 

@@ -44,33 +44,33 @@ const BALANCE_COLUMNS = {
   name: {
     type: "text",
     headings: "payer, Zahler, платник, ПІБ",
-    otherwise:
+    fallbackHeadings:
       "owner, tenant, resident, surname, last name, Eigentümer, Mieter, Bewohner, Nachname, власник, орендар, прізвище",
   },
   amount: {
     type: "amount",
     headings: "",
-    otherwise: `amount, balance, opening balance, Betrag, Saldo, Anfangssaldo, Saldovortrag, Kontostand, сума, сальдо,
+    fallbackHeadings: `amount, balance, opening balance, Betrag, Saldo, Anfangssaldo, Saldovortrag, Kontostand, сума, сальдо,
       початкове сальдо, залишок`,
-    unlessNamed: ["debt", "credit"],
+    supersededByMapped: ["debt", "credit"],
   },
   debt: {
     type: "amount",
     headings: "",
-    vague:
+    vagueHeadings:
       "arrears, owed, outstanding, debit, Rückstand, Nachzahlung, Forderung, offener Betrag, Soll, борг, заборгованість",
-    unlessNamed: ["amount"],
+    supersededByMapped: ["amount"],
   },
   credit: {
     type: "amount",
     headings: "",
-    otherwise: "credit, prepaid, Guthaben, Haben, переплата",
-    unlessNamed: ["amount"],
+    fallbackHeadings: "credit, prepaid, Guthaben, Haben, переплата",
+    supersededByMapped: ["amount"],
   },
   direction: {
     ...DIRECTION_COLUMN,
-    vague: "type, status, Art, Typ, тип",
-    fits: isSideWord,
+    vagueHeadings: "type, status, Art, Typ, тип",
+    isPlausible: isSideWord,
   },
 } as const satisfies Columns;
 
@@ -79,7 +79,7 @@ const AMOUNT_COLUMNS = {
   amount: {
     type: "amount",
     headings: "",
-    otherwise: `amount, fee, house fee, monthly fee, monthly amount, service charge, rent, total, Betrag, Hausgeld, Wohngeld,
+    fallbackHeadings: `amount, fee, house fee, monthly fee, monthly amount, service charge, rent, total, Betrag, Hausgeld, Wohngeld,
       Hausgeld monatlich, Monatsbetrag, Vorauszahlung, Miete, Gesamt, Summe, сума, внесок, щомісячний внесок`,
   },
   direction: DIRECTION_COLUMN,

@@ -38,19 +38,19 @@ const CHARGE_COLUMNS = {
   text: {
     type: "text",
     headings: "description, Beschreibung, Buchungstext, опис",
-    otherwise: `purpose, item, details, Bezeichnung, Verwendungszweck, Zweck, Leistung, Kostenart, текст, призначення,
+    fallbackHeadings: `purpose, item, details, Bezeichnung, Verwendungszweck, Zweck, Leistung, Kostenart, текст, призначення,
       призначення платежу, послуга`,
   },
   amount: {
     type: "amount",
     headings: "Betrag, сума",
-    otherwise: `amount due, gross, gross amount, total, sum, Brutto, Bruttobetrag, Gesamtbetrag, Summe, Forderung,
+    fallbackHeadings: `amount due, gross, gross amount, total, sum, Brutto, Bruttobetrag, Gesamtbetrag, Summe, Forderung,
       Sollbetrag, до сплати, нараховано`,
   },
   due: {
     type: "date",
     headings: "due date, due day, fällig, Fälligkeit, сплатити до",
-    otherwise: `due on, due by, pay by, payable by, fällig am, fällig bis, Fälligkeitsdatum, Fälligkeitstag, zahlbar bis,
+    fallbackHeadings: `due on, due by, pay by, payable by, fällig am, fällig bis, Fälligkeitsdatum, Fälligkeitstag, zahlbar bis,
       Zahlungsziel, термін сплати, термін оплати, строк сплати`,
   },
   direction: DIRECTION_COLUMN,

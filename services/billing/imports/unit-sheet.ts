@@ -21,7 +21,7 @@ import { existsOnDay, type UnitFacts } from "../house-fees/unit-history.ts";
 export const UNIT_COLUMN = {
   type: "text",
   headings: "flat, apartment, Wohnung, Einheit, квартира",
-  otherwise: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt, apt no, WE,
+  fallbackHeadings: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt, apt no, WE,
     WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit, Top, кв, № кв,
     № квартири, номер квартири, приміщення`,
 } as const satisfies ColumnDef;

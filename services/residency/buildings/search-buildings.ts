@@ -38,7 +38,7 @@ const listPrefixes = (word: string): string[] =>
  * other, such as `Lindenstr.` and `Lindenstraße`. House numbers must be equal, so that 1 does not find 12.
  */
 export function buildSearchFilter(q: string): Filter<BuildingDoc> {
-  const wordFilters = parseQueryWords(q).map(({ word, also }) =>
+  const wordFilters = parseQueryWords(q).map(({ word, variants: also }) =>
     /^\p{N}/u.test(word)
       ? { words: word }
       : {

@@ -46,44 +46,44 @@ const IMPORT_COLUMNS = {
   unit: {
     type: "text",
     headings: "flat, apartment, Wohnung, Einheit, квартира",
-    otherwise: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt,
+    fallbackHeadings: `unit name, unit no, unit number, flat no, flat number, apartment no, apartment number, apt,
       apt no, WE, WE-Nr, Whg, Whg-Nr, Wohnung Nr, Wohnungsnr, Wohnungsnummer, Wohneinheit, Einheit Nr, Mieteinheit,
       Top, кв, № кв, № квартири, номер квартири, приміщення`,
-    firstOfTwo: "name",
+    firstDuplicateOf: "name",
   },
   floor: {
     type: "floor",
     headings: "Etage, Stockwerk, поверх",
-    otherwise: "storey, floor no, floor number, Geschoss, Stock",
-    vague: "level, Lage",
-    fits: (text) => /^(eg|erdgeschoss|ground|\d\.? ?og)\b/i.test(text),
+    fallbackHeadings: "storey, floor no, floor number, Geschoss, Stock",
+    vagueHeadings: "level, Lage",
+    isPlausible: (text) => /^(eg|erdgeschoss|ground|\d\.? ?og)\b/i.test(text),
   },
   share: {
     type: "decimal",
     headings: "Anteil, Miteigentumsanteil, MEA, частка",
-    otherwise: `shares, ownership share, Anteile, Miteigentumsanteile, MEA-Anteil, MEA/1000, MEA/10000, Tausendstel,
+    fallbackHeadings: `shares, ownership share, Anteile, Miteigentumsanteile, MEA-Anteil, MEA/1000, MEA/10000, Tausendstel,
       частка власності`,
   },
   area: {
     type: "decimal",
     headings: "living area, Wohnfläche, площа",
-    otherwise: `floor area, size, m², sqm, qm, Fläche, Größe, Wfl, Wohn-/Nutzfläche, Nutzfläche, загальна площа`,
+    fallbackHeadings: `floor area, size, m², sqm, qm, Fläche, Größe, Wfl, Wohn-/Nutzfläche, Nutzfläche, загальна площа`,
     // Rules out cells that are not an area, because a column `Area` may name a part of the estate, and `Size` may count
     // rooms.
-    misfits: (text, heading) =>
+    isImplausible: (text, heading) =>
       !/^\d/.test(text) || OTHER_MEASURE_PATTERN.test(`${heading} ${text}`),
     dispensable: true,
   },
   staircase: {
     type: "text",
     headings: "stairwell, entrance, Treppenhaus, Aufgang, Stiege, під'їзд",
-    otherwise: "stair, Eingang, Hauseingang, Treppe, секція",
+    fallbackHeadings: "stair, Eingang, Hauseingang, Treppe, секція",
     dispensable: true,
   },
   name: {
     type: "text",
     headings: "person, Bewohner, ім'я, мешканець",
-    otherwise: `full name, resident, resident name, occupant, Vor- und Nachname, Name Vorname, Vorname Name,
+    fallbackHeadings: `full name, resident, resident name, occupant, Vor- und Nachname, Name Vorname, Vorname Name,
       Nachname Vorname, Bewohnerin, ПІБ, ПІП, прізвище та ім'я, прізвище ім'я по батькові`,
   },
   firstName: { type: "text", headings: "given name, forename, Vorname, Vornamen" },
@@ -94,16 +94,16 @@ const IMPORT_COLUMNS = {
   ownerName: {
     type: "text",
     headings: "Name des Eigentümers, Eigentümername, ПІБ власника",
-    vague: "owner, owners, Eigentümer, Eigentümerin, власник",
-    fits: isName,
-    unless: NAME_COLUMNS,
+    vagueHeadings: "owner, owners, Eigentümer, Eigentümerin, власник",
+    isPlausible: isName,
+    supersededBy: NAME_COLUMNS,
   },
   tenantName: {
     type: "text",
     headings: "Name des Mieters, Mietername, ПІБ орендаря",
-    vague: "tenant, tenants, Mieter, Mieterin, орендар, наймач",
-    fits: isName,
-    unless: NAME_COLUMNS,
+    vagueHeadings: "tenant, tenants, Mieter, Mieterin, орендар, наймач",
+    isPlausible: isName,
+    supersededBy: NAME_COLUMNS,
   },
   ownerEmail: { type: "text", headings: combineHeadings(EMAIL_HEADINGS, OWNER_WORDS) },
   tenantEmail: { type: "text", headings: combineHeadings(EMAIL_HEADINGS, TENANT_WORDS) },
@@ -112,37 +112,37 @@ const IMPORT_COLUMNS = {
   email: {
     type: "text",
     headings: "mail, E-Mail-Adresse, пошта, електронна пошта",
-    otherwise: `email address, mail address, Mailadresse, E-Mail privat, ел. пошта, електронна адреса, е-пошта,
+    fallbackHeadings: `email address, mail address, Mailadresse, E-Mail privat, ел. пошта, електронна адреса, е-пошта,
       адреса електронної пошти`,
-    several: true,
+    allowsMultiple: true,
   },
   phone: {
     type: "phone",
     headings: "telephone, Telefon, mobile, Handy, телефон",
-    otherwise: `phone number, phone no, telephone number, mobile number, mobile phone, cell, cell phone, home phone, tel,
+    fallbackHeadings: `phone number, phone no, telephone number, mobile number, mobile phone, cell, cell phone, home phone, tel,
       Tel.-Nr, Telefonnummer, Telefon privat, Rufnummer, Festnetz, Mobil, Mobiltelefon, Mobilnummer, Handynummer, тел,
       номер телефону, мобільний`,
-    several: true,
+    allowsMultiple: true,
   },
   relation: {
     type: "text",
     headings: "Verhältnis, відношення",
-    otherwise:
+    fallbackHeadings:
       "owner/tenant, owner or tenant, Eigentümer/Mieter, Mieter/Eigentümer, власник/орендар",
-    vague:
+    vagueHeadings:
       "role, relationship, status, type, Rolle, Art, Typ, Beziehung, роль, статус, тип",
-    fits: (text) => "value" in readRelation(text),
+    isPlausible: (text) => "value" in readRelation(text),
   },
   from: {
     type: "date",
     headings: "von, Einzug, move-in, від, заселення",
-    otherwise: `move-in date, moved in, start date, lease start, since, Einzugsdatum, Einzug am, Mietbeginn, seit,
+    fallbackHeadings: `move-in date, moved in, start date, lease start, since, Einzugsdatum, Einzug am, Mietbeginn, seit,
       дата заселення`,
   },
   to: {
     type: "date",
     headings: "bis, Auszug, move-out, до, виселення",
-    otherwise: `move-out date, moved out, end date, lease end, until, Auszugsdatum, Auszug am, Mietende,
+    fallbackHeadings: `move-out date, moved out, end date, lease end, until, Auszugsdatum, Auszug am, Mietende,
       дата виселення`,
   },
 } as const satisfies Columns;

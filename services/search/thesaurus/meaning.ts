@@ -75,7 +75,7 @@ export class Meanings {
     const phrases = BUILT_IN_THESAURUS.findPhrases(
       tokenize(query).flatMap(({ words }) => words),
     );
-    return queryWords.map(({ word, also: variants }) => {
+    return queryWords.map(({ word, variants }) => {
       const containingPhrases = phrases.filter(({ words }) => words.includes(word));
       const concepts =
         containingPhrases.length > 0

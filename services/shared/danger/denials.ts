@@ -68,7 +68,7 @@ export function findDenials(words: readonly Word[]): Denials {
       step,
       (position) =>
         Math.abs(position - from) <= MAX_NEGATION_DISTANCE + 1 &&
-        !!words[position]?.spelt,
+        !!words[position]?.normalized,
     );
   return {
     absent: new Set([

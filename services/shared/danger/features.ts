@@ -17,7 +17,7 @@ import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "./signs.ts";
 export interface AnalyzedText {
   words: readonly string[];
   /** For each word's position, the mentions of concepts that begin at that word. */
-  byWord: readonly Mention[][];
+  mentionsByWord: readonly Mention[][];
   /** The positions of the words that are near a negation. */
   negated: ReadonlySet<number>;
 }
@@ -76,7 +76,7 @@ const fillsSlots = (
 
 export function analyzeWords(originalWords: readonly Word[]): AnalyzedText {
   const words = originalWords.map((word, index) =>
-    isName(originalWords, index) ? { ...word, spelt: NAME_PLACEHOLDER } : word,
+    isName(originalWords, index) ? { ...word, normalized: NAME_PLACEHOLDER } : word,
   );
   const { absent, negated } = findDenials(words);
   const mentions = disambiguateMentions(words, findMentions(words)).map((mention) => {
@@ -88,16 +88,16 @@ export function analyzeWords(originalWords: readonly Word[]): AnalyzedText {
   const mentionsByWord = words.map((): Mention[] => []);
   for (const mention of mentions) mentionsByWord[mention.first]?.push(mention);
   return {
-    words: words.map(({ spelt: normalized }, index) =>
+    words: words.map(({ normalized }, index) =>
       absent.has(index) ? "" : normalized.slice(0, MAX_WORD_LENGTH),
     ),
-    byWord: mentionsByWord,
+    mentionsByWord,
     negated,
   };
 }
 
 export const getMentions = (
-  { byWord: mentionsByWord }: AnalyzedText,
+  { mentionsByWord }: AnalyzedText,
   { first, last }: Span,
 ): Mention[] => mentionsByWord.slice(first, last + 1).flat();
 
@@ -112,16 +112,16 @@ const DISCOMFORT_CONCEPTS = new Set(["room", "way", "hot", "smell", "much"]);
  * text that only describes an uncomfortable room keeps the words of all its concepts.
  */
 export function keepOnlyObjects(analysis: AnalyzedText): AnalyzedText {
-  const isDiscomfort = analysis.byWord
+  const isDiscomfort = analysis.mentionsByWord
     .flat()
     .every((mention) => DISCOMFORT_CONCEPTS.has(mention.concept));
-  const mentionsByWord = analysis.byWord.map((mentions) =>
+  const mentionsByWord = analysis.mentionsByWord.map((mentions) =>
     mentions.filter((mention) => isDiscomfort || isObjectConcept(mention.concept)),
   );
   const words = analysis.words.map((word, index) =>
     mentionsByWord[index]?.length ? word : "",
   );
-  return { ...analysis, words, byWord: mentionsByWord };
+  return { ...analysis, words, mentionsByWord };
 }
 
 const listConcepts = (mentions: readonly Mention[]): string[] => [

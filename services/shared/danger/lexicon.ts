@@ -11,14 +11,14 @@ interface Meaning {
   /** The name of the concept. It is empty for a word that is listed only to keep a shorter entry from matching. */
   concept: string;
   /** If set, the word has this meaning only if one of these concepts occurs nearby. */
-  partners?: readonly string[] | undefined;
+  requiredConcepts?: readonly string[] | undefined;
 }
 export interface Mention extends Span, Meaning {}
 interface Entry extends Meaning {
   /** The text to match. The words of a phrase are separated by spaces. */
   stem: string;
-  isWhole: boolean;
-  isAnywhere: boolean;
+  isWholeWord: boolean;
+  matchesInsideWord: boolean;
 }
 
 /** The spellings of umlauts on keyboards that lack them, so that `Tuer` matches `Tür`. */
@@ -57,10 +57,10 @@ const parseEntries = (
     .split(" ")
     .map((entry) => ({
       concept,
-      partners: requiredConcepts?.split(" "),
+      requiredConcepts: requiredConcepts?.split(" "),
       stem: entry.replace(/[*.]/g, "").replaceAll("_", " "),
-      isWhole: entry.endsWith("."),
-      isAnywhere: entry.startsWith("*"),
+      isWholeWord: entry.endsWith("."),
+      matchesInsideWord: entry.startsWith("*"),
     }));
 
 const loadEntries = lazy(() =>
@@ -78,11 +78,7 @@ const loadRealWords = lazy(() => new Set(REAL_WORDS.trim().split(/\s+/)));
 const getCandidateEntries = (text: string, offset: number): Entry[] =>
   loadEntries().get(text.slice(offset, offset + INDEX_KEY_LENGTH)) ?? [];
 
-const matchesAt = (
-  text: string,
-  offset: number,
-  { stem, isWhole: isWholeWord }: Entry,
-): boolean =>
+const matchesAt = (text: string, offset: number, { stem, isWholeWord }: Entry): boolean =>
   text.startsWith(stem, offset) &&
   (!isWholeWord || (text[offset + stem.length] ?? " ") === " ");
 
@@ -101,10 +97,7 @@ function matchEntries(text: string, wordLength: number): Entry[] {
     const matches = getCandidateEntries(text, offset).filter((entry) =>
       matchesAt(text, offset, entry),
     );
-    if (
-      offset > 0 &&
-      !matches.some(({ isAnywhere: matchesInsideWord }) => matchesInsideWord)
-    )
+    if (offset > 0 && !matches.some(({ matchesInsideWord }) => matchesInsideWord))
       continue;
     const longestLength = Math.max(0, ...matches.map(({ stem }) => stem.length));
     if (matches.length === 0 || offset + longestLength <= coveredLength) continue;
@@ -120,10 +113,7 @@ const collapseDoubleLetters = (word: string): string => word.replace(/(.)\1/gu, 
  * Returns the beginning of the word if it is a misspelling of the entry's stem, and otherwise undefined. A misspelling
  * has one letter added, left out, or swapped with the next letter.
  */
-function findMisspelling(
-  word: string,
-  { stem, isWhole: isWholeWord }: Entry,
-): string | undefined {
+function findMisspelling(word: string, { stem, isWholeWord }: Entry): string | undefined {
   if (Math.abs(stem.length - word.length) === 1) {
     const collapsedWord = collapseDoubleLetters(word);
     if (
@@ -148,10 +138,10 @@ function findMisspelling(
 }
 
 /** Returns the entries of which an unknown word could be a misspelling, each with the misspelt part of the word. */
-export const findCorrections = (word: string): { entry: Entry; typed: string }[] =>
+export const findCorrections = (word: string): { entry: Entry; typedText: string }[] =>
   getCandidateEntries(word, 0).flatMap((entry) => {
     const typedText = entry.concept && findMisspelling(word, entry);
-    return typedText ? [{ entry, typed: typedText }] : [];
+    return typedText ? [{ entry, typedText }] : [];
   });
 
 export const isInVocabulary = (word: string): boolean =>
@@ -163,7 +153,7 @@ export const isInVocabulary = (word: string): boolean =>
  */
 function correctTypo(word: string): Entry[] {
   const correction = findCorrections(word).find(
-    ({ typed: typedText }) => !loadRealWords().has(typedText),
+    ({ typedText }) => !loadRealWords().has(typedText),
   );
   return correction ? [correction.entry] : [];
 }
@@ -171,18 +161,18 @@ function correctTypo(word: string): Entry[] {
 export function findMentions(words: readonly Word[]): Mention[] {
   const mentions: Mention[] = [];
   for (let first = 0; first < words.length; first++) {
-    const word = words[first]?.spelt.slice(0, MAX_WORD_LENGTH);
+    const word = words[first]?.normalized.slice(0, MAX_WORD_LENGTH);
     if (!word) continue;
     const nextWords = words
       .slice(first + 1, first + MAX_PHRASE_WORDS)
-      .map(({ spelt: normalized }) => normalized);
+      .map(({ normalized }) => normalized);
     const exactMatches = matchEntries([word, ...nextWords].join(" "), word.length);
-    for (const { concept, partners: requiredConcepts, stem } of exactMatches.length > 0
+    for (const { concept, requiredConcepts, stem } of exactMatches.length > 0
       ? exactMatches
       : correctTypo(word))
       mentions.push({
         concept,
-        partners: requiredConcepts,
+        requiredConcepts,
         first,
         last: first + stem.split(" ").length - 1,
       });

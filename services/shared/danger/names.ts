@@ -22,13 +22,14 @@ const STREETS = toSet("street road lane avenue ave st rd drive ltd straße gmbh"
 const STREET_ENDING = /.(?:strasse|gasse|allee)$/;
 
 const isCapitalised = (word: Word | undefined): boolean =>
-  /^\p{Lu}\p{Ll}/u.test(word?.written ?? "");
+  /^\p{Lu}\p{Ll}/u.test(word?.original ?? "");
 
 export function isName(words: readonly Word[], position: number): boolean {
   if (!isCapitalised(words[position])) return false;
-  const getNeighbour = (offset: number): string => words[position + offset]?.spelt ?? "";
+  const getNeighbour = (offset: number): string =>
+    words[position + offset]?.normalized ?? "";
   return (
-    ABBREVIATIONS.has(getNeighbour(words[position - 1]?.written === "." ? -2 : -1)) ||
+    ABBREVIATIONS.has(getNeighbour(words[position - 1]?.original === "." ? -2 : -1)) ||
     (TITLES.has(getNeighbour(-1)) && !DETERMINERS.has(getNeighbour(-2))) ||
     (STREETS.has(getNeighbour(1)) && isCapitalised(words[position + 1])) ||
     STREET_ENDING.test(getNeighbour(0))

@@ -39,7 +39,7 @@ export const WEIGHTS_TABLE = readFileSync(
 export interface RecognisedDanger extends DetectedDanger {
   kind: (typeof DANGERS)[number];
   /** The words of the text that point to this danger. */
-  because: string[];
+  keywords: string[];
 }
 export interface ReportClassification {
   /** The dangers that were recognised, with the most severe first. */
@@ -48,13 +48,13 @@ export interface ReportClassification {
    * The probability that the beginning of the text reports any danger. It is set even if it is too low for a danger to
    * be recognised.
    */
-  suspicion: number;
+  dangerProbability: number;
   /** The most likely ordinary category, such as `plumbing`, which applies if the report is not about a danger. */
   category: (typeof ORDINARY_CATEGORIES)[number];
   /** The probability of `category`, relative to the other ordinary categories. */
   confidence: number;
   /** The words of the text that point to `category`. */
-  because: string[];
+  keywords: string[];
 }
 
 /**
@@ -115,7 +115,7 @@ function splitIntoPassages(length: number): Span[] {
 function splitIntoSentences(words: readonly Word[]): Span[] {
   const sentences: Span[] = [];
   let first = 0;
-  for (const [last, { spelt: normalized, written: original }] of words.entries())
+  for (const [last, { normalized, original }] of words.entries())
     if (last === words.length - 1 || (normalized === "" && original !== ",")) {
       if (last - first < PASSAGE_LENGTH) sentences.push({ first, last });
       first = last + 1;
@@ -236,17 +236,17 @@ export function classifyReportWith(weights: Weights, text: string): ReportClassi
     const span = spanByDanger.get(label);
     if (!span) return [];
     const keywords = findKeywords(label, span, analysis, words, weights);
-    return [{ kind, isSure: sureDangers.has(label), because: keywords }];
+    return [{ kind, isSure: sureDangers.has(label), keywords }];
   });
   const probabilities = openingProbabilities.slice(DANGERS.length);
   const bestIndex = indexOfMax(probabilities);
   const category = ORDINARY_CATEGORIES[bestIndex] ?? "other";
   return {
     dangers,
-    suspicion: 1 - addUp(probabilities),
+    dangerProbability: 1 - addUp(probabilities),
     category,
     confidence: (probabilities[bestIndex] ?? 0) / (addUp(probabilities) || 1),
-    because: findKeywords(
+    keywords: findKeywords(
       LABELS.indexOf(category),
       openingSpan,
       analysis,

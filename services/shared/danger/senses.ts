@@ -150,9 +150,9 @@ const IDIOMS = [
  */
 function numberClauses(words: readonly Word[]): number[] {
   let clause = 0;
-  return words.map(({ spelt: normalized, written: original }, position) => {
+  return words.map(({ normalized, original }, position) => {
     const isBeforeNumber =
-      original === "." && /^\d/.test(words[position + 1]?.spelt ?? "");
+      original === "." && /^\d/.test(words[position + 1]?.normalized ?? "");
     return normalized || isBeforeNumber ? clause : ++clause;
   });
 }
@@ -175,7 +175,7 @@ function findLampVerbs(
   );
   const lamps = new Set(findLamps(words).map(({ first }) => first));
   const timePhrases = findBurningTimes(words).filter(
-    ({ first }) => !words[first - 1]?.spelt,
+    ({ first }) => !words[first - 1]?.normalized,
   );
   const timedVerbs = new Set(timePhrases.flatMap(({ first }) => [first, first + 1]));
   const hasCryForHelp = findCriesForHelp(words).length > 0;
@@ -246,7 +246,7 @@ function findFallenPeople(
       ({ concept, last }) => concept === "person" && last === position,
     );
   const isSubject = (position: number): boolean => {
-    const word = words[position]?.spelt ?? "";
+    const word = words[position]?.normalized ?? "";
     if (bystanders.has(position)) return false;
     if (!THIRD_PERSON.has(word))
       return word === NAME_PLACEHOLDER || FIRST_PERSON.has(word) || isPerson(position);
@@ -259,7 +259,7 @@ function findFallenPeople(
     .filter(
       ({ first, last }) =>
         isSubject(first - 1) ||
-        words[first]?.spelt === "bin" ||
+        words[first]?.normalized === "bin" ||
         (first === last && isPerson(last + 1)),
     )
     .map(({ last }) => last);
@@ -271,7 +271,7 @@ export function disambiguateMentions(
 ): Mention[] {
   const mentionsByWord = words.map((): Mention[] => []);
   for (const mention of mentions)
-    if (!mention.partners) mentionsByWord[mention.first]?.push(mention);
+    if (!mention.requiredConcepts) mentionsByWord[mention.first]?.push(mention);
   const findNearby: FindNearbyMentions = (position, distance) =>
     mentionsByWord
       .slice(Math.max(0, position - distance), position + distance + 1)
@@ -286,12 +286,12 @@ export function disambiguateMentions(
   // bin).
   const isTitle = (position: number): boolean =>
     position <= 2 &&
-    !words[position - 1]?.spelt &&
-    (!words[position + 1]?.spelt || findNearby(position + 1, 0).length > 0);
+    !words[position - 1]?.normalized &&
+    (!words[position + 1]?.normalized || findNearby(position + 1, 0).length > 0);
   const isMistaken = ({ concept, first }: Mention): boolean =>
-    words[first]?.spelt === "brand"
+    words[first]?.normalized === "brand"
       ? !fireWords.has(first) && !isTitle(first)
-      : concept === "fall" && NOT_A_FALL.test(words[first]?.written ?? "");
+      : concept === "fall" && NOT_A_FALL.test(words[first]?.original ?? "");
   const idioms = new Map<number, (typeof IDIOMS)[number]>();
   for (const idiom of IDIOMS)
     for (const { first, last } of idiom.find(words))
@@ -313,7 +313,7 @@ export function disambiguateMentions(
     )
     .map(applyIdiom)
     .filter(
-      ({ partners: requiredConcepts, first }) =>
+      ({ requiredConcepts, first }) =>
         !requiredConcepts ||
         findNearby(first, CONTEXT_DISTANCE).some(({ concept }) =>
           requiredConcepts.includes(concept),

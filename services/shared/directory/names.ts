@@ -18,9 +18,9 @@ export interface NameParams {
   units?: Ids;
   buildings?: Ids;
   /** The ids of objects that this service owns, such as teams, and whose names it has stored with `saveName`. */
-  own?: Ids;
+  localObjects?: Ids;
   /** Names that the caller has already loaded with `buildNamesQuery`, so that they are not read again. */
-  atHand?: readonly NameDoc[];
+  preloaded?: readonly NameDoc[];
 }
 
 /** The parts of an action's context that are needed to load names. */
@@ -63,8 +63,13 @@ export async function loadNames(
   };
   const storedNames = await loadStoredNames(
     db,
-    [...people, ...places.unitIds, ...places.buildingIds, ...toUniqueIds(params.own)],
-    params.atHand,
+    [
+      ...people,
+      ...places.unitIds,
+      ...places.buildingIds,
+      ...toUniqueIds(params.localObjects),
+    ],
+    params.preloaded,
   );
   const filterMissing = (ids: readonly string[]): string[] =>
     ids.filter((id) => !storedNames.has(id));

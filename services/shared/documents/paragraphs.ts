@@ -35,7 +35,7 @@ const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) < 0.08 * a
  * end, so that they don't interrupt a sentence.
  */
 export function joinParagraphs(pages: readonly (readonly Line[])[]): string {
-  const { body, asides: marginalLines } = separateMarginalLines(pages);
+  const { body, marginalLines } = separateMarginalLines(pages);
   return [...joinLines(body), ...new Set(joinLines(marginalLines))].join("\n");
 }
 
@@ -51,7 +51,7 @@ function findDominantValue(
 
 function separateMarginalLines(pages: readonly (readonly Line[])[]) {
   const allLines = pages.flat();
-  if (pages.length < 2) return { body: allLines, asides: [] };
+  if (pages.length < 2) return { body: allLines, marginalLines: [] };
   const size = findDominantValue(
     allLines.map((line) => [Math.round(line.size), line.text.length]),
   );
@@ -83,7 +83,7 @@ function separateMarginalLines(pages: readonly (readonly Line[])[]) {
   }
   return {
     body: allLines.filter((line) => !marginalLines.has(line)),
-    asides: allLines.filter((line) => marginalLines.has(line)),
+    marginalLines: allLines.filter((line) => marginalLines.has(line)),
   };
 }
 

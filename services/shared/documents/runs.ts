@@ -82,7 +82,7 @@ export function splitIntoRuns(line: string, documentFont: Font): Run[] {
   const text = parts.map((part) => part.text).join("");
   const directions = bidi.getEmbeddingLevels(text);
   const order = bidi.getReorderedIndices(text, directions);
-  const runs: (Run & { level: number; place: number })[] = [];
+  const runs: (Run & { level: number; visualIndex: number })[] = [];
   let start = 0;
   for (const { text, font } of parts) {
     const level = directions.levels[start] ?? 0;
@@ -93,11 +93,11 @@ export function splitIntoRuns(line: string, documentFont: Font): Run[] {
       !BREAKABLE_CHARACTER.test(lastRun.text) &&
       !BREAKABLE_CHARACTER.test(text);
     if (continuesRun) lastRun.text += text;
-    else runs.push({ text, font, level, place: order.indexOf(start) });
+    else runs.push({ text, font, level, visualIndex: order.indexOf(start) });
     start += text.length;
   }
   return runs
-    .toSorted((a, b) => a.place - b.place)
+    .toSorted((a, b) => a.visualIndex - b.visualIndex)
     .map(({ text, font, level }) => ({
       text: level % 2 ? mirrorBrackets(text) : text,
       font,

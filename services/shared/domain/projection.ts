@@ -80,11 +80,11 @@ function compileUnion(anyOf: readonly TSchema[]): Projection {
       typeof value === "object" && value !== null ? firstVariant.project(value) : value;
   const checks = variants.map(({ project, schema }) => ({
     project,
-    fits: compileLazily(schema),
+    getValidator: compileLazily(schema),
   }));
   return (value) => {
     if (typeof value !== "object" || value === null) return value;
-    const matchingVariant = checks.find(({ fits: getValidator }) =>
+    const matchingVariant = checks.find(({ getValidator }) =>
       getValidator().Check(value),
     );
     if (matchingVariant) return matchingVariant.project(value);

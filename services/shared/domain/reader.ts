@@ -13,19 +13,19 @@ type ListItem<K extends ActionName> =
 
 export interface TolerantReader {
   /** Calls an action and returns its result. Returns null if the service is unavailable or not installed. */
-  one<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ResultOf<K> | null>;
+  get<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ResultOf<K> | null>;
   /**
    * Calls a list action and returns the items of its first page. Returns an empty list if the service is unavailable or
    * not installed.
    */
   list<K extends ActionName>(action: K, params: ParamsOf<K>): Promise<ListItem<K>[]>;
   /** Returns whether any call so far has returned nothing because its service was unavailable. */
-  hasMissed(): boolean;
+  isIncomplete(): boolean;
 }
 
 export function createTolerantReader(call: Call): TolerantReader {
   let isIncomplete = false;
-  const get: TolerantReader["one"] = (action, params) =>
+  const get: TolerantReader["get"] = (action, params) =>
     call(action, params).catch((error: unknown) => {
       if (isNotInstalled(error)) return null;
       if (!isAppError(error) || error.status !== 503) throw error;
@@ -33,9 +33,9 @@ export function createTolerantReader(call: Call): TolerantReader {
       return null;
     });
   return {
-    one: get,
+    get,
     list: async (action, params) =>
       ((await get(action, params)) as { items: never[] } | null)?.items ?? [],
-    hasMissed: () => isIncomplete,
+    isIncomplete: () => isIncomplete,
   };
 }

@@ -39,10 +39,10 @@ export function readFileToken(
   secret: string,
   token: string,
   now: Date,
-): { id: string; small: ThumbnailOption } {
+): { id: string; thumbnail: ThumbnailOption } {
   const [id, thumbnail, expiryMinute] = parseSignedToken(secret, "file", token);
   if (!id || Number(expiryMinute) * 60_000 < now.getTime()) throw new FileLinkError();
-  return { id, small: SIZES[Number(thumbnail)] ?? false };
+  return { id, thumbnail: SIZES[Number(thumbnail)] ?? false };
 }
 
 /**

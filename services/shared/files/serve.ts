@@ -17,7 +17,7 @@ interface Context {
 
 export interface ServeOptions {
   /** Selects a thumbnail to send instead of the file itself. */
-  small?: ThumbnailOption;
+  thumbnail?: ThumbnailOption;
   /** Set it if the link itself grants access to the file. Pages of other origins may then embed the file. */
   shared?: boolean;
 }
@@ -36,7 +36,7 @@ export async function serveFile(
   { store, range, sendFile }: Context,
   id: string,
   file: FileMetadata,
-  { small: thumbnailOption = false, shared = false }: ServeOptions = {},
+  { thumbnail: thumbnailOption = false, shared = false }: ServeOptions = {},
 ): Promise<never> {
   const bytes = thumbnailOption ? (file.smallBytes ?? 0) : file.bytes;
   if (thumbnailOption === "tiny") {

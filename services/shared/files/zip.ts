@@ -8,8 +8,8 @@ export interface ZipLimits {
   maxFiles: number;
   /** The maximum total size of the files that are read, in bytes after unpacking. */
   maxBytes: number;
-  tooMany(): Error;
-  tooLarge(): Error;
+  createTooManyFilesError(): Error;
+  createTooLargeError(): Error;
 }
 
 export interface ZippedFile {
@@ -30,7 +30,7 @@ export interface ZippedFile {
  */
 export async function openZip(bytes: Buffer, limits: ZipLimits): Promise<ZippedFile[]> {
   const zip = await loadYauzl().fromBufferPromise(bytes);
-  if (zip.entryCount > limits.maxFiles) throw limits.tooMany();
+  if (zip.entryCount > limits.maxFiles) throw limits.createTooManyFilesError();
   let unpackedBytes = 0;
   return (await Array.fromAsync(zip.eachEntry())).map((entry) => ({
     name: entry.fileName,
@@ -39,7 +39,7 @@ export async function openZip(bytes: Buffer, limits: ZipLimits): Promise<ZippedF
       // The declared size can be trusted for the limit, because yauzl aborts a file that unpacks to more than that
       // size.
       unpackedBytes += entry.uncompressedSize;
-      if (unpackedBytes > limits.maxBytes) throw limits.tooLarge();
+      if (unpackedBytes > limits.maxBytes) throw limits.createTooLargeError();
       let checksum = 0;
       for await (const chunk of await zip.openReadStreamPromise(entry)) {
         checksum = crc32(chunk, checksum);

@@ -50,7 +50,7 @@ export class MinuteRecorder {
     this.#timer = setTimeout(() => {
       this.start();
       // A failed write is ignored. While MongoDB is unavailable, the charts simply lack these seconds.
-      this.keep().catch(() => {});
+      this.flush().catch(() => {});
     }, delayMs).unref();
   }
 
@@ -59,7 +59,7 @@ export class MinuteRecorder {
   }
 
   /** Adds everything that was counted since the previous call to the document of the current minute. */
-  async keep(): Promise<void> {
+  async flush(): Promise<void> {
     if (!this.#metrics.registry) return;
     const until = new Date(
       Math.round(this.#clock().getTime() / FLUSH_INTERVAL_MS) * FLUSH_INTERVAL_MS,

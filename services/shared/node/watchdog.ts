@@ -78,7 +78,7 @@ export function watchdogMiddleware({
      */
     transitMessageHandler(next: (command: string, packet: Packet) => unknown) {
       return (command: string, packet: Packet) => {
-        watchdog?.hear();
+        watchdog?.resetSilence();
         return next(command, packet);
       };
     },
@@ -113,14 +113,14 @@ class Watchdog {
   }
 
   start(): void {
-    this.hear();
+    this.resetSilence();
     this.#lastCheckAt = this.#silenceStartedAt;
     this.#timer = setInterval(
       () => void this.#check(),
       this.#options.limitMs / CHECKS_PER_LIMIT,
     );
   }
-  hear(): void {
+  resetSilence(): void {
     this.#silenceStartedAt = performance.now();
     const { connected, connectionCount } = this.#transporter;
     this.#connectionAtSilence = connected ? connectionCount : 0;
@@ -139,7 +139,8 @@ class Watchdog {
     const now = performance.now();
     const wasSuspended = now - this.#lastCheckAt > limitMs / 2;
     this.#lastCheckAt = now;
-    if (wasSuspended || this.#isBlocked || this.#transporter.waitsForQueues) this.hear();
+    if (wasSuspended || this.#isBlocked || this.#transporter.waitsForQueues)
+      this.resetSilence();
     const { connected, connectionCount } = this.#transporter;
     // A new connection restarts the timer, but only once per silence. Otherwise a series of connections that all fail
     // would keep the process alive for ever.
@@ -154,7 +155,7 @@ class Watchdog {
       // The transporter is reconnecting by itself. The timer is reset as long as RabbitMQ is unreachable, because
       // restarting the process would not help then.
       this.#isProbing = true;
-      if (!(await isAvailable(urls))) this.hear();
+      if (!(await isAvailable(urls))) this.resetSilence();
       this.#isProbing = false;
     }
     const allowedMs = connected ? limitMs : RECONNECT_LIMIT_FACTOR * limitMs;

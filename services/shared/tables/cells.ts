@@ -25,7 +25,7 @@ import {
 
 export interface CellOptions {
   now: Date;
-  phoneOf: PhoneParser;
+  parsePhone: PhoneParser;
   country?: string | undefined;
   currency?: string | undefined;
   delimiter?: string | undefined;
@@ -210,7 +210,7 @@ const READERS: { [T in keyof CellValues]: CellReaderFactory<CellValues[T]> } = {
   amount: createAmountReader,
   date: createDateReader,
   phone:
-    (_, { phoneOf: parsePhone }) =>
+    (_, { parsePhone }) =>
     ({ text }) =>
       parsePhone(text),
   floor:

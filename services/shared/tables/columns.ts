@@ -30,18 +30,18 @@ export interface ColumnDef {
    * Headings that are used only if the file has none of `headings`. If the file has several of these, the user must
    * choose the column.
    */
-  otherwise?: string;
+  fallbackHeadings?: string;
   /**
    * Headings that may also mean something else, such as `Status` or `Nr`. They are tried last, and only if at least one
    * cell of the column passes `isPlausible`.
    */
-  vague?: string;
-  fits?(text: string): boolean;
+  vagueHeadings?: string;
+  isPlausible?(text: string): boolean;
   /**
    * Returns whether a cell can't belong to this field. A column is not read as this field if that is true for most of
    * its cells, even if its heading matches.
    */
-  misfits?(text: string, heading: string): boolean;
+  isImplausible?(text: string, heading: string): boolean;
   /**
    * Marks a field that the import can do without, so that it causes no errors. An invalid cell is skipped, and the
    * field is not read if its column is ambiguous.
@@ -55,24 +55,24 @@ export interface ColumnDef {
   /**
    * Allows several columns for this field, such as `Telefon 1` and `Telefon 2`. The first column with a value is used.
    */
-  several?: true;
+  allowsMultiple?: true;
   /**
    * For a text field with `allowsMultiple`: joins the values of all its columns with spaces, instead of using only the
    * first.
    */
-  joined?: true;
+  joinsValues?: true;
   /**
    * The names of other fields that take precedence. This field is not read if a column was already found for one of
    * them.
    */
-  unless?: readonly string[];
+  supersededBy?: readonly string[];
   /** The names of other fields that take precedence if the user has explicitly assigned a column to one of them. */
-  unlessNamed?: readonly string[];
+  supersededByMapped?: readonly string[];
   /**
    * The name of another field. If no column is found for this field, but two columns are found for the other field,
    * this field takes the first of the two.
    */
-  firstOfTwo?: string;
+  firstDuplicateOf?: string;
 }
 
 export type Columns = Readonly<Record<string, ColumnDef>>;

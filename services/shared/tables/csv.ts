@@ -34,12 +34,12 @@ export function countLines(text: string): number {
 export interface CsvCandidate {
   delimiter: string;
   /** The first lines of the file, in which the header is searched for. Lines that are not valid CSV are skipped. */
-  head: Line[];
+  firstLines: Line[];
   /**
    * Parses the whole file with this delimiter.
    * @throws InvalidInputError if the file is not valid CSV
    */
-  lines(): Line[];
+  parseAllLines(): Line[];
 }
 
 /**
@@ -55,13 +55,13 @@ export function listCsvCandidates(content: string): CsvCandidate[] {
     : normalizedText;
   return (declaredDelimiter ? [declaredDelimiter] : DELIMITERS).map((delimiter) => ({
     delimiter,
-    head: split(text, {
+    firstLines: split(text, {
       delimiter,
       to: TABLE_LIMITS.headLines,
       relax_quotes: true,
       skip_records_with_error: true,
     }),
-    lines: () => parseLines(text, { delimiter }),
+    parseAllLines: () => parseLines(text, { delimiter }),
   }));
 }
 

@@ -18,21 +18,21 @@ import { TABLE_LIMITS } from "./limits.ts";
 
 export interface Header extends Line {
   /** For each field that was found, the indexes of its columns in the file. */
-  places: Map<string, number[]>;
+  columnsByField: Map<string, number[]>;
   /** The reason why a column is not read, by column index. A column whose heading is simply unknown has no entry. */
-  reasons: Map<number, Finding>;
+  skipReasons: Map<number, Finding>;
   /**
    * The fields to which the user has explicitly assigned a column, in this request or for an earlier file with the same
    * headings.
    */
-  mapped: Set<string>;
+  mappedFields: Set<string>;
   /** The amount fields whose column has the field's own name as its heading, such as `Amount`, and not a synonym. */
-  ownNamed: Set<string>;
+  exactlyNamedFields: Set<string>;
   layout: Layout;
   /** Whether an earlier file was imported with the same headings and the same mapping of columns. */
-  isKnown: boolean;
+  isKnownLayout: boolean;
   /** The problems that the user must resolve before the import can run, such as two columns that fit the same field. */
-  questions: FieldError[];
+  errors: FieldError[];
 }
 
 /** The user's assignment of columns to fields. For example, `unit:Objekt` becomes the pair `["unit", "Objekt"]`. */
@@ -88,11 +88,11 @@ interface Field extends ColumnDef {
    * The comparison keys of the field's headings, in order of preference: rank 0 is `headings`, rank 1 is
    * `fallbackHeadings`, and rank 2 is `vagueHeadings`.
    */
-  ranks: Set<string>[];
+  keysByRank: Set<string>[];
 }
 
 interface Heading {
-  at: number;
+  columnIndex: number;
   key: string;
   stem: string;
 }
@@ -108,7 +108,7 @@ const isFieldName = ({ name, type }: Field, heading: string, currency = ""): boo
     .includes(toHeadingKey(heading));
 
 function matchesHeading(
-  { type, several: allowsMultiple, ranks: keysByRank }: Field,
+  { type, allowsMultiple, keysByRank }: Field,
   rank: number,
   { key, stem }: Heading,
 ): boolean {
@@ -128,22 +128,17 @@ function matchesHeading(
  */
 function assignColumns(
   header: Header,
-  {
-    name,
-    several: allowsMultiple,
-    unless: supersededBy = [],
-    unlessNamed: supersededByMapped = [],
-  }: Field,
+  { name, allowsMultiple, supersededBy = [], supersededByMapped = [] }: Field,
   matchingColumns: number[],
   isMapped: boolean,
 ): boolean {
-  const { places: columnsByField, reasons: skipReasons } = header;
+  const { columnsByField, skipReasons } = header;
   const assignedColumns = columnsByField.get(name);
   const supersedingField =
     assignedColumns && (!allowsMultiple || isMapped)
       ? name
       : (supersededBy.find((fieldName) => columnsByField.has(fieldName)) ??
-        supersededByMapped.find((fieldName) => header.mapped.has(fieldName)));
+        supersededByMapped.find((fieldName) => header.mappedFields.has(fieldName)));
   if (!supersedingField)
     columnsByField.set(name, [...(assignedColumns ?? []), ...matchingColumns]);
   else
@@ -206,17 +201,17 @@ export class HeaderFinder {
     this.#fields = Object.entries(columns).map(([name, def]) => ({
       ...def,
       name,
-      ranks: [
-        toHeadingKeys(def.otherwise).has(toHeadingKey(name))
+      keysByRank: [
+        toHeadingKeys(def.fallbackHeadings).has(toHeadingKey(name))
           ? def.headings
           : `${name},${def.headings}`,
-        def.otherwise,
-        def.vague,
+        def.fallbackHeadings,
+        def.vagueHeadings,
       ].map(toHeadingKeys),
     }));
   }
 
-  missingIn = ({ places: columnsByField }: Header): string[] =>
+  listMissingFields = ({ columnsByField }: Header): string[] =>
     this.#required.filter((name) => !columnsByField.has(name));
 
   /**
@@ -235,22 +230,22 @@ export class HeaderFinder {
     }
     const candidates = firstLines.map((line) => this.#readAsHeader(line, firstLines));
     const completeHeaders = candidates.filter(
-      (candidate) => this.missingIn(candidate).length === 0,
+      (candidate) => this.listMissingFields(candidate).length === 0,
     );
-    const validHeaders = completeHeaders.filter(({ questions: errors }) =>
+    const validHeaders = completeHeaders.filter(({ errors }) =>
       errors.every(({ path }) => path !== MAPPING_PATH),
     );
     const [firstHeader, ...laterHeaders] =
       validHeaders.length > 0 ? validHeaders : completeHeaders;
     if (!firstHeader)
       return (
-        candidates.toSorted((a, b) => b.places.size - a.places.size)[0] ??
+        candidates.toSorted((a, b) => b.columnsByField.size - a.columnsByField.size)[0] ??
         this.#readAsHeader({ line: 1, cells: [] }, [])
       );
     // A title above the table can look like a header, such as "Wohnung" or "Einheit: alle". So a line with at most two
     // cells gives way to a later line with more cells and more recognised fields.
     const isBetter = (candidate: Header): boolean =>
-      candidate.places.size > firstHeader.places.size &&
+      candidate.columnsByField.size > firstHeader.columnsByField.size &&
       listFilledCells(candidate).length > listFilledCells(firstHeader).length;
     return (
       (listFilledCells(firstHeader).length <= 2 && laterHeaders.find(isBetter)) ||
@@ -277,19 +272,20 @@ export class HeaderFinder {
     const mapping = parseMapping(layout.columns, this.#definitions);
     const header: Header = {
       ...line,
-      places: new Map(),
-      reasons: new Map(),
-      mapped: new Set(mapping.map(([name]) => name)),
-      ownNamed: new Set(),
+      columnsByField: new Map(),
+      skipReasons: new Map(),
+      mappedFields: new Set(mapping.map(([name]) => name)),
+      exactlyNamedFields: new Set(),
       layout,
-      isKnown: earlierLayout !== undefined && earlierLayout.columns === layout.columns,
-      questions: [],
+      isKnownLayout:
+        earlierLayout !== undefined && earlierLayout.columns === layout.columns,
+      errors: [],
     };
-    const { places: columnsByField } = header;
+    const { columnsByField } = header;
     const headings = Array.from(
       line.cells.slice(0, TABLE_LIMITS.maxColumns),
       (cell, columnIndex) => ({
-        at: columnIndex,
+        columnIndex,
         key: toHeadingKey(cell?.text ?? ""),
         stem: toHeadingStem(cell?.text ?? ""),
       }),
@@ -302,13 +298,7 @@ export class HeaderFinder {
     );
     const linesBelow = firstLines.filter((candidate) => candidate.line > line.line);
     const findColumns = (field: Field, rank: number): void => {
-      const {
-        name,
-        several: allowsMultiple,
-        fits: isPlausible,
-        misfits: isImplausible,
-        dispensable,
-      } = field;
+      const { name, allowsMultiple, isPlausible, isImplausible, dispensable } = field;
       const getHeading = (columnIndex: number): string =>
         cells[columnIndex]?.heading ?? "";
       const hasWrongContent = (columnIndex: number): boolean => {
@@ -319,10 +309,10 @@ export class HeaderFinder {
         );
       };
       const unusedHeadings = headings.filter(
-        ({ at: columnIndex }) => !usedColumns.has(columnIndex),
+        ({ columnIndex }) => !usedColumns.has(columnIndex),
       );
       const exactMatches = unusedHeadings.filter(
-        ({ at: columnIndex }) =>
+        ({ columnIndex }) =>
           rank === 0 && isFieldName(field, getHeading(columnIndex), this.#currency),
       );
       const hasExactMatch = exactMatches.length === 1;
@@ -331,7 +321,7 @@ export class HeaderFinder {
           ? exactMatches
           : unusedHeadings.filter((heading) => matchesHeading(field, rank, heading))
       )
-        .map(({ at: columnIndex }) => columnIndex)
+        .map(({ columnIndex }) => columnIndex)
         .filter((columnIndex) => !hasWrongContent(columnIndex))
         .filter(
           (columnIndex) =>
@@ -341,15 +331,16 @@ export class HeaderFinder {
         );
       const isAmbiguous = matchingColumns.length > 1 && rank > 0 && !allowsMultiple;
       if (matchingColumns.length === 0 || (isAmbiguous && dispensable)) return;
-      if (!assignColumns(header, field, matchingColumns, header.mapped.has(name))) return;
+      if (!assignColumns(header, field, matchingColumns, header.mappedFields.has(name)))
+        return;
       if (isAmbiguous)
-        header.questions.push(createAmbiguityError(line, name, matchingColumns));
-      if (hasExactMatch) header.ownNamed.add(name);
+        header.errors.push(createAmbiguityError(line, name, matchingColumns));
+      if (hasExactMatch) header.exactlyNamedFields.add(name);
       for (const columnIndex of matchingColumns) usedColumns.add(columnIndex);
     };
     for (const rank of [0, 1, 2])
       for (const field of this.#fields) findColumns(field, rank);
-    for (const { name, firstOfTwo: firstDuplicateOf = "" } of this.#fields) {
+    for (const { name, firstDuplicateOf = "" } of this.#fields) {
       const duplicates = columnsByField.get(firstDuplicateOf) ?? [];
       if (!columnsByField.has(name) && duplicates.length > 1)
         columnsByField.set(name, duplicates.splice(0, 1));
@@ -362,7 +353,7 @@ export class HeaderFinder {
    * names.
    */
   #applyMapping(
-    { places: columnsByField, reasons: skipReasons, questions: errors }: Header,
+    { columnsByField, skipReasons, errors }: Header,
     mapping: Mapping,
     keys: readonly string[],
     firstLines: readonly Line[],

@@ -2,7 +2,7 @@ export const TABLE_LIMITS = {
   /** The maximum number of lines with content in a file, unless an import has its own limit. */
   maxLines: 100_000,
   /** The maximum size of an .xlsx file's contents after unpacking, in bytes. */
-  maxUnpacked: 40_000_000,
+  maxUnpackedBytes: 40_000_000,
   /** The maximum number of cells in an .xlsx file, including the empty cells between filled cells. */
   maxCells: 1_000_000,
   maxColumns: 500,

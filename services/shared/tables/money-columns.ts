@@ -42,9 +42,9 @@ const MAX_SMALL_COUNT = 12;
 const MAX_AMOUNT_RATIO = 20;
 
 interface CellNumber {
-  size: number;
+  magnitude: number;
   /** Whether the number has a currency sign, or one or two decimal places that could be cents. */
-  isLikeMoney: boolean;
+  looksLikeMoney: boolean;
 }
 
 /** Returns the number in a cell, or undefined if the cell can't be an amount of money. */
@@ -59,7 +59,7 @@ function parseCellNumber({ text, number, day }: Cell): CellNumber | undefined {
   if (!value || digits.length > MAX_DIGITS || /^0\d/.test(digits)) return undefined;
   if (!CURRENCY.test(unit) || unit === "kwh") return undefined;
   const looksLikeMoney = /[.,](?:\d\d|[1-9])$/.test(digits) || /\p{Sc}/u.test(unit);
-  return { size: Math.abs(Number(value)), isLikeMoney: looksLikeMoney };
+  return { magnitude: Math.abs(Number(value)), looksLikeMoney };
 }
 
 /** Returns the non-zero numbers in a column. Returns an empty list unless most of its filled cells could be amounts. */
@@ -69,7 +69,7 @@ function listColumnNumbers(data: readonly Line[], columnIndex: number): CellNumb
     .filter((cell) => !isBlankMarker(cell));
   const numbers = cells.flatMap((cell) => parseCellNumber(cell) ?? []);
   return numbers.length > cells.length / 2
-    ? numbers.filter(({ size: magnitude }) => magnitude > 0)
+    ? numbers.filter(({ magnitude }) => magnitude > 0)
     : [];
 }
 
@@ -81,27 +81,25 @@ function areIdsOrCounts(
   numbers: readonly CellNumber[],
   amounts: readonly CellNumber[],
 ): boolean {
-  const firstValue = numbers[0]?.size ?? 0;
+  const firstValue = numbers[0]?.magnitude ?? 0;
   const increaseBy = (step: number): boolean =>
     numbers.length > 1 &&
     numbers.every(
-      ({ size: magnitude }, rowIndex) => magnitude === firstValue + rowIndex * step,
+      ({ magnitude }, rowIndex) => magnitude === firstValue + rowIndex * step,
     );
   const largestAmount = amounts.reduce(
-    (max, { size: magnitude }) => Math.max(max, magnitude),
+    (max, { magnitude }) => Math.max(max, magnitude),
     0,
   );
   return (
-    numbers.every(({ size: magnitude }) => magnitude <= MAX_SMALL_COUNT) ||
+    numbers.every(({ magnitude }) => magnitude <= MAX_SMALL_COUNT) ||
     increaseBy(1) ||
     // The same number in every row is probably a year or an account number. But if it is at most twice the largest
     // amount, and not a year, it may be an advance that everybody has paid.
     (increaseBy(0) &&
       ((firstValue > 2000 && firstValue < 2100) || firstValue > 2 * largestAmount)) ||
-    (amounts.some(({ isLikeMoney: looksLikeMoney }) => looksLikeMoney) &&
-      numbers.every(
-        ({ size: magnitude }) => magnitude > largestAmount * MAX_AMOUNT_RATIO,
-      ))
+    (amounts.some(({ looksLikeMoney }) => looksLikeMoney) &&
+      numbers.every(({ magnitude }) => magnitude > largestAmount * MAX_AMOUNT_RATIO))
   );
 }
 
@@ -111,12 +109,12 @@ function areIdsOrCounts(
  */
 export function findUnreadMoneyColumns(
   {
-    places: columnsByField,
-    reasons: skipReasons,
+    columnsByField,
+    skipReasons,
     cells: headings,
-    mapped: mappedFields,
-    ownNamed: exactlyNamedFields,
-    isKnown: isKnownLayout,
+    mappedFields,
+    exactlyNamedFields,
+    isKnownLayout,
   }: Header,
   data: readonly Line[],
   { names, provenBy = "", needsCents }: MoneyRule,
@@ -138,7 +136,7 @@ export function findUnreadMoneyColumns(
       return false;
     const numbers = listColumnNumbers(data, columnIndex);
     const holdsAmounts =
-      numbers.some(({ isLikeMoney: looksLikeMoney }) => looksLikeMoney) ||
+      numbers.some(({ looksLikeMoney }) => looksLikeMoney) ||
       (!needsCents &&
         headings[columnIndex] !== undefined &&
         !areIdsOrCounts(numbers, amounts));
@@ -149,7 +147,7 @@ export function findUnreadMoneyColumns(
 }
 
 export function describeUnreadMoney(
-  { cells, places: columnsByField }: Header,
+  { cells, columnsByField }: Header,
   unreadColumns: readonly number[],
   { names: [name] }: MoneyRule,
 ): Finding {

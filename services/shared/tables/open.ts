@@ -60,7 +60,7 @@ export async function openTable(
   const { csv, header } = listCsvCandidates(decoded.text)
     .map((candidate): { csv: CsvCandidate; header: Header } => ({
       csv: candidate,
-      header: finder.find(candidate.head),
+      header: finder.find(candidate.firstLines),
     }))
     .reduce((best, next) => (scoreCandidate(next) > scoreCandidate(best) ? next : best));
   const { delimiter } = csv;
@@ -70,7 +70,7 @@ export async function openTable(
     sheet: null,
     delimiter,
     header,
-    lines: csv.lines(),
+    lines: csv.parseAllLines(),
     leftOut: [],
   };
 }
@@ -80,8 +80,8 @@ export async function openTable(
  * number of cells.
  */
 function scoreCandidate({ csv, header }: { csv: CsvCandidate; header: Header }): number {
-  const cells = listFilledCells(header).length || (csv.head[0]?.cells.length ?? 0);
-  return header.places.size + cells / (cells + 1);
+  const cells = listFilledCells(header).length || (csv.firstLines[0]?.cells.length ?? 0);
+  return header.columnsByField.size + cells / (cells + 1);
 }
 
 async function openWorkbook(
@@ -99,7 +99,7 @@ async function openWorkbook(
     ({ isHidden, lines }) => !isHidden && lines.length > 0,
   );
   const matchingSheets = visibleSheets.filter(
-    ({ header }) => finder.missingIn(header).length === 0,
+    ({ header }) => finder.listMissingFields(header).length === 0,
   );
   const [sheet, secondSheet] =
     requestedSheet !== undefined

@@ -44,7 +44,7 @@ export function createNonDataDetector(
   requiredColumns: readonly number[],
   lines: readonly Line[],
 ): (index: number) => Finding | undefined {
-  const readColumns = [...header.places.values()].flat();
+  const readColumns = [...header.columnsByField.values()].flat();
   const isColumnTotal = (columnIndex: number, cell: Cell): boolean => {
     const sum = lines
       .slice(0, -1)

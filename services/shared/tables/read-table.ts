@@ -120,7 +120,7 @@ export async function readTable<C extends Columns>(
   const { header, lines, leftOut, delimiter } = openedTable;
   const linesBelowHeader = lines.filter(({ line }) => line > header.line);
   const missingFields =
-    linesBelowHeader.length === 0 ? required : finder.missingIn(header);
+    linesBelowHeader.length === 0 ? required : finder.listMissingFields(header);
   // Builds the report of the file's columns that is sent with an error, so that an app can let the user map the
   // columns.
   const getReport = (): TableReport => {
@@ -129,10 +129,12 @@ export async function readTable<C extends Columns>(
       money && findUnreadMoneyColumns(header, linesBelowHeader, money).length > 0;
     return hasAmbiguousAmounts ? clearAmountGuess(report, money, []) : report;
   };
-  throwIfErrors(header.questions, getReport);
+  throwIfErrors(header.errors, getReport);
   if (missingFields.length > 0)
     throw createMissingColumnsError(header, required, missingFields, getReport());
-  const requiredColumns = required.flatMap((name) => header.places.get(name) ?? []);
+  const requiredColumns = required.flatMap(
+    (name) => header.columnsByField.get(name) ?? [],
+  );
   const findSkipReason = createNonDataDetector(header, requiredColumns, linesBelowHeader);
   for (const { line } of lines)
     if (line < header.line)
@@ -150,7 +152,7 @@ export async function readTable<C extends Columns>(
   const report = buildReport(openedTable, data, options.country);
   if (money) rejectUnreadMoney(header, data, money, report);
   const parsePhone = await loadPhoneParser(options.country);
-  const cellOptions = { ...options, now, currency, delimiter, phoneOf: parsePhone };
+  const cellOptions = { ...options, now, currency, delimiter, parsePhone };
   const rows = parseRows(data, header, columns, cellOptions, leftOut);
   // Rows with more cells than the header are rejected, because they usually contain an unquoted delimiter. A name such
   // as `Smith, John` would then lose its end, or shift the following cells.
@@ -171,7 +173,7 @@ export async function readTable<C extends Columns>(
 
 function parseRows<C extends Columns>(
   lines: readonly Line[],
-  { places: columnsByField, cells: { length: width } }: Header,
+  { columnsByField, cells: { length: width } }: Header,
   columns: C,
   cellOptions: CellOptions,
   leftOut: LeftOut[],
@@ -190,7 +192,8 @@ function parseRows<C extends Columns>(
     }),
   );
   const joinedLastColumn = readers.find(
-    ({ name, at: columnIndex }) => columnIndex === width - 1 && columns[name]?.joined,
+    ({ name, at: columnIndex }) =>
+      columnIndex === width - 1 && columns[name]?.joinsValues,
   );
   const addExtraCells = (row: Row<Columns>, extraCells: Line["cells"]): void => {
     if (extraCells.some(Boolean)) row.extraCells = extraCells.length;
@@ -232,7 +235,7 @@ function addToRow(
   row: Row<Columns>,
   name: string,
   result: CellResult<string | number>,
-  { joined: joinsValues, dispensable }: Partial<ColumnDef> = {},
+  { joinsValues, dispensable }: Partial<ColumnDef> = {},
 ): Finding | undefined {
   if ("leftOut" in result) return result.leftOut;
   if (dispensable && "fault" in result) return result.fault;
@@ -255,7 +258,7 @@ function buildReport(
   country: string | undefined,
 ): TableReport {
   const fieldByColumn = new Map(
-    [...header.places].flatMap(([name, columnIndexes]) =>
+    [...header.columnsByField].flatMap(([name, columnIndexes]) =>
       columnIndexes.map((columnIndex) => [columnIndex, name] as const),
     ),
   );
@@ -271,7 +274,7 @@ function buildReport(
       const heading = excerpt(header.cells[columnIndex]?.text ?? "", 100);
       const readAs = fieldByColumn.get(columnIndex) ?? null;
       const reason =
-        header.reasons.get(columnIndex) ??
+        header.skipReasons.get(columnIndex) ??
         (heading
           ? createFinding("HEADING_UNKNOWN", "its heading is not known")
           : createFinding("HEADING_MISSING", "it has no heading"));

@@ -33,10 +33,10 @@ const stripNamespace = (name: string): string => name.slice(name.indexOf(":") + 
 export async function openWorkbookArchive(bytes: Buffer): Promise<ScanPart> {
   const files = await openZip(bytes, {
     maxFiles: MAX_PARTS,
-    maxBytes: TABLE_LIMITS.maxUnpacked,
-    tooMany: () => new TooMuchWorkError(`${MAX_PARTS} parts`),
-    tooLarge: () =>
-      new TooMuchWorkError(`${TABLE_LIMITS.maxUnpacked / 1e6} MB when unpacked`),
+    maxBytes: TABLE_LIMITS.maxUnpackedBytes,
+    createTooManyFilesError: () => new TooMuchWorkError(`${MAX_PARTS} parts`),
+    createTooLargeError: () =>
+      new TooMuchWorkError(`${TABLE_LIMITS.maxUnpackedBytes / 1e6} MB when unpacked`),
   });
   const parts = new Map(files.map((file) => [file.name.toLowerCase(), file]));
   return async (path, handlers) => {

@@ -26,7 +26,7 @@ interface Workbook {
   patterns: string[];
   is1904: boolean;
   /** Adds to the number of cells read so far, and throws TooMuchWorkError if the total exceeds the limit. */
-  spend(cells: number): void;
+  countCells(cells: number): void;
 }
 
 /**
@@ -67,7 +67,7 @@ async function readWorkbook(scan: ScanPart): Promise<Sheet[]> {
     is1904,
     strings: await readSharedStrings(scan, relationships.get("sharedStrings") ?? ""),
     patterns: await readNumberFormats(scan, relationships.get("styles") ?? ""),
-    spend(count) {
+    countCells(count) {
       cellCount += count;
       if (cellCount > TABLE_LIMITS.maxCells)
         throw new TooMuchWorkError(`${TABLE_LIMITS.maxCells.toLocaleString("en")} cells`);
@@ -142,10 +142,10 @@ async function readNumberFormats(scan: ScanPart, path: string): Promise<string[]
 }
 
 /** Parses a cell address. For example, `B3` has the column index 1 and the line number 3. */
-function parseCellAddress(reference: string): { at: number; line: number } {
+function parseCellAddress(reference: string): { columnIndex: number; line: number } {
   const [, letters, line] = /^([A-Z]{1,3})(\d{1,7})$/.exec(reference) ?? [];
   if (!letters) throw new Error("A cell has no valid address.");
-  return { at: toColumnIndex(letters), line: Number(line) };
+  return { columnIndex: toColumnIndex(letters), line: Number(line) };
 }
 
 async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
@@ -160,7 +160,7 @@ async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
       if (tag === "f") rawCell.isFormula = true;
       if (tag === "mergeCell" && ref) merges.push(ref);
       if (tag !== "c") return;
-      columnIndex = r ? parseCellAddress(r).at : columnIndex + 1;
+      columnIndex = r ? parseCellAddress(r).columnIndex : columnIndex + 1;
       rawCell = { type: t, pattern: workbook.patterns[Number(s)] ?? "General" };
     },
     close(tag, text) {
@@ -170,7 +170,7 @@ async function readLines(workbook: Workbook, path: string): Promise<Line[]> {
       const cell = tag === "c" && convertCell(rawCell, workbook.is1904);
       if (!cell) return;
       const row = lines.get(line) ?? { line, cells: [] };
-      workbook.spend(Math.max(1, columnIndex + 1 - row.cells.length));
+      workbook.countCells(Math.max(1, columnIndex + 1 - row.cells.length));
       row.cells[columnIndex] = cell;
       lines.set(line, row);
     },
@@ -196,7 +196,7 @@ function fillDown(
   range: string,
 ): void {
   const [from = "", to = from] = range.split(":");
-  const [{ at: columnIndex, line: firstLine }, { line: lastLine }] = [
+  const [{ columnIndex, line: firstLine }, { line: lastLine }] = [
     parseCellAddress(from),
     parseCellAddress(to),
   ];
@@ -204,7 +204,7 @@ function fillDown(
   if (!cell) return;
   for (let line = firstLine + 1; line <= lastLine; line++) {
     const cells = lines.get(line)?.cells;
-    workbook.spend(Math.max(1, cells ? columnIndex + 1 - cells.length : 0));
+    workbook.countCells(Math.max(1, cells ? columnIndex + 1 - cells.length : 0));
     if (cells) cells[columnIndex] ??= { ...cell, merged: true };
   }
 }

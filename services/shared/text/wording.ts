@@ -15,8 +15,8 @@ export interface Word {
    * The word in the form in which it is compared, by default in lower case and without accents. It is empty for
    * punctuation.
    */
-  spelt: string;
-  written: string;
+  normalized: string;
+  original: string;
 }
 /** A range of words in a text, given by the positions of its first and its last word. */
 export interface Span {
@@ -39,14 +39,14 @@ export function splitIntoWords(
   return [...text.matchAll(TOKEN)].map(([original, word]) => {
     const normalized = word === undefined ? "" : (cache.get(word) ?? normalize(word));
     cache.set(original, normalized);
-    return { spelt: normalized, written: original };
+    return { normalized, original };
   });
 }
 
 export const getOriginalText = (words: readonly Word[], { first, last }: Span): string =>
   words
     .slice(first, last + 1)
-    .map(({ written: original }) => original.toLowerCase())
+    .map(({ original }) => original.toLowerCase())
     .join(" ");
 
 const NEGATIONS = `not no never nobody dont doesnt didnt isnt arent wasnt hasnt havent wont cant cannot wouldnt
@@ -60,9 +60,9 @@ const INDEX_KEY_LENGTH = 2;
 type WordTest = (word: string) => boolean;
 interface Step {
   /** Tests whether a word matches this step of the phrase. It is undefined if the step requires the end of a clause. */
-  fits: WordTest | undefined;
+  matches: WordTest | undefined;
   /** The maximum number of other words that may come before the matching word. */
-  skips: number;
+  maxSkippedWords: number;
 }
 
 const UMLAUT_SPELLINGS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
@@ -95,7 +95,7 @@ function compileWordTest(form: string, normalize: WordNormalizer): WordTest {
 function compileSteps(slots: readonly string[], normalize: WordNormalizer): Step[] {
   return slots.flatMap((slot, position): Step[] => {
     if (slot === GAP) return [];
-    if (slot === CLAUSE_END) return [{ fits: undefined, skips: 0 }];
+    if (slot === CLAUSE_END) return [{ matches: undefined, maxSkippedWords: 0 }];
     const forms = listAlternatives(slot);
     const wholeWords = new Set(
       forms.filter((form) => !hasWildcard(form)).map((form) => normalize(form)),
@@ -105,7 +105,9 @@ function compileSteps(slots: readonly string[], normalize: WordNormalizer): Step
       .map((form) => compileWordTest(form, normalize));
     const matches: WordTest = (word) =>
       wholeWords.has(word) || wildcardTests.some((test) => test(word));
-    return [{ fits: matches, skips: slots[position - 1] === GAP ? MAX_GAP_WORDS : 0 }];
+    return [
+      { matches, maxSkippedWords: slots[position - 1] === GAP ? MAX_GAP_WORDS : 0 },
+    ];
   });
 }
 
@@ -151,11 +153,11 @@ function findMatchEnd(
 ): number {
   const step = steps[stepIndex];
   if (!step) return from - 1;
-  if (!step.fits) return text.words[from]?.spelt ? NO_MATCH : from - 1;
-  for (let position = from; position <= from + step.skips; position++) {
-    const word = text.words[position]?.spelt;
+  if (!step.matches) return text.words[from]?.normalized ? NO_MATCH : from - 1;
+  for (let position = from; position <= from + step.maxSkippedWords; position++) {
+    const word = text.words[position]?.normalized;
     if (!word) break;
-    const end = step.fits(word)
+    const end = step.matches(word)
       ? findMatchEnd(steps, stepIndex + 1, text, position + 1)
       : NO_MATCH;
     if (end !== NO_MATCH || text.negations.has(word)) return end;
@@ -180,7 +182,7 @@ export function createPhraseFinder(
     const spans: Span[] = [];
     for (let first = 0; first < words.length; first++) {
       const candidates = index.get(
-        (words[first] as Word).spelt.slice(0, INDEX_KEY_LENGTH),
+        (words[first] as Word).normalized.slice(0, INDEX_KEY_LENGTH),
       );
       const last = Math.max(
         candidates ? findLongestMatchEnd(candidates, text, first) : NO_MATCH,

@@ -58,7 +58,7 @@ export interface Token extends TextRange {
 /** A word of a search query, with the other spellings that should match too. */
 export interface QueryWord {
   word: string;
-  also: string[];
+  variants: string[];
   /**
    * For a pair of characters from a script without spaces, such as Chinese: the offset at which its run of characters
    * starts in the query. Pairs from the same run have the same value.
@@ -68,17 +68,17 @@ export interface QueryWord {
 
 /** A token with both its words for the index (`words`) and the words to search for if it occurs in a query. */
 interface ScannedToken extends Token {
-  asked: QueryWord[];
+  queryWords: QueryWord[];
 }
 
-const toQueryWord = (word: string): QueryWord => ({ word, also: [] });
+const toQueryWord = (word: string): QueryWord => ({ word, variants: [] });
 
 function* scanTokens(text: string): Generator<ScannedToken> {
   for (const { 0: raw, index: start, groups = {} } of text.matchAll(TOKEN)) {
     const range = { start, end: start + raw.length };
     if (groups.run !== undefined) yield* splitIntoPairs(raw, start);
     else if (groups.picture !== undefined)
-      yield { ...range, words: [raw], asked: [toQueryWord(raw)] };
+      yield { ...range, words: [raw], queryWords: [toQueryWord(raw)] };
     else if (groups.number !== undefined) yield { ...range, ...parseTicketNumber(raw) };
     else yield { ...range, ...parseWord(raw) };
   }
@@ -95,7 +95,7 @@ function parseTicketNumber(raw: string): Omit<ScannedToken, keyof TextRange> {
   const number = raw.replace(/\D/g, "");
   return {
     words: [number],
-    asked: [{ word: toTicketNumberWord(number), also: [number] }],
+    queryWords: [{ word: toTicketNumberWord(number), variants: [number] }],
   };
 }
 
@@ -119,7 +119,7 @@ function splitIntoPairs(raw: string, start: number): ScannedToken[] {
       start: index,
       end,
       words: [word],
-      asked: next || position === 0 ? [{ ...toQueryWord(word), run: start }] : [],
+      queryWords: next || position === 0 ? [{ ...toQueryWord(word), run: start }] : [],
     };
   });
 }
@@ -131,21 +131,24 @@ function splitIntoPairs(raw: string, start: number): ScannedToken[] {
 function parseWord(raw: string): Omit<ScannedToken, keyof TextRange> {
   if (isAsciiWord(raw)) {
     const word = truncateWord(raw.toLowerCase());
-    return { words: [word], asked: [{ word, also: listOtherSpellings(raw, word) }] };
+    return {
+      words: [word],
+      queryWords: [{ word, variants: listOtherSpellings(raw, word) }],
+    };
   }
   const pieces = raw.split(WORD_SEPARATOR).flatMap(splitIntoPieces);
   const joinedWord = truncateWord(pieces.map(({ word }) => word).join(""));
   const joinedWords = pieces.length > 1 && /\p{L}/u.test(joinedWord) ? [joinedWord] : [];
-  const words = pieces.flatMap(({ word, tail: withoutArticle, parts: numberParts }) => [
+  const words = pieces.flatMap(({ word, withoutArticle, numberParts }) => [
     word,
     ...withoutArticle,
     ...numberParts,
   ]);
-  const queryWords = pieces.map(({ word, tail: withoutArticle, spellings }) => ({
+  const queryWords = pieces.map(({ word, withoutArticle, spellings }) => ({
     word,
-    also: [...joinedWords, ...withoutArticle, ...spellings],
+    variants: [...joinedWords, ...withoutArticle, ...spellings],
   }));
-  return { words: [...words, ...joinedWords], asked: queryWords };
+  return { words: [...words, ...joinedWords], queryWords };
 }
 
 interface Piece {
@@ -154,9 +157,9 @@ interface Piece {
    * The word without a short prefix before an apostrophe, or without the Arabic article, as in l'ascenseur, O'Brien and
    * المصعد. The list is empty if there is no such prefix.
    */
-  tail: string[];
+  withoutArticle: string[];
   /** The parts of a number with dots that have more than two digits, such as the year of a date. */
-  parts: string[];
+  numberParts: string[];
   /** Other spellings of the word that a query should match too, such as `groesse` for "Größe". */
   spellings: string[];
 }
@@ -178,11 +181,11 @@ function splitIntoPieces(raw: string): Piece[] {
     const word = truncateWord(piece.replaceAll("'", ""));
     return {
       word,
-      tail:
+      withoutArticle:
         first.length <= 2 && second.length >= 3 && furtherParts.length === 0
           ? [truncateWord(second)]
           : stripArabicArticle(word),
-      parts: piece.includes(".")
+      numberParts: piece.includes(".")
         ? piece.split(".").filter((part) => part.length > 2)
         : [],
       spellings: pieces.length === 1 ? listOtherSpellings(raw, word) : [],
@@ -267,7 +270,7 @@ export function parseQueryWords(
   query: string,
   extraStopWords?: ReadonlySet<string>,
 ): QueryWord[] {
-  const allWords = [...scanTokens(query)].flatMap(({ asked: queryWords }) => queryWords);
+  const allWords = [...scanTokens(query)].flatMap(({ queryWords }) => queryWords);
   const words = [
     ...new Map(allWords.map((queryWord) => [queryWord.word, queryWord])).values(),
   ];
@@ -290,9 +293,9 @@ function addJoinedVariants(words: readonly QueryWord[]): QueryWord[] {
       : [];
   return words.map((queryWord, position) => ({
     ...queryWord,
-    also: [
+    variants: [
       ...new Set([
-        ...queryWord.also,
+        ...queryWord.variants,
         ...joinIfShort(words[position - 1], queryWord),
         ...joinIfShort(queryWord, words[position + 1]),
       ]),

@@ -18,7 +18,7 @@ const toGroup = <T>(page: { items: T[]; nextCursor: string | null } | null) =>
  * Finds the invoices with exactly the number `q`, or else the invoices that match `q` in part. The exact search comes
  * first, so that newer invoices with a similar number can't push the exact hit off the page.
  */
-async function findInvoices({ one: tryCall }: TolerantReader, q: string) {
+async function findInvoices({ get: tryCall }: TolerantReader, q: string) {
   const exactPage = await tryCall("billing.listInvoices", { number: q, limit });
   return toGroup(
     exactPage?.items.length
@@ -31,7 +31,7 @@ async function findInvoices({ one: tryCall }: TolerantReader, q: string) {
  * Finds tickets by their text. If the query is a number, the tickets with exactly that number come first. There can be
  * several, because each building numbers its tickets from 1.
  */
-async function findTickets({ one: tryCall }: TolerantReader, text: string) {
+async function findTickets({ get: tryCall }: TolerantReader, text: string) {
   const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
   const [textHits, numberHits] = await Promise.all([
     tryCall("tickets.list", { text, limit }).then(toGroup),
@@ -57,7 +57,7 @@ export const findAnything = implement(
   "stream.findAnything",
   async ({ params: { q }, actor, call }) => {
     const reader = createTolerantReader(call);
-    const { one: tryCall } = reader;
+    const { get: tryCall } = reader;
     const managedBuildings = buildingsOf(actor, "manage");
     const mayBeName = q.length <= MAX_NAME_LENGTH;
     const searchesManagerData =
@@ -93,7 +93,7 @@ export const findAnything = implement(
       invoices,
       tickets: { items: tickets.items, isMore: tickets.isMore },
       texts: toGroup(textPage),
-      incomplete: reader.hasMissed(),
+      incomplete: reader.isIncomplete(),
     };
   },
 );

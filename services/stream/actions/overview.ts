@@ -10,7 +10,7 @@ import { BUILDING_CONCURRENCY } from "../start/work.ts";
 const ACTIVITY_WEEKS = 8;
 
 async function loadActivity(
-  { one: tryCall }: TolerantReader,
+  { get: tryCall }: TolerantReader,
   buildingId: string,
   now: DateTime,
 ) {
@@ -51,7 +51,7 @@ export const overview = implement(
     if (!buildingIds.every((id) => isManagerOf(actor, id)))
       throw new NotFoundError("The building");
     const reader = createTolerantReader(call);
-    const { one: tryCall } = reader;
+    const { get: tryCall } = reader;
     const items = await pLimit(BUILDING_CONCURRENCY).map(
       buildingIds,
       async (buildingId) => {

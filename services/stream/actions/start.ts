@@ -24,7 +24,7 @@ export const start = implement("stream.start", async ({ actor, call }) => {
     work,
     nextBookingResult,
   ] = await Promise.all([
-    reader.one("stream.unread", {}),
+    reader.get("stream.unread", {}),
     loadPosts(reader),
     loadOwnTickets(reader),
     loadIncidents(reader, actor),
@@ -33,9 +33,9 @@ export const start = implement("stream.start", async ({ actor, call }) => {
     loadClaims(reader),
     listDangers(reader, actor),
     countWork(reader, actor),
-    reader.one("booking.getNext", { userId: actor.userId }),
+    reader.get("booking.getNext", { userId: actor.userId }),
   ]);
-  const incomplete = reader.hasMissed();
+  const incomplete = reader.isIncomplete();
   const bookingFields = nextBookingResult?.booking && {
     nextBooking: nextBookingResult.booking,
   };

@@ -52,7 +52,7 @@ export async function listDangers(
     }));
 }
 
-async function countTicketWork({ one: tryCall }: TolerantReader): Promise<Work[]> {
+async function countTicketWork({ get: tryCall }: TolerantReader): Promise<Work[]> {
   const totals = await tryCall("tickets.totals", { status: ["open", "in_progress"] });
   if (!totals) return [];
   const commonFields = { buildingId: null, isMore: false };

@@ -12,7 +12,7 @@ export const getVisit = implement("tickets.getVisit", async (context) => {
     ? await tickets(store.db).findOne({ _id: ticket.mergedInto.id })
     : ticket;
   if (!mainTicket?.work) return { visit: null };
-  const job = await createTolerantReader(call).one("marketplace.visitOf", {
+  const job = await createTolerantReader(call).get("marketplace.visitOf", {
     id: mainTicket.work.jobId,
   });
   if (!job) return { visit: null, incomplete: true };

@@ -7,8 +7,12 @@ import { attachments } from "../attachments.ts";
 
 export const openFile = implement("tickets.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
+  const { id, thumbnail: small } = readFileToken(
+    await loadFileSecret(store.db),
+    params.token,
+    now,
+  );
   const file = await attachments(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, id, file, { small, shared: true });
+  return serveFile(context, id, file, { thumbnail: small, shared: true });
 });

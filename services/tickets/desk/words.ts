@@ -15,7 +15,7 @@ type PrefixPatterns = readonly RegExp[];
 const toPrefixPattern = (word: string): RegExp =>
   new RegExp(`^${word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&")}`);
 export const parseSearchWords = (text: string): PrefixPatterns[] =>
-  parseQueryWords(text).map(({ word, also: variants }) =>
+  parseQueryWords(text).map(({ word, variants }) =>
     [word, ...variants].map(toPrefixPattern),
   );
 

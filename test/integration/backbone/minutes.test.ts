@@ -64,9 +64,9 @@ describe("per-minute metrics of a cluster", () => {
       consumer: "ai",
       result: "dead_lettered",
     });
-    await Promise.all([firstNode.keeper.keep(), secondNode.keeper.keep()]);
+    await Promise.all([firstNode.keeper.flush(), secondNode.keeper.flush()]);
     time.now = toDate("00:10");
-    await Promise.all([firstNode.keeper.keep(), secondNode.keeper.keep()]);
+    await Promise.all([firstNode.keeper.flush(), secondNode.keeper.flush()]);
     expect(await loadMinutes()).toEqual([
       {
         at: toDate("00:00").toISOString(),
@@ -86,13 +86,13 @@ describe("per-minute metrics of a cluster", () => {
   it("attributes counts to the right minute, even after a relay restart resets its counter", async () => {
     const { metrics, keeper } = createNode("one");
     metrics.set("relay.published", 100, {});
-    await keeper.keep();
+    await keeper.flush();
     time.now = toDate("01:00");
     metrics.set("relay.published", 160, {});
-    await keeper.keep();
+    await keeper.flush();
     time.now = toDate("01:05");
     metrics.set("relay.published", 5, {});
-    await keeper.keep();
+    await keeper.flush();
     expect(
       (await loadMinutes()).map(
         ({ seconds, eventsPerSecond }) => seconds * eventsPerSecond,
@@ -106,7 +106,7 @@ describe("per-minute metrics of a cluster", () => {
     recordRequest(metrics, 0.4, { status: "503" });
     recordRequest(metrics, 9, { route: "/api/v1/ops/queues", status: "500" });
     recordRequest(metrics, 9, { route: "/console" });
-    await keeper.keep();
+    await keeper.flush();
     const [minute] = await loadMinutes();
     expect([minute?.requestsPerSecond, minute?.failures]).toEqual([20, 1]);
     expect(minute?.p99Seconds).toBeCloseTo(0.005, 3);

@@ -14,17 +14,17 @@ export const BANK_COLUMNS = {
     headings: `booking date, date booked, booked at, posting date, posted date, completed date, date completed,
       date completed (UTC), Buchungstag, Buchungsdatum, Buchung, boekingsdatum, boekdatum, date de comptabilisation,
       дата проведення, дата проводки`,
-    otherwise: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції`,
-    vague: "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum",
-    fits: hasDigit,
+    fallbackHeadings: `date, transaction date, Datum, transactiedatum, дата, дата операції, дата і час операції`,
+    vagueHeadings: "value date, Valuta, Valutadatum, Wertstellung, Abschlussdatum",
+    isPlausible: hasDigit,
   },
   amount: {
     type: "amount",
     headings:
       "Betrag, bedrag, montant, сума, сума в валюті картки, сума в валюті рахунку",
-    otherwise: "transaction amount, credit/debit amount, Umsatz, transactiebedrag",
-    vague: "value",
-    fits: (text) => /^[^\d]{0,5}\d[\d,' ]*(?:\.\d\d?)?$/.test(text.slice(0, 30)),
+    fallbackHeadings: "transaction amount, credit/debit amount, Umsatz, transactiebedrag",
+    vagueHeadings: "value",
+    isPlausible: (text) => /^[^\d]{0,5}\d[\d,' ]*(?:\.\d\d?)?$/.test(text.slice(0, 30)),
   },
   credit: {
     type: "amount",
@@ -53,7 +53,7 @@ export const BANK_COLUMNS = {
   currency: {
     type: "text",
     headings: "payment currency, Währung, munt, muntsoort, валюта картки, валюта рахунку",
-    otherwise: "ccy, валюта",
+    fallbackHeadings: "ccy, валюта",
   },
   name: {
     type: "text",
@@ -64,8 +64,8 @@ export const BANK_COLUMNS = {
       кореспондент, контрагент, назва контрагента`,
     // These headings are only a fallback. If the table also has one of the headings above, "name" is the holder of our
     // own account.
-    otherwise: "name, naam",
-    misfits: isIban,
+    fallbackHeadings: "name, naam",
+    isImplausible: isIban,
   },
   payer: {
     type: "text",
@@ -81,8 +81,8 @@ export const BANK_COLUMNS = {
     headings: `counterparty IBAN, partner IBAN, sender account, IBAN Zahlungsbeteiligter, Kontonummer/IBAN, IBAN/Kontonummer,
       Zahlungsempfänger IBAN, Tegenrekening, Tegenrekening IBAN/BBAN, рахунок кореспондента, рахунок контрагента,
       counterparty account, IBAN Gegenkonto, rekening tegenpartij, rekeningnummer tegenpartij, compte contrepartie`,
-    otherwise: "IBAN",
-    vague: "Kontonummer, counterparty",
+    fallbackHeadings: "IBAN",
+    vagueHeadings: "Kontonummer, counterparty",
   },
   text: {
     type: "text",
@@ -90,8 +90,8 @@ export const BANK_COLUMNS = {
       Verwendungszweck, Vorgang/Verwendungszweck, Zahlungszweck, Beschreibung, Avisierungstext, Mitteilung, omschrijving,
       mededeling, mededelingen, betalingskenmerk, libellé, призначення платежу, деталі операції, опис операції,
       VWZ, Verwendungszweckzeile, Zahlungsreferenz, gestructureerde mededeling, vrije mededeling, communication`,
-    several: true,
-    joined: true,
+    allowsMultiple: true,
+    joinsValues: true,
   },
   /**
    * The bank's own name for the type of transaction. It is used as the payment's text if the table has no text column.
@@ -99,24 +99,24 @@ export const BANK_COLUMNS = {
   kind: {
     type: "text",
     headings: "Buchungstext",
-    otherwise: "transaction type, Umsatzart, mutatiesoort",
-    vague: "type",
+    fallbackHeadings: "transaction type, Umsatzart, mutatiesoort",
+    vagueHeadings: "type",
   },
   /** The reason why a payment was returned. It is empty for all other payments. */
   returnReason: { type: "text", headings: "Rückgabegrund, Reden retour" },
   status: {
     type: "text",
     headings: "state, статус",
-    vague: "Info",
-    fits: (text) => isBooked(text) || isPending(text),
+    vagueHeadings: "Info",
+    isPlausible: (text) => isBooked(text) || isPending(text),
   },
   ownAccount: {
     type: "text",
     headings: `Auftragskonto, IBAN Auftragskonto, IBAN Auftraggeberkonto, IBAN Kontoinhaber, eigene IBAN, eigenes Konto,
       own IBAN, IBAN/BBAN, rekening, рахунок`,
-    vague: "account, account number",
+    vagueHeadings: "account, account number",
     // A column with such a vague heading is accepted only if it holds a plain account number, as British banks write
     // it. Other banks put the other party's IBAN or a nickname there.
-    fits: (text) => /^[\d -]{6,20}$/.test(text),
+    isPlausible: (text) => /^[\d -]{6,20}$/.test(text),
   },
 } as const satisfies Columns;

@@ -192,8 +192,12 @@ const mayDelete = (
 
 export const openFile = implement("community.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, small } = readFileToken(await loadFileSecret(store.db), params.token, now);
+  const { id, thumbnail: small } = readFileToken(
+    await loadFileSecret(store.db),
+    params.token,
+    now,
+  );
   const file = await files(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, getContentId(file), file, { small, shared: true });
+  return serveFile(context, getContentId(file), file, { thumbnail: small, shared: true });
 });

@@ -127,7 +127,7 @@ async function loadFigures(
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
   const unitIds = pageUnits.map(({ _id }) => _id);
   const inOrder = allUnits.map(({ _id }) => _id);
-  const response = await createTolerantReader(call).one("billing.listUnitFigures", {
+  const response = await createTolerantReader(call).get("billing.listUnitFigures", {
     buildingId,
     unitIds,
     inOrder,

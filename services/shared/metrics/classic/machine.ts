@@ -138,10 +138,10 @@ export function osFamilies(): Family[] {
  * reads a file for every processor.
  */
 function cacheForOneSecond<T>(read: () => T): () => T {
-  let cached: { value: T; until: number } | undefined;
+  let cached: { value: T; expiresAt: number } | undefined;
   return () => {
-    if (!cached || performance.now() > cached.until)
-      cached = { value: read(), until: performance.now() + 1_000 };
+    if (!cached || performance.now() > cached.expiresAt)
+      cached = { value: read(), expiresAt: performance.now() + 1_000 };
     return cached.value;
   };
 }
