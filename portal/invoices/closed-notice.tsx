@@ -6,9 +6,9 @@ import { t } from "./words.ts";
 
 /** Warns a manager that `date` lies in a period for which the books are already closed. Renders nothing otherwise. */
 export function ClosedPeriodNotice({
-  on: date,
+  date,
 }: {
-  on: string | null | undefined;
+  date: string | null | undefined;
 }): VNode | null {
   const { building, isManager } = usePerson();
   const periods = useApi(

@@ -24,9 +24,9 @@ export function AmountField(props: {
   label?: string;
   currency: string;
   initial?: number | undefined;
-  most?: number;
+  max?: number;
 }): VNode {
-  const { name = "amount", label = t.amount, currency, initial, most: max } = props;
+  const { name = "amount", label = t.amount, currency, initial, max } = props;
   return (
     <CurrencyField
       name={name}
@@ -50,7 +50,7 @@ export function DayField({ zone }: { zone: string | undefined }): VNode {
         max={getToday(zone)}
         onInput={({ currentTarget }) => setDay(currentTarget.value)}
       />
-      <ClosedPeriodNotice on={day} />
+      <ClosedPeriodNotice date={day} />
     </>
   );
 }
@@ -60,11 +60,11 @@ type PaymentMethod = keyof typeof paymentMethods;
 export function MoneyFields(props: {
   currency: string;
   zone: string | undefined;
-  way?: PaymentMethod;
+  initialMethod?: PaymentMethod;
   initial?: number;
-  most?: number;
+  max?: number;
 }): VNode {
-  const { zone, way: initialMethod = "cash", ...amountProps } = props;
+  const { zone, initialMethod = "cash", ...amountProps } = props;
   return (
     <>
       <AmountField {...amountProps} />

@@ -12,9 +12,9 @@ import { groupInFours } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 export function HowToPay({
-  of: { id, seller, reference, rest, currency },
+  invoice: { id, seller, reference, rest, currency },
 }: {
-  of: Invoice;
+  invoice: Invoice;
 }): VNode {
   const { route } = useLocation();
   const processingPayments = useApi("/payments", {
@@ -40,13 +40,13 @@ export function HowToPay({
           <CopyableValue
             name="IBAN"
             value={seller.iban}
-            shown={groupInFours(seller.iban)}
+            displayValue={groupInFours(seller.iban)}
           />
           {reference && (
             <CopyableValue
               name={t.reference}
               value={reference}
-              shown={groupInFours(reference)}
+              displayValue={groupInFours(reference)}
             />
           )}
           <p class="form-text mb-0">{t.transferHelp}</p>
@@ -59,11 +59,11 @@ export function HowToPay({
 const CopyableValue = ({
   name,
   value,
-  shown: displayValue = value,
+  displayValue = value,
 }: {
   name: string;
   value: string;
-  shown?: string;
+  displayValue?: string;
 }): VNode => (
   <div class="d-flex align-items-center justify-content-between gap-2 py-1">
     <div>

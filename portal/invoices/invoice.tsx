@@ -53,14 +53,16 @@ export default function InvoicePage({ id }: { id: string }): VNode {
         {(invoice) => (
           <>
             <Card>
-              <InvoiceLines of={invoice} />
-              <InvoiceFacts of={invoice} isManaged={isManaged} />
-              {isManaged && <ManagerActions of={invoice} />}
+              <InvoiceLines invoice={invoice} />
+              <InvoiceFacts invoice={invoice} isManaged={isManaged} />
+              {isManaged && <ManagerActions invoice={invoice} />}
             </Card>
             {isManaged && invoice.kind === "invoice" && invoice.number && (
-              <CardPayments of={invoice} zone={findZone(invoice.buildingId)} />
+              <CardPayments invoice={invoice} zone={findZone(invoice.buildingId)} />
             )}
-            {isOwed(invoice) && invoice.payerId === me.id && <HowToPay of={invoice} />}
+            {isOwed(invoice) && invoice.payerId === me.id && (
+              <HowToPay invoice={invoice} />
+            )}
           </>
         )}
       </Loaded>
@@ -69,10 +71,10 @@ export default function InvoicePage({ id }: { id: string }): VNode {
 }
 
 function InvoiceFacts({
-  of: invoice,
+  invoice,
   isManaged,
 }: {
-  of: Invoice;
+  invoice: Invoice;
   isManaged: boolean;
 }): VNode {
   const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = invoice;
@@ -80,7 +82,7 @@ function InvoiceFacts({
   return (
     <Facts
       of={[
-        [t.status, <InvoiceStatus key="status" of={invoice} />],
+        [t.status, <InvoiceStatus key="status" invoice={invoice} />],
         [t.due, isOwed(invoice) && dueAt && day(dueAt, zone)],
         [t.date, issuedAt && day(issuedAt, zone)],
         [t.period, period && `${day(period.from)} – ${day(period.to)}`],
@@ -112,7 +114,7 @@ function InvoiceFacts({
   );
 }
 
-function InvoiceLines({ of: invoice }: { of: Invoice }): VNode {
+function InvoiceLines({ invoice }: { invoice: Invoice }): VNode {
   const renderLine = (text: string, amount: number, className = ""): VNode => (
     <tr class={className}>
       <td>{text}</td>

@@ -29,7 +29,7 @@ export default function Invoices(): VNode {
                     account.address)
                   : t.balance}
               </h2>
-              <Balance of={account} />
+              <Balance account={account} />
             </Card>
           ))
         }
@@ -40,7 +40,7 @@ export default function Invoices(): VNode {
             <>
               <h2 class="h5">{t.open}</h2>
               <InvoiceRows
-                of={items.toSorted((a, b) =>
+                invoices={items.toSorted((a, b) =>
                   (a.dueAt ?? "").localeCompare(b.dueAt ?? ""),
                 )}
               />
@@ -57,7 +57,7 @@ export default function Invoices(): VNode {
             settledInvoices.length > 0 && (
               <>
                 <h2 class="h5">{t.earlier}</h2>
-                <InvoiceRows of={settledInvoices} />
+                <InvoiceRows invoices={settledInvoices} />
               </>
             )
           );

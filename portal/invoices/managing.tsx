@@ -11,7 +11,7 @@ import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 import { WriteOff } from "./write-off.tsx";
 
-export function ManagerActions({ of: invoice }: { of: Invoice }): VNode {
+export function ManagerActions({ invoice }: { invoice: Invoice }): VNode {
   const { id, currency, accountId } = invoice;
   const zone = useZones()(invoice.buildingId);
   const path = { id };
@@ -53,7 +53,7 @@ export function ManagerActions({ of: invoice }: { of: Invoice }): VNode {
             currency={currency}
             zone={zone}
             initial={invoice.rest}
-            most={invoice.rest}
+            max={invoice.rest}
           />
         </DialogButton>
       )}
@@ -76,12 +76,12 @@ export function ManagerActions({ of: invoice }: { of: Invoice }): VNode {
           <AmountField
             currency={currency}
             initial={creditableAmount}
-            most={creditableAmount}
+            max={creditableAmount}
           />
           <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
           <Check name="isMistake" label={t.isMistake} initial />
           <ClosedPeriodNotice
-            on={invoice.issuedAt && toLocalDay(invoice.issuedAt, zone)}
+            date={invoice.issuedAt && toLocalDay(invoice.issuedAt, zone)}
           />
         </DialogButton>
       )}
@@ -106,7 +106,7 @@ export function ManagerActions({ of: invoice }: { of: Invoice }): VNode {
         <WriteOff
           accountId={accountId}
           invoiceId={id}
-          open={invoice.rest}
+          openAmount={invoice.rest}
           currency={currency}
           zone={zone}
         />

@@ -11,7 +11,7 @@ export default function OwnStatement(): VNode {
     <Page title={t.invoices}>
       <InvoiceTabs />
       <Listed from={useAll("/payer-accounts")} empty={t.none}>
-        {(accounts) => <Statements of={accounts} />}
+        {(accounts) => <Statements accounts={accounts} />}
       </Listed>
     </Page>
   );

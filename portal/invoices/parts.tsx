@@ -58,7 +58,7 @@ export function describeStatus({
   return rest === 0 && paid === writtenOff ? lineKinds.write_off : t.partlyWrittenOff;
 }
 
-export function InvoiceStatus({ of: invoice }: { of: Invoice }): VNode {
+export function InvoiceStatus({ invoice }: { invoice: Invoice }): VNode {
   const tone =
     invoice.status === "paid" && invoice.writtenOff > 0
       ? undefined
@@ -70,7 +70,7 @@ export function InvoiceStatus({ of: invoice }: { of: Invoice }): VNode {
   );
 }
 
-export function InvoiceRows(props: { of: readonly Invoice[] }): VNode {
+export function InvoiceRows(props: { invoices: readonly Invoice[] }): VNode {
   const findZone = useZones();
   const describeDate = (invoice: Invoice): string | null =>
     isOwed(invoice) && invoice.dueAt
@@ -78,14 +78,14 @@ export function InvoiceRows(props: { of: readonly Invoice[] }): VNode {
       : invoice.issuedAt && day(invoice.issuedAt, findZone(invoice.buildingId));
   return (
     <Rows>
-      {props.of.map((invoice) => (
+      {props.invoices.map((invoice) => (
         <Row
           key={invoice.id}
           href={`/app/invoices/${invoice.id}`}
           title={withPeriod(invoice.lines[0]?.text, invoice.period)}
           aside={
             <>
-              <InvoiceStatus of={invoice} />
+              <InvoiceStatus invoice={invoice} />
               <strong>
                 {money(
                   isOwed(invoice) ? invoice.rest : getSignedTotal(invoice),
@@ -119,7 +119,7 @@ export const describeBalance = (balance: number, currency: string): string =>
     ? t.settled
     : (balance > 0 ? t.toPay : t.inCredit)({ sum: money(Math.abs(balance), currency) });
 
-export function Balance({ of: { balances } }: { of: PayerAccount }): VNode {
+export function Balance({ account: { balances } }: { account: PayerAccount }): VNode {
   if (balances.length === 0) return <p class="fs-3 fw-semibold mb-0">{t.settled}</p>;
   return (
     <>

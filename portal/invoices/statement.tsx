@@ -15,7 +15,7 @@ import { explain, lineKinds, t } from "./words.ts";
 /** The number of years that the user can choose from. Invoices are usually kept for this long. */
 const SELECTABLE_YEARS = 10;
 
-export function Statements({ of: accounts }: { of: readonly PayerAccount[] }): VNode {
+export function Statements({ accounts }: { accounts: readonly PayerAccount[] }): VNode {
   const statements = accounts.flatMap((account) =>
     (account.balances.length > 1 ? account.balances : [account.balances[0]]).map(
       (balance) => ({ account, currency: balance?.currency }),
@@ -90,7 +90,7 @@ function Statement({
           statement.lines.length === 0 && statement.closing === 0 ? (
             <p class="mb-0">{t.noLines}</p>
           ) : (
-            <StatementLines of={statement} />
+            <StatementLines statement={statement} />
           )
         }
       </Loaded>
@@ -99,9 +99,9 @@ function Statement({
 }
 
 const StatementLines = ({
-  of: { from, opening, lines, closing, currency },
+  statement: { from, opening, lines, closing, currency },
 }: {
-  of: AccountStatement;
+  statement: AccountStatement;
 }): VNode => (
   <table class="table figures mb-0">
     <thead>

@@ -23,11 +23,11 @@ function rethrowWithLimit(error: unknown): never {
 export function WriteOff(props: {
   accountId: string;
   invoiceId?: string;
-  open: number;
+  openAmount: number;
   currency: string;
   zone: string | undefined;
 }): VNode {
-  const { accountId: id, invoiceId, open: openAmount, currency, zone } = props;
+  const { accountId: id, invoiceId, openAmount, currency, zone } = props;
   return (
     <DialogButton
       title={t.writeOff}
@@ -49,7 +49,7 @@ export function WriteOff(props: {
       }
     >
       <p>{t.writeOffHelp}</p>
-      <AmountField currency={currency} initial={openAmount} most={openAmount} />
+      <AmountField currency={currency} initial={openAmount} max={openAmount} />
       <DayField zone={zone} />
       <TextArea name="reason" label={t.reason} help={t.managersOnly} rows={2} />
     </DialogButton>

@@ -28,7 +28,7 @@ const PAST_PERIODS = 24;
 export function listPeriods(
   { interval, from, to }: ChargePlan,
   today: string,
-): { current: string; all: string[] } {
+): { current: string; periods: string[] } {
   const notBeforeStart = today < from ? from : today;
   const nearestDay = to !== null && to < notBeforeStart ? to : notBeforeStart;
   const periods = Array.from({ length: FUTURE_PERIODS + 1 + PAST_PERIODS }, (_, index) =>
@@ -41,7 +41,7 @@ export function listPeriods(
       period >= toPeriod(interval, from) &&
       (to === null || period <= toPeriod(interval, to)),
   );
-  return { current: toPeriod(interval, nearestDay), all: periods };
+  return { current: toPeriod(interval, nearestDay), periods };
 }
 
 function countMonthsBefore(period: string): number {

@@ -37,14 +37,14 @@ export const joinFlatNames = (flats: readonly Flat[]): string =>
   flats.map(({ unitName }) => unitName).join(", ");
 
 export function FlatLinks(props: {
-  of: readonly Flat[];
+  flats: readonly Flat[];
   class?: string;
   buildingId?: string;
 }): VNode {
   const { building } = usePerson();
   return (
     <>
-      {props.of.map(({ unitId, unitName }, index) => (
+      {props.flats.map(({ unitId, unitName }, index) => (
         <Fragment key={unitId}>
           {index > 0 && ", "}
           <a

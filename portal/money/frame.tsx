@@ -41,14 +41,14 @@ const toPath = (name: string): string =>
  */
 export function MoneyPage({
   wide,
-  everywhere: allBuildingsView,
+  allBuildingsView,
   printTitle,
   children,
 }: {
   /** Whether the content uses the full width, as tables need. */
   wide?: boolean;
   /** The content to show when the user has selected all buildings instead of one. */
-  everywhere?: VNode;
+  allBuildingsView?: VNode;
   printTitle?: string | undefined;
   children: (settings: BillingSettings) => ComponentChildren;
 }): VNode {

@@ -117,7 +117,9 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
       ))}
       <Activity figures={figures} />
       {hasMoney && currencies.length === 0 && (
-        <NoDebtors among={isEverywhere ? {} : { buildingIds: shown.map(({ id }) => id) }}>
+        <NoDebtors
+          filter={isEverywhere ? {} : { buildingIds: shown.map(({ id }) => id) }}
+        >
           <Empty>
             <p>{t.nothingCharged}</p>
             <a href="/app/money/fees">{t.toFees}</a>

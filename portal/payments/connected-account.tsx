@@ -19,7 +19,7 @@ interface Props {
   buildingId?: string;
   title: string;
   /** The text that explains where the money goes while there is no account. */
-  without: string;
+  noAccountHelp: string;
   /** The texts that explain where the money goes, one for each status of the account. */
   help: Readonly<Record<ConnectedAccount["status"], string>>;
 }
@@ -27,7 +27,7 @@ interface Props {
 export function ConnectedAccountCard({
   buildingId,
   title,
-  without: noAccountHelp,
+  noAccountHelp,
   help,
 }: Props): VNode | null {
   const path = { id: buildingId ?? "" };

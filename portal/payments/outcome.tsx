@@ -9,10 +9,10 @@ export const isOpen = ({ status }: Payment): boolean =>
   status === "initiated" || status === "requires_action";
 
 export function PaymentOutcome({
-  of: payment,
+  payment,
   zone,
 }: {
-  of: Payment;
+  payment: Payment;
   zone: string | undefined;
 }): VNode {
   const { id, status, paidAt, failure, returnedAmount, currency } = payment;

@@ -57,22 +57,22 @@ export default function PaymentPage({ id }: { id: string }): VNode {
       <Loaded from={paymentQuery}>
         {(payment) => (
           <Card>
-            <Purchase of={payment} zone={zone} />
+            <Purchase payment={payment} zone={zone} />
             <div role="status">
               {isOpen(payment) && isSent && (
                 <p class="alert alert-info">
                   {shouldPoll && <Spinner />} {shouldPoll ? t.confirming : t.unconfirmed}
                 </p>
               )}
-              {!isOpen(payment) && <PaymentOutcome of={payment} zone={zone} />}
+              {!isOpen(payment) && <PaymentOutcome payment={payment} zone={zone} />}
             </div>
             {isOpen(payment) && !isSent && payment.expiresAt && (
               <p>{t.payUntil({ at: moment(payment.expiresAt, zone) })}</p>
             )}
             {isOpen(payment) && !isSent && payment.payerId === me.id ? (
               <PayButton
-                of={payment}
-                hasLeft={hasReturnedUnpaid}
+                payment={payment}
+                hasReturnedUnpaid={hasReturnedUnpaid}
                 onSent={() => route(`${path}?redirect_status=processing`, true)}
               />
             ) : (
@@ -81,7 +81,9 @@ export default function PaymentPage({ id }: { id: string }): VNode {
                 <a class="btn btn-primary" href={backPath ?? ""}>
                   {subjectLinkLabels[payment.subject.type]}
                 </a>{" "}
-                {manages(me, payment.buildingId) && <RefundButton of={payment} />}{" "}
+                {manages(me, payment.buildingId) && (
+                  <RefundButton payment={payment} />
+                )}{" "}
               </>
             )}
           </Card>
@@ -92,10 +94,10 @@ export default function PaymentPage({ id }: { id: string }): VNode {
 }
 
 function Purchase({
-  of: payment,
+  payment,
   zone,
 }: {
-  of: Payment;
+  payment: Payment;
   zone: string | undefined;
 }): VNode {
   const { type, id } = payment.subject;
@@ -118,8 +120,12 @@ function Purchase({
   );
 }
 
-function PayButton(props: { of: Payment; hasLeft: boolean; onSent: () => void }): VNode {
-  const { id, failure } = props.of;
+function PayButton(props: {
+  payment: Payment;
+  hasReturnedUnpaid: boolean;
+  onSent: () => void;
+}): VNode {
+  const { id, failure } = props.payment;
   const [begunPayment, setBegunPayment] = useState<BegunPayment>();
   const returnUrl = `${location.origin}/app/payments/${id}`;
 
@@ -134,10 +140,12 @@ function PayButton(props: { of: Payment; hasLeft: boolean; onSent: () => void })
   }
 
   if (begunPayment)
-    return <StripeForm of={begunPayment} returnUrl={returnUrl} onSent={props.onSent} />;
+    return (
+      <StripeForm payment={begunPayment} returnUrl={returnUrl} onSent={props.onSent} />
+    );
   return (
     <>
-      {(failure || props.hasLeft) && (
+      {(failure || props.hasReturnedUnpaid) && (
         <p class="alert alert-warning" role="alert">
           {failure ? t.declinedOnce : t.notFinished}
         </p>

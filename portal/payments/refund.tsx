@@ -20,7 +20,7 @@ const explain = texts("payments/refunding/explain");
 /**
  * Shows the refunds that are already promised or in progress, so that the manager doesn't refund the same money again.
  */
-function UpcomingRefunds({ of: { id, currency } }: { of: Payment }): VNode {
+function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): VNode {
   return (
     <Loaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay }) => (
@@ -41,7 +41,7 @@ function UpcomingRefunds({ of: { id, currency } }: { of: Payment }): VNode {
   );
 }
 
-export function RefundButton({ of: payment }: { of: Payment }): VNode | null {
+export function RefundButton({ payment }: { payment: Payment }): VNode | null {
   const { id, version, currency } = payment;
   const refundableAmount =
     payment.amount - payment.refundedAmount - (payment.returnedAmount ?? 0);
@@ -63,11 +63,11 @@ export function RefundButton({ of: payment }: { of: Payment }): VNode | null {
       }
     >
       <p>{t.help}</p>
-      <UpcomingRefunds of={payment} />
+      <UpcomingRefunds payment={payment} />
       <AmountField
         currency={currency}
         initial={refundableAmount}
-        most={refundableAmount}
+        max={refundableAmount}
       />
       <Select
         name="reason"
@@ -113,10 +113,10 @@ function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
 }
 
 export function CardPayments({
-  of: invoice,
+  invoice,
   zone,
 }: {
-  of: Invoice;
+  invoice: Invoice;
   zone: string | undefined;
 }): VNode {
   return (
@@ -138,7 +138,7 @@ export function CardPayments({
                       {money(payment.amount, payment.currency)}
                     </a>
                   }
-                  aside={<RefundButton of={payment} />}
+                  aside={<RefundButton payment={payment} />}
                 >
                   {moment(payment.paidAt ?? payment.createdAt, zone)}
                   {payment.refundedAmount > 0 && (

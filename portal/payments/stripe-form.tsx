@@ -15,11 +15,12 @@ import { type Elements, loadStripe, type PaymentElement, type Stripe } from "./s
 import { t } from "./words.ts";
 
 export function StripeForm(props: {
-  of: BegunPayment;
+  payment: BegunPayment;
   returnUrl: string;
   onSent: () => void;
 }): VNode {
-  const { publishableKey, clientSecret, connectedAccount, amount, currency } = props.of;
+  const { publishableKey, clientSecret, connectedAccount, amount, currency } =
+    props.payment;
   const container = useRef<HTMLDivElement>(null);
   const [state, setState] = useState<
     "loading" | "failed" | { stripe: Stripe; elements: Elements }

@@ -38,7 +38,7 @@ function MoneyRecords(place: Place): VNode {
       <Payers {...place} />
       <Heading text={t.invoices} />
       <Listed from={invoices} empty={noInvoices}>
-        {(all) => <InvoiceRows of={all} />}
+        {(all) => <InvoiceRows invoices={all} />}
       </Listed>
     </>
   );

@@ -122,7 +122,7 @@ const describeFees = ({ plans, settings: { currency } }: Money): Step => ({
   href: "/app/money/fees",
   help: currency ? t.feesHelp : t.bankFirst,
   actions: currency ? (
-    <NewPlan currency={currency} staysHere />
+    <NewPlan currency={currency} staysOnPage />
   ) : (
     <a class="btn btn-primary" href="/app/setup?step=bank">
       {t.enterBank}

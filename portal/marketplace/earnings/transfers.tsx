@@ -5,5 +5,5 @@ import { ConnectedAccountCard } from "../../payments/connected-account.tsx";
 const t = texts("marketplace/earnings/transfers");
 
 export const Transfers = (): VNode => (
-  <ConnectedAccountCard title={t.title} without={t.without} help={t} />
+  <ConnectedAccountCard title={t.title} noAccountHelp={t.without} help={t} />
 );

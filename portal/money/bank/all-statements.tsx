@@ -157,7 +157,7 @@ export function AllStatements(): VNode {
       {entries.map((entry) => (
         <UploadCard
           key={entry.key}
-          of={entry}
+          upload={entry}
           onChoose={(buildingId) => chooseBuilding(entry, buildingId)}
         />
       ))}
@@ -172,10 +172,10 @@ export function AllStatements(): VNode {
 }
 
 function UploadCard({
-  of: upload,
+  upload,
   onChoose,
 }: {
-  of: AccountUpload;
+  upload: AccountUpload;
   onChoose: (buildingId: string) => void;
 }): VNode {
   const { file, account, buildingId, preview, error, isBooked } = upload;
@@ -210,7 +210,7 @@ function UploadCard({
       ) : null}
       {buildingId && preview && !isBooked && (
         <InBuilding id={buildingId}>
-          <Summary of={preview} buildingId={buildingId} />
+          <Summary statement={preview} buildingId={buildingId} />
         </InBuilding>
       )}
     </Card>
@@ -221,10 +221,10 @@ function UploadCard({
  * Shows a statement's preview without the warning about the file's other accounts, because those have their own cards.
  */
 function Summary({
-  of: statement,
+  statement,
   buildingId,
 }: {
-  of: BankStatement;
+  statement: BankStatement;
   buildingId: string;
 }): VNode {
   const currency = useSettings(buildingId).data?.currency ?? null;
@@ -232,5 +232,5 @@ function Summary({
     ...statement,
     ...(statement.reading && { reading: { ...statement.reading, otherAccounts: [] } }),
   };
-  return <Preview of={ownStatement} currency={currency} isBrief />;
+  return <Preview statement={ownStatement} currency={currency} isBrief />;
 }

@@ -20,7 +20,7 @@ import { explain, reasons, recordedKinds, t } from "./words.ts";
 
 type Suggestions = Answer<"get", "/transfers/{id}/suggestions">;
 
-export function DecisionForm({ of: transfer }: { of: BankTransfer }): VNode {
+export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
   const [choice, setChoice] = useState("");
   const renderOption = (value: string, label: string): VNode => (
     <Check
@@ -100,7 +100,9 @@ export function DecisionForm({ of: transfer }: { of: BankTransfer }): VNode {
               "parts",
               transfer.amount > 0 ? otherPayerLabel : t.paysBackOther,
             )}
-            {choice === "parts" && <PartFields of={transfer} most={suggestions.rest} />}
+            {choice === "parts" && (
+              <PartFields transfer={transfer} max={suggestions.rest} />
+            )}
             {renderOption("cash", transfer.amount > 0 ? t.cashIn : t.cashOut)}
             {renderOption("ignore", transfer.amount > 0 ? noPayerLabel : t.expense)}
           </fieldset>
@@ -159,13 +161,7 @@ function readParts(
   return parts;
 }
 
-function PartFields({
-  of: transfer,
-  most: max,
-}: {
-  of: BankTransfer;
-  most: number;
-}): VNode {
+function PartFields({ transfer, max }: { transfer: BankTransfer; max: number }): VNode {
   const [partCount, setPartCount] = useState(1);
   const hasAmounts = partCount > 1 || mayBeForOtherBuilding(transfer);
   const accounts = useAll("/buildings/{id}/payer-accounts", {
@@ -188,7 +184,7 @@ function PartFields({
                 label={t.payer}
                 choices={[["", moneyTexts.choose], ...choices]}
               />
-              {hasAmounts && <AmountField currency={transfer.currency} most={max} />}
+              {hasAmounts && <AmountField currency={transfer.currency} max={max} />}
             </div>
           ));
         }}

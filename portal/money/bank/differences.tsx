@@ -5,11 +5,11 @@ import { day, money } from "../../language/format.ts";
 import { differences, t } from "./words.ts";
 
 export const Differences = (props: {
-  of: NonNullable<BankStatement["warnings"]>;
+  warnings: NonNullable<BankStatement["warnings"]>;
   currency: string;
 }): VNode => (
   <ul class="list-unstyled d-grid gap-2 mb-0">
-    {props.of.map(({ kind, from, to, amount }) => (
+    {props.warnings.map(({ kind, from, to, amount }) => (
       <li key={kind + to}>
         <strong>{from && from !== to ? `${day(from)} – ${day(to)}` : day(to)}:</strong>{" "}
         {(amount > 0 ? t.bankHasMore : t.bankHasLess)({

@@ -40,7 +40,7 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
               }
             >
               <p>{t.openingHelp}</p>
-              <ClosedPeriodNotice on={firstDay ?? suggestion?.firstDay} />
+              <ClosedPeriodNotice date={firstDay ?? suggestion?.firstDay} />
               <Field
                 name="firstDay"
                 label={t.firstDay}

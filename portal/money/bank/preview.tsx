@@ -10,12 +10,12 @@ import { columns, t } from "./words.ts";
 export const MAX_FILE_NAME_LENGTH = 100;
 
 export interface Props {
-  of: BankStatement;
+  statement: BankStatement;
   currency: string | null;
 }
 
 export function StatementPeriod({
-  of: { from, to, openingBalance, closingBalance },
+  statement: { from, to, openingBalance, closingBalance },
   currency,
 }: Props): VNode | null {
   if (!from || !to) return null;
@@ -40,7 +40,7 @@ export function StatementPeriod({
  * @param isBrief whether the list of entries starts collapsed
  */
 export function Preview({
-  of: statement,
+  statement,
   currency,
   isBrief,
 }: Props & { isBrief?: boolean }): VNode {
@@ -53,7 +53,7 @@ export function Preview({
   ];
   return (
     <>
-      <StatementPeriod of={statement} currency={currency} />
+      <StatementPeriod statement={statement} currency={currency} />
       <p>
         {t.fresh({ credits: fresh, debits: freshDebits })}{" "}
         {alreadyImportedCount > 0 && t.known({ count: alreadyImportedCount })}{" "}
@@ -61,7 +61,7 @@ export function Preview({
         {reading?.pending ? t.pending({ count: reading.pending }) : null}
       </p>
       <ClosedPeriodNotice
-        on={
+        date={
           preview.length < fresh + freshDebits
             ? statement.from
             : preview.map((entry) => entry.day).sort()[0]
@@ -70,7 +70,7 @@ export function Preview({
       {reading?.balanced === false && <p class="alert alert-warning">{t.unbalanced}</p>}
       {warnings && currency && (
         <div class="alert alert-warning">
-          <Differences of={warnings} currency={currency} />
+          <Differences warnings={warnings} currency={currency} />
         </div>
       )}
       {skippedNames.length > 0 && (
@@ -80,17 +80,17 @@ export function Preview({
         (isBrief ? (
           <details>
             <summary>{t.entries}</summary>
-            <Entries of={statement} />
+            <Entries statement={statement} />
           </details>
         ) : (
-          <Entries of={statement} />
+          <Entries statement={statement} />
         ))}
     </>
   );
 }
 
 function Entries({
-  of: { preview = [], fresh, freshDebits = 0 },
+  statement: { preview = [], fresh, freshDebits = 0 },
 }: Omit<Props, "currency">): VNode {
   return (
     <table class="table figures mb-0">

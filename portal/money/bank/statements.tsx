@@ -28,7 +28,7 @@ import { columns, explain, t } from "./words.ts";
 
 export default function Statements(): VNode {
   return (
-    <MoneyPage everywhere={<AllStatements />}>
+    <MoneyPage allBuildingsView={<AllStatements />}>
       {({ iban, currency }) =>
         iban ? <Upload currency={currency} /> : <SetUpFirst>{t.needsIban}</SetUpFirst>
       }
@@ -67,13 +67,13 @@ function Upload({ currency }: { currency: string | null }): VNode {
           route("/app/money/transfers");
         }}
       >
-        {(preview) => <Preview of={preview} currency={currency} />}
+        {(preview) => <Preview statement={preview} currency={currency} />}
       </TableImport>
       {currency && <OpeningBalance currency={currency} />}
       <Heading text={t.uploaded} />
       {currency && gaps.length > 0 && (
         <div class="alert alert-warning">
-          <Differences of={gaps} currency={currency} />
+          <Differences warnings={gaps} currency={currency} />
         </div>
       )}
       <Listed
@@ -83,7 +83,11 @@ function Upload({ currency }: { currency: string | null }): VNode {
         {(items) => (
           <Rows>
             {items.map((statement) => (
-              <StatementRow key={statement.id} of={statement} currency={currency} />
+              <StatementRow
+                key={statement.id}
+                statement={statement}
+                currency={currency}
+              />
             ))}
           </Rows>
         )}
@@ -92,7 +96,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
   );
 }
 
-function StatementRow({ of: statement, currency }: Props): VNode {
+function StatementRow({ statement, currency }: Props): VNode {
   const { timeZone } = useBuilding();
   const path = { id: statement.id };
   const pollQuery = useApi(
@@ -125,13 +129,15 @@ function StatementRow({ of: statement, currency }: Props): VNode {
             }
           >
             <p>{t.withdrawHelp({ name: statement.name })}</p>
-            <ClosedPeriodNotice on={statement.from ?? statement.createdAt.slice(0, 10)} />
+            <ClosedPeriodNotice
+              date={statement.from ?? statement.createdAt.slice(0, 10)}
+            />
             <TextArea name="reason" label={t.reason} rows={2} />
           </DialogButton>
         )
       }
     >
-      <StatementPeriod of={statement} currency={currency} />
+      <StatementPeriod statement={statement} currency={currency} />
       {t.uploadedAt({ at: moment(statement.createdAt, timeZone) })} ·{" "}
       {withdrawal?.reason ??
         t.fresh({ credits: statement.fresh, debits: statement.freshDebits ?? 0 })}

@@ -28,7 +28,7 @@ type Status = keyof typeof statuses;
 export default function Transfers(): VNode {
   return (
     <MoneyPage
-      everywhere={
+      allBuildingsView={
         <div class="page">
           <TransferList />
         </div>
@@ -71,7 +71,7 @@ function TransferList(): VNode {
     <>
       <DoubtfulTransfers
         buildingIds={filter.buildingIds}
-        exist={data?.pages[0]?.hasDoubtful}
+        hasDoubtful={data?.pages[0]?.hasDoubtful}
       />
       <div class="d-flex mb-3">
         <Choice
@@ -92,9 +92,9 @@ function TransferList(): VNode {
       >
         {(items) =>
           status === "open" ? (
-            <OpenTransfers of={items} />
+            <OpenTransfers transfers={items} />
           ) : (
-            <DecidedTransfers of={items} />
+            <DecidedTransfers transfers={items} />
           )
         }
       </Listed>
@@ -108,11 +108,11 @@ function TransferList(): VNode {
  */
 function DoubtfulTransfers({
   buildingIds,
-  exist: hasDoubtful,
+  hasDoubtful,
 }: {
   buildingIds: string[] | undefined;
   /** Whether there are transfers to list. It is undefined until the main list has loaded. */
-  exist: boolean | undefined;
+  hasDoubtful: boolean | undefined;
 }): VNode | null {
   const { data = [] } = useAll(
     "/transfers",
@@ -126,12 +126,16 @@ function DoubtfulTransfers({
     <section class="mb-4">
       <h2 class="h5">{t.doubtTitle}</h2>
       <p class="text-body-secondary">{t.doubtHelp}</p>
-      <DecidedTransfers of={data} />
+      <DecidedTransfers transfers={data} />
     </section>
   );
 }
 
-function DoubtNotice({ of: { id, doubt } }: { of: BankTransfer }): VNode | null {
+function DoubtNotice({
+  transfer: { id, doubt },
+}: {
+  transfer: BankTransfer;
+}): VNode | null {
   if (!doubt) return null;
   const isBookedTwice = doubt.reason === "booked_twice";
   return (
@@ -149,7 +153,7 @@ function DoubtNotice({ of: { id, doubt } }: { of: BankTransfer }): VNode | null 
   );
 }
 
-const Amount = ({ of: transfer }: { of: BankTransfer }): VNode => (
+const Amount = ({ transfer }: { transfer: BankTransfer }): VNode => (
   <strong>{money(transfer.amount, transfer.currency)}</strong>
 );
 
@@ -157,7 +161,7 @@ const Amount = ({ of: transfer }: { of: BankTransfer }): VNode => (
  * Shows the decision form for one open transfer, and lists the others below it. In the view of all buildings, the form
  * appears only after the user has clicked a transfer.
  */
-function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNode {
+function OpenTransfers({ transfers }: { transfers: readonly BankTransfer[] }): VNode {
   const { path, query } = useLocation();
   const { isEverywhere, link } = useScope();
   const nameBuilding = useBuildingNames();
@@ -182,8 +186,8 @@ function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNod
             {current.held && (
               <p class="alert alert-info mt-3 mb-0">{holdReasons[current.held]}</p>
             )}
-            <ClosedPeriodNotice on={current.day} />
-            <DecisionForm key={current.id} of={current} />
+            <ClosedPeriodNotice date={current.day} />
+            <DecisionForm key={current.id} transfer={current} />
           </Card>
         </InBuilding>
       )}
@@ -196,9 +200,9 @@ function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNod
               title={transfer.name ?? t.noName}
               href={link(path, { transfer: transfer.id })}
               onOpen={() => scrollTo(0, 0)}
-              aside={<Amount of={transfer} />}
+              aside={<Amount transfer={transfer} />}
             >
-              <Caption of={transfer} />
+              <Caption transfer={transfer} />
             </Row>
           ))}
         </Rows>
@@ -207,7 +211,7 @@ function OpenTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNod
   );
 }
 
-function Caption({ of: transfer }: { of: BankTransfer }): VNode {
+function Caption({ transfer }: { transfer: BankTransfer }): VNode {
   const building = useBuildingNames()(transfer.buildingId);
   return (
     <>
@@ -227,7 +231,7 @@ function PayerLink({ id, buildingId }: { id: string; buildingId: string }): VNod
   );
 }
 
-function DecidedTransfers({ of: transfers }: { of: readonly BankTransfer[] }): VNode {
+function DecidedTransfers({ transfers }: { transfers: readonly BankTransfer[] }): VNode {
   return (
     <Rows>
       {transfers.map((transfer) => (
@@ -236,7 +240,7 @@ function DecidedTransfers({ of: transfers }: { of: readonly BankTransfer[] }): V
           title={transfer.name ?? t.noName}
           aside={
             <>
-              <Amount of={transfer} />
+              <Amount transfer={transfer} />
               {!transfer.payoutId && (
                 <DialogButton
                   title={t.release}
@@ -255,14 +259,14 @@ function DecidedTransfers({ of: transfers }: { of: readonly BankTransfer[] }): V
                   </p>
                   <p>{t.releaseHelp}</p>
                   <InBuilding id={transfer.buildingId}>
-                    <ClosedPeriodNotice on={transfer.day} />
+                    <ClosedPeriodNotice date={transfer.day} />
                   </InBuilding>
                 </DialogButton>
               )}
             </>
           }
         >
-          <Caption of={transfer} />
+          <Caption transfer={transfer} />
           {transfer.status === "ignored" && transfer.held === "elsewhere" && (
             <div>{holdReasons.elsewhere}</div>
           )}
@@ -277,7 +281,7 @@ function DecidedTransfers({ of: transfers }: { of: readonly BankTransfer[] }): V
               {money(amount, transfer.currency)}
             </div>
           ))}
-          <DoubtNotice of={transfer} />
+          <DoubtNotice transfer={transfer} />
         </Row>
       ))}
     </Rows>

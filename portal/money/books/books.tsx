@@ -44,7 +44,7 @@ function Periods(): VNode {
   return (
     <>
       <Heading text={t.closed}>
-        {periods.data && <CloseBooksButton after={periods.data[0]?.until} />}
+        {periods.data && <CloseBooksButton closedUntil={periods.data[0]?.until} />}
       </Heading>
       <Listed from={periods} empty={moneyTexts.neverClosed}>
         {(items) => (
@@ -73,7 +73,7 @@ function Periods(): VNode {
           </Rows>
         )}
       </Listed>
-      <MisdatedReversals of={periods.data} />
+      <MisdatedReversals periods={periods.data} />
       <Card title={t.anyDays}>
         <Form
           submit={t.export}

@@ -37,9 +37,9 @@ async function closeBooks(id: string, { text }: Values): Promise<void> {
 }
 
 export function CloseBooksButton({
-  after: closedUntil,
+  closedUntil,
 }: {
-  after: string | undefined;
+  closedUntil: string | undefined;
 }): VNode | null {
   const { id, timeZone } = useBuilding();
   const yesterday = daysLater(getToday(timeZone), -1);
@@ -92,7 +92,7 @@ function LastDayField(field: {
         <Loaded from={check}>
           {(result) => (
             <>
-              <CheckResults of={result} />
+              <CheckResults check={result} />
               {result.warnings.length > 0 && (
                 <Check
                   key={until + result.warnings.join()}

@@ -65,7 +65,7 @@ export default function Debtors(): VNode {
                 columns={columns}
               />
             ) : (
-              <NoDebtors among={{ buildingIds: [id], date }}>
+              <NoDebtors filter={{ buildingIds: [id], date }}>
                 <p>{payerTexts.noDebtors}</p>
               </NoDebtors>
             )}

@@ -18,11 +18,11 @@ const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
   </a>
 );
 
-export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
+export function CheckResults({ check }: { check: PeriodCheck }): VNode {
   const { waitingTransfers, unchargedFees, mispricedFees, feeCorrections } = check;
   return (
     <div role="status">
-      <BankComparison of={check} />
+      <BankComparison check={check} />
       {waitingTransfers > 0 && (
         <div class="alert alert-warning">
           {moneyTexts.waiting({ count: String(waitingTransfers) })}
@@ -48,7 +48,7 @@ export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
                 {withoutPayer && (
                   <div>
                     {feeTexts.withoutPayer}{" "}
-                    <FlatLinks of={withoutPayer} class="alert-link" />
+                    <FlatLinks flats={withoutPayer} class="alert-link" />
                   </div>
                 )}
               </li>
@@ -80,7 +80,11 @@ export function CheckResults({ of: check }: { of: PeriodCheck }): VNode {
   );
 }
 
-function BankComparison({ of: { bank, warnings } }: { of: PeriodCheck }): VNode | null {
+function BankComparison({
+  check: { bank, warnings },
+}: {
+  check: PeriodCheck;
+}): VNode | null {
   if (!bank) return null;
   const { balance, currency, differences } = bank;
   const [date, ledger] = [day(bank.day), money(bank.ledger, currency)];
@@ -95,7 +99,9 @@ function BankComparison({ of: { bank, warnings } }: { of: PeriodCheck }): VNode 
           : t.differs({ on: date, bank: money(balance, currency), books: ledger })}{" "}
         {balance !== null && isUnproven && t.noLaterBalance}
       </p>
-      {differences.length > 0 && <Differences of={differences} currency={currency} />}
+      {differences.length > 0 && (
+        <Differences warnings={differences} currency={currency} />
+      )}
       <StepLink to="bank" />
     </div>
   );

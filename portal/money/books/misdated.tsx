@@ -7,9 +7,9 @@ type Period = Answer<"get", "/buildings/{id}/periods">["items"][number];
 
 /** Lists wrong entries that a closed period still includes, because their reversals were booked after that period. */
 export function MisdatedReversals({
-  of: periods = [],
+  periods = [],
 }: {
-  of: readonly Period[] | undefined;
+  periods: readonly Period[] | undefined;
 }): VNode | null {
   const reversals = new Map(
     periods

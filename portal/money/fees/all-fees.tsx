@@ -57,7 +57,7 @@ export function AllFees(): VNode {
   return (
     <Loaded from={feesQuery}>
       {({ items }) => (
-        <MonthFees key={month} month={month} items={items} choice={monthSelect} />
+        <MonthFees key={month} month={month} items={items} monthSelect={monthSelect} />
       )}
     </Loaded>
   );
@@ -75,11 +75,11 @@ const isUnfinished = (fee: Fee): boolean =>
 function MonthFees({
   month,
   items,
-  choice: monthSelect,
+  monthSelect,
 }: {
   month: string;
   items: Fee[];
-  choice: VNode;
+  monthSelect: VNode;
 }): VNode {
   const { managed } = useScope();
   const nameBuilding = useBuildingNames();
@@ -230,7 +230,7 @@ function describeStatus(fee: Fee): [text: string, tone: Tone] {
   return preview ? [t.nobodyOwes, "secondary"] : [t.notCharged, "warning"];
 }
 
-function Status({ of: fee }: { of: Fee }): VNode {
+function Status({ fee }: { fee: Fee }): VNode {
   const { buildingId, refusal, preview, run } = fee;
   const [text, tone] = describeStatus(fee);
   const unitsWithoutPayer = preview?.open ?? run?.open ?? [];
@@ -242,7 +242,7 @@ function Status({ of: fee }: { of: Fee }): VNode {
       {unitsWithoutPayer.length > 0 && (
         <div>
           {feeTexts.withoutPayer}{" "}
-          <FlatLinks of={unitsWithoutPayer} buildingId={buildingId} />
+          <FlatLinks flats={unitsWithoutPayer} buildingId={buildingId} />
         </div>
       )}
     </>
@@ -270,7 +270,7 @@ function listColumns(
           <div class="d-md-none">
             <a href={getPlanPath(fee)}>{fee.name}</a>
             <div>
-              <Status of={fee} />
+              <Status fee={fee} />
             </div>
           </div>
         </>
@@ -288,7 +288,7 @@ function listColumns(
       header: t.status,
       wideOnly: true,
       value: (fee) => describeStatus(fee)[0],
-      cell: (fee) => <Status of={fee} />,
+      cell: (fee) => <Status fee={fee} />,
     },
     {
       id: "issued",

@@ -36,7 +36,7 @@ export function BlockedNotice({
         {explain[code]}
         <div>
           {flats.length > 0 ? (
-            <FlatLinks of={flats} class="alert-link" />
+            <FlatLinks flats={flats} class="alert-link" />
           ) : (
             <a class="alert-link" href="/app/people">
               {t.toFlats}

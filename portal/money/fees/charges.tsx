@@ -68,7 +68,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
             {charges.length > 0 && (
               <ChargeTable
                 currency={currency}
-                of={charges.map((charge) => ({
+                charges={charges.map((charge) => ({
                   ...charge,
                   detail: `${charge.text} · ${day(charge.due)}`,
                 }))}

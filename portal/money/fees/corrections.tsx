@@ -29,10 +29,10 @@ const DAY_MS = 86_400_000;
  * next owner has not been entered yet.
  */
 function UnchargedDaysWarning({
-  of: corrections,
+  corrections,
   currency,
 }: {
-  of: Correction[];
+  corrections: Correction[];
   currency: string;
 }): VNode | null {
   const { data: flats = [] } = useAll("/buildings/{id}/units", {
@@ -65,10 +65,10 @@ function UnchargedDaysWarning({
 }
 
 function ManualInvoicesWarning({
-  of: corrections,
+  corrections,
   currency,
 }: {
-  of: Correction[];
+  corrections: Correction[];
   currency: string;
 }): VNode | null {
   const manualInvoices = new Map(
@@ -141,24 +141,24 @@ export function Corrections({
                 }}
               >
                 <p>{t.correctHelp}</p>
-                <UnchargedDaysWarning of={corrections} currency={currency} />
+                <UnchargedDaysWarning corrections={corrections} currency={currency} />
                 {corrections.map(
                   (correction) =>
                     correction.notes && (
                       <CreditNoteQuestions
                         key={correction.invoiceId}
-                        of={correction}
+                        correction={correction}
                         currency={currency}
                         runId={runId}
                       />
                     ),
                 )}
-                <ManualInvoicesWarning of={corrections} currency={currency} />
+                <ManualInvoicesWarning corrections={corrections} currency={currency} />
               </DialogButton>
             )}
           </Heading>
           <SplitAccountsNotice />
-          <ManualInvoicesWarning of={corrections} currency={currency} />
+          <ManualInvoicesWarning corrections={corrections} currency={currency} />
           {unpriced.map(({ id, code, message }) => (
             <p key={id} class="alert alert-warning">
               <a class="alert-link" href={`/app/money/runs/${id}`}>

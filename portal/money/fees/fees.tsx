@@ -15,7 +15,7 @@ import { t } from "./words.ts";
 
 export default function Fees(): VNode {
   return (
-    <MoneyPage everywhere={<AllFees />}>
+    <MoneyPage allBuildingsView={<AllFees />}>
       {({ currency }) =>
         currency ? (
           <FeeLists currency={currency} />
@@ -63,7 +63,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
                   plans.data?.find(({ id }) => id === run.planId),
                 )}
                 href={`/app/money/runs/${run.id}`}
-                aside={<RunStatus of={run} />}
+                aside={<RunStatus run={run} />}
               >
                 {t.invoices({ count: run.drafts + run.issued - run.credited })}
               </Row>

@@ -32,11 +32,11 @@ export function toNoteAnswers(
 }
 
 export function CreditNoteQuestions(props: {
-  of: Correction;
+  correction: Correction;
   currency: string;
   runId: string | undefined;
 }): VNode {
-  const { of: correction, currency, runId } = props;
+  const { correction, currency, runId } = props;
   const { invoiceId, charged, notes = [] } = correction;
   const [answers, setAnswers] = useState<Record<string, string>>({});
   const result = useApi(

@@ -15,13 +15,13 @@ import { t as moneyTexts } from "../words.ts";
 import { explain, t } from "./words.ts";
 
 export function SetCustomAmount(props: {
-  of: ChargePlan;
+  plan: ChargePlan;
   currency: string;
   period: string;
   periods: readonly string[];
   unitId: string | undefined;
 }): VNode {
-  const { of: plan, currency, period, periods } = props;
+  const { plan, currency, period, periods } = props;
   const flats = useFlats().all;
   return (
     <DialogButton
@@ -75,10 +75,10 @@ export function SetCustomAmount(props: {
 }
 
 export function CustomAmounts({
-  of: { unitAmounts = [] },
+  plan: { unitAmounts = [] },
   currency,
 }: {
-  of: ChargePlan;
+  plan: ChargePlan;
   currency: string;
 }): VNode | null {
   const rows = useFlats()
@@ -101,7 +101,7 @@ export function CustomAmounts({
           {rows.map(({ flat, amounts }) => (
             <tr key={flat.unitId}>
               <td>
-                <FlatLinks of={[flat]} />
+                <FlatLinks flats={[flat]} />
               </td>
               <td class="text-end">
                 {amounts.map(({ from, amount }) => (

@@ -30,9 +30,9 @@ export const formatRunName = (run: ChargeRun, plan: ChargePlan | undefined): str
     .join(", ");
 
 export function RunStatus({
-  of: { status, drafts, issued, credited },
+  run: { status, drafts, issued, credited },
 }: {
-  of: ChargeRun;
+  run: ChargeRun;
 }): VNode | null {
   if (status === "issuing" || status === "crediting")
     return <Badge tone="info">{t[status]}</Badge>;
@@ -42,16 +42,16 @@ export function RunStatus({
 }
 
 export const MissingPayerWarning = ({
-  of: units,
+  units,
 }: {
-  of: ChargeRun["open"];
+  units: ChargeRun["open"];
 }): VNode | null =>
   units.length === 0 ? null : (
     <p class="alert alert-warning">
       {t.withoutPayer}{" "}
       <FlatLinks
         class="alert-link"
-        of={units.map(({ unitId, unitName, days }) => ({
+        flats={units.map(({ unitId, unitName, days }) => ({
           unitId,
           unitName: `${unitName} (${t.days({ count: days })})`,
         }))}
@@ -60,7 +60,7 @@ export const MissingPayerWarning = ({
   );
 
 export const ChargeTable = (props: {
-  of: readonly {
+  charges: readonly {
     unitId?: string;
     unitName: string;
     name: string | null;
@@ -78,9 +78,9 @@ export const ChargeTable = (props: {
       </tr>
     </thead>
     <tbody>
-      {props.of.map(({ unitId, unitName, name, detail, amount }, index) => (
+      {props.charges.map(({ unitId, unitName, name, detail, amount }, index) => (
         <tr key={index}>
-          <td>{unitId ? <FlatLinks of={[{ unitId, unitName }]} /> : unitName}</td>
+          <td>{unitId ? <FlatLinks flats={[{ unitId, unitName }]} /> : unitName}</td>
           <td>
             {name}
             <div class="small text-body-secondary">{detail}</div>

@@ -13,7 +13,7 @@ import { common } from "../../ui/words.ts";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { automationModes, bases, intervals, payers, t } from "./words.ts";
 
-const NameField = ({ of: plan }: { of?: ChargePlan }): VNode => (
+const NameField = ({ plan }: { plan?: ChargePlan }): VNode => (
   <Field
     name="name"
     label={t.name}
@@ -23,7 +23,7 @@ const NameField = ({ of: plan }: { of?: ChargePlan }): VNode => (
   />
 );
 
-const AutomationField = ({ of: plan }: { of?: ChargePlan }): VNode => (
+const AutomationField = ({ plan }: { plan?: ChargePlan }): VNode => (
   <Select
     name="automatic"
     label={t.automatic}
@@ -40,10 +40,10 @@ const readEditableFields = ({ text }: Values) => ({
 
 export function NewPlan({
   currency,
-  staysHere: staysOnPage,
+  staysOnPage,
 }: {
   currency: string;
-  staysHere?: true;
+  staysOnPage?: true;
 }): VNode {
   const { id, timeZone } = useBuilding();
   const { route } = useLocation();
@@ -96,12 +96,12 @@ export function NewPlan({
 }
 
 export function ChangeAmount(props: {
-  of: ChargePlan;
+  plan: ChargePlan;
   currency: string;
   period: string;
   periods: readonly string[];
 }): VNode {
-  const { of: plan, currency, period, periods } = props;
+  const { plan, currency, period, periods } = props;
   return (
     <DialogButton
       title={t.changeAmount}
@@ -129,7 +129,7 @@ export function ChangeAmount(props: {
   );
 }
 
-export const EditPlan = ({ of: plan }: { of: ChargePlan }): VNode => (
+export const EditPlan = ({ plan }: { plan: ChargePlan }): VNode => (
   <DialogButton
     title={t.editPlan}
     isEditing
@@ -144,7 +144,7 @@ export const EditPlan = ({ of: plan }: { of: ChargePlan }): VNode => (
     }
   >
     <p>{t.editHelp}</p>
-    <NameField of={plan} />
+    <NameField plan={plan} />
     <Field
       name="to"
       label={t.lastDay}
@@ -153,6 +153,6 @@ export const EditPlan = ({ of: plan }: { of: ChargePlan }): VNode => (
       initial={plan.to ?? undefined}
       optional
     />
-    <AutomationField of={plan} />
+    <AutomationField plan={plan} />
   </DialogButton>
 );

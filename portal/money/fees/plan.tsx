@@ -50,7 +50,7 @@ export default function Plan({ id }: { id: string }): VNode {
                         ]}
                       />
                       <div class="d-flex flex-wrap gap-2 mt-2">
-                        <EditPlan of={plan} />
+                        <EditPlan plan={plan} />
                         {plan.basis === "unit" && (
                           <a
                             class="btn btn-secondary"
@@ -61,9 +61,9 @@ export default function Plan({ id }: { id: string }): VNode {
                         )}
                       </div>
                     </Card>
-                    <CustomAmounts of={plan} currency={currency} />
+                    <CustomAmounts plan={plan} currency={currency} />
                   </div>
-                  <PeriodPreview of={plan} currency={currency} />
+                  <PeriodPreview plan={plan} currency={currency} />
                 </div>
               )
             }
@@ -75,17 +75,14 @@ export default function Plan({ id }: { id: string }): VNode {
 }
 
 function PeriodPreview({
-  of: plan,
+  plan,
   currency,
 }: {
-  of: ChargePlan;
+  plan: ChargePlan;
   currency: string;
 }): VNode {
   const { path: currentPath, query, route } = useLocation();
-  const { current, all: periods } = listPeriods(
-    plan,
-    getToday(useZones()(plan.buildingId)),
-  );
+  const { current, periods } = listPeriods(plan, getToday(useZones()(plan.buildingId)));
   const period = query.period ?? current;
   const path = { id: plan.id };
   const preview = useApi("/charge-plans/{id}/preview", { path, query: { period } });
@@ -105,9 +102,9 @@ function PeriodPreview({
           choices={periods.map((value) => [value, formatPeriodName(value)])}
           onChange={(next) => route(`${currentPath}?period=${next}`, true)}
         />
-        <ChangeAmount of={plan} currency={currency} period={period} periods={periods} />
+        <ChangeAmount plan={plan} currency={currency} period={period} periods={periods} />
         <SetCustomAmount
-          of={plan}
+          plan={plan}
           currency={currency}
           period={period}
           periods={periods}
@@ -118,7 +115,9 @@ function PeriodPreview({
         <BlockedNotice {...blocker} buildingId={plan.buildingId} />
       ) : (
         <Loaded from={preview} explain={explain}>
-          {(result) => <Preview of={result} currency={currency} onDraft={createDrafts} />}
+          {(result) => (
+            <Preview preview={result} currency={currency} onDraft={createDrafts} />
+          )}
         </Loaded>
       )}
     </Card>
@@ -126,12 +125,12 @@ function PeriodPreview({
 }
 
 function Preview(props: {
-  of: Answer<"get", "/charge-plans/{id}/preview">;
+  preview: Answer<"get", "/charge-plans/{id}/preview">;
   currency: string;
   onDraft: () => unknown;
 }): VNode {
   const {
-    of: { from, to, charges, missing, open, wrong, outdated, mispriced, runId },
+    preview: { from, to, charges, missing, open, wrong, outdated, mispriced, runId },
     currency,
   } = props;
   const rows = (missing.length > 0 ? missing : charges).map((charge) => ({
@@ -148,7 +147,7 @@ function Preview(props: {
   const describeSum = wrong + outdated + mispriced > 0 ? t.planned : t.allCharged;
   return (
     <>
-      <MissingPayerWarning of={open} />
+      <MissingPayerWarning units={open} />
       {wrong > 0 && (
         <p class="alert alert-warning">
           <a class="alert-link" href="/app/money/fees">
@@ -176,7 +175,7 @@ function Preview(props: {
       ) : (
         <p>{charges.length > 0 ? describeSum({ sum }) : t.nobodyOwes}</p>
       )}
-      {rows.length > 0 && <ChargeTable of={rows} currency={currency} />}
+      {rows.length > 0 && <ChargeTable charges={rows} currency={currency} />}
     </>
   );
 }

@@ -54,10 +54,10 @@ export default function Run({ id }: { id: string }): VNode {
       <Loaded from={runQuery}>
         {(loadedRun) => (
           <>
-            <MissingPayerWarning of={loadedRun.open} />
+            <MissingPayerWarning units={loadedRun.open} />
             {(loadedRun.drafts + loadedRun.issued > 0 ||
               loadedRun.status === "cancelled") && (
-              <Progress of={loadedRun} invoices={invoices.data ?? []} />
+              <Progress run={loadedRun} invoices={invoices.data ?? []} />
             )}
             {!loadedRun.imported && invoices.data?.[0] && (
               <Corrections currency={invoices.data[0].currency} runId={id} />
@@ -66,7 +66,7 @@ export default function Run({ id }: { id: string }): VNode {
               from={invoices}
               empty={loadedRun.status === "crediting" ? t.crediting : t.nobodyOwes}
             >
-              {(items) => <InvoiceTable of={items} initialSort="flat" />}
+              {(items) => <InvoiceTable invoices={items} initialSort="flat" />}
             </Listed>
           </>
         )}
@@ -88,10 +88,10 @@ function describeRun({ status, drafts, issued, credited }: ChargeRun): string {
 }
 
 function Progress({
-  of: run,
+  run,
   invoices,
 }: {
-  of: ChargeRun;
+  run: ChargeRun;
   invoices: readonly Invoice[];
 }): VNode {
   const { id, version, planId, status, drafts, draftTotal, period } = run;
@@ -171,7 +171,7 @@ function Progress({
             </a>
           )}
           <UndoRun
-            of={run}
+            run={run}
             isOutdated={isOutdated}
             issuedOn={firstIssuedAt && toLocalDay(firstIssuedAt, zone)}
           />

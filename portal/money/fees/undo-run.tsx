@@ -12,11 +12,11 @@ import { TextArea } from "../../ui/fields.tsx";
 import { explain, t } from "./words.ts";
 
 export function UndoRun({
-  of: run,
+  run,
   isOutdated,
   issuedOn,
 }: {
-  of: ChargeRun;
+  run: ChargeRun;
   isOutdated: boolean;
   issuedOn: string | undefined;
 }): VNode {
@@ -56,7 +56,7 @@ export function UndoRun({
           }
         >
           <p>{t.creditHelp}</p>
-          <ClosedPeriodNotice on={issuedOn} />
+          <ClosedPeriodNotice date={issuedOn} />
           <TextArea name="reason" label={invoiceTexts.reason} rows={2} />
         </DialogButton>
       )}

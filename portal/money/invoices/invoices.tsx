@@ -100,7 +100,7 @@ const SearchResults = ({ q }: { q: string }): VNode => (
     from={useAll("/invoices", { query: { buildingId: useBuilding().id, q } })}
     empty={t.none}
   >
-    {(items) => <InvoiceTable of={items} />}
+    {(items) => <InvoiceTable invoices={items} />}
   </Listed>
 );
 
@@ -126,7 +126,7 @@ function FilteredInvoices({
   );
   return (
     <Listed from={{ ...list, data }} empty={t.none}>
-      {(items) => <InvoiceTable of={items} />}
+      {(items) => <InvoiceTable invoices={items} />}
     </Listed>
   );
 }

@@ -23,7 +23,7 @@ const getTotal = (invoice: Invoice): number | null =>
   invoice.status === "void" && !invoice.number ? null : getSignedTotal(invoice);
 
 export function InvoiceTable(props: {
-  of: readonly Invoice[];
+  invoices: readonly Invoice[];
   initialSort?: string;
 }): VNode {
   const [flats, findZone] = [useFlats(), useZones()];
@@ -65,7 +65,7 @@ export function InvoiceTable(props: {
             {invoice.buyer.name}
           </a>
           <div class="d-md-none">
-            <InvoiceStatus of={invoice} />
+            <InvoiceStatus invoice={invoice} />
           </div>
         </>
       ),
@@ -75,7 +75,7 @@ export function InvoiceTable(props: {
       header: feeTexts.unit,
       wideOnly: true,
       value: ({ unitId }) => joinFlatNames(flats.find([unitId])),
-      cell: ({ unitId }) => <FlatLinks of={flats.find([unitId])} />,
+      cell: ({ unitId }) => <FlatLinks flats={flats.find([unitId])} />,
     },
     {
       id: "text",
@@ -90,10 +90,10 @@ export function InvoiceTable(props: {
       header: invoiceTexts.status,
       wideOnly: true,
       value: describeStatus,
-      cell: (invoice) => <InvoiceStatus of={invoice} />,
+      cell: (invoice) => <InvoiceStatus invoice={invoice} />,
     },
     { id: "total", header: invoiceTexts.total, currency: getCurrency, value: getTotal },
-    ...(props.of.some(({ writtenOff }) => writtenOff > 0)
+    ...(props.invoices.some(({ writtenOff }) => writtenOff > 0)
       ? [
           {
             id: "writtenOff",
@@ -115,7 +115,7 @@ export function InvoiceTable(props: {
   return (
     <DataTable
       label={invoiceTexts.invoices}
-      rows={props.of}
+      rows={props.invoices}
       rowId={({ id }) => id}
       columns={columns}
       initialSort={props.initialSort ?? ""}

@@ -37,7 +37,7 @@ export default function Account({ id }: { id: string }): VNode {
       actions={
         accountQuery.data &&
         manages(me, accountQuery.data.buildingId) && (
-          <AccountActions of={accountQuery.data} />
+          <AccountActions account={accountQuery.data} />
         )
       }
     >
@@ -50,12 +50,12 @@ export default function Account({ id }: { id: string }): VNode {
             <div class="with-side">
               <div>
                 <Card>
-                  <Balance of={account} />
+                  <Balance account={account} />
                   <Facts
                     of={[
                       [
                         feeTexts.unit,
-                        flats.length > 0 && <FlatLinks key="flats" of={flats} />,
+                        flats.length > 0 && <FlatLinks key="flats" flats={flats} />,
                       ],
                       [
                         t.address,
@@ -70,29 +70,33 @@ export default function Account({ id }: { id: string }): VNode {
                           class="d-flex flex-wrap align-items-baseline gap-2"
                         >
                           {account.payerId ? t.hasLogin : t.hasNoLogin}
-                          {manages(me, account.buildingId) && <LinkButton of={account} />}
+                          {manages(me, account.buildingId) && (
+                            <LinkButton account={account} />
+                          )}
                         </div>,
                       ],
                       [t.email, account.email],
                       ["IBAN", account.ibans.map(groupInFours).join(", ")],
                     ]}
                   />
-                  {manages(me, account.buildingId) && <RecordMoneyButtons of={account} />}
+                  {manages(me, account.buildingId) && (
+                    <RecordMoneyButtons account={account} />
+                  )}
                 </Card>
                 <Loaded from={unpaidInvoices}>
                   {(items) =>
                     items.length > 0 && (
                       <>
                         <h2 class="h5">{invoiceTexts.open}</h2>
-                        <InvoiceRows of={items} />
+                        <InvoiceRows invoices={items} />
                       </>
                     )
                   }
                 </Loaded>
               </div>
               <div>
-                <Statements of={[account]} />
-                {manages(me, account.buildingId) && <ManualItems of={account} />}
+                <Statements accounts={[account]} />
+                {manages(me, account.buildingId) && <ManualItems account={account} />}
               </div>
             </div>
           </>

@@ -15,11 +15,11 @@ import { RemindButtons } from "./reminders.tsx";
 import { MergeButton } from "./split-accounts.tsx";
 import { t } from "./words.ts";
 
-export function AccountActions({ of: account }: { of: PayerAccount }): VNode {
+export function AccountActions({ account }: { account: PayerAccount }): VNode {
   const path = { id: account.id };
   return (
     <>
-      <RemindButtons of={account} />
+      <RemindButtons account={account} />
       <a class="btn btn-secondary" href={`/app/money/invoices/new?payer=${account.id}`}>
         {invoiceTexts.write}
       </a>
@@ -45,7 +45,7 @@ export function AccountActions({ of: account }: { of: PayerAccount }): VNode {
           })
         }
       >
-        <ContactFields of={account} />
+        <ContactFields account={account} />
         <TextArea
           name="ibans"
           label="IBAN"
@@ -55,7 +55,7 @@ export function AccountActions({ of: account }: { of: PayerAccount }): VNode {
           optional
         />
       </DialogButton>
-      <MergeButton of={account} />
+      <MergeButton account={account} />
     </>
   );
 }

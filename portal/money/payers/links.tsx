@@ -76,9 +76,9 @@ export function UndecidedLinks(): VNode | null {
 }
 
 export function LinkButton({
-  of: { id, payerId, buildingId, isLinked },
+  account: { id, payerId, buildingId, isLinked },
 }: {
-  of: PayerAccount;
+  account: PayerAccount;
 }): VNode | null {
   if (payerId) return isLinked ? <UnlinkButton id={id} payerId={payerId} /> : null;
   return (

@@ -21,12 +21,12 @@ export const IssuingNotice = (): VNode => (
  * reloads the page's data.
  */
 export function NoDebtors(props: {
-  among: NonNullable<Input<"get", "/debtors">["query"]>;
+  filter: NonNullable<Input<"get", "/debtors">["query"]>;
   children: ComponentChildren;
 }): VNode {
   const debtorsQuery = useApi(
     "/debtors",
-    { query: { ...props.among, limit: 1 } },
+    { query: { ...props.filter, limit: 1 } },
     { pollWhile: ({ isIssuing }) => isIssuing },
   );
   const isOutdated = Boolean(debtorsQuery.data?.count) && !debtorsQuery.data?.isIssuing;

@@ -70,7 +70,7 @@ export function WithPayers({
   );
 }
 
-export const ContactFields = ({ of: account }: { of?: PayerAccount }): VNode => (
+export const ContactFields = ({ account }: { account?: PayerAccount }): VNode => (
   <>
     <Field name="name" label={t.name} initial={account?.name} maxLength={200} />
     <TextArea

@@ -43,7 +43,7 @@ export default function Payers(): VNode {
   const overdue = balanceFilter === "overdue";
   const emptyMessage =
     balanceFilter === "debt" || overdue ? (
-      <NoDebtors among={{ buildingIds: [id], overdue }}>
+      <NoDebtors filter={{ buildingIds: [id], overdue }}>
         {overdue ? t.noneOverdue : t.noDebtors}
       </NoDebtors>
     ) : (
@@ -53,7 +53,7 @@ export default function Payers(): VNode {
     <MoneyPage
       wide
       printTitle={isEverywhere ? debtorTexts.debtors : undefined}
-      everywhere={<AllDebtors />}
+      allBuildingsView={<AllDebtors />}
     >
       {() => (
         <>
@@ -84,7 +84,7 @@ export default function Payers(): VNode {
             </a>
           </div>
           <Listed from={accounts} empty={emptyMessage}>
-            {(items) => <Accounts of={items} />}
+            {(items) => <Accounts accounts={items} />}
           </Listed>
         </>
       )}
@@ -94,7 +94,7 @@ export default function Payers(): VNode {
 
 const EMPTY_BALANCE = { currency: "", open: 0, overdue: 0, credit: 0 };
 
-function Accounts({ of: accounts }: { of: readonly PayerAccount[] }): VNode {
+function Accounts({ accounts }: { accounts: readonly PayerAccount[] }): VNode {
   const { id } = useBuilding();
   const flats = useFlats();
   const debtors = new Map(

@@ -26,7 +26,7 @@ import { Row, Rows } from "../../ui/page.tsx";
 import { useSettings } from "../frame.tsx";
 import { balanceSides, t } from "./words.ts";
 
-export function RecordMoneyButtons({ of: account }: { of: PayerAccount }): VNode | null {
+export function RecordMoneyButtons({ account }: { account: PayerAccount }): VNode | null {
   const zone = useZones()(account.buildingId);
   const buildingCurrency = useSettings(account.buildingId).data?.currency;
   const currency = buildingCurrency ?? account.balances[0]?.currency;
@@ -65,14 +65,19 @@ export function RecordMoneyButtons({ of: account }: { of: PayerAccount }): VNode
           <MoneyFields
             currency={currency}
             zone={zone}
-            way="transfer"
+            initialMethod="transfer"
             initial={credit}
-            most={credit}
+            max={credit}
           />
         </DialogButton>
       )}
       {open > 0 && (
-        <WriteOff accountId={account.id} open={open} currency={currency} zone={zone} />
+        <WriteOff
+          accountId={account.id}
+          openAmount={open}
+          currency={currency}
+          zone={zone}
+        />
       )}
       {buildingCurrency && (
         <DialogButton
@@ -105,7 +110,7 @@ const describeItem = ({ kind, side, way }: AccountItem): string =>
     ? lineKinds[kind]
     : `${lineKinds[kind === "receipt" ? "payment" : kind]} · ${way && way !== "card" ? paymentMethods[way] : balanceSides[side]}`;
 
-export function ManualItems({ of: account }: { of: PayerAccount }): VNode {
+export function ManualItems({ account }: { account: PayerAccount }): VNode {
   return (
     <Loaded from={useAll("/payer-accounts/{id}/items", { path: { id: account.id } })}>
       {(items) => {
@@ -145,7 +150,7 @@ export function ManualItems({ of: account }: { of: PayerAccount }): VNode {
                             ].join(" · ")}
                           </p>
                           <p>{t.undoHelp}</p>
-                          <ClosedPeriodNotice on={item.day} />
+                          <ClosedPeriodNotice date={item.day} />
                           <TextArea
                             name="reason"
                             help={invoiceTexts.managersOnly}

@@ -23,7 +23,7 @@ interface Payer {
 export interface Outcome {
   messages: number;
   letterIds: string[];
-  refused: (Payer & { code: string })[];
+  rejectedPayers: (Payer & { code: string })[];
 }
 
 /**
@@ -50,7 +50,7 @@ async function remindAll(
   payers: readonly Payer[],
   onlyLetters: boolean,
 ): Promise<Outcome> {
-  const outcome: Outcome = { messages: 0, letterIds: [], refused: [] };
+  const outcome: Outcome = { messages: 0, letterIds: [], rejectedPayers: [] };
   try {
     // The map removes duplicates, because the table has one row per payer and currency.
     for (const [id, name] of new Map(payers.map((payer) => [payer.id, payer.name]))) {
@@ -59,7 +59,7 @@ async function remindAll(
         : await remind(id, "message");
       const code =
         messageError === "PAYER_UNREACHABLE" ? await remind(id, "letter") : messageError;
-      if (code) outcome.refused.push({ id, name, code });
+      if (code) outcome.rejectedPayers.push({ id, name, code });
       else if (messageError) outcome.letterIds.push(id);
       else outcome.messages++;
     }
@@ -71,17 +71,17 @@ async function remindAll(
 }
 
 export function RemindMany({
-  of: payers,
+  payers,
   onDone,
 }: {
-  of: readonly (Payer & { buildingId: string })[];
+  payers: readonly (Payer & { buildingId: string })[];
   onDone: (outcome: Outcome) => void;
 }): VNode {
   const submit = async ({ text }: Values): Promise<void> =>
     onDone(await remindAll(payers, text("way") === "letter"));
   return (
     <DialogButton title={t.remind} onSubmit={submit}>
-      <OpenTransfersWarning of={payers} />
+      <OpenTransfersWarning payers={payers} />
       <fieldset class="mb-3">
         <legend class="fs-6">{t.manyHelp({ count: payers.length })}</legend>
         <Check type="radio" name="way" value="message" label={t.preferMessage} initial />
@@ -92,9 +92,9 @@ export function RemindMany({
 }
 
 export const ReminderOutcome = ({
-  of: { messages, letterIds, refused: rejectedPayers },
+  outcome: { messages, letterIds, rejectedPayers },
 }: {
-  of: Outcome;
+  outcome: Outcome;
 }): VNode => (
   <div
     class={`alert alert-${rejectedPayers.length > 0 ? "warning" : "success"} d-print-none`}
@@ -135,7 +135,7 @@ export function PrintDueLetters({
         ),
       );
     }
-    const { refused: rejectedPayers } = await remindAll(duePayers, true);
+    const { rejectedPayers } = await remindAll(duePayers, true);
     if (rejectedPayers.length > 0)
       throw new InputError(
         t.noLetterFor({ names: rejectedPayers.map(({ name }) => name).join(", ") }),

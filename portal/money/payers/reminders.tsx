@@ -37,7 +37,7 @@ async function printLetter(id: string, name: string): Promise<void> {
   });
 }
 
-export function RemindButtons({ of: account }: { of: PayerAccount }): VNode | null {
+export function RemindButtons({ account }: { account: PayerAccount }): VNode | null {
   const { id, name } = account;
   if (!account.balances.some(({ overdue }) => overdue > 0)) return null;
   return (
@@ -51,7 +51,7 @@ export function RemindButtons({ of: account }: { of: PayerAccount }): VNode | nu
         }}
       >
         <p>{t.remindHelp({ name })}</p>
-        <OpenTransfersWarning of={[account]} />
+        <OpenTransfersWarning payers={[account]} />
       </DialogButton>
       <DialogButton
         title={t.byLetter}
@@ -59,7 +59,7 @@ export function RemindButtons({ of: account }: { of: PayerAccount }): VNode | nu
         onSubmit={() => printLetter(id, name)}
       >
         <p>{t.letterHelp({ name })}</p>
-        <OpenTransfersWarning of={[account]} />
+        <OpenTransfersWarning payers={[account]} />
       </DialogButton>
     </>
   );

@@ -87,7 +87,7 @@ export function SplitAccountsNotice(): VNode | null {
   );
 }
 
-export const MergeButton = ({ of: account }: { of: PayerAccount }): VNode => (
+export const MergeButton = ({ account }: { account: PayerAccount }): VNode => (
   <DialogButton
     title={t.mergeOther}
     submit={t.merge}
@@ -100,12 +100,12 @@ export const MergeButton = ({ of: account }: { of: PayerAccount }): VNode => (
       tell(t.merged);
     }}
   >
-    <OtherAccountSelect of={account} />
+    <OtherAccountSelect account={account} />
     <p>{t.mergeOtherHelp({ into: account.name })}</p>
   </DialogButton>
 );
 
-function OtherAccountSelect({ of: account }: { of: PayerAccount }): VNode {
+function OtherAccountSelect({ account }: { account: PayerAccount }): VNode {
   const flats = useFlats();
   const describeAccount = ({ name, unitIds, address, balances }: PayerAccount): string =>
     [

@@ -73,7 +73,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
       header: feeTexts.unit,
       wideOnly: true,
       value: (row) => joinFlatNames(row.flats),
-      cell: (row) => <FlatLinks of={row.flats} buildingId={row.buildingId} />,
+      cell: (row) => <FlatLinks flats={row.flats} buildingId={row.buildingId} />,
     },
     {
       id: "address",
@@ -121,7 +121,7 @@ export function PayerTable(props: {
   const [outcome, setOutcome] = useState<Outcome>();
   const renderRemindButton = (selected: PayerRow[], clear: () => void): VNode => (
     <RemindMany
-      of={selected}
+      payers={selected}
       onDone={(result) => {
         setOutcome(result);
         clear();
@@ -130,7 +130,7 @@ export function PayerTable(props: {
   );
   return (
     <>
-      {outcome && <ReminderOutcome of={outcome} />}
+      {outcome && <ReminderOutcome outcome={outcome} />}
       <DataTable
         {...tableProps}
         rowId={(row) => row.id + row.currency}

@@ -11,9 +11,9 @@ import { useBuildingNames } from "../../shell/scope.tsx";
 const t = texts("money/reminders");
 
 export function OpenTransfersWarning({
-  of: payers,
+  payers,
 }: {
-  of: readonly { buildingId: string }[];
+  payers: readonly { buildingId: string }[];
 }): VNode | null {
   const nameBuilding = useBuildingNames();
   const ids = [...new Set(payers.map(({ buildingId }) => buildingId))];

@@ -43,7 +43,7 @@ export function Bills(): VNode {
         {(items) => (
           <Rows>
             {items.map((bill) => (
-              <Bill key={bill.id} of={bill} />
+              <Bill key={bill.id} bill={bill} />
             ))}
           </Rows>
         )}
@@ -52,12 +52,12 @@ export function Bills(): VNode {
   );
 }
 
-function Bill({ of: bill }: { of: JobBill }): VNode {
+function Bill({ bill }: { bill: JobBill }): VNode {
   const { id, version, status, title, reference } = bill;
   const sum = money(bill.amount, bill.currency);
   return (
     <JobRow
-      of={bill}
+      job={bill}
       aside={
         <>
           {status !== "ordered" && <strong>{sum}</strong>}

@@ -7,11 +7,11 @@ import { Row } from "../../ui/page.tsx";
  * its job.
  */
 export function JobRow(props: {
-  of: { id: string; title: string; providerId: string };
+  job: { id: string; title: string; providerId: string };
   aside: ComponentChildren;
   children: ComponentChildren;
 }): VNode {
-  const { id, title, providerId } = props.of;
+  const { id, title, providerId } = props.job;
   const provider = useApi("/providers/{id}", { path: { id: providerId } }).data;
   return (
     <Row title={<a href={`/app/jobs/${id}`}>{title}</a>} aside={props.aside}>

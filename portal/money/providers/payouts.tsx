@@ -86,7 +86,7 @@ export function Payouts(): VNode {
             {items.map((job) => (
               <JobRow
                 key={job.id}
-                of={job}
+                job={job}
                 aside={<strong>{money(job.net, job.currency)}</strong>}
               >
                 {payoutMethods[job.way]}
@@ -105,7 +105,7 @@ export function Payouts(): VNode {
         {(items) => (
           <Rows>
             {items.map((run) => (
-              <PayoutRunRow key={run.id} of={run} />
+              <PayoutRunRow key={run.id} run={run} />
             ))}
           </Rows>
         )}
@@ -114,7 +114,7 @@ export function Payouts(): VNode {
   );
 }
 
-function PayoutRunRow({ of: run }: { of: PayoutRun }): VNode {
+function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
   const {
     id,
     createdAt,

@@ -7,7 +7,7 @@ export const CardPaymentSettings = (): VNode => (
   <ConnectedAccountCard
     buildingId={useBuilding().id}
     title={t.cards}
-    without={t.noAccount}
+    noAccountHelp={t.noAccount}
     help={connectedHelp}
   />
 );

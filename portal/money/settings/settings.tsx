@@ -32,7 +32,7 @@ export default function Settings(): VNode {
     <MoneyPage>
       {(settings) => (
         <>
-          <BillingForm key={id} of={settings} />
+          <BillingForm key={id} settings={settings} />
           <CardPaymentSettings />
         </>
       )}
@@ -40,7 +40,7 @@ export default function Settings(): VNode {
   );
 }
 
-function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
+function BillingForm({ settings }: { settings: BillingSettings }): VNode {
   const { id, name, address } = useBuilding();
   const [chosenCurrency, setChosenCurrency] = useState("");
 
@@ -140,7 +140,7 @@ function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
           />
         </div>
         <ReminderFields
-          of={settings}
+          settings={settings}
           currency={chosenCurrency || (settings.currency ?? "EUR")}
         />
       </Form>
@@ -149,11 +149,11 @@ function BillingForm({ of: settings }: { of: BillingSettings }): VNode {
 }
 
 function ReminderFields({
-  of: { reminderDays, reminderFees, remindersWaitForBank },
+  settings: { reminderDays, reminderFees, remindersWaitForBank },
   currency,
 }: {
   currency: string;
-  of: BillingSettings;
+  settings: BillingSettings;
 }): VNode {
   return (
     <fieldset>

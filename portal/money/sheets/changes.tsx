@@ -3,7 +3,7 @@ import { day } from "../../language/format.ts";
 import { columns, t } from "./words.ts";
 
 interface Props {
-  of: readonly {
+  changes: readonly {
     unitName: string;
     name?: string;
     before: number | null;
@@ -13,7 +13,7 @@ interface Props {
   format: (amount: number) => string;
 }
 
-export const Changes = ({ of: changes, format }: Props): VNode | null =>
+export const Changes = ({ changes, format }: Props): VNode | null =>
   changes.length === 0 ? null : (
     <table class="table figures">
       <thead>

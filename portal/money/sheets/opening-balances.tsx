@@ -115,10 +115,10 @@ function ImportForm({ currency }: { currency: string }): VNode {
                 </p>
               )}
               {changes.length > 0 && (
-                <ClosedPeriodNotice on={otherDay && otherDay < day ? otherDay : day} />
+                <ClosedPeriodNotice date={otherDay && otherDay < day ? otherDay : day} />
               )}
               <Changes
-                of={changes.map((change) => ({
+                changes={changes.map((change) => ({
                   ...change,
                   unitName: change.unitNames.join(", "),
                 }))}

@@ -35,7 +35,7 @@ export default function UnitAmounts({ id }: { id: string }): VNode {
 function ImportForm({ plan, currency }: { plan: ChargePlan; currency: string }): VNode {
   const { id, name, buildingId } = plan;
   const { route } = useLocation();
-  const { current, all: periods } = listPeriods(plan, getToday(useZones()(buildingId)));
+  const { current, periods } = listPeriods(plan, getToday(useZones()(buildingId)));
   const [period, setPeriod] = useState(current);
   return (
     <>
@@ -78,7 +78,7 @@ function ImportForm({ plan, currency }: { plan: ChargePlan; currency: string }):
             {unlisted > 0 && (
               <p class="alert alert-warning">{t.unlisted({ count: unlisted })}</p>
             )}
-            <Changes of={changes} format={(amount) => money(amount, currency)} />
+            <Changes changes={changes} format={(amount) => money(amount, currency)} />
           </>
         )}
       </TableImport>
