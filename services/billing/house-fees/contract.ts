@@ -105,11 +105,18 @@ const correctionParams = {
     "The credit notes that were issued for another reason. They are deducted from the payer's new invoice.",
   ),
   discounts: Type.Optional(
-    Type.Array(Type.String({ pattern: "^[0-9a-f-]{36}:[0-9]{1,15}$" }), {
-      maxItems: 1_000,
-      description:
-        "One `<id>:<minor units>` for each credit note in `notes`. The amount says how much of the note is a discount on top of the right fee.",
-    }),
+    Type.Array(
+      Type.String({
+        pattern: "^[0-9a-f-]{36}:[0-9]{1,15}$",
+        errorMessage:
+          "must be a credit note's id, a colon, and an amount in minor units such as 2500",
+      }),
+      {
+        maxItems: 1_000,
+        description:
+          "One `<id>:<minor units>` for each credit note in `notes`. The amount says how much of the note is a discount on top of the right fee.",
+      },
+    ),
   ),
 };
 
