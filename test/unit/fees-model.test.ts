@@ -438,7 +438,10 @@ it.each([
   "keeps the order in which people were charged: %s",
   (_, names, firstDays, lastDays, order) => {
     const at = "2026-01-01T00:00:00.000Z";
-    const fees = { Ann: { from: "2026-01-01", at }, Ben: { from: "2026-02-01", at } };
+    const fees = {
+      Ann: { from: "2026-01-01", recordedAt: at },
+      Ben: { from: "2026-02-01", recordedAt: at },
+    };
     const people = names.map((name, n) => ({
       name,
       userId: null,
