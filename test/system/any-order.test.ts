@@ -19,6 +19,6 @@ it.each(fc.sample(story, { seed, numRuns: 25 }))(
 );
 
 it.each(fc.sample(feeStory, { seed, numRuns: 25 }))(
-  "fees follow the dated facts, whenever those are entered: %j",
+  "fees match the model, in whatever order dated changes are entered: %j",
   (scenario) => playFees(world, scenario),
 );

@@ -26,7 +26,7 @@ function buildProject(files: Record<string, string>): string {
 }
 
 describe("the build", () => {
-  it("runs with its imports map, workers, assets and services, and leaves other strings alone", () => {
+  it('the built code runs with its import map, workers, assets and services, and unrelated ".ts" strings are kept', () => {
     const dist = buildProject({
       "package.json": JSON.stringify({
         type: "module",
@@ -58,7 +58,7 @@ describe("the build", () => {
     );
   });
 
-  it("takes only the scripts that a command needs, and no tests", () => {
+  it("includes only the scripts that a CLI command needs, and no tests", () => {
     const dist = buildProject({
       "cli/residents.mjs": 'const COMMANDS = { start: ["./start.ts"] };',
       "cli/start.ts": 'import "./lib/say.ts"; import type { A } from "./lib/types.ts";',
@@ -79,7 +79,7 @@ describe("the build", () => {
     ]);
   });
 
-  it("names a file that it can't build, and one that needs the proof", () => {
+  it("fails with the file's name when a file can't be compiled or imports from proof/", () => {
     expect(() => buildProject({ "repl/a.ts": "enum A { b }" })).toThrow(
       "repl/a.ts can't be built",
     );

@@ -10,6 +10,9 @@ const STEPS = 50;
 const seeds = (process.env.CAREER_SEEDS ?? "2,3,4,5,6,7").split(",").map(Number);
 const product = await setUp(openCareers);
 
-it.each(seeds)("rights and debts are those of the model with seed %i", async (seed) => {
-  expect(await playCareers(product, seed, STEPS)).toHaveLength(STEPS);
-});
+it.each(seeds)(
+  "rights and debts match the model through a random sequence of changes (seed %i)",
+  async (seed) => {
+    expect(await playCareers(product, seed, STEPS)).toHaveLength(STEPS);
+  },
+);

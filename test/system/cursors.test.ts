@@ -101,7 +101,7 @@ async function hasWorkingCursor(list: Route): Promise<boolean> {
   return false;
 }
 
-it("every list accepts the cursors that it hands out", async () => {
+it("every paginated list accepts its own cursors, and never repeats one", async () => {
   const followed: string[] = [];
   for (const list of lists) if (await hasWorkingCursor(list)) followed.push(list.path);
   expect(followed.length).toBeGreaterThanOrEqual(30);

@@ -61,14 +61,14 @@ async function crashAt(part, more = {}) {
   await expect(seed({ signal: stop.signal, ...more })).rejects.toThrow("aborted");
 }
 
-it("offers an account only when it works", async () => {
+it("offers a demo account for login only once the account works", async () => {
   await crashAt("/auth/verify-email");
   expect(await listOfferedRoles()).toEqual([]);
   await crashAt("POST .*/codes");
   expect(await listOfferedRoles()).toEqual(["manager", "staff", "observer", "admin"]);
 });
 
-it("leaves the steps of a missing service to a start that has it", async () => {
+it("skips the seed steps of services that are not running", async () => {
   for (const part of ["POST .*/bookings$", "POST .*/files", "/accept-invitation"])
     await crashAt(part, { services: [] });
   expect(await seed({ services: [], past: undefined })).toBe(true);
@@ -82,7 +82,7 @@ it("leaves the steps of a missing service to a start that has it", async () => {
   ]);
 });
 
-it("makes everything once, however often it is interrupted or loses an answer", async () => {
+it("creates each demo record exactly once despite interruptions and lost responses", async () => {
   for (const part of ["/offers", "/common-areas$", "/opening-balances/import", "&runId="])
     await crashAt(part);
   {
@@ -133,7 +133,7 @@ it("makes everything once, however often it is interrupted or loses an answer", 
   expect((await manager.get("/unread")).body.notifications).toBeLessThan(6);
 });
 
-it("runs no job on its clock", async () => {
+it("a background job started by a backdated call runs at the current time", async () => {
   const person = await rest.login("mara.manager@example.com", password);
   const list = async (path) => (await rest.as(person).get(path)).body.items;
   const [, birch] = await list("/buildings");
@@ -151,7 +151,7 @@ it("runs no job on its clock", async () => {
   expect(Date.parse(issuedAt)).toBeGreaterThanOrEqual(now.toMillis());
 });
 
-it("leaves alone a demo that 1.2.0 has finished, and continues one that it has begun", async () => {
+it("does not reseed a demo that release 1.2.0 finished, and treats one that it began as unfinished", async () => {
   const file = join(dataDir, PROGRESS_FILE);
   const { begunAt } = JSON.parse(readFileSync(file, "utf8"));
   rmSync(file);
@@ -160,7 +160,7 @@ it("leaves alone a demo that 1.2.0 has finished, and continues one that it has b
   expect([await seed({ past: undefined }), isUnfinished(dataDir)]).toEqual([false, true]);
 });
 
-it("has no past in production", () =>
+it("refuses to create backdated data in production", () =>
   expect(startBackdater({ ...env, NODE_ENV: "production" })).rejects.toThrow(
     "Production",
   ));

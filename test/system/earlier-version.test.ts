@@ -40,8 +40,8 @@ const rest = await setUp(async (defer) => {
   return rest;
 });
 
-describe("the data of an earlier version", () => {
-  it("is answered as the API promises, to each of its people", async () => {
+describe("data restored from an earlier version", () => {
+  it("list and detail routes return responses that match the OpenAPI document, for each user", async () => {
     const operations = parseOperations((await rest.get("/openapi.json")).body);
     const reads = operations.filter(
       ({ method, path }) => method === "GET" && path.startsWith(PREFIX),
@@ -76,7 +76,7 @@ describe("the data of an earlier version", () => {
     expect(items).toBeGreaterThan(20);
   });
 
-  it("is found by the words that later versions look for", async () => {
+  it("old buildings and tickets are found by the text search", async () => {
     const client = rest.as(await rest.login("mara.manager@example.com", PASSWORD));
     const buildings = (await rest.ok(200, client.get("/buildings/search?q=linden"))).body;
     const tickets = (await rest.ok(200, client.get("/tickets?text=radiator"))).body;
@@ -86,7 +86,7 @@ describe("the data of an earlier version", () => {
     ]);
   });
 
-  it("goes on: a resident finds the old ticket, and the next one has the next number", async () => {
+  it("a resident finds an old ticket, and a new ticket gets a higher number and is searchable", async () => {
     const client = rest.as(await rest.login("rita.resident@example.com", PASSWORD));
     const { items } = (await rest.ok(200, client.get("/tickets"))).body;
     const old = items.find(({ title }: Body) => title === "Leaking tap in the kitchen");

@@ -17,8 +17,8 @@ const registry = createRegistry(contracts);
 const SEED = 11;
 const TIMEOUT_MS = 240_000;
 
-describe("the decoder under fuzz", () => {
-  it("reads 3,000 messages, whole or damaged, as an event or as a refusal", () => {
+describe("fuzzing the message decoder", () => {
+  it("each of 3,000 intact or corrupted messages is decoded or rejected with a known error", () => {
     const { cases, outcomes, finding } = fuzzDecoder(registry, 3_000, SEED);
     expect(finding).toBeUndefined();
     expect(cases).toBe(3_000);
@@ -32,7 +32,7 @@ describe("the decoder under fuzz", () => {
       expect(outcomes[outcome]).toBeGreaterThan(0);
   });
 
-  it("is noticed where it loses whole messages", () => {
+  it("the fuzzer reports a decoder that rejects intact messages", () => {
     const emptyRegistry = { ...registry, event: () => undefined };
     expect(fuzzDecoder(emptyRegistry, 100, SEED).finding).toMatch(
       /a whole message is refused/,
@@ -40,7 +40,7 @@ describe("the decoder under fuzz", () => {
   });
 });
 
-describe("the judge", () => {
+describe("the fuzzer's response checker", () => {
   const schema = {
     type: "object",
     properties: { id: { type: "string" } },
@@ -74,7 +74,7 @@ describe("the judge", () => {
       { status, headers, body: Buffer.from(JSON.stringify(body)), durationMs: 1 },
     );
 
-  it("lets pass what the document says", () => {
+  it("accepts a response that matches the OpenAPI document", () => {
     expect(verdict(200, { id: "a" })).toBeUndefined();
   });
 
@@ -84,13 +84,13 @@ describe("the judge", () => {
     ["the body does not fit its schema", 200, { id: 1 }, {}],
     ["without a token", 200, { id: "a" }, { caller: "anonymous" }],
     ["that the document forbids", 200, { id: "a" }, { json: { value: {} } }],
-  ])("notices: %s", (fault, status, body, overrides) => {
+  ])('reports the problem "%s"', (fault, status, body, overrides) => {
     expect(verdict(status, body, overrides)).toContain(fault);
   });
 });
 
-describe("the hold of the event loop", () => {
-  it("is the longest stretch of work, not the sum", async () => {
+describe("measuring event loop blocking", () => {
+  it("measures the longest synchronous stretch of work, not the total", async () => {
     const work = (ms: number): void => {
       const since = process.threadCpuUsage();
       while (process.threadCpuUsage(since).user < ms * 1_000);
@@ -112,8 +112,8 @@ const product = await setUp(async (defer) => {
   return product;
 });
 
-describe("the product under fuzz", () => {
-  it("takes a registration at its limits, and refuses one past them", async () => {
+describe("fuzzing the product", () => {
+  it("accepts a registration at its size limits, and rejects a password beyond its limit", async () => {
     // This test opens its own product, because each kind of fuzz run registers the same users.
     const freshProduct = await openProduct();
     const costs = await fuzzLimits({
@@ -131,7 +131,7 @@ describe("the product under fuzz", () => {
   });
 
   it(
-    "answers 400 random requests as its document says, and never by 5xx",
+    "400 random requests get responses that match the OpenAPI document, and never a 5xx",
     async () => {
       const { cases, findings, statuses } = await fuzzRest({
         ...product,
@@ -148,7 +148,7 @@ describe("the product under fuzz", () => {
   );
 
   it(
-    "ends 1,000 random messages as handled or as a dead letter",
+    "each of 1,000 random messages is handled or becomes a dead letter, and none is lost",
     async () => {
       const { world } = product;
       const { cases, handled, deadLetters, lost } = await fuzzConsumer({

@@ -120,7 +120,7 @@ const listFindings = (fault: Fault): string[] => [
   ),
 ];
 
-it("the history grows, and answers on every route", () => {
+it("the test data grows as intended, and all list routes are measured", () => {
   const [first = 0, withBuildings = 0, withYears = 0] = sizes;
   expect(withBuildings).toBeGreaterThan(5 * first);
   expect(withYears - withBuildings).toBeGreaterThan(100 * (MONTHS - FIRST_MONTHS));
@@ -134,18 +134,18 @@ it("the history grows, and answers on every route", () => {
   expect(uncheckedPaths).toEqual([]);
 });
 
-it("nothing reads more with more buildings", () => {
+it("no route reads more documents when there are more buildings", () => {
   expect(listFindings("buildings")).toEqual([]);
 });
 
-it("nothing reads more with more years", () => {
+it("no route reads more documents when there are more years of history", () => {
   expect(listFindings("years")).toEqual([]);
 });
 
-it("nothing scans a collection", () => {
+it("no route scans a whole collection", () => {
   expect(listFindings("scan")).toEqual([]);
 });
 
-it("nothing sorts what piles up", () => {
+it("no route sorts a growing number of documents in memory", () => {
   expect(listFindings("sort")).toEqual([]);
 });

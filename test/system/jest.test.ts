@@ -31,7 +31,7 @@ export function unused(): number {
   "negative.test.ts": testSign(-1),
 };
 
-it("has its globals, and reports exactly the lines that no file of a worker has run", async () => {
+it("Jest provides its globals, and its coverage report lists exactly the lines that no test file ran", async () => {
   for (const [name, text] of Object.entries(FILES))
     writeFileSync(join(scratch, name), text);
   const PATH = process.env.PATH?.split(delimiter)

@@ -55,7 +55,7 @@ async function report(description: string) {
   };
 }
 
-it("runs on those files of its runtime that the package brings", async () => {
+it("the model runs with only the runtime files that the package includes", async () => {
   const dist = mkdtempSync(join(tmpdir(), "runtime-"));
   try {
     cpSync(join(ROOT, "services/ai/encoder"), dist, { recursive: true });
@@ -70,7 +70,7 @@ it("runs on those files of its runtime that the package brings", async () => {
   }
 });
 
-it("leaves texts to the rules while the model is missing or broken, and uses it once it is there", async () => {
+it("falls back to the rules while the model is missing or broken, and uses the model once it is installed", async () => {
   const byRules = { verdict: { flagged: false, model: localProvider.model } };
   expect(await report(INSULT)).toMatchObject(byRules);
   const folder = join(AI_MODEL_DIR, basename(installed));
@@ -88,12 +88,12 @@ it("leaves texts to the rules while the model is missing or broken, and uses it 
   });
 });
 
-it("does not soften what the rules flag", async () => {
+it("the model does not downgrade a flag from the rules to advisory", async () => {
   const { verdict } = await report(`${INSULT} I will kill you.`);
   expect([verdict?.flagged, verdict?.advisory]).toEqual([true, undefined]);
 });
 
-it("finds a danger that the rules miss, in a ticket and in its reporter's comment", async () => {
+it("the model finds a danger that the rules miss, in a ticket and in its reporter's comment", async () => {
   expect((await report(DANGER)).dangers).toMatchObject([{ danger: "fire" }]);
   const { ticketId, buildingId, reporterId } = ticketCreated();
   const [commentId, authorId] = [newId(), reporterId];
@@ -120,7 +120,7 @@ it("finds a danger that the rules miss, in a ticket and in its reporter's commen
   ]);
 });
 
-it("gives the general advice where it only guesses the kind", async () => {
+it('reports the danger as "other" when the model is unsure of its kind', async () => {
   const { dangers } = await report(
     "сусідка не відкриває, бабуся стогне за дверима просить допомоги",
   );
@@ -132,14 +132,14 @@ it.each([
   "No smell of gas, only a cold radiator.",
   "?",
   "💧".repeat(400),
-])("reads a harmless text (%#)", async (text) => {
+])("a harmless text is neither flagged nor reported as a danger (%#)", async (text) => {
   expect(await report(text)).toMatchObject({
     verdict: { ...RULES_WITH_MODEL, flagged: false },
     dangers: [],
   });
 });
 
-it("gives up on a model that is too slow, and says so", async () => {
+it("a model that times out is disabled, with a warning", async () => {
   const lines: string[] = [];
   const slow = createEncoder({
     folder: installed,
@@ -155,7 +155,7 @@ it("gives up on a model that is too slow, and says so", async () => {
   ]);
 });
 
-describe("is as good as docs/contributors/measuring-rules.md says", () => {
+describe("accuracy as stated in docs/contributors/measuring-rules.md", () => {
   const page = readFileSync(
     join(ROOT, "docs/contributors/measuring-rules.md"),
     "utf8",
@@ -195,7 +195,7 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
       posts.filter((row) => row[1] === "harmless"),
       false,
     ],
-  ])("%s", async (name, judge, rows, expected) => {
+  ])('reaches the documented score for "%s"', async (name, judge, rows, expected) => {
     const verdicts = await encoder.use((embed) =>
       Array.fromAsync(rows, (row) => judge(embed, row.at(-1) ?? "")),
     );
@@ -205,7 +205,7 @@ describe("is as good as docs/contributors/measuring-rules.md says", () => {
     );
   });
 
-  it("names the kind of a danger only if it is sure", async () => {
+  it("reaches the documented scores for naming the right kind of danger", async () => {
     const dangers = reports.filter((row) => row[2] !== "-");
     const results = await encoder.use((embed) =>
       Array.fromAsync(dangers, async ([, , kind, text = ""]) => {

@@ -163,14 +163,14 @@ async function resetServers({ folder, PATH } = newest) {
   };
 }
 
-describe("the package", () => {
-  it("is small, and adds at most five packages of its own", () => {
+describe("the library's package", () => {
+  it("the tarball is under 1 MB, and installs at most five additional packages", () => {
     expect(statSync(tarball).size).toBeLessThan(1_000_000);
     for (const { added } of apps) expect(added - 1).toBeLessThanOrEqual(5);
   });
 
   it.each(["README.md", "mixins/README.md"])(
-    "is installed with one amqplib of version 2 by the commands of %s",
+    "the install commands in %s result in a single amqplib, of version 2",
     async (page) => {
       const folder = mkdtempSync(join(newest.folder, "../install-"));
       const [commands] = /npm init -y\n.*\n.*npm install .*/.exec(
@@ -184,7 +184,7 @@ describe("the package", () => {
     },
   );
 
-  it("has the licences of what it bundles", () => {
+  it("the package includes the licences of its bundled dependencies", () => {
     const file = join(
       newest.folder,
       "node_modules/@residents/backbone/dist/LICENSES.txt",
@@ -195,7 +195,7 @@ describe("the package", () => {
       );
   });
 
-  it("satisfies publint and arethetypeswrong", async () => {
+  it("the package passes publint and arethetypeswrong", async () => {
     const tool = (name, ...args) =>
       run(newest, process.execPath, join(ROOT, "node_modules/.bin", name), ...args).catch(
         ({ stdout, stderr }) => stdout + stderr,
@@ -209,7 +209,7 @@ describe("the package", () => {
 
 describe.each(apps)("the README's program with the $name peers", (app) => {
   const { folder } = app;
-  it("types the README's programs, with and without contracts", () => {
+  it("the README's examples type-check, with and without contracts", () => {
     const check = (name, files) => {
       const directory = join(folder, name);
       mkdirSync(directory);
@@ -303,7 +303,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ["as an ES module", "program.mjs", program],
     ["as CommonJS", "program.cjs", asCommonJs(program)],
     ["with a transporter", "cluster.mjs", withTransporter],
-  ])("ships the order %s", async (_, file, code) => {
+  ])("the program ships an order when run %s", async (_, file, code) => {
     writeFileSync(join(folder, file), code);
     const started = (await resetServers(app))([file]);
     await started.until(() =>
@@ -312,7 +312,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     expect(started.output()).not.toMatch(/WARN|ERROR/);
   });
 
-  it("goes on with its moleculer-db service, job, contract and test", async () => {
+  it("the README's later examples also run: moleculer-db service, job, contract and test", async () => {
     writeFileSync(join(folder, "all.mjs"), joinExamples(readme));
     const started = (await resetServers(app))(["all.mjs"]);
     expect([await started.ended, started.output()]).toEqual([
@@ -327,7 +327,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ).toBe(1);
   });
 
-  it("runs the order process of the packed manual, with the output that the page shows", async () => {
+  it("the packaged manual's order process runs and prints the documented output", async () => {
     const page = readFileSync(
       join(folder, "node_modules/@residents/backbone/docs/order-process.md"),
       "utf8",
@@ -344,7 +344,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ]);
   });
 
-  it("isolates a service in jest's CommonJS mode", async () => {
+  it("isolate() works in Jest's CommonJS mode", async () => {
     writeFileSync(
       join(folder, "isolate.test.js"),
       `const { consumerMixin } = require("@residents/backbone");
@@ -366,7 +366,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ]);
   });
 
-  it("keeps its guarantees for Mongoose models, alone and under moleculer-db", async () => {
+  it("the library's guarantees hold for Mongoose models, with and without moleculer-db", async () => {
     cpSync(join(ROOT, "test/support/mongoose-program.mjs"), join(folder, "models.mjs"));
     const started = (await resetServers(app))(["--test-reporter=tap", "models.mjs"], {
       OTHER_MONGO_URL: testServers().mongoUrl,
@@ -379,7 +379,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
     ]);
   });
 
-  it("is watched from the REPL of a node without the backbone", async () => {
+  it("the REPL commands work from a node that has no backbone middleware", async () => {
     const start = await resetServers(app);
     const transporter = "  transporter: process.env.AMQP_URL,\n  middlewares:";
     writeFileSync(
@@ -412,7 +412,7 @@ describe.each(apps)("the README's program with the $name peers", (app) => {
   });
 
   it.each(["", "?replicaSet=rs0"])(
-    "ends by itself on a standalone mongod at /%s, with the remedy",
+    'the program exits with a remedy when MongoDB is a standalone server (URL query: "%s")',
     async (query) => {
       const [port, dbPath] = [
         await findFreePort(28_350),
@@ -473,7 +473,7 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
     return { ...started, url, api };
   }
 
-  it("the forum counts a reply to a stored topic, and its console replays dead letters", async () => {
+  it("the forum example counts a reply to an existing topic, and its console replays dead letters", async () => {
     const { api, until, url } = await startExample("forum", {
       topics: { _id: "tea", replies: 4 },
       inbox: { text: "Hello" },
@@ -514,14 +514,14 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
     await until(async () => (await api("topics/milk")).replies === 2);
   });
 
-  it("the blog counts simultaneous likes of a stored post", async () => {
+  it("the blog example counts simultaneous likes of an existing post", async () => {
     const posts = { title: "Tea", likes: 2 };
     const { api, until } = await startExample("blog", { posts });
     await Promise.all([1, 2, 3].map(() => api("likes", { post: posts._id })));
     await until(async () => (await api(`posts/${posts._id}`)).likes === 5);
   });
 
-  it("the TypeScript one compiles, and gives a new product a shelf", async () => {
+  it("the TypeScript example compiles, and creates a stock record for a new product", async () => {
     const { api, until } = await startExample("typescript");
     await api("products", { name: "Tea" });
     expect(await until(async () => (await api("stock"))[0])).toMatchObject({
@@ -534,7 +534,7 @@ describe.each(apps)("the example applications with the $name peers", (app) => {
 describe("the tutorial", () => {
   const blocks = readTutorial();
 
-  it("shows the files of its example", () => {
+  it("the tutorial's code blocks equal the files in examples/tutorial", () => {
     const folder = join(ROOT, "examples/tutorial");
     const files = globSync("**/*.*", { cwd: folder }).map((file) => [
       file,
@@ -547,7 +547,7 @@ describe("the tutorial", () => {
   // Both runs share one folder, so that the packages are downloaded only once. npm installs the newest versions in
   // their ranges.
   it.each(apps)(
-    "has the results that it shows, on the Node of the $name peers",
+    "following the tutorial gives the documented results, on the Node used for the $name peers",
     async ({ PATH }) => {
       const folder = join(newest.folder, "../tutorial");
       mkdirSync(folder, { recursive: true });
@@ -565,8 +565,8 @@ describe("the tutorial", () => {
   );
 });
 
-describe("the shop", () => {
-  it("corrects and replays a dead letter", async () => {
+describe("the shop example", () => {
+  it("the dead-letter example corrects and replays a dead letter", async () => {
     const started = (await resetServers())(["dead-letter.mjs"]);
     expect([await started.ended, started.output()]).toEqual([
       0,
@@ -577,7 +577,7 @@ describe("the shop", () => {
     );
   });
 
-  it("is killed three times under load, and has placed and shipped each order once", async () => {
+  it("each order is placed and shipped exactly once, although the process is killed three times under load", async () => {
     const start = await resetServers();
     const total = 1_500;
     const count = (service, name) => collection(service, name).countDocuments();

@@ -89,7 +89,7 @@ const waitForRefund = (subjectId: string) =>
     { message: "the refund in the app" },
   );
 
-describe("a booking", () => {
+describe("e-mails about bookings", () => {
   const newSauna = (rules: object) =>
     post(manager, `/buildings/${buildingId}/resources`, {
       name: "Sauna",
@@ -106,7 +106,7 @@ describe("a booking", () => {
   const book = async (rules: object = {}) =>
     post(ann, "/bookings", buildSlot(await newSauna({ price: 1_200, ...rules })));
 
-  it("makes one e-mail when it is made, one when it is paid, and one when it is cancelled", async () => {
+  it("creating, paying and cancelling a booking each send one e-mail", async () => {
     const created = await captureMails(book);
     const { id } = created.result;
     expectOne(
@@ -130,7 +130,7 @@ describe("a booking", () => {
     expectOne(cancelled.toAnn, "Sauna was cancelled", "You get back €12.00");
   });
 
-  it("that is paid and then rejected tells of the refund in the same e-mail", async () => {
+  it("rejecting a paid booking sends one e-mail that also mentions the refund", async () => {
     const { id } = await book({ needsApproval: true });
     await rest.settled();
     const paid = await captureMails(() => pay(id));
@@ -143,7 +143,7 @@ describe("a booking", () => {
     expectOne(rejected.toAnn, "Reason: It is being repaired.", "You get back €12.00");
   });
 
-  it("is confirmed by e-mail to who wants none about payments", async () => {
+  it("a user who has turned off payment e-mails still gets the booking's confirmation", async () => {
     const choose = (types: object) =>
       rest.ok(200, rest.as(ann).call("PUT", "/notifications/preferences", { types }));
     await choose({ payments: { email: false } });
@@ -153,7 +153,7 @@ describe("a booking", () => {
     expectOne(toAnn, /^Your booking of Sauna is confirmed\n/);
   });
 
-  it("that a manager refunds by hand tells of it once", async () => {
+  it("a manager's manual refund sends one e-mail", async () => {
     const { id } = await book();
     await pay(id);
     const { toAnn } = await captureMails(async () => {
@@ -167,7 +167,7 @@ describe("a booking", () => {
     expectOne(toAnn, "You get back €3.00", "For: Sauna");
   });
 
-  it("that is moved with others by a corrected time zone is told with them", async () => {
+  it("bookings that a time zone correction moves are listed in one e-mail", async () => {
     const house = await rest.newBuilding(admin, "Elm");
     await rest.moveIn(ann, house.manager, house.unitId);
     const path = `/buildings/${house.buildingId}`;
@@ -185,7 +185,7 @@ describe("a booking", () => {
     expectOne(toAnn, "Loft", "Gym");
   });
 
-  it("of a series is approved in one e-mail for all dates", async () => {
+  it("approving a series of bookings sends one e-mail for all dates", async () => {
     const slot = buildSlot(await newSauna({ needsApproval: true }));
     const { id } = await post(ann, "/booking-series", {
       ...slot,
@@ -199,7 +199,7 @@ describe("a booking", () => {
   });
 });
 
-it("an invoice names purpose, period, amount, bank account and reference", async () => {
+it("an invoice's e-mail names purpose, period, amount, bank account and reference", async () => {
   const { id } = await post(manager, "/invoices", {
     buildingId,
     payerId: ann.id,
@@ -222,7 +222,7 @@ it("an invoice names purpose, period, amount, bank account and reference", async
   );
 });
 
-describe("a ticket", () => {
+describe("e-mails about tickets", () => {
   const report = (title: string, category = "other") =>
     post(ann, "/tickets", {
       unitId,
@@ -233,7 +233,7 @@ describe("a ticket", () => {
   const step = (id: string, body: object) =>
     post(manager, `/tickets/${id}/transitions`, body);
 
-  it("says in every e-mail of its life what and where it is", async () => {
+  it("every e-mail about a ticket names the problem and its location", async () => {
     const created = await captureMails(() => report("Kitchen tap"));
     const { id, unitName } = created.result;
     const commonLines = [
@@ -265,7 +265,7 @@ describe("a ticket", () => {
     expect(resolved.toManager).toEqual([]);
   });
 
-  it("that is merged into one in progress makes one e-mail", async () => {
+  it("merging a ticket into one that is in progress sends its reporter one e-mail", async () => {
     const [main, duplicate] = [await report("Lift"), await report("Lift again")];
     await step(main.id, { to: "in_progress" });
     const { toAnn } = await captureMails(() =>
@@ -274,7 +274,7 @@ describe("a ticket", () => {
     expectOne(toAnn, "is looked after together with");
   });
 
-  it("that is changed with others is listed with them, or has its ordinary e-mail", async () => {
+  it("a bulk status change lists a reporter's tickets in one e-mail, or sends the usual e-mail for a single ticket", async () => {
     const own = await post(manager, "/tickets", {
       unitId,
       category: "other",
@@ -301,7 +301,7 @@ describe("a ticket", () => {
     );
   });
 
-  it("that is resolved with its incident is told in the same e-mail", async () => {
+  it("resolving an incident sends one e-mail for both the incident and the linked ticket", async () => {
     const { id: ticketId } = await report("No lift");
     const sent = { title: "Lift stands still", text: "We know." };
     const { id } = await post(manager, `/buildings/${buildingId}/incidents`, sent);
@@ -317,7 +317,7 @@ describe("a ticket", () => {
     );
   });
 
-  it("that a team gives to the manager at once is told to them once", async () => {
+  it("a manager whom a team auto-assigns to a new ticket gets one e-mail", async () => {
     const team = {
       name: "Quiet",
       categories: ["noise"],
@@ -331,7 +331,7 @@ describe("a ticket", () => {
   });
 });
 
-it("who joins by invitation is welcomed once, and is not asked to claim the flat", async () => {
+it("a user who joins by invitation is welcomed once, and is not asked to claim the flat", async () => {
   const email = "ida@example.com";
   const password = "a long password of Ida";
   await post(manager, `/units/${unitId}/contacts`, {
@@ -355,21 +355,21 @@ it("who joins by invitation is welcomed once, and is not asked to claim the flat
   expect(JSON.stringify(items)).not.toMatch(/claim/i);
 });
 
-it("who is on the list and has not joined is offered the flat by e-mail", async () => {
+it("an existing user who is added as a flat's contact is offered the flat by e-mail", async () => {
   const { toPat } = await captureMails(() =>
     post(manager, `/units/${unitId}/contacts`, { email: pat.email, relation: "family" }),
   );
   expectOne(toPat, "is ready for you", `${APP}/\n`);
 });
 
-describe("a job of the marketplace", () => {
+describe("e-mails about marketplace jobs", () => {
   const market = new Market(till);
   let listing: Body;
   beforeAll(async () => {
     ({ listing } = await market.provider(pat, manager, buildingId));
   });
 
-  it("makes one e-mail a step, with price, time and deadline", async () => {
+  it("each step of a job sends one e-mail, with the price, time or deadline", async () => {
     const offered = await captureMails(() =>
       market.offered(ann, pat, listing, workTime(clock(), 200)),
     );
@@ -393,16 +393,19 @@ describe("a job of the marketplace", () => {
   it.each([
     ["customer", () => ann, 300],
     ["provider", () => pat, 400],
-  ])("that the %s cancels tells of the refund in one e-mail", async (_, who, inHours) => {
-    const job = await market.booked(ann, pat, listing, workTime(clock(), inHours));
-    const { toAnn } = await captureMails(async () => {
-      await market.ok(200, market.step(who(), job.id, "cancelled", "I am ill."));
-      await waitForRefund(job.quoteId);
-    });
-    expectOne(toAnn, "was cancelled", "You get back €80.00");
-  });
+  ])(
+    "a cancellation by the %s sends one e-mail that also mentions the refund",
+    async (_, who, inHours) => {
+      const job = await market.booked(ann, pat, listing, workTime(clock(), inHours));
+      const { toAnn } = await captureMails(async () => {
+        await market.ok(200, market.step(who(), job.id, "cancelled", "I am ill."));
+        await waitForRefund(job.quoteId);
+      });
+      expectOne(toAnn, "was cancelled", "You get back €80.00");
+    },
+  );
 
-  it("whose dispute is decided tells the reason and brings the invoice in one e-mail", async () => {
+  it("deciding a dispute sends one e-mail with the reason and the invoice", async () => {
     const job = await market.booked(ann, pat, listing, workTime(clock(), 500));
     await market.ok(200, market.step(pat, job.id, "delivered"));
     await market.ok(200, market.step(ann, job.id, "disputed", "Still dirty."));
@@ -412,7 +415,7 @@ describe("a job of the marketplace", () => {
     expectOne(toAnn, "They look clean.", "invoices/document?token=");
   });
 
-  it("that is cancelled says in the same e-mail that its ticket is open again", async () => {
+  it("cancelling a job for a ticket sends one e-mail that also names the ticket", async () => {
     const sent = { unitId, category: "other", title: "Skylight", description: "Dull." };
     const { id: ticketId } = await post(manager, "/tickets", sent);
     const quote = await market.ok(201, market.request(manager, listing, { ticketId }));
@@ -428,7 +431,7 @@ describe("a job of the marketplace", () => {
   });
 });
 
-it("a danger makes one e-mail for staff, with or without a team", async () => {
+it("a danger sends each staff member one e-mail, with or without a team", async () => {
   await post(admin, `/users/${pat.id}/roles`, { role: "staff", buildingId });
   const sent = {
     unitId,

@@ -92,7 +92,7 @@ async function moveIn(): Promise<void> {
 }
 
 it(
-  "installs the package, and init writes units that systemd accepts",
+  "the package installs, and `init` writes valid systemd units without overwriting existing files",
   async () => {
     cpSync(await tarball(defer), join(home, "residents.tgz"));
     const registry = (await shell(home, "npm config get registry")).trim();
@@ -130,7 +130,7 @@ it(
 );
 
 it(
-  "starts with the unit's command, on a MongoDB that demands a login",
+  "the systemd unit's command starts the service, with a MongoDB that requires authentication",
   async () => {
     await startService();
     const anonymousClient = new MongoClient(withoutLogin(readRunFile().mongoUrl));
@@ -155,7 +155,7 @@ it.each([
   ["nginx", "etc/nginx.conf"],
   ["caddy", "etc/Caddyfile"],
 ] as const)(
-  "behind %s, a resident logs in and sees a live change, and doctor finds no fault",
+  "behind %s, a resident logs in and sees a live update, and `doctor` finds no problem",
   async (name, file) => {
     const proxy = await startProxy(name, read(file), publicPort);
     defer(() => stop(proxy));
@@ -190,7 +190,7 @@ it.each([
   },
 );
 
-it("mails its administrator that a backup has failed", async () => {
+it("the administrator gets an e-mail when a backup fails", async () => {
   expect((await residents("backup --to .env/backups")).code).toBe(1);
   await waitFor(
     () => smtp.to(ADMIN).some(({ raw }) => raw.includes("The last backup has failed")),
@@ -199,7 +199,7 @@ it("mails its administrator that a backup has failed", async () => {
 });
 
 it(
-  "takes the nightly backup, which passes a drill beside the running service",
+  "the nightly backup unit creates a backup that passes a restore drill while the service runs",
   async () => {
     expect(await startUnit("residents-backup.service").exited(SLOW_MS)).toBe(0);
     chmodSync(join(home, "backups"), 0);
@@ -215,7 +215,7 @@ it(
 );
 
 it(
-  "is restored and gets a new password while it is stopped, and starts without ADMIN_PASSWORD",
+  "a stopped service can be restored, get a new admin password, and start without ADMIN_PASSWORD",
   async () => {
     const { mongoUrl, amqpUrl } = readRunFile();
     expect(await stop(service)).toBe(0);
@@ -238,7 +238,7 @@ it(
 );
 
 it(
-  "has a doctor that finds eight planted faults, each with a remedy",
+  "`doctor` finds eight deliberate misconfigurations, and gives a remedy for each",
   async () => {
     const { mongoUrl, metricsUrl } = readRunFile();
     chmodSync(join(home, ".env"), 0o644);

@@ -41,12 +41,12 @@ async function settingsOfTestServers(prefix: string): Promise<string[]> {
 
 describe("the package", () => {
   it(
-    "installed from a git URL, starts, passes the tour, and has REPL, backup and restore",
+    "the package installed from a git URL starts, passes the tour, and supports REPL, backup and restore",
     async () => expectPackageToWork(defer, await gitUrl(), settingsOfTestServers),
     INSTALL_AND_RUN_MS,
   );
 
-  it("is not built by the install of a checkout", async () => {
+  it("`npm install` in a checkout does not build the package, but `npm pack` does", async () => {
     const folder = newFolder(defer);
     const { scripts } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
     writeFileSync(
@@ -62,7 +62,7 @@ describe("the package", () => {
     await expect(shell(folder, "npm pack")).rejects.toThrow("setup.mjs");
   });
 
-  it("explains its commands, and refuses others", async () => {
+  it("the CLI shows help for its commands, and rejects unknown commands and options", async () => {
     const residents = (line: string) => shell(ROOT, `node scripts/residents.mjs ${line}`);
     expect(await residents("--help")).toMatch(/start\n.+repl .+backup .+restore /s);
     expect(await residents("backup --help")).toContain("residents backup --to FOLDER");
@@ -73,7 +73,7 @@ describe("the package", () => {
   });
 });
 
-it("the image installs neither a Node nor what downloads a MongoDB", async () => {
+it("the Docker image's install includes neither the node package nor a MongoDB downloader", async () => {
   const folder = newFolder(defer);
   for (const file of ["package.json", "package-lock.json"])
     cpSync(join(ROOT, file), join(folder, file));

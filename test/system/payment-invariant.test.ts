@@ -28,24 +28,27 @@ const sequences = fc.sample(
   },
 );
 
-it.each(sequences.map((steps) => [steps.flat()]))("holds after %j", async (steps) => {
-  const { take, look } = await begin();
-  await take(...steps);
-  for (const { owed, isStuck } of await look()) {
-    expect(owed).toBeGreaterThanOrEqual(0);
-    expect(isStuck).toBe(owed > 0);
-  }
-  // After any sequence, an operator can resolve all payments, and replaying old messages afterwards changes nothing.
-  await take(
-    "resume",
-    "discard",
-    "hoursPass",
-    "minutesPass",
-    "refund",
-    "restore",
-    "replay",
-  );
-  const paid = await look();
-  expect(paid.length).toBeGreaterThanOrEqual(2);
-  expect(paid).toMatchObject(paid.map(() => ({ owed: 0, isStuck: false })));
-});
+it.each(sequences.map((steps) => [steps.flat()]))(
+  "a payment is listed as stuck exactly if a refund is owed, and an operator can resolve it, after %j",
+  async (steps) => {
+    const { take, look } = await begin();
+    await take(...steps);
+    for (const { owed, isStuck } of await look()) {
+      expect(owed).toBeGreaterThanOrEqual(0);
+      expect(isStuck).toBe(owed > 0);
+    }
+    // After any sequence, an operator can resolve all payments, and replaying old messages afterwards changes nothing.
+    await take(
+      "resume",
+      "discard",
+      "hoursPass",
+      "minutesPass",
+      "refund",
+      "restore",
+      "replay",
+    );
+    const paid = await look();
+    expect(paid.length).toBeGreaterThanOrEqual(2);
+    expect(paid).toMatchObject(paid.map(() => ({ owed: 0, isStuck: false })));
+  },
+);

@@ -8,4 +8,5 @@ import { openComparison } from "../support/programs/compare.ts";
 
 const { search } = await setUp(openComparison);
 
-it("random programs have the plain result", () => search(250, Date.now()));
+it("250 random programs give the same result with optimisations as in plain mode", () =>
+  search(250, Date.now()));

@@ -71,7 +71,7 @@ async function findSlowExpressions(
   return faults;
 }
 
-describe("the regular expressions of the product", () => {
+describe("the product's regular expressions", () => {
   const printer = new URL("../support/print-built-expressions.ts", import.meta.url);
   const built: Expression[] = JSON.parse(
     execFileSync(process.execPath, [fileURLToPath(printer)], { encoding: "utf8" }),
@@ -82,15 +82,18 @@ describe("the regular expressions of the product", () => {
     "in schemas": findSchemaPatterns(contracts),
   };
 
-  it.each(Object.entries(kinds))("take linear time: those %s", async (_, expressions) => {
-    expect(expressions.length).toBeGreaterThan(5);
-    const checked = expressions.filter(
-      ({ source }) => !exemptPrefixes.some((prefix) => source.startsWith(prefix)),
-    );
-    expect(await findSlowExpressions(checked)).toEqual([]);
-  });
+  it.each(Object.entries(kinds))(
+    "every expression runs in linear time (%s)",
+    async (_, expressions) => {
+      expect(expressions.length).toBeGreaterThan(5);
+      const checked = expressions.filter(
+        ({ source }) => !exemptPrefixes.some((prefix) => source.startsWith(prefix)),
+      );
+      expect(await findSlowExpressions(checked)).toEqual([]);
+    },
+  );
 
-  it("include every one that is excused", () => {
+  it("every exemption matches an expression that still exists", () => {
     const expressions = Object.values(kinds).flat();
     expect(
       exemptPrefixes.filter(
@@ -100,8 +103,8 @@ describe("the regular expressions of the product", () => {
   });
 });
 
-describe("the check itself", () => {
-  it("finds exponential and quadratic expressions, and takes no division for one", async () => {
+describe("the regular expression check", () => {
+  it("detects exponential and quadratic expressions, and does not mistake a division for an expression", async () => {
     const code =
       "const a: number = 4 / 2 / 1; /^(a|a)*$/.test(x); x.replace(/ +$/, ''); /^a+$/;";
     expect((await findSlowExpressions(findLiterals(code, "x.ts"))).sort()).toEqual([

@@ -58,21 +58,24 @@ describe.each(readFrozenLibraries())(
       return { amqpUrl, run };
     }
 
-    it.each(["first.mts", "contract.mts"])("compiles: %s", (file) => {
-      const compilerOptions = {
-        strict: true,
-        module: "nodenext",
-        skipLibCheck: true,
-        types: ["node"],
-      };
-      writeFiles(folder, {
-        ...programs,
-        "tsconfig.json": JSON.stringify({ compilerOptions, files: [file] }),
-      });
-      expect(compile(folder)).toBe("");
-    });
+    it.each(["first.mts", "contract.mts"])(
+      "%s compiles against the current library",
+      (file) => {
+        const compilerOptions = {
+          strict: true,
+          module: "nodenext",
+          skipLibCheck: true,
+          types: ["node"],
+        };
+        writeFiles(folder, {
+          ...programs,
+          "tsconfig.json": JSON.stringify({ compilerOptions, files: [file] }),
+        });
+        expect(compile(folder)).toBe("");
+      },
+    );
 
-    it("runs the README's services, job, contract and test", async () => {
+    it("the README's services, job, contract and test still run", async () => {
       const { run } = await resetServers();
       const { stdout } = await run("--import", "./contract.mts", "all.mjs");
       expect(stdout).toContain("mail for A-1");
@@ -80,7 +83,7 @@ describe.each(readFrozenLibraries())(
       expect(await listArticles("shipping", "shipments")).toEqual(["A-1"]);
     });
 
-    it("opens the README's REPL", async () => {
+    it("the README's REPL still opens", async () => {
       const shell = (await resetServers()).run("shell.mjs");
       const ended = shell.catch(() => {});
       defer(() => shell.child.kill("SIGKILL") && ended);
@@ -93,7 +96,7 @@ describe.each(readFrozenLibraries())(
       await waitFor(() => output.includes("dry-run"), { message: () => output });
     });
 
-    it("finishes what its shop has left waiting, and does nothing twice", async () => {
+    it("the current library finishes the work that the release's shop left pending, and does nothing twice", async () => {
       const { at, collections, rabbit, placed, pause, discarded }: ShopRecording =
         JSON.parse(readFileSync(shopRecordingFile(release), "utf8"));
       const { amqpUrl, run } = await resetServers();

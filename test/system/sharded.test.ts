@@ -79,7 +79,7 @@ describe("a transaction across shards", () => {
         collection.updateOne({ n: 1 }, { $set: { n: 1 } }, { upsert: true }),
     ],
   ])(
-    "that %s into a new collection commits once, with its event",
+    "a transaction that %s into a new collection commits once, with its event",
     async (name, write) => {
       const before = await db("orders").collection("lines").countDocuments();
       await transact(node, async (tx) => {
@@ -93,7 +93,7 @@ describe("a transaction across shards", () => {
     },
   );
 
-  it("of a dead process is ended", async () => {
+  it("the transaction of a dead process is aborted", async () => {
     const dying = createMongoClient(cluster.url, "dying");
     const session = dying.startSession();
     session.startTransaction();
@@ -111,10 +111,10 @@ describe("a transaction across shards", () => {
   });
 });
 
-describe("the relay", () => {
+describe("the relay on a sharded cluster", () => {
   const tenure = async () => (await node.call<{ tenure }>("relay.status")).tenure;
 
-  it("publishes an event once, whether its hint arrives or is lost, and keeps the order of an ordered service", async () => {
+  it("publishes each event once whether its hint arrives or is lost, and keeps an ordered service's order", async () => {
     await publish(shop, "order.placed", { round: 0 });
     await effects("shipping", { round: 0 }, 1);
     await ground.settled();
@@ -134,7 +134,7 @@ describe("the relay", () => {
     expect((await tenure()).published - published).toBe(20);
   });
 
-  it("sweeps what was written while it had no place in the stream, and the inbox absorbs copies", async () => {
+  it("the sweep publishes rows written without a resume token, and the inbox drops duplicates", async () => {
     const { relay } = node.getLocalService("relay");
     await relay.stop();
     await publish(shop, "order.placed", { round: 2 });
@@ -153,8 +153,8 @@ describe("the relay", () => {
   });
 });
 
-describe("a start", () => {
-  it("takes several routers, and knows the cluster by its shards", async () => {
+describe("startup on a sharded cluster", () => {
+  it("accepts a URL with several routers, and identifies the cluster by its shards", async () => {
     const { host } = new URL(cluster.url);
     expect(await checkMongo(`mongodb://${host},${host}/`)).toMatchObject({
       isMongos: true,
@@ -166,15 +166,18 @@ describe("a start", () => {
     );
   });
 
-  it.each(["inbox", "outbox"])("refuses a sharded %s by name", async (name) => {
-    const shardCollection = `${db(name).databaseName}.${name}`;
-    await cluster.admin({ shardCollection, key: { at: 1 } });
-    await expect(ground.start([consumer(name, "a.b")])).rejects.toThrow(
-      `${shardCollection} must not be sharded`,
-    );
-  });
+  it.each(["inbox", "outbox"])(
+    "fails with the collection's name if the %s is sharded",
+    async (name) => {
+      const shardCollection = `${db(name).databaseName}.${name}`;
+      await cluster.admin({ shardCollection, key: { at: 1 } });
+      await expect(ground.start([consumer(name, "a.b")])).rejects.toThrow(
+        `${shardCollection} must not be sharded`,
+      );
+    },
+  );
 
-  it("of the product refuses any sharded collection", async () => {
+  it("the product fails to start if any of its collections is sharded", async () => {
     const world = await createWorld({}, servers);
     defer(world.dispose);
     const shardCollection = `${world.env.DB_PREFIX}_${producer.service}.counters`;
@@ -185,7 +188,7 @@ describe("a start", () => {
   });
 });
 
-it("a backup brings back the databases of both shards", async () => {
+it("backup and restore cover the databases on both shards", async () => {
   const services = ["tickets", "billing"];
   const things = (database) => ground.client.db(database).collection("things");
   for (const [shard, service] of services.entries()) {

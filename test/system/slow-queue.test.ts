@@ -38,7 +38,7 @@ const { node, control } = await setUp(async (defer) => {
 });
 
 it.each(["shipping.q", "shipping.dlq"])(
-  "settled takes %s for empty only if the queue itself says so",
+  "settled() reports the suspended queue %s as not answering instead of empty",
   async (queue) => {
     await settled(node);
     await control("suspend", queue);

@@ -90,13 +90,13 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
   };
 }
 
-it("the formats are recorded without a gap", () => {
+it("there is a recording for every stored format, with no gap in their numbers", () => {
   const formats = recordedFormats();
   expect(formats.length).toBeGreaterThanOrEqual(3);
   expect(formats).toEqual(formats.map((_, index) => index + 1));
 });
 
-it("the latest format has answers about money across buildings", () => {
+it("the latest recording includes non-trivial responses of the cross-building routes /fees and /overview", () => {
   const { readings } = readRecording(recordedFormats().length);
   const nonTrivialLists = readings.filter(({ body }) => body.items?.length > 1);
   expect(nonTrivialLists.map(({ route }) => route)).toEqual(
@@ -105,7 +105,7 @@ it("the latest format has answers about money across buildings", () => {
 });
 
 // The tests of a format are the steps of one upgrade, in order.
-describe.each(recordedFormats())("the data of format %i", (format) => {
+describe.each(recordedFormats())("upgrade from stored format %i", (format) => {
   const recording = readRecording(format);
   const { sessions, links, secrets } = recording;
   const effects = omitTradespersonPosts(recording.effects);
@@ -116,7 +116,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   beforeAll(async () => void Object.assign(product, await open(recording, opened)));
   afterAll(() => opened.disposeAsync());
 
-  it("is answered as its release answered, to the access tokens of that release", async () => {
+  it("the old access tokens work, and responses equal the recorded ones except for listed changes", async () => {
     const allowed = CHANGED.filter((changed) => (changed.format ?? format) === format);
     // Keeps only one example of a difference for each field of a route.
     const faults = new Map<string, string>();
@@ -143,7 +143,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     expect(Object.fromEntries(faults)).toEqual({});
   });
 
-  it("has its waiting events handled and its dead letters replayed, with the same effects", async () => {
+  it("pending events are handled and dead letters are replayed, with the same effects as in the old release", async () => {
     const { rest, letEventsGo } = product;
     const admin = rest.as({ token: findToken(ADMIN.email) });
     const { messages } = recording.rabbit;
@@ -182,7 +182,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   });
 
   if (format >= 7)
-    it("keeps its consumer paused, and lets the events go when it is resumed", async () => {
+    it("a paused consumer stays paused, and handles its waiting events when it is resumed", async () => {
       const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const queue = `${PAUSED.service}.q`;
       const countWaiting = async (): Promise<number> =>
@@ -202,7 +202,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     });
 
   if (format >= 7)
-    it("lets the other building book only the rest of a divided bank entry", async () => {
+    it("the other building can book only the remainder of a split bank entry", async () => {
       const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const { items: buildings } = (await admin.get("/buildings")).body;
       const { id } = buildings.find(({ name }) => name.startsWith("Yew"));
@@ -213,14 +213,14 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     });
 
   if (format >= 3)
-    it("has payer accounts that agree with the ledger and the statements", async () => {
+    it("the payer accounts agree with the ledger and the bank statements", async () => {
       const books = await readAccounts(product.billing);
       expect(books.transfers.length).toBeGreaterThan(0);
       expect(accountFaults(books)).toEqual([]);
       expect(findDailyFaults(books)).toEqual([]);
     });
 
-  it("has only payments that the check finds in order", async () => {
+  it("the check of payments finds no stuck payment", async () => {
     const payments = product.billing.collection("payments");
     const paid = { status: "succeeded", "subject.type": { $ne: "invoice" } };
     // Marks all these payments as stuck first. Only a check that really runs and gets its responses removes the mark.
@@ -231,7 +231,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     expect(await payments.find({ unhonoured: { $exists: true } }).toArray()).toEqual([]);
   });
 
-  it("finds the same once an outdated search index is rebuilt", async () => {
+  it("search results are the same after an outdated index is rebuilt", async () => {
     const { rest, time } = product;
     const admin = rest.as({ token: findToken(ADMIN.email) });
     const isIdle = async (): Promise<boolean> => {
@@ -245,7 +245,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   });
 
   if (format === 2)
-    it("takes the manual's requests that apply credit and rebuild the search", async () => {
+    it("the manual's upgrade requests that apply credit and rebuild the search index work", async () => {
       const admin = product.rest.as({ token: findToken(ADMIN.email) });
       const page = readFileSync(join(ROOT, "docs/operators/older-releases.md"), "utf8");
       const [, filter, apply] = /payer-accounts\?(\S+)`.*credit with `POST (\S+)`/.exec(
@@ -268,7 +268,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
     });
 
   if (format === 3)
-    it("lists the link that was made by name, and undoes it", async () => {
+    it("a payer link that was made by name is listed as unconfirmed, and can be undone", async () => {
       const { rest, billing } = product;
       const [admin, login] = [ADMIN.email, LINKED].map((as) =>
         rest.as({ token: findToken(as) }),
@@ -286,7 +286,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       expect(accountFaults(await readAccounts(billing))).toEqual([]);
     });
 
-  it("keeps its people signed in: refresh tokens and passwords", async () => {
+  it("old refresh tokens and passwords still work", async () => {
     const { rest } = product;
     for (const [email, { refreshToken }] of Object.entries(sessions)) {
       const { body } = await rest.ok(200, rest.post("/auth/refresh", { refreshToken }));
@@ -297,7 +297,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
   });
 
   if (secrets)
-    it("still asks for the second factor, and takes the app's code or a recovery code", async () => {
+    it("the login still requires the second factor, and accepts an app code or a recovery code", async () => {
       const { email, secret, recoveryCode } = secrets.secondFactor;
       const logIn = async (code?: string): Promise<number> =>
         (await product.rest.post("/auth/login", { email, password: PASSWORD, code }))
@@ -311,7 +311,7 @@ describe.each(recordedFormats())("the data of format %i", (format) => {
       ]);
     });
 
-  it("keeps its mailed links working", async () => {
+  it("links in old e-mails still work: verification, password reset, unsubscribe and invitation", async () => {
     const { rest } = product;
     const verified = await rest.post("/auth/verify-email", { token: links.verify });
     expect(verified).toMatchObject({ status: 200 });

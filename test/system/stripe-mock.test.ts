@@ -22,8 +22,8 @@ async function startMock(defer: Defer): Promise<string> {
 
 const url = await setUp(startMock);
 
-describe("Stripe's own description takes", () => {
-  it("every request of the adapter", async () => {
+describe("the Stripe adapter against stripe-mock", () => {
+  it("every request of the adapter is valid according to Stripe's OpenAPI description", async () => {
     const stripe = stripeProvider({
       secretKey: "sk_test_123",
       webhookSecrets: ["whsec_1"],

@@ -61,7 +61,7 @@ function keepLogs(folder: string): void {
 }
 
 itUnless(await findObstacle())(
-  "one server becomes three, which lose nothing in a power cut and an upgrade (logs in .data/three-machines)",
+  "one server grows to three, which lose no data in a power cut or an upgrade (logs in .data/three-machines)",
   async () => {
     const folder = newFolder(defer);
     defer(() => keepLogs(folder));

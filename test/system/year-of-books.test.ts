@@ -173,37 +173,40 @@ async function close(month) {
   );
 }
 
-it.each(MONTHS)("%s", async (month) => {
-  const monthIndex = MONTHS.indexOf(month);
-  for (const [name, fee] of Object.entries(computeFees(month)))
-    addToModel(month === DOWNTIME_MONTH ? "2090-12-02" : `${month}-02`, name, fee);
-  if (month !== DOWNTIME_MONTH) {
-    await on(`${month}-02`);
-    await EARLY_ENTRIES[month]?.();
-    if (monthIndex > 0) await bookBank();
-    await on(`${month}-03`);
-    await on(`${month}-05`);
-    await LATE_ENTRIES[month]?.();
-    // Closes the month before last. A month stays open during the next one, in which its late entries arrive.
-    if (monthIndex > 1) await close(MONTHS[monthIndex - 2]);
-    await on(`${month}-20`);
-    await UNDATED_ENTRIES[month]?.();
-    if (month === "2090-10") await on("2090-10-28");
-  }
-  for (const [name, fee] of Object.entries(computeFees(month))) {
-    if (name === "Dirk" || (name === "Ann" && month === "2090-02")) continue;
-    if (name === "Ann" && month === "2090-06") addToModel("2090-06-08", name, -fee);
-    else
-      transfer(
-        `${month}-08`,
-        name,
-        name === "Ann" && month === "2090-03" ? 2 * fee + REMINDER_FEE : fee,
-      );
-  }
-  unbooked.push([`${month}-27`, -9_000 - monthIndex, "Water"]);
-});
+it.each(MONTHS)(
+  "the bookkeeping of %s succeeds, and any month that it closes matches the model",
+  async (month) => {
+    const monthIndex = MONTHS.indexOf(month);
+    for (const [name, fee] of Object.entries(computeFees(month)))
+      addToModel(month === DOWNTIME_MONTH ? "2090-12-02" : `${month}-02`, name, fee);
+    if (month !== DOWNTIME_MONTH) {
+      await on(`${month}-02`);
+      await EARLY_ENTRIES[month]?.();
+      if (monthIndex > 0) await bookBank();
+      await on(`${month}-03`);
+      await on(`${month}-05`);
+      await LATE_ENTRIES[month]?.();
+      // Closes the month before last. A month stays open during the next one, in which its late entries arrive.
+      if (monthIndex > 1) await close(MONTHS[monthIndex - 2]);
+      await on(`${month}-20`);
+      await UNDATED_ENTRIES[month]?.();
+      if (month === "2090-10") await on("2090-10-28");
+    }
+    for (const [name, fee] of Object.entries(computeFees(month))) {
+      if (name === "Dirk" || (name === "Ann" && month === "2090-02")) continue;
+      if (name === "Ann" && month === "2090-06") addToModel("2090-06-08", name, -fee);
+      else
+        transfer(
+          `${month}-08`,
+          name,
+          name === "Ann" && month === "2090-03" ? 2 * fee + REMINDER_FEE : fee,
+        );
+    }
+    unbooked.push([`${month}-27`, -9_000 - monthIndex, "Water"]);
+  },
+);
 
-it("a debtor gets about one reminder a month, and a punctual payer none", async () => {
+it("a debtor gets about one reminder a month, and a punctual payer gets none", async () => {
   const count = async (email) =>
     (await mailsTo(email)).filter((subject) => subject.startsWith("Reminder")).length;
   expect(await count("dirk@example.com")).toBeGreaterThan(9);
@@ -211,7 +214,7 @@ it("a debtor gets about one reminder a month, and a punctual payer none", async 
   expect(await count("rita@example.com")).toBe(0);
 });
 
-it("hledger finds the model's balances in the journal", async () => {
+it("hledger computes the model's month-end balances from the exported journal", async () => {
   await on("2091-03-02");
   await bookBank();
   const rows = desk.rowsOf(

@@ -32,7 +32,7 @@ function newInstallation() {
   return { prefix, db, to: newFolder(defer), settings: { MONGO_URL, DB_PREFIX: prefix } };
 }
 
-describe("numbers that were issued after the backup", () => {
+describe("invoice and ticket numbers after a restore", () => {
   it.each([
     ["are not issued again after a restore in place", false, [], [3, 2, 3]],
     ["are skipped if the databases are lost", true, [], [10_002, 10_001, 10_002]],
@@ -42,7 +42,7 @@ describe("numbers that were issued after the backup", () => {
       ["--skip-numbers=50"],
       [52, 51, 52],
     ],
-  ])("%s", async (_, isLost, options, expected) => {
+  ])("numbers issued after the backup %s", async (_, isLost, options, expected) => {
     const { prefix, db, to, settings } = newInstallation();
     const series = {
       kind: "invoice",
@@ -79,7 +79,7 @@ describe("numbers that were issued after the backup", () => {
   });
 });
 
-it("a restore names the pauses that it ends and brings back, also after an interruption", async () => {
+it("a restore reports which pauses it ended, restored or kept, even after an interrupted restore", async () => {
   const { prefix, db, to, settings } = newInstallation();
   const pauses = db("relay").collection(PAUSES);
   const pause = (service: string, more = {}) =>
@@ -123,7 +123,7 @@ it("a restore names the pauses that it ends and brings back, also after an inter
   expect(output).toMatch(/stays in force.+ ai /);
 });
 
-it("a drill names each fault in the data, and leaves nothing behind", async () => {
+it("a restore drill reports each problem in the data, and removes its temporary files", async () => {
   const { db, to, settings } = newInstallation();
   await db("iam").collection("users").insertOne({ roles: [] });
   await db("tickets").collection("attachments.files").insertOne({ length: 7 });

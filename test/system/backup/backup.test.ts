@@ -39,7 +39,7 @@ function createTargets() {
   return { prefix, copy, to };
 }
 
-describe("a backup", () => {
+describe("backup and restore", () => {
   const db = (of: string, service: string): Db => client.db(`${of}_${service}`);
   const settings = (of: string) => ({ MONGO_URL: testServers().mongoUrl, DB_PREFIX: of });
 
@@ -51,7 +51,7 @@ describe("a backup", () => {
       .sort();
   };
 
-  it("brings back every byte, index and option, into another prefix too", async () => {
+  it("a restore into another database prefix reproduces every document, index and collection option", async () => {
     const { prefix, copy, to } = createTargets();
     const tickets = db(prefix, "tickets");
     await tickets.createCollection("things", {
@@ -97,7 +97,7 @@ describe("a backup", () => {
     );
   });
 
-  it("is of one moment, whatever is written meanwhile, and leaves MongoDB as it was", async () => {
+  it("a backup is a consistent snapshot despite concurrent writes, and restores MongoDB's history setting", async () => {
     const { prefix, copy, to } = createTargets();
     const admin = client.db("admin");
     const window = async () =>
@@ -136,7 +136,7 @@ describe("a backup", () => {
     expect(await window()).toBe(before);
   });
 
-  it("lets nobody go on from a place in a history that is no more", async () => {
+  it("after a restore, clients can't resume the event stream from a position issued before it", async () => {
     const { prefix, copy, to } = createTargets();
     const counter = { _id: "entries" as never, last: 7 };
     await db(prefix, "stream").collection("counters").insertOne(counter);
@@ -151,7 +151,7 @@ describe("a backup", () => {
     expect(await canResumeAfter(restored, last, last, new Date())).toBe(true);
   });
 
-  it("is kept for as long as --keep says", async () => {
+  it("--keep deletes the oldest backups and leaves other folders alone", async () => {
     const { prefix, to } = createTargets();
     await db(prefix, "ai").collection("things").insertOne({});
     for (const earlier of ["2020-01-01T00-00-00Z", "2021-01-01T00-00-00Z", "notes"])

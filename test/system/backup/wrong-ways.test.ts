@@ -72,7 +72,7 @@ const {
   return { client, prefix, taken: backupFolder, settings, things };
 });
 
-describe("what can go wrong with a backup is told in a sentence, and harms nothing", () => {
+describe("backup and restore errors", () => {
   const to = `${backupFolder}-copy`;
   const restore = (...args: string[]) =>
     begin(settings(), "restore", ["--from", to, ...args]).done;
@@ -83,7 +83,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
   });
   afterEach(() => rmSync(to, { recursive: true, force: true }));
 
-  it("a damaged, a cut and a missing file are named, all of them", async () => {
+  it("a restore names every damaged, truncated and missing file, and changes nothing", async () => {
     const [ai, booking, tickets] = SERVICES.map((name) =>
       join(folder(), name, "things.1.bson.gz"),
     );
@@ -99,7 +99,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(await things("ai").countDocuments()).toBe(DOCUMENTS);
   });
 
-  it("a manifest that is cut, changed, or of a later form", () => {
+  it("rejects a manifest that is truncated, modified, in a newer format or points outside the backup", () => {
     const file = join(folder(), "manifest.json");
     const text = readFileSync(file, "utf8");
     const read =
@@ -120,7 +120,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(read(outside)).toThrow(/manifest\.json can't be read/);
   });
 
-  it("a copy is not restored onto the queues of the original, unless it takes them over", async () => {
+  it("rejects a restore when another installation owns the queues, unless TAKE_OVER_QUEUES is set", async () => {
     const { amqpUrl: AMQP_URL, dispose } = await createVhost();
     const connection = await connect(AMQP_URL);
     try {
@@ -143,7 +143,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     }
   });
 
-  it("a backup of another version", async () => {
+  it("rejects a backup from a newer version, and accepts one from an older version", async () => {
     const manifest = readManifest(folder());
     const madeBy = (product: string): void => {
       if (manifest) writeManifest(folder(), { ...manifest, product });
@@ -159,7 +159,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(code).toBe(0);
   });
 
-  it("data that are there already are left alone, unless told", async () => {
+  it("a restore does not overwrite existing data without --replace", async () => {
     await things("ai").insertOne({ text: "later" });
     expectErrorWithRemedy(
       await restore(),
@@ -170,7 +170,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     expect(await things("ai").countDocuments()).toBe(DOCUMENTS);
   });
 
-  it("a restore that is killed keeps nodes away, and is ended by the next run", async () => {
+  it("a killed restore prevents nodes from starting until the next run completes it", async () => {
     const { pid, done } = begin(settings(), "restore", ["--from", to, "--replace"]);
     const marks = unfinishedRestores(client, prefix);
     await waitFor(async () => (await marks.findOne())?.done.length, {
@@ -196,7 +196,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
   it.each([
     ["runs", "tickets.q"],
     ["runs while it is paused", "tickets.dlq"],
-  ])("a service that a node still %s", async (_, queue) => {
+  ])("rejects the restore of a service that a node still %s", async (_, queue) => {
     const { amqpUrl: AMQP_URL, dispose } = await createVhost();
     const connection = await connect(AMQP_URL);
     const channel = await connection.createChannel();
@@ -211,7 +211,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
     await dispose();
   });
 
-  it("a folder without room, or that can't be written, and nothing is left in it", async () => {
+  it("a backup reports a full or unwritable folder, and deletes the incomplete backup", async () => {
     const other = join(to, "other");
     const full = begin(settings(), "backup", ["--to", other], "ulimit -f 100");
     expectErrorWithRemedy(
@@ -226,7 +226,7 @@ describe("what can go wrong with a backup is told in a sentence, and harms nothi
       );
   });
 
-  it("a moment before the first backup, and a folder without any", () => {
+  it("rejects a restore time before the first backup, and finds no manifest in an unrelated folder", () => {
     expect(() => chooseBackup(to, new Date("2020-01-01"))).toThrow(
       /has no backup of 2020-01-01.*the earliest one is/,
     );

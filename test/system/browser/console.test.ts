@@ -13,8 +13,8 @@ import { describeInChromium, poison, setUpPages } from "../../support/fixtures/p
 
 const { world, broker, rest, admin, faults, logIn } = await setUpPages();
 
-describeInChromium("in Chromium", () => {
-  it("an operator sees a payment that is stuck, and has its provider asked", async () => {
+describeInChromium("the operators' console", () => {
+  it("an operator finds a stuck payment and resolves it by querying the payment provider", async () => {
     const lastHour = new Date(Date.now() - 3_600_000);
     const subject = { type: "booking" as const, id: newId() };
     const charge = {
@@ -60,7 +60,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the overview shows each part by itself: what hangs or fails hides nothing else, and its last good data stays", async () => {
+  it("when one section of the overview times out, it keeps its last data and the other sections still work", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     const part = (name: string) =>
       page.locator("section").filter({ has: page.getByRole("heading", { name }) });
@@ -84,7 +84,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the overview has one stream while it is seen, and asks for a log-in when the session ends", async () => {
+  it("the overview keeps one stream open only while visible, and shows the login when the session ends", async () => {
     const olga = await rest.newPerson(admin, "Olga");
     await rest.ok(
       200,
@@ -118,7 +118,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the overview shows the state even while its stream is refused", async () => {
+  it("the overview shows the system's state even while its stream returns 503", async () => {
     const json = { detail: "No token can be checked." };
     const page = await logIn(ADMIN.email, ADMIN.password, (newPage) =>
       newPage.route("**/ops/overview?*", (route) => route.fulfill({ status: 503, json })),
@@ -130,7 +130,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the last hour is drawn and goes on by itself; a lost connection is told, and heals", async () => {
+  it("the overview draws its charts, reports a lost connection, and reconnects", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     const published = page.getByRole("img", { name: /^Events published: [\d.]+\/s/ });
     await published.waitFor();
@@ -144,7 +144,7 @@ describeInChromium("in Chromium", () => {
     faults.length = 0;
   });
 
-  it("the picture shows who gets an event type, also as a table, and leads to a queue", async () => {
+  it("the flow diagram shows which queues receive an event type, and its table links to each queue", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     await page.getByLabel("Event type").selectOption("ticket.closed");
     await page.getByText("Goes to analytics, integrations.").waitFor();
@@ -163,7 +163,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator pauses a queue of the picture and a kind of job, and resumes them", async () => {
+  it("an operator pauses and resumes a consumer and a job type", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
@@ -208,7 +208,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("whatever has an id is found from every page", async () => {
+  it("the search box finds an aggregate, an event and a request by id", async () => {
     const { buildingId, unitId } = await rest.newBuilding(admin, "Elm");
     const page = await logIn(ADMIN.email, ADMIN.password);
     const find = async (id: string) => {
@@ -236,7 +236,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator rebuilds the search index, once asked", async () => {
+  it("rebuilding the search index and rotating keys each ask for confirmation", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     const dialogMessages: string[] = [];
     page.on("dialog", (dialog) => {
@@ -256,7 +256,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator counts what was published in an interval, and sends it again", async () => {
+  it("an operator previews and republishes the events of a time range", async () => {
     const from = new Date(Date.now() - 3_600_000).toISOString();
     const page = await logIn(ADMIN.email, ADMIN.password);
     page.on("dialog", (dialog) => void dialog.accept());
@@ -285,7 +285,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator discards a job that was given up", async () => {
+  it("an operator discards a permanently failed job", async () => {
     const failed = world.client
       .db(`${world.env.DB_PREFIX}_notifications`)
       .collection(FAILED_JOBS);
@@ -314,7 +314,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator sends many dead letters again, sees why some are refused, and discards the rest", async () => {
+  it("an operator replays dead letters in bulk, sees why they are rejected, and discards them", async () => {
     for (const n of [1, 2, 3])
       await poison(broker, world, `01980000-0000-7000-8000-00000000000${n}`);
     const page = await logIn(ADMIN.email, ADMIN.password);
@@ -344,7 +344,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("an operator finds a dead letter, mends it, sends it again and reads the event's way", async () => {
+  it("an operator edits a dead letter's payload, replays it, and sees the edit in the event's history", async () => {
     await poison(broker, world);
     const page = await logIn(ADMIN.email, ADMIN.password);
     await page.getByRole("heading", { name: "Dead letters by cause" }).waitFor();

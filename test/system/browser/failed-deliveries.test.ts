@@ -7,8 +7,8 @@ import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts"
 
 const { broker, rest, admin, faults, logIn } = await setUpPages();
 
-describeInChromium("in Chromium", () => {
-  it("an operator sees a failed e-mail with its cause, and has it sent again", async () => {
+describeInChromium("the console's failed deliveries", () => {
+  it("an operator sees a failed e-mail with its error code, and retries it", async () => {
     const data = {
       eventId: newId(),
       buildingId: newId(),

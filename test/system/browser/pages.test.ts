@@ -20,7 +20,7 @@ import {
 await buildPortal();
 const { world, broker, rest, admin, newPage, faults, open, logIn } = await setUpPages();
 
-describe("what a browser is given", () => {
+describe("served pages", () => {
   it.each([
     "/",
     "/docs",
@@ -30,29 +30,32 @@ describe("what a browser is given", () => {
     "/reset-password",
     "/confirm-email",
     "/join",
-  ])("%s names only files of this server, and nothing inline", async (path) => {
-    const response = await fetch(`${rest.url}${path}`);
-    const page = await response.text();
-    expect(response.headers.get("content-security-policy")?.split("; ")).toEqual(
-      expect.arrayContaining(["script-src 'self'", "style-src 'self'"]),
-    );
-    const targets = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map(
-      ([, target]) => target as string,
-    );
-    const files = targets.filter((target) => /\.(js|css)$/.test(target));
-    expect(files.length).toBeGreaterThan(0);
-    for (const file of files) {
-      const { status, headers } = await fetch(`${rest.url}${file}`);
-      expect([file, status]).toEqual([file, 200]);
-      expect(headers.get("content-type")).toMatch(
-        /^text\/(javascript|css); charset=utf-8$/,
+  ])(
+    "%s has a content security policy, loads only this server's files, and has no inline code",
+    async (path) => {
+      const response = await fetch(`${rest.url}${path}`);
+      const page = await response.text();
+      expect(response.headers.get("content-security-policy")?.split("; ")).toEqual(
+        expect.arrayContaining(["script-src 'self'", "style-src 'self'"]),
       );
-    }
-    for (const target of targets) expect(target).toMatch(/^(\/|#|data:,$)/);
-    expect(page).not.toMatch(/<script(?![^>]*\bsrc=)|<style|\son\w+=/);
-  });
+      const targets = [...page.matchAll(/(?:src|href)="([^"]+)"/g)].map(
+        ([, target]) => target as string,
+      );
+      const files = targets.filter((target) => /\.(js|css)$/.test(target));
+      expect(files.length).toBeGreaterThan(0);
+      for (const file of files) {
+        const { status, headers } = await fetch(`${rest.url}${file}`);
+        expect([file, status]).toEqual([file, 200]);
+        expect(headers.get("content-type")).toMatch(
+          /^text\/(javascript|css); charset=utf-8$/,
+        );
+      }
+      for (const target of targets) expect(target).toMatch(/^(\/|#|data:,$)/);
+      expect(page).not.toMatch(/<script(?![^>]*\bsrc=)|<style|\son\w+=/);
+    },
+  );
 
-  it("the other files of the console's folder are not served", async () => {
+  it("returns 404 for files in the console's folder that are not assets", async () => {
     for (const name of [
       "tsconfig.json",
       "lit-html.d.ts",
@@ -67,8 +70,8 @@ describe("what a browser is given", () => {
   });
 });
 
-describeInChromium("in Chromium", () => {
-  it("the references list routes and events", async () => {
+describeInChromium("the console and the API references", () => {
+  it("the API references list and search routes and events", async () => {
     const docs = await open("/docs");
     await docs.locator(".opblock-tag").first().waitFor();
     expect(await docs.evaluate<number>("document.body.scrollHeight")).toBeLessThan(4_000);
@@ -87,7 +90,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("the console's event list is filtered by days", async () => {
+  it("the console's event list can be filtered by date", async () => {
     const page = await logIn(ADMIN.email, ADMIN.password);
     await page.getByRole("link", { name: "Events", exact: true }).click();
     await page.getByRole("link", { name: "user." }).first().waitFor();
@@ -97,7 +100,7 @@ describeInChromium("in Chromium", () => {
     expect(await page.getByLabel("Before (UTC)").inputValue()).toBe("2020-01-01");
   });
 
-  it("the console lets no one in but administrators and observers", async () => {
+  it("the console rejects a wrong password, and a user who is neither administrator nor observer", async () => {
     const page = await logIn(ADMIN.email, "not the password");
     await page.getByRole("alert").waitFor();
     const ann = await rest.newPerson(admin, "Ann");
@@ -109,7 +112,7 @@ describeInChromium("in Chromium", () => {
       .waitFor();
   });
 
-  it("an observer sees what happens, and nothing that would change it", async () => {
+  it("an observer can view the console, but sees no controls that change anything", async () => {
     const eventId = "01980000-0000-7000-8000-0000000000b5";
     await poison(broker, world, eventId);
     const otto = await rest.newPerson(admin, "Otto");
@@ -143,7 +146,7 @@ describeInChromium("in Chromium", () => {
     expect(faults).toEqual([]);
   });
 
-  it("a log-in outlives a reload and counts in a second tab; logging out ends it in both", async () => {
+  it("a login survives a reload and applies to a second tab; logging out ends it in both", async () => {
     const page = await newPage();
     const second = await page.context().newPage();
     await page.goto(`${rest.url}/console`);
@@ -160,7 +163,7 @@ describeInChromium("in Chromium", () => {
   });
 
   it.each(["light", "dark"] as const)(
-    "every view fits a phone and is accessible, %s",
+    "every console view fits a phone screen and is accessible in %s mode",
     async (colorScheme) => {
       const page = await logIn(ADMIN.email, ADMIN.password, (opened) =>
         opened.emulateMedia({ colorScheme }),
@@ -206,7 +209,7 @@ describeInChromium("in Chromium", () => {
   );
 
   it.each(["light", "dark"] as const)(
-    "details and references fit a phone and are accessible, %s",
+    "detail pages and API references fit a phone screen and are accessible in %s mode",
     async (colorScheme) => {
       const eventId = newId();
       const id = `search:${eventId}`;

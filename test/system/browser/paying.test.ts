@@ -14,7 +14,7 @@ const newPage = await setUp(openChromium);
 const MINUTE = 60_000;
 
 describeInChromium("a paid booking", () => {
-  it("is paid in a browser by a form, the bank's question, and a click", async () => {
+  it("a resident pays on the provider's page, passes the bank's confirmation, and the booking is confirmed", async () => {
     const booking = await house.book(ann, await house.newCourt());
     const { id } = await till.paymentOf(ann, booking.id);
     const page = await newPage();
@@ -27,8 +27,8 @@ describeInChromium("a paid booking", () => {
   });
 });
 
-describeInChromium("a saga that is stuck", () => {
-  it("shows its line in the console, where a refund that has failed is sent again", async () => {
+describeInChromium("a stuck saga", () => {
+  it("the console shows a saga with a failed refund, and resuming the saga retries the refund", async () => {
     const booking = await house.book(ann, await house.newCourt(), 60);
     const paymentId = await till.payFor(ann, booking.id, CARD.keepsRefunds);
     await house.becomes(`/bookings/${booking.id}`, "confirmed");

@@ -40,7 +40,7 @@ const withChange = (manifest: Manifest, change: (copy: Manifest) => void): Manif
   return all.map((other) => (other === manifest ? copy : other));
 };
 
-describe("the nodes", () => {
+describe("Kubernetes deployments", () => {
   const compose = parse(read("docker-compose.yml"), { merge: true }).services;
   const COMPARED_SETTINGS = ["SERVICES", "NODE_OPTIONS", "MALLOC_ARENA_MAX"];
   const pickComparedSettings = (env: Record<string, unknown>): object =>
@@ -50,7 +50,7 @@ describe("the nodes", () => {
       ),
     );
 
-  it("are those of docker-compose.yml, each with its services and its memory", () => {
+  it("the deployments have the same services and memory settings as docker-compose.yml", () => {
     const expected = Object.entries<{ environment?: object }>(compose).flatMap(
       ([name, { environment = {} }]) =>
         "SERVICES" in environment
@@ -73,7 +73,7 @@ describe("the nodes", () => {
   });
 
   it.each(deployments.map((manifest) => [manifest.metadata.name, manifest] as const))(
-    "%s starts with its settings, and has the time to stop that they promise",
+    "%s has valid settings, and a grace period longer than its shutdown time",
     (name, manifest) => {
       const env = readAsMounted(environment(manifest));
       expect(env.MONGO_URL).toContain(name === "relay" ? "//app-relay:" : "//app-node:");
@@ -85,7 +85,7 @@ describe("the nodes", () => {
     },
   );
 
-  it("have settings that exist, and nothing else in their environment", () => {
+  it("the containers' environments contain only known settings", () => {
     const known = new Set([
       ...Object.keys(readEnv({})),
       "NODE_OPTIONS",
@@ -107,7 +107,7 @@ describe("the nodes", () => {
     expect(unknownSetupSettings).toEqual([]);
   });
 
-  it("run without rights: no root, no writable image, no privileges, no token of the cluster", () => {
+  it("workloads run without root, a writable image, privileges or a service account token", () => {
     for (const manifest of all.filter(({ kind }) => WORKLOADS.includes(kind))) {
       const { spec } = getPodTemplate(manifest);
       expect(spec).toMatchObject({
@@ -141,13 +141,13 @@ describe("the nodes", () => {
   }
 });
 
-describe("the manifests", () => {
-  it("select pods that there are, and name ports, volumes and targets that they have", () => {
+describe("references between manifests", () => {
+  it("all selectors, ports, volumes and scaling targets refer to something that exists", () => {
     expect(selectorFaults(all)).toEqual([]);
     expect(referenceFaults(all)).toEqual([]);
   });
 
-  it("are told when they do not", () => {
+  it("the reference checks detect a wrong selector, port, volume and scaling target", () => {
     const service = withChange(only("Service"), ({ spec }) => {
       spec.selector["app.kubernetes.io/component"] = "gate";
     });
@@ -175,8 +175,8 @@ describe("the manifests", () => {
   });
 });
 
-describe("three members of each server", () => {
-  it("with the settings that docs/operators/deployment.md names", () => {
+describe("the MongoDB and RabbitMQ clusters", () => {
+  it("each cluster has three members, and MongoDB has the settings from docs/operators/deployment.md", () => {
     const advised = [
       ...read("docs/operators/deployment.md").matchAll(/cfg\.settings\.(\w+) = (\d+)/g),
     ].map(([, name, value]) => [name, Number(value)]);
@@ -186,7 +186,7 @@ describe("three members of each server", () => {
     expect([members, only("RabbitmqCluster").spec.replicas]).toEqual([3, 3]);
   });
 
-  it("with the settings of RabbitMQ that the library's manual names", () => {
+  it("RabbitMQ has the settings that mixins/docs/clusters.md recommends", () => {
     const [, advised = ""] =
       /```ini\n(.+?)\n```/s.exec(read("mixins/docs/clusters.md")) ?? [];
     expect(only("RabbitmqCluster").spec.rabbitmq.additionalConfig.split("\n")).toEqual(
@@ -195,7 +195,7 @@ describe("three members of each server", () => {
   });
 
   // These requirements come from internal/rabbitmqclient/client.go of the RabbitMQ Cluster Operator 2.22.
-  it("and RabbitMQ's operator can reach its management port, trust it, and log in", () => {
+  it("the RabbitMQ operator can reach the management port, trust its certificate and log in", () => {
     const { metadata, spec } = only("RabbitmqCluster");
     const secret = `${metadata.name}-default-user`;
     expect(spec.secretBackend.externalSecret.name).toBe(secret);

@@ -12,8 +12,8 @@ import {
 } from "../../support/fixtures/kubernetes.ts";
 import { secretsUsed } from "../../support/manifest-faults.ts";
 
-describe("the secrets of secrets.mjs", () => {
-  it("are used, each key of them, and none is missing", () => {
+describe("generated Kubernetes secrets", () => {
+  it("the generated keys are exactly those that the manifests use", () => {
     // These secrets are left out, because cert-manager creates them.
     const certificateSecrets = all.flatMap(({ kind, spec }) =>
       kind === "Certificate" ? [spec.secretName] : [],
@@ -29,7 +29,7 @@ describe("the secrets of secrets.mjs", () => {
     expect(generatedKeys.sort()).toEqual(used);
   });
 
-  it("name servers by names that their certificates have", () => {
+  it("every host name in the secrets is covered by a certificate", () => {
     const patterns = all.flatMap(({ kind, spec }) =>
       kind === "Certificate" ? (spec.dnsNames ?? []) : [],
     );
@@ -54,7 +54,7 @@ describe("the secrets of secrets.mjs", () => {
     expect(hosts.filter((host) => !isCovered(host))).toEqual([]);
   });
 
-  it("give the nodes other accounts when they are renewed, and change nothing else", () => {
+  it("--renew creates new server accounts, and keeps SECRETS_KEY and the root login", () => {
     const renew = (before: Secret[]): Secret[] => {
       const items = before.map(({ metadata, stringData }) => ({
         metadata,
@@ -99,7 +99,7 @@ describe("the secrets of secrets.mjs", () => {
     );
   });
 
-  it("log the nodes in with the passwords that were given", () => {
+  it("passwords that the operator supplies appear URL-encoded in the connection URLs", () => {
     const passwords = {
       MONGO_NODE_PASSWORD: "one@1",
       EVENTS_PASSWORD: "two/2",
@@ -116,7 +116,7 @@ describe("the secrets of secrets.mjs", () => {
     expect(secretOf("residents-keda", generated).host).toContain(":two%2F2@");
   });
 
-  it("are in the namespace of the rest", () => {
+  it("the secrets are in the same namespace as the manifests", () => {
     const { namespace } = only("Service").metadata;
     expect(new Set(secrets.map(({ metadata }) => metadata.namespace))).toEqual(
       new Set([namespace]),

@@ -35,7 +35,7 @@ const toTypeScript = (manifests: readonly Manifest[]): string =>
     .join("\n");
 
 describe("the manifests of deploy/kubernetes", () => {
-  it("have the fields and values that Kubernetes and the operators know, and no other", () => {
+  it("all manifests type-check, while a misspelled field and an invalid value do not", () => {
     expect(all.length).toBeGreaterThan(25);
     const [first] = all.filter(({ kind }) => kind === "Deployment");
     const misspelled = structuredClone(first) as Manifest;

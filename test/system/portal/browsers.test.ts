@@ -47,7 +47,7 @@ const countStoredDrafts = (page: Page) =>
   );
 
 describeInChromium("the portal in a browser", () => {
-  it("keeps seven tabs live with one stream, also when its tab is closed", async () => {
+  it("seven tabs share one event stream, and another tab takes it over when its tab is closed", async () => {
     const first = await logIn(manager, TICKET);
     const context = first.context();
     const streams = new Set<Request>();
@@ -75,7 +75,7 @@ describeInChromium("the portal in a browser", () => {
     await comment("Heard after that tab has gone.");
   });
 
-  it("keeps chosen photos through a reload, shows them in a viewer, and HEIC as a file", async () => {
+  it("selected photos survive a reload and open in a viewer, and a HEIC photo is shown as a file", async () => {
     const page = await logIn(manager, TICKET);
     await page
       .getByLabel("Add photos")
@@ -102,7 +102,7 @@ describeInChromium("the portal in a browser", () => {
     await viewer.getByText("1 of 3").waitFor();
   });
 
-  it("forgets unsent photos with their draft, and at the logout", async () => {
+  it("unsent photos are deleted when the draft is discarded, and on logout", async () => {
     const page = await logIn(manager, TICKET);
     const photo = await createPhoto("private.jpg", "#468");
     await page.getByLabel("Add photos").setInputFiles(photo);
@@ -121,7 +121,7 @@ describeInChromium("the portal in a browser", () => {
     expect(await countStoredDrafts(page)).toBe(0);
   });
 
-  it("closes a dialog with Back, and needs no extra Back for one that is closed", async () => {
+  it("Back closes an open dialog, and a closed dialog leaves no extra history entry", async () => {
     const page = await logIn(manager, "/app/menu");
     const dialog = page.getByRole("dialog");
     const back = () => page.evaluate(() => history.back());
@@ -149,7 +149,7 @@ describeInChromium("the portal in a browser", () => {
     await page.waitForURL("**/menu");
   });
 
-  it("recovers by itself when it, or a view, was opened without a connection", async () => {
+  it("the app and a view that were opened offline recover automatically when the connection returns", async () => {
     const page = await logIn(manager, "/app/menu", { serviceWorkers: "allow" });
     const context = page.context();
     await page.evaluate(() => navigator.serviceWorker.ready);
@@ -166,7 +166,7 @@ describeInChromium("the portal in a browser", () => {
     await page.getByLabel("Language").waitFor();
   });
 
-  it("explains a refusal and the errors of a file in the reader's language", async () => {
+  it("server errors and file import errors are shown in the user's language", async () => {
     await rest.ok(
       200,
       office.patch(`/buildings/${buildingId}/billing`, { iban: IBAN, currency: "EUR" }),

@@ -91,8 +91,8 @@ async function readDownload(page: Page, start: () => Promise<void>): Promise<str
   return textOfPdf(await readFile(await file.path()));
 }
 
-describeInChromium("across buildings", () => {
-  it("finds a caller by name, phone or flat, and records a ticket", async () => {
+describeInChromium("a manager's work across buildings", () => {
+  it("a manager finds a caller by name, phone or flat, and records a ticket", async () => {
     const page = await openDesk("/");
     for (const [words, found] of [
       ["juergen", "Lime · A1"],
@@ -120,7 +120,7 @@ describeInChromium("across buildings", () => {
     await sees(page, "+493023125100");
   });
 
-  it("folds away what only resembles a caller's name, and nothing where no name fits", async () => {
+  it("the search collapses merely similar results when a person's name matches, and otherwise shows them", async () => {
     await post(`/buildings/${ash.id}/import`, {
       rows: [{ unit: "8", name: "Anna Müller" }],
     });
@@ -142,7 +142,7 @@ describeInChromium("across buildings", () => {
     expect(await page.locator("main details").count()).toBe(0);
   });
 
-  it("lists the same steps of the month on the start page and under Money", async () => {
+  it("the start page and the Money page list the same open steps for the month", async () => {
     const page = await openDesk("/");
     await link(page, /^To charge: /).waitFor();
     const stepCount = await page
@@ -153,7 +153,7 @@ describeInChromium("across buildings", () => {
     expect(await row(page, "To do").count()).toBe(stepCount);
   });
 
-  it("previews and issues the month's fees, says what can't be issued, and prints the letters", async () => {
+  it("a manager previews, issues and prints all buildings' fees, and sees which can't be issued", async () => {
     const page = await openDesk("/money");
     await link(page, "All my buildings").click();
     await row(page, /Oak.*Not charged yet/).waitFor();
@@ -170,7 +170,7 @@ describeInChromium("across buildings", () => {
     expect(text.match(/Owner \d\s+W \d\s+\d \w+ Street/g)).toHaveLength(4);
   });
 
-  it("books the files of all accounts, and matches what waits in one list", async () => {
+  it("a manager imports statements for several bank accounts, and matches open transfers in one list", async () => {
     const page = await openDesk("/money/bank?everywhere=1");
     const entry = (name: string) => [
       { amount: "250.00", day: today, name, text: "Money" },
@@ -209,7 +209,7 @@ describeInChromium("across buildings", () => {
     await page.getByRole("heading", { name: /Aunt Anna/ }).waitFor();
   });
 
-  it("lists all debtors, and reminds the chosen ones with one PDF of letters", async () => {
+  it("a manager lists all debtors, and reminds the selected ones with one PDF of letters", async () => {
     for (const id of [buildingId, oak.id])
       await post(
         `/buildings/${id}/opening-balances/import?day=${today}`,
@@ -234,7 +234,7 @@ describeInChromium("across buildings", () => {
     await sees(page, "Nothing is overdue");
   });
 
-  it("removes a manager from all buildings in one step, also from a retired one", async () => {
+  it("an administrator removes a manager from all buildings in one step, including a retired building", async () => {
     const elm = await createBuilding("Elm");
     await post(`/buildings/${elm.id}/retire`, {});
     await post(`/users/${manager.id}/roles`, {

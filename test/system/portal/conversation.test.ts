@@ -33,8 +33,8 @@ async function reply(page: Page, text: string, name = "Send"): Promise<void> {
   await page.locator(".composer [aria-disabled=false]").waitFor();
 }
 
-describeInChromium("a ticket", () => {
-  it("shows the resident a visit that the caretaker sets, moves and cancels, and then his answer that resolves it", async () => {
+describeInChromium("a ticket's conversation", () => {
+  it("the resident sees live how the caretaker sets, moves and cancels a visit, and resolves the ticket", async () => {
     const path = await report("The door sticks");
     const [resident, start, caretaker] = [
       await logIn(ann, `/app${path}`),
@@ -71,7 +71,7 @@ describeInChromium("a ticket", () => {
     await look(caretaker, "conversation-staff");
   });
 
-  it("is marked on the desk after the resident's reply, until staff answer in public", async () => {
+  it("a resident's reply marks the ticket on the staff's desk until staff answer publicly", async () => {
     const path = await report("The bell is silent");
     const desk = await logIn(manager, "/app/", { viewport: DESK });
     await reply(await logIn(ann, `/app${path}`), "When do you come?");
@@ -87,7 +87,7 @@ describeInChromium("a ticket", () => {
     await sees(desk, "No ticket fits these filters.");
   });
 
-  it("with a danger is listed under every filter, but not selected, until staff call it a false alarm", async () => {
+  it('a danger ticket is listed despite the filter and left out of "Select all"; staff can mark it a false alarm', async () => {
     const path = await report("It smells strongly of gas");
     const desk = await logIn(carl, "/app/desk?status=resolved");
     await link(desk, "The door sticks").waitFor();
@@ -107,7 +107,7 @@ describeInChromium("a ticket", () => {
     });
   });
 
-  it("with many entries shows the report and the newest ones, and the others on request", async () => {
+  it("a long conversation shows the report and the newest entries, and earlier ones on request", async () => {
     const path = await report("The lift is slow");
     for (let number = 1; number <= 15; number++)
       await rest.ok(
@@ -121,7 +121,7 @@ describeInChromium("a ticket", () => {
     await waitForLogEntry(page, "News 1.");
   });
 
-  it("leads back to the same place in its list, by the link and by the browser's button", async () => {
+  it("going back from a ticket restores the list's scroll position, by link and by browser button", async () => {
     for (let number = 1; number <= 22; number++) await report(`Lamp ${number}.`);
     for (const [person, list] of [
       [ann, "/app/tickets"],
@@ -145,7 +145,7 @@ describeInChromium("a ticket", () => {
 });
 
 describeInChromium("the start page", () => {
-  it("offers a resident booking, a call to the management and the known incidents", async () => {
+  it("a resident sees links for booking, calling the management and known incidents", async () => {
     await rest.ok(
       200,
       rest
@@ -168,7 +168,7 @@ describeInChromium("the start page", () => {
     await page.getByRole("heading", { name: "No hot water" }).waitFor();
   });
 
-  it("shows a caretaker the tickets that are assigned to him, and not those that he has reported", async () => {
+  it("a caretaker sees the tickets assigned to him, but not those that he reported", async () => {
     const path = await report("The gutter is full");
     await rest.ok(200, rest.as(manager).post(`${path}/assign`, { assigneeId: carl.id }));
     await rest.ok(
@@ -201,7 +201,7 @@ describeInChromium("during an upgrade from 1.6.0", () => {
       await route.fulfill({ response, body: text.replaceAll("unknown_", "") });
     });
 
-  it("an old node takes a resident's emergency, and resolves the ticket after its work has started", async () => {
+  it("the portal can still send an emergency and resolve a ticket when an old node rejects the new fields", async () => {
     const path = await report("The stairs creak");
     const [resident, caretaker] = [
       await logIn(ann, `/app${path}`),

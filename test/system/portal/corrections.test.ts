@@ -22,7 +22,7 @@ async function submit(page: Page, name: string, fields: Record<string, string> =
 }
 
 describeInChromium("a manager's corrections", () => {
-  it("redraft, discard and cancel a run", async () => {
+  it("a manager redrafts, discards, issues and cancels a fee run", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     await rest.ok(
       201,
@@ -62,7 +62,7 @@ describeInChromium("a manager's corrections", () => {
     await page.getByText("Issued: 1 invoice.").waitFor();
   }, 120_000);
 
-  it("write off an invoice, and undo that", async () => {
+  it("a manager writes off an invoice, and undoes the write-off", async () => {
     const { body } = await office.get("/invoices?kind=invoice&status=issued");
     const page = await open(`/invoices/${body.items[0].id}`);
     await submit(page, "Write off", { Reason: "Insolvent" });

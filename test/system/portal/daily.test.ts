@@ -98,7 +98,7 @@ const apiPath = (request: Request): string[] => {
 
 describeInChromium("everyday work in the portal", () => {
   describe("a resident", () => {
-    it("gets from the invitation to a reported leak with a photo in at most 10 taps", async () => {
+    it("a resident gets from the invitation to a reported leak with a photo in 10 taps", async () => {
       const email = "ida@example.com";
       await create(manager, `/units/${unitId}/contacts`, {
         email,
@@ -168,7 +168,7 @@ describeInChromium("everyday work in the portal", () => {
       await look(page, "ticket-danger");
     });
 
-    it("doubles nothing and loses no text by a double click, a lost connection or a lost answer", async () => {
+    it("a double click, a lost connection or a lost response creates no duplicate and loses no text", async () => {
       const page = await logIn(bob, "/app/tickets/new");
       const title = page.getByLabel("What is wrong?");
       const noConnection = page.getByRole("alert").getByText("No connection");
@@ -206,7 +206,7 @@ describeInChromium("everyday work in the portal", () => {
       expect(await page.getByLabel("Your comment").inputValue()).toBe("");
     });
 
-    it("follows a ticket live, sees who comes, reopens and rates it by keyboard; markup stays text", async () => {
+    it("a resident follows a ticket live, and reopens and rates it by keyboard; HTML is shown as text", async () => {
       const { id } = await report(olga, `Cold radiator ${MARKUP}`, {
         description: MARKUP,
       });
@@ -264,7 +264,7 @@ describeInChromium("everyday work in the portal", () => {
       });
     });
 
-    it("gets the first view with at most 6 API calls and 130 KB, and goes from a notification to its subject", async () => {
+    it("the start page loads with 6 API calls and at most 130 KB, and a notification links to its ticket", async () => {
       await create(manager, "/posts", {
         kind: "announcement",
         title: "Water is off on Tuesday",
@@ -330,8 +330,8 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  describe("the start view", () => {
-    it("leads somebody without a building to a code, to offering services, and into an offered flat", async () => {
+  describe("the start page", () => {
+    it("a user without a building sees links to join and to offer services, and can accept an offered flat", async () => {
       const nina = await rest.newPerson(admin, "Nina");
       await create(manager, `/units/${unitId}/contacts`, { email: nina.email });
       const page = await logIn(nina);
@@ -346,7 +346,7 @@ describeInChromium("everyday work in the portal", () => {
       await link(page, "Report a problem").waitFor();
     });
 
-    it("leads a provider to requests and jobs", async () => {
+    it("a provider sees links to open requests and jobs", async () => {
       await market.ok(201, market.request(bob, listing));
       const page = await logIn(pat);
       expect(await link(page, "Requests to answer").getAttribute("href")).toBe(
@@ -357,8 +357,8 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  describe("the desk", () => {
-    it("takes a manager from what is urgent to a resolved ticket, and records one for a caller", async () => {
+  describe("the staff's ticket desk", () => {
+    it("a manager filters, assigns and resolves an urgent ticket, and records a ticket for a caller", async () => {
       const { id } = await report(bob, "No heating at all", { priority: "urgent" });
       await create(await rest.newPerson(admin, "Tom"), "/residencies", { unitId });
       const page = await logIn(manager, "/app/", { viewport: DESK });
@@ -424,7 +424,7 @@ describeInChromium("everyday work in the portal", () => {
       await look(page, "desk");
     });
 
-    it("asks for the same and shows as much with 10,000 tickets as with 100", async () => {
+    it("the desk makes the same requests and shows 25 rows with 100 tickets and with 10,000", async () => {
       const house = await rest.newBuilding(admin, "Tower");
       const first = await report(house.manager, "Tap", { unitId: house.unitId });
       const stored = tickets(world.client.db(`${world.env.DB_PREFIX}_tickets`));
@@ -476,8 +476,8 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  describe("neighbours", () => {
-    it("write, edit, comment and report; the manager announces and moderates", async () => {
+  describe("posts and messages", () => {
+    it("residents write, edit, comment on and report posts; the manager announces and moderates", async () => {
       const author = await logIn(bob, "/app/posts");
       await press(link(author, "Write a post"));
       await author.getByLabel("Title").fill("A bike for sale");
@@ -548,7 +548,7 @@ describeInChromium("everyday work in the portal", () => {
       ).not.toContain("visible");
     });
 
-    it("write to the management, whose answer arrives live", async () => {
+    it("a resident messages a caretaker, gets the answer live, and can block him", async () => {
       const [resident, caretaker] = [
         await logIn(olga, "/app/conversations"),
         await logIn(carl, "/app/conversations"),
@@ -586,7 +586,7 @@ describeInChromium("everyday work in the portal", () => {
     });
   });
 
-  it("fits German and Ukrainian words", async () => {
+  it("the desk and the start page fit the screen in German and Ukrainian", async () => {
     const { id } = await report(bob, "Die Heizung gluckert");
     await market.ok(200, rest.as(carl).patch("/users/me", { locale: "de" }));
     await market.ok(200, rest.as(bob).patch("/users/me", { locale: "uk" }));

@@ -35,7 +35,7 @@ async function listManagerNotifications(page: Page): Promise<string[]> {
 }
 
 describeInChromium("a text that sounds like a danger", () => {
-  it("wakes nobody after a no, which ends with its text but stays in a draft", async () => {
+  it('answering "nobody is in danger" sends no alert; the answer resets when the text changes, but survives a reload', async () => {
     const page = await open("/app/tickets/new");
     await page.locator("[name=title]").fill(GAS);
     await advice(page, "Gashahn").waitFor();
@@ -70,7 +70,7 @@ describeInChromium("a text that sounds like a danger", () => {
     expect(await listManagerNotifications(page)).toContain("danger_alert");
   });
 
-  it("is sent while the check hangs, and says when the limit has withheld the alarm", async () => {
+  it("an emergency is sent while the danger check hangs, and the page says when the daily alert limit is reached", async () => {
     const page = await open("/app/tickets/new");
     await page.route("**/danger-checks", () => {});
     await page.locator("[name=title]").fill("Der Wasserhahn tropft");
@@ -94,7 +94,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await look(page, "danger-limit");
   });
 
-  it("in a call that staff record can be denied too", async () => {
+  it("staff who record a call can also answer that nobody is in danger", async () => {
     const page = await logIn(manager, "/app/desk/new");
     await page.locator("[name=unitId]").selectOption(unitId);
     await page.locator("[name=title]").fill(GAS);
@@ -104,7 +104,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByText("Sounds like “Gas”").waitFor();
   });
 
-  it("in a post becomes a report with two clicks, which a comment raises again after staff have lowered it", async () => {
+  it("a post about a danger can be reported to staff, and a comment raises the ticket again after staff lowered it", async () => {
     const page = await open("/app/posts/new");
     await page.locator("[name=title]").fill(GAS);
     await page.locator("[name=body]").fill("Im Keller.");
@@ -133,7 +133,7 @@ describeInChromium("a text that sounds like a danger", () => {
     return `/tickets/${(await rest.ok(201, rest.as(reporter).post("/tickets", ticket))).body.id}`;
   }
 
-  it("on a resolved ticket is sent only with an answer, and alarms only if the problem is back", async () => {
+  it("a comment on a resolved ticket requires an answer, and alerts staff only if the problem is back", async () => {
     // Uses a new resident, because Ann has reached her daily limit of alerts.
     const eva = await rest.newPerson(admin, "Eva");
     await rest.moveIn(eva, manager, unitId);
@@ -167,7 +167,7 @@ describeInChromium("a text that sounds like a danger", () => {
     }
   });
 
-  it("reopens a resolved ticket without an alarm if its author says that nobody is in danger", async () => {
+  it("reopening a resolved ticket raises no alarm if the author says that nobody is in danger", async () => {
     const path = await report("Der Wasserhahn tropft");
     const resolution = { to: "resolved", resolution: "Dicht.", skipStart: true };
     await rest.ok(200, rest.as(manager).post(`${path}/transitions`, resolution));
@@ -183,7 +183,7 @@ describeInChromium("a text that sounds like a danger", () => {
     });
   });
 
-  it("from a neighbour who confirms the gas keeps her ticket merged, so that she gets the warning", async () => {
+  it("a neighbour who confirms a gas leak keeps her ticket merged, and so gets the staff's warning", async () => {
     const [main, duplicate] = [
       await report(GAS),
       await report("Seltsamer Geruch im Flur"),
@@ -204,7 +204,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.getByRole("log").getByText("Bitte alle raus.").waitFor();
   });
 
-  it("never puts the call button where a category was", async () => {
+  it("the emergency call button never appears where the category choices were", async () => {
     const page = await open("/app/tickets/new");
     const title = page.locator("[name=title]");
     await title.focus();
@@ -215,7 +215,7 @@ describeInChromium("a text that sounds like a danger", () => {
     expect(call.y).toBeLessThan(PHONE.height / 2);
   });
 
-  it("while it is half typed does not make the whole an emergency", async () => {
+  it("a danger phrase that was replaced before sending does not make the comment an emergency", async () => {
     const path = await report("Der Wasserhahn tropft");
     const page = await open(`/app${path}`);
     await page.locator("[name=body]").fill(GAS);
@@ -230,22 +230,25 @@ describeInChromium("a text that sounds like a danger", () => {
   it.each([
     ["is answered", { times: 1 }],
     ["gets no answer", {}],
-  ])("raises a lowered ticket as promised, if the last check %s", async (_, limit) => {
-    const path = await report(GAS);
-    await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
-    const page = await open(`/app${path}`);
-    await page.locator("[name=body]").fill(GAS);
-    await advice(page, "Gashahn").waitFor();
-    await page.route("**/danger-checks", () => {}, limit);
-    const lost = page.waitForRequest("**/danger-checks");
-    await page.locator("[name=body]").fill(`${GAS}, schon wieder`);
-    await lost;
-    await submit(page);
-    await page.getByRole("log").getByText("schon wieder").waitFor();
-    expect((await rest.as(manager).get(path)).body.priority).toBe("urgent");
-  });
+  ])(
+    "a comment that showed danger advice makes a lowered ticket urgent again if the last check %s",
+    async (_, limit) => {
+      const path = await report(GAS);
+      await rest.ok(200, rest.as(manager).patch(path, { priority: "normal" }));
+      const page = await open(`/app${path}`);
+      await page.locator("[name=body]").fill(GAS);
+      await advice(page, "Gashahn").waitFor();
+      await page.route("**/danger-checks", () => {}, limit);
+      const lost = page.waitForRequest("**/danger-checks");
+      await page.locator("[name=body]").fill(`${GAS}, schon wieder`);
+      await lost;
+      await submit(page);
+      await page.getByRole("log").getByText("schon wieder").waitFor();
+      expect((await rest.as(manager).get(path)).body.priority).toBe("urgent");
+    },
+  );
 
-  it("gets its advice under the field that is typed in, above a phone's keyboard", async () => {
+  it("the advice appears below the focused field, high enough to clear a phone's keyboard", async () => {
     const page = await open("/app/tickets/new");
     for (const name of ["title", "description"]) {
       const field = page.locator(`[name=${name}]`);
@@ -269,19 +272,22 @@ describeInChromium("a text that sounds like a danger", () => {
     ["Der Wasserhahn tropft", "Es eilt", "high"],
     [GAS, "Es eilt, ist aber nicht gefährlich", "high"],
     ["Es riecht nach Gas", "Es eilt", "urgent"],
-  ])("“%s” with the choice “%s” becomes %s", async (title, name, priority) => {
-    const page = await open("/app/tickets/new");
-    const type = () => page.locator("[name=title]").fill(title);
-    if (title === GAS) await type();
-    await page.getByRole("radio", { name, exact: true }).check();
-    if (title !== GAS) await type();
-    await submit(page);
-    await page.waitForURL(/tickets\/[\da-f-]{36}/);
-    const { body } = await rest.as(manager).get(`/tickets/${page.url().slice(-36)}`);
-    expect(body.priority).toBe(priority);
-  });
+  ])(
+    "the title “%s” with the choice “%s” gets the priority %s",
+    async (title, name, priority) => {
+      const page = await open("/app/tickets/new");
+      const type = () => page.locator("[name=title]").fill(title);
+      if (title === GAS) await type();
+      await page.getByRole("radio", { name, exact: true }).check();
+      if (title !== GAS) await type();
+      await submit(page);
+      await page.waitForURL(/tickets\/[\da-f-]{36}/);
+      const { body } = await rest.as(manager).get(`/tickets/${page.url().slice(-36)}`);
+      expect(body.priority).toBe(priority);
+    },
+  );
 
-  it("alarms again if the emergency is chosen, unlike an ordinary follow-up, and only staff end it", async () => {
+  it("a follow-up alerts again only if marked as an emergency, and a withdrawal is only a request to staff", async () => {
     const ben = await rest.newPerson(admin, "Ben");
     await rest.moveIn(ben, manager, unitId);
     const ticket = { unitId, category: "other", title: "Gas", description: GAS };
@@ -309,7 +315,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await look(page, "danger-withdrawn");
   });
 
-  it("in a comment that was sent without a check scrolls to its advice", async () => {
+  it("the page scrolls to the advice after a danger comment was sent without a check", async () => {
     const page = await open(`/app${await report("Der Wasserhahn tropft")}`);
     await page.route("**/danger-checks", (route) => route.abort());
     await page.locator("[name=body]").fill(GAS);
@@ -318,7 +324,7 @@ describeInChromium("a text that sounds like a danger", () => {
     await page.waitForFunction(() => scrollY === 0);
   });
 
-  it("comes first on the desk in any order, and on the staff's start page", async () => {
+  it("danger tickets come first on the desk in any sort order, and are listed on the staff's start page", async () => {
     await report("Das Licht im Flur ist aus");
     const { items } = (await rest.as(manager).get("/tickets?danger=true")).body;
     const page = await logIn(manager);

@@ -31,7 +31,7 @@ const { rest, open } = await setUp(async (defer) => {
 });
 
 describeInChromium("the demo", () => {
-  it("names the product, and leads with one click to the way of a ticket's event", async () => {
+  it('the demo logs in with one click, and "Follow a ticket" shows the event\'s timeline in the console', async () => {
     const rita = rest.as(await rest.login(PEOPLE.resident.email, password));
     const [{ unitId }] = (await rita.get("/residencies")).body.items;
     await rita.post("/tickets", {
@@ -62,7 +62,7 @@ describeInChromium("the demo", () => {
     ).toBe("Residents");
   });
 
-  it("shows the retries of a failing event, whose corrected replay has one effect", async () => {
+  it("the console shows a failing event's retries, and replaying the corrected event sends one notification", async () => {
     const rita = rest.as(await rest.login(PEOPLE.resident.email, password));
     const countGreetings = async () =>
       (await rita.get("/notifications?limit=100")).body.items.filter(

@@ -64,8 +64,8 @@ async function select(page: Page, ...tickets: Body[]): Promise<void> {
 const exportLines = async (page: Page): Promise<string[]> =>
   (await download(page, "Export")).trim().split("\r\n");
 
-describeInChromium("the desk", () => {
-  it("keeps each tab in its building, and takes an old link to the building of its record", async () => {
+describeInChromium("the staff's desk", () => {
+  it("each tab keeps its own building, and a link without a building redirects to the record's building", async () => {
     const page = await openDesk("/money/bank");
     const buildingPicker = (tab: Page): Locator =>
       tab.getByRole("combobox", { name: "Building" });
@@ -85,7 +85,7 @@ describeInChromium("the desk", () => {
     await sees(other, "Page not found");
   });
 
-  it("shows the overview with six calls, and leads from its figures to their rows", async () => {
+  it("the overview loads with at most six API calls, and its figures link to the underlying rows", async () => {
     await rest.settled();
     const page = await openDesk("/overview");
     await link(page, "Unpaid €4,870.50").waitFor();
@@ -126,7 +126,7 @@ describeInChromium("the desk", () => {
     ]);
   });
 
-  it("finds flats, people, invoices, tickets and texts with one field", async () => {
+  it("one search field finds flats, people, invoices, tickets and posts", async () => {
     const { number } = await report("The gate squeaks");
     await create(
       "/posts",
@@ -149,7 +149,7 @@ describeInChromium("the desk", () => {
     await look(page, "search-staff");
   });
 
-  it("merges, changes and exports several tickets, and says which it could not change", async () => {
+  it("a manager merges, bulk-edits and exports tickets, and sees which ticket could not be changed", async () => {
     const [main, duplicate, odd] = [
       await report("Lamp is dark"),
       await report("Lamp is out"),
@@ -196,7 +196,7 @@ describeInChromium("the desk", () => {
     await page.waitForURL(`**/people/${buildingId}/${unitId}`);
   });
 
-  it("announces an incident, and resolves its tickets with it", async () => {
+  it("a manager links tickets to an incident, and resolving the incident resolves them", async () => {
     const [first, later] = [await report("No television"), await report("No signal")];
     const page = await openDesk("/desk");
     await select(page, first);
@@ -229,7 +229,7 @@ describeInChromium("the desk", () => {
     await look(page, "incidents");
   });
 
-  it("invites the firm's own tradesperson, who gets a request with the ticket's photo", async () => {
+  it("a manager invites a tradesperson, who gets a request with the ticket's photo and makes an offer", async () => {
     const { id } = await report("The tap drips");
     await rest.ok(
       201,
@@ -271,7 +271,7 @@ describeInChromium("the desk", () => {
     await photo.waitFor({ state: "detached" });
   });
 
-  it("fits in German", async () => {
+  it("the desk's views fit the screen in German", async () => {
     await report("Die Haustür schließt seit Montag nicht mehr richtig");
     await rest.ok(200, rest.as(manager).patch("/users/me", { locale: "de" }));
     const page = await openDesk("/desk?status=all");

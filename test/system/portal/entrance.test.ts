@@ -5,8 +5,8 @@ import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 
 const { rest, admin, manager, unitId, open, logIn } = await setUpPortal();
 
-describeInChromium("the portal's entrance", () => {
-  it("a printed code leads through registration and login into the building", async () => {
+describeInChromium("registration and login", () => {
+  it("a printed join code leads through registration and login into the building", async () => {
     const { code } = (
       await rest.ok(201, rest.as(manager).post(`/units/${unitId}/codes`, {}))
     ).body;
@@ -40,7 +40,7 @@ describeInChromium("the portal's entrance", () => {
     await page.getByRole("banner").getByText("Lime").waitFor();
   });
 
-  it("a new home shows although the first requests still had the old rights", async () => {
+  it("a newly joined building appears even if the first responses still reflect the old rights", async () => {
     const yara = await rest.newPerson(admin, "Yara");
     const { body: json } = await rest.ok(200, rest.as(yara).get("/buildings"));
     await rest.moveIn(yara, manager, unitId);
@@ -55,7 +55,7 @@ describeInChromium("the portal's entrance", () => {
       .waitFor();
   });
 
-  it("a lost building goes although the first requests still had the old rights", async () => {
+  it("a building that the user has lost disappears even if the first responses still reflect the old rights", async () => {
     const { body: json } = await rest.ok(200, rest.as(manager).get("/buildings"));
     const page = await logIn(await rest.newPerson(admin, "Xenia"));
     let reads = 0;
@@ -67,7 +67,7 @@ describeInChromium("the portal's entrance", () => {
     expect(reads).toBeGreaterThan(2);
   });
 
-  it("a login outlives a reload, is unreadable by scripts, and ends in all tabs", async () => {
+  it("a login survives a reload, can't be read by scripts, and logging out ends it in all tabs", async () => {
     const page = await logIn(manager, "/app/menu");
     await page.reload();
     await page.getByRole("heading", { name: "Menu" }).waitFor();
@@ -86,7 +86,7 @@ describeInChromium("the portal's entrance", () => {
     expect(await page.context().cookies()).toEqual([]);
   });
 
-  it("speaks the browser's language, and another one at a click without losing text", async () => {
+  it("the portal uses the browser's language, and switching language keeps typed text", async () => {
     const page = await open("/", { locale: "de-AT" });
     await page.getByLabel("E-Mail").fill("half@typed");
     await page.getByRole("button", { name: "Українська" }).click();
@@ -95,7 +95,7 @@ describeInChromium("the portal's entrance", () => {
     expect(await page.locator("html").getAttribute("lang")).toBe("uk");
   });
 
-  it("says what is wrong with a link", async () => {
+  it("an incomplete or invalid password reset link shows an explanation", async () => {
     const page = await open("/reset-password");
     await page.getByRole("alert").getByText("This link is incomplete.").waitFor();
     const refused = await open(`/reset-password#token=${"nobody-knows-it".repeat(3)}`);

@@ -9,7 +9,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 const firm = await setUp(async (defer) => createFirmSettings(defer));
 const { rest, open, logIn } = await setUpPortal(firm);
 
-it("the registration shows the firm, and its privacy notice within the form", async () => {
+it("the registration page shows the firm's name and logo, and links to its privacy notice", async () => {
   const page = await open("/app/register");
   const notice = page.locator("form").getByRole("link", { name: "Privacy notice" });
   expect(await notice.getAttribute("href")).toBe(firm.FIRM_PRIVACY_URL);
@@ -27,7 +27,7 @@ it("views after the login link to the imprint, and the installed app has the fir
   expect(await manifest.json()).toMatchObject({ name: firm.FIRM_NAME, scope: "/app/" });
 });
 
-it("the portal comes with the licences of what it bundles", async () => {
+it("the portal serves the licences of its bundled dependencies", async () => {
   const notices = await (await fetch(`${rest.url}/LICENSES.txt`)).text();
   for (const name of ["preact", "bootstrap", "lucide-preact", "@tanstack/query-core"])
     expect(notices).toMatch(new RegExp(`^${name} \\d[^=]+Copyright`, "m"));

@@ -155,7 +155,7 @@ async function bookPayment(page: Page): Promise<void> {
 }
 
 describeInChromium("a new firm", () => {
-  it("sets up a building, finishes a repair, corrects a mistake and closes the month", async () => {
+  it("a new firm sets up a building, finishes a repair, corrects a wrong fee and closes the month", async () => {
     const office = await setUpBuilding(await logIn(admin, "/app/", { viewport: DESK }));
     const anna = await accept("anna@example.com", "Anna Albrecht");
     await repair(anna, office);

@@ -28,7 +28,7 @@ async function openSettings() {
 }
 
 describeInChromium("forms", () => {
-  it("show how they read a number, and ask if it can mean two things", async () => {
+  it("a form shows how it parsed a number, and asks when the number is ambiguous", async () => {
     const page = await openSettings();
     await page.getByLabel("Reminder 1: fee").pressSequentially("55,50");
     await page.getByText("Read as €55.50").waitFor();
@@ -42,7 +42,7 @@ describeInChromium("forms", () => {
     expect((await stored()).reminderFees).toEqual([5_550, 125]);
   });
 
-  it("restore only what was typed, say so, and send only that", async () => {
+  it("after a reload, a form restores only the edited fields, says so, and submits only those", async () => {
     const page = await openSettings();
     await page.getByLabel("Days to pay").fill("30");
     await page.reload();
@@ -66,25 +66,28 @@ describeInChromium("forms", () => {
   it.each([
     ["Keep mine", { paymentDays: 30, country: "AT" }],
     ["Take their change", { paymentDays: 10, country: "FR" }],
-  ])("ask before they overwrite a colleague's change: %s", async (choice, expected) => {
-    const page = await openSettings();
-    await page.getByLabel("Owner").fill("The Owners");
-    await page.getByLabel("Days to pay").fill("30");
-    await page.getByLabel("Country").selectOption("AT");
-    await change({ paymentDays: 10, country: "FR", iban: NEW_IBAN });
-    await press(page, "Save");
-    await page.getByText("Country: France").waitFor();
-    await page.reload();
-    await page.getByText("Days to pay: 10").waitFor();
-    await look(page, "form-conflict");
-    expect((await stored()).ownerName).toBe("Lime Street Owners");
-    await press(page, choice);
-    await press(page, "Save");
-    await page.getByText("Saved.").waitFor();
-    expect(await stored()).toMatchObject({
-      ...expected,
-      ownerName: "The Owners",
-      iban: NEW_IBAN,
-    });
-  });
+  ])(
+    'a form asks before overwriting a colleague\'s change, and applies the choice "%s"',
+    async (choice, expected) => {
+      const page = await openSettings();
+      await page.getByLabel("Owner").fill("The Owners");
+      await page.getByLabel("Days to pay").fill("30");
+      await page.getByLabel("Country").selectOption("AT");
+      await change({ paymentDays: 10, country: "FR", iban: NEW_IBAN });
+      await press(page, "Save");
+      await page.getByText("Country: France").waitFor();
+      await page.reload();
+      await page.getByText("Days to pay: 10").waitFor();
+      await look(page, "form-conflict");
+      expect((await stored()).ownerName).toBe("Lime Street Owners");
+      await press(page, choice);
+      await press(page, "Save");
+      await page.getByText("Saved.").waitFor();
+      expect(await stored()).toMatchObject({
+        ...expected,
+        ownerName: "The Owners",
+        iban: NEW_IBAN,
+      });
+    },
+  );
 });

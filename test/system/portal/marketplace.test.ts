@@ -40,7 +40,7 @@ async function press(target) {
 }
 
 describeInChromium("the marketplace", () => {
-  it("somebody without a building applies, is admitted, and offers a service", async () => {
+  it("a provider applies, is admitted and lists a service; a manager moderates and suspends the provider", async () => {
     const rosa = await rest.newPerson(admin, "Rosa");
     const page = await logIn(rosa, "/app/provider");
     await look(page, "provider-intro");
@@ -120,7 +120,7 @@ describeInChromium("the marketplace", () => {
     await link(newSession, "Add a service").waitFor();
   });
 
-  it("a verified provider applies to more buildings, whose managers admit for themselves", async () => {
+  it("a verified provider applies to more buildings, and each building's manager decides separately", async () => {
     const tom = await rest.newPerson(admin, "Tom");
     const { provider } = await market.provider(tom, manager, buildingId, "Tidy Tom");
     const oak = await rest.newBuilding(admin, "Oak");
@@ -157,7 +157,7 @@ describeInChromium("the marketplace", () => {
     });
   });
 
-  it("a resident asks by keyboard, bargains, pays and reviews; the provider works and earns", async () => {
+  it("a resident requests, negotiates, pays for and reviews a job; the provider does it and sees the earnings", async () => {
     const page = await logIn(olga, "/app/services");
     await look(page, "services");
     await press(page.locator(`a[href$="${listing.id}"]`));
@@ -265,7 +265,7 @@ describeInChromium("the marketplace", () => {
     expect((await saved).suggestedFilename()).toBe("earnings.pdf");
   });
 
-  it("a manager hands a ticket to two providers, and orders on account", async () => {
+  it("a manager requests offers for a ticket from two providers, and orders on the building's account", async () => {
     const sam = await rest.newPerson(admin, "Sam");
     const [{ unitId }] = (await market.ok(200, rest.as(olga).get("/users/me")))
       .memberships;
@@ -308,7 +308,7 @@ describeInChromium("the marketplace", () => {
     });
   });
 
-  it("a resident declines, cancels with a preview, and disputes; the manager decides", async () => {
+  it("a resident declines an offer, cancels a job and opens a dispute, which the manager decides", async () => {
     const expensiveQuote = await market.offered(bob, pat, listing, time(), 50_000);
     const unwanted = await market.booked(bob, pat, listing, time());
     const disputedJob = await market.booked(bob, pat, listing, time());
@@ -338,7 +338,7 @@ describeInChromium("the marketplace", () => {
     });
   });
 
-  it("fits in German and Ukrainian, whose words are longer", async () => {
+  it("the marketplace's views fit the screen in German and Ukrainian", async () => {
     const quote = await market.offered(bob, pat, listing, time());
     await market.ok(200, rest.as(bob).patch("/users/me", { locale: "de" }));
     await market.ok(200, rest.as(pat).patch("/users/me", { locale: "uk" }));

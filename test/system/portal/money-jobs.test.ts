@@ -77,8 +77,8 @@ async function expectAudit(step: string): Promise<void> {
 const findInvoice = async (q) =>
   (await get(`/invoices?buildingId=${buildingId}&kind=invoice&q=${q}`)).items.at(-1);
 
-describeInChromium("a manager", () => {
-  it("writes an invoice, and finds it by its number", async () => {
+describeInChromium("occasional billing tasks", () => {
+  it("a manager writes an invoice, and finds it by its number", async () => {
     const page = await open("/money/invoices");
     await link(page, "Write an invoice").click();
     await page.getByLabel("Payer").selectOption({
@@ -111,7 +111,7 @@ describeInChromium("a manager", () => {
     await expectAudit("invoice_issued");
   });
 
-  it("charges a garage its own amount, at the address of its absent owner", async () => {
+  it("a manager sets a garage's own fee, which is invoiced to its owner's postal address", async () => {
     const [flat] = (await get(`${building}/units`)).items;
     await market.ok(200, rest.as(manager).patch(`/units/${flat.id}`, { share: 100 }));
     const garage = await create(`${building}/units`, { name: "Garage 1" });
@@ -144,7 +144,7 @@ describeInChromium("a manager", () => {
     await expectAudit("payer_address_changed");
   });
 
-  it("is told of gaps between statements, of closed days, and of the limit of a write-off", async () => {
+  it("the portal warns of gaps between statements, of closed days, and of a write-off's limit", async () => {
     await upload(balance("OPBD", 0), balance("CLBD", 5), entry(5));
     await upload(
       balance("OPBD", 20),
@@ -175,7 +175,7 @@ describeInChromium("a manager", () => {
     await dialog.getByText("At most €0.00 can be written off").waitFor();
   });
 
-  it("settles a provider's bill, and pays out a resident's order", async () => {
+  it("a manager marks a provider's bill as paid, and pays out a resident's order", async () => {
     const quote = await market.ok(201, market.request(manager, listing, { buildingId }));
     await market.ok(
       200,
@@ -215,7 +215,7 @@ describeInChromium("a manager", () => {
     await expectAudit("providers_paid");
   });
 
-  it("reminds one debtor", async () => {
+  it("a manager sends a reminder to one debtor", async () => {
     const page = await open("/money/payers?show=debt");
     await look(page, "jobs-payers");
     await link(page, "Olga").click();
@@ -225,7 +225,7 @@ describeInChromium("a manager", () => {
     expect(await isTold(olga, "invoice_overdue")).toBe(true);
   });
 
-  it("writes to somebody outside of the building, in German", async () => {
+  it("a manager invoices somebody outside the building, in German", async () => {
     await market.ok(200, rest.as(manager).patch("/users/me", { locale: "de" }));
     const page = await logIn(manager, "/app/money/invoices/new", { locale: "de-DE" });
     await fill(page, {
@@ -249,7 +249,7 @@ describeInChromium("a manager", () => {
     await market.ok(200, rest.as(manager).patch("/users/me", { locale: "en" }));
   });
 
-  it("refunds a part of a card payment", async () => {
+  it("a manager refunds a part of a card payment", async () => {
     const { id } = await findInvoice("Olga");
     await market.ok(200, rest.as(olga).post(`/invoices/${id}/pay`));
     await till.payFor(olga, id);

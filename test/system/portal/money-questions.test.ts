@@ -59,8 +59,8 @@ await setUp(async () => {
   await callApi("POST", `/charge-runs/${run.id}/issue`, {});
 });
 
-describeInChromium("a manager", () => {
-  it("is asked once which word means credit", async () => {
+describeInChromium("billing decisions in the portal", () => {
+  it("an import asks once which status word means credit, and remembers the answer", async () => {
     const page = await open("/money/payers");
     await link(page, "Import opening balances").click();
     const table = ["unit,balance,status", "B1,150.00,In arrears", "B2,40.00,In credit"];
@@ -79,7 +79,7 @@ describeInChromium("a manager", () => {
     await sees(page, "What list.csv will change");
   });
 
-  it("merges two accounts", async () => {
+  it("a manager merges two payer accounts", async () => {
     const { accountId } = await writeInvoice("A. Oak", "Key");
     const page = await open(`/money/payers/${(await findAccount("Ann")).id}`);
     await button(page, "Merge with another account").click();
@@ -93,7 +93,7 @@ describeInChromium("a manager", () => {
     expect((await rest.as(manager).get(`/payer-accounts/${accountId}`)).status).toBe(404);
   });
 
-  it("sees what a buyer was invoiced by hand before correcting the fees", async () => {
+  it("a fee correction after a sale shows the buyer's manual invoices, and asks about the seller's credit note", async () => {
     await writeInvoice("Bea Buyer", "Rest of the month");
     const { items } = await callApi("GET", `/invoices?buildingId=${buildingId}`);
     const { id } = items.find(({ buyer }) => buyer.name === "Sam Seller");
@@ -133,7 +133,7 @@ describeInChromium("a manager", () => {
     ]);
   });
 
-  it("is not told that days go to nobody if a credit note covers the seller's days", async () => {
+  it("a correction does not warn of uncharged days when a credit note covers the seller's days", async () => {
     const { id: accountId } = await findAccount("Sam");
     const [{ id }] = (
       await callApi("GET", `/invoices?accountId=${accountId}&status=issued`)
@@ -154,7 +154,7 @@ describeInChromium("a manager", () => {
     expect(await dialog.getByText("charged to nobody").count()).toBe(0);
   });
 
-  it("is warned when a list adds an owner and omits the present one", async () => {
+  it("an import warns when it adds an owner and omits the current one", async () => {
     const page = await open("/people/import");
     await uploadCsv(page, ["unit,name,relation,from", `B2,Nia New,owner,${month}-16`]);
     await sees(page, "Nia New becomes a joint owner with Ben Ash");
@@ -162,7 +162,7 @@ describeInChromium("a manager", () => {
     await look(page, "questions-owner-omitted");
   });
 
-  it("says whether a list corrects a person", async () => {
+  it("a manager confirms that a changed name in an import is the same person", async () => {
     const rows = [{ unit: "B1", name: "Ann Oak", email: "ann.oak@example.com" }];
     await callApi("POST", `${building}/import`, { rows });
     const page = await open("/people/import");
@@ -178,7 +178,7 @@ describeInChromium("a manager", () => {
     expect(await findAccount("Anne")).toMatchObject({ name: "Anne Oak" });
   });
 
-  it("keeps a transfer that an upgrade has doubted", async () => {
+  it("a manager confirms a transfer that the upgrade marked as doubtful", async () => {
     const { number } = await writeInvoice("Stan Order", "Garage");
     const entry = {
       amount: "90.00",
@@ -205,7 +205,7 @@ describeInChromium("a manager", () => {
     await page.getByText("Booked in the right building?").waitFor({ state: "detached" });
   });
 
-  it("gives a flat a last day, and keeps it after all", async () => {
+  it("a manager schedules a flat's removal, and then cancels it", async () => {
     const page = await open("/people");
     await link(page, /^B2$/).click();
     await button(page, "Remove the flat").click();

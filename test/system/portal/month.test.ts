@@ -49,8 +49,8 @@ const balances = async () =>
     ]),
   );
 
-describeInChromium("a manager's month", () => {
-  it("begins with the settings that are missing", async () => {
+describeInChromium("a manager's month of bookkeeping", () => {
+  it("the manager completes the missing billing settings, and an invalid IBAN is rejected", async () => {
     const page = await open("");
     await page
       .getByText("Invoices still lack: Owner, Country, IBAN, Currency.")
@@ -78,7 +78,7 @@ describeInChromium("a manager's month", () => {
     });
   });
 
-  it("plans, previews, issues and prints the fees", async () => {
+  it("the manager plans, previews, issues and prints the fees", async () => {
     await post(`/units/${unitId}/contacts`, { relation: "owner", name: "Anna Albrecht" });
     for (const [name, owner] of [["A2", "Bernd Brandt"], ["A3", "Clara Conti"], ["A4"]]) {
       const unit = await post(`${building}/units`, { name });
@@ -109,7 +109,7 @@ describeInChromium("a manager's month", () => {
     expect(await downloadText(page, "Letters to print")).toMatch(/^%PDF/);
   });
 
-  it("imports charges, and discards one of their drafts", async () => {
+  it("the manager imports charges, and discards one of the drafts", async () => {
     const page = await open("/fees");
     await link(page, "Import charges").click();
     const due = lastMonth.plus({ months: 3 }).toISODate();
@@ -138,7 +138,7 @@ describeInChromium("a manager's month", () => {
     });
   });
 
-  it("uploads a statement whose columns need names, and decides what is not matched", async () => {
+  it("the manager uploads a statement, maps an unknown column, and assigns the unmatched transfers", async () => {
     const { items } = await get(`/invoices?buildingId=${buildingId}&status=issued`);
     const { reference } = items.find(({ buyer }) => buyer.name === "Anna Albrecht");
     const page = await open("/bank");
@@ -216,7 +216,7 @@ describeInChromium("a manager's month", () => {
     ]);
   });
 
-  it("keeps the payers' accounts", async () => {
+  it("the manager records a payment, an opening balance, a credit note and a repayment on payer accounts", async () => {
     const page = await open("/payers");
     await link(page, "Clara Conti").waitFor();
     await look(page, "money-debtors");
@@ -251,7 +251,7 @@ describeInChromium("a manager's month", () => {
     });
   });
 
-  it("counts recorded money once, and follows a payment that the bank takes back", async () => {
+  it("a recorded payment is not booked twice, and a returned payment is owed again", async () => {
     const { items } = await get(`${building}/payer-accounts?q=conti`);
     await post(`/payer-accounts/${items[0].id}/receipts`, {
       way: "transfer",
@@ -285,7 +285,7 @@ describeInChromium("a manager's month", () => {
     });
   });
 
-  it("corrects the fee of a flat that was sold", async () => {
+  it("the manager corrects the fee of a flat that was sold", async () => {
     const seller = { name: "Anna Albrecht", to: on(15) };
     const record = (holders) =>
       rest.ok(
@@ -316,7 +316,7 @@ describeInChromium("a manager's month", () => {
     expect(after["Anna Albrecht"]).toBe(-after["Dora Daub"]);
   });
 
-  it("closes the month and exports its journal", async () => {
+  it("the manager closes the month and exports its journal", async () => {
     const page = await open("");
     await page.getByText("Waiting for your decision: 1").waitFor();
     await look(page, "money");
@@ -336,7 +336,7 @@ describeInChromium("a manager's month", () => {
   it.each([
     ["de", "Monat abschließen"],
     ["uk", "Закрити місяць"],
-  ])("fits the screen in the language %s", async (locale, step) => {
+  ])("the money views fit the screen in the language %s", async (locale, step) => {
     await rest.ok(200, office.patch("/users/me", { locale }));
     const page = await open("", { locale });
     await link(page, step).waitFor();

@@ -48,7 +48,7 @@ const { copy, newPage } = await setUp(async (defer) => {
 const node = async (...args: string[]) =>
   (await promisify(execFile)(process.execPath, args, { cwd: copy })).stdout;
 
-it("a new language is offered by the API, and writes e-mails and PDFs", async () => {
+it("a new language is accepted by the API, and used in e-mails and PDFs", async () => {
   const program = `
     import { LanguageSchema } from "./services/billing/invoices/schemas.ts";
     import { renderStatement } from "./services/billing/payouts/statement.ts";
@@ -65,7 +65,7 @@ it("a new language is offered by the API, and writes e-mails and PDFs", async ()
 });
 
 describeInChromium("the portal", () => {
-  it("speaks a new language, and loads no other until it is chosen", async () => {
+  it("the portal uses a new language, and loads another language only when it is chosen", async () => {
     await node("scripts/build-portal.ts");
     const page = await newPage({ locale: "eo", serviceWorkers: "block" });
     const loaded = new Set<string>();

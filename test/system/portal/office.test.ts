@@ -65,8 +65,8 @@ const { olga, carl } = await setUp(async () => {
   return { olga, carl };
 });
 
-describeInChromium("a manager", () => {
-  it("sees 18 flats at once, sorts, selects and exports them, and opens one", async () => {
+describeInChromium("a manager's office tasks", () => {
+  it("the flat list shows 18 rows without scrolling, and flats can be sorted, exported and edited", async () => {
     const page = await open(manager, "/people");
     const eighteenth = await page.locator("tbody tr").nth(17).boundingBox();
     await look(page, "office-flats");
@@ -96,7 +96,7 @@ describeInChromium("a manager", () => {
     );
   });
 
-  it("removes a flat after seeing who is affected, and restores it", async () => {
+  it("a manager removes a flat after seeing who is affected, and restores it", async () => {
     const page = await open(manager, "/people");
     await link(page, /^B2$/).click();
     await button(page, "Remove the flat").click();
@@ -113,7 +113,7 @@ describeInChromium("a manager", () => {
     await sees(page, "Owner 5");
   });
 
-  it("reads a large amount on one line in the overview", async () => {
+  it("the overview shows a large amount on one line, on a phone and on a desktop", async () => {
     const lines = [{ text: "New roof", unitPrice: 88_000_000 }];
     const { id } = await post("/invoices", { buildingId, payerId: olga.id, lines });
     await post(`/invoices/${id}/issue`, {}, 200);
@@ -126,7 +126,7 @@ describeInChromium("a manager", () => {
     await look(page, "office-overview");
   });
 
-  it("keeps the common areas", async () => {
+  it("a manager adds, renames and removes common areas", async () => {
     const page = await open(manager, "/buildings");
     await inDialog(page, "Add the usual areas");
     await inDialog(page, "Add an area", { Name: "Sauna" });
@@ -147,7 +147,7 @@ describeInChromium("a manager", () => {
     ]);
   });
 
-  it("announces to one staircase, and sees whom that misses and reaches", async () => {
+  it("a manager announces to one staircase, and sees who is reached and who is not", async () => {
     const page = await open(manager, "/posts/announce");
     await sees(page, "Not reached: 24");
     await fill(page.getByRole("main"), {
@@ -171,7 +171,7 @@ describeInChromium("a manager", () => {
     expect((await get("/posts", carl)).items).toEqual([]);
   });
 
-  it("names a holiday deputy, and ends that time early", async () => {
+  it("a manager names a deputy for at most 100 days, and ends the period early", async () => {
     const page = await open(manager, "/people/staff");
     const inDays = (days: number) => DateTime.now().plus({ days }).toFormat("yyyy-MM-dd");
     await button(page, "Name a deputy").click();
@@ -188,8 +188,8 @@ describeInChromium("a manager", () => {
   });
 });
 
-describeInChromium("an administrator", () => {
-  it("finds a user, and resets their second factor", async () => {
+describeInChromium("an administrator's tasks", () => {
+  it("an administrator finds a user, and resets their second factor", async () => {
     const { email, password } = olga;
     const factor = "/users/me/second-factor";
     const { secret } = (await rest.as(olga).post(factor, { currentPassword: password }))
@@ -209,7 +209,7 @@ describeInChromium("an administrator", () => {
     await rest.ok(200, rest.post("/auth/login", { email, password }));
   });
 
-  it("appoints managers, and removes them", async () => {
+  it("an administrator appoints managers, and removes them with a handover", async () => {
     const page = await open(admin, "/admin/users");
     for (const name of ["Olga", "Carl"]) {
       await openMenuEntry(page, "Users");
@@ -227,7 +227,7 @@ describeInChromium("an administrator", () => {
     expect(await get(building)).toMatchObject({ managerId: carl.id });
   });
 
-  it("adds a second building, corrects its time zone, removes and restores it", async () => {
+  it("an administrator adds a building, corrects its time zone, and removes and restores it", async () => {
     const page = await open(admin, "/admin/buildings");
     await link(page, "Add a building").click();
     await sees(page, "Create the building");
@@ -248,7 +248,7 @@ describeInChromium("an administrator", () => {
     await row(page, "Oak").getByText("Europe/Lisbon").waitFor();
   });
 
-  it("sees a fault of the server above every view, which a manager does not", async () => {
+  it("server faults are shown in a banner to an administrator, but not to a manager", async () => {
     const at = clock();
     await recordSelfCheck(world.client.db(`${world.env.DB_PREFIX}_ops`), {
       at,
@@ -269,7 +269,7 @@ describeInChromium("an administrator", () => {
     expect(await other.getByText("The server reports").count()).toBe(0);
   });
 
-  it("has views that fit in German", async () => {
+  it("the office views fit the screen in German", async () => {
     await rest.ok(200, rest.as(admin).patch("/users/me", { locale: "de" }));
     const page = await open(admin, "/");
     for (const [name, path, text] of [

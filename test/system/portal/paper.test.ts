@@ -31,8 +31,8 @@ const openDesk = (path: string) =>
   logIn(manager, `/app/b/${buildingId}${path}`, { viewport: DESK, colorScheme: "dark" });
 const SCREEN_ONLY = /Log out|Find anything|Back|Export|Print|Send|ago/;
 
-describeInChromium("paper", () => {
-  it("has a ticket whose flat was corrected, with its caller and comments", async () => {
+describeInChromium("printing", () => {
+  it("a printed ticket has its corrected flat, caller, comments and duplicates on one page", async () => {
     const { id } = await report("The gate squeaks", {
       caller: { name: "Mrs Oak", phone: "030 123456" },
     });
@@ -62,7 +62,7 @@ describeInChromium("paper", () => {
     expect(pages).toBe(1);
   });
 
-  it("has the whole list of tickets, or the selected ones", async () => {
+  it("the printed ticket list has all matching tickets, or only the selected ones", async () => {
     for (let number = 1; number <= 30; number++) await report(`Lamp ${number}.`);
     const page = await openDesk("/desk?text=Lamp");
     await sees(page, "30 tickets");
@@ -80,7 +80,7 @@ describeInChromium("paper", () => {
     ).toEqual(["Lamp 30."]);
   });
 
-  it("has a payer's statement", async () => {
+  it("a payer's statement prints without the screen's controls", async () => {
     const page = await openDesk("/money/payers");
     await link(page, "Owner 1").click();
     await page.getByRole("heading", { name: /Owner 1/ }).waitFor();
@@ -89,7 +89,7 @@ describeInChromium("paper", () => {
     expect(text).not.toMatch(/Log out|Record a payment|Write off/);
   });
 
-  it("has a notice for the staircase that an announcement was for", async () => {
+  it("an announcement for one staircase prints as a one-page notice", async () => {
     const page = await openDesk("/posts/announce");
     await fill(page, { Title: "No water on Friday", Text: "From 9:00 to 13:00." });
     await page.getByLabel("Only for one staircase or some flats").check();

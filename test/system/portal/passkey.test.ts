@@ -14,7 +14,7 @@ const { manager, logIn } = await setUp(async (defer) => {
 });
 
 describeInChromium("passkeys", () => {
-  it("one is added in the settings, and logs in without a password", async () => {
+  it("a user adds a passkey in the settings, and logs in with it without a password", async () => {
     const page = await logIn(manager, "/app/settings/security");
     const device = await page.context().newCDPSession(page);
     await device.send("WebAuthn.enable");

@@ -9,8 +9,8 @@ const office = rest.as(manager);
 const building = `/buildings/${buildingId}`;
 const post = async (path, body) => (await rest.ok(201, office.post(path, body))).body;
 
-describeInChromium("a tenant with the owner's name", () => {
-  it("gets her account only from a manager, who can undo that", async () => {
+describeInChromium("a tenant with the same name as the owner", () => {
+  it("the tenant gets access to the owner's account only when a manager links it, and the link can be undone", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     await post(`/units/${unitId}/contacts`, { name: "Nora", relation: "owner" });
     const { id } = await post(`${building}/payer-accounts`, { name: "Nora", unitId });
@@ -58,8 +58,8 @@ describeInChromium("a tenant with the owner's name", () => {
   });
 });
 
-describeInChromium("an account that a corrected name has split", () => {
-  it("is merged by a manager, who then corrects the plan's amount for one period", async () => {
+describeInChromium("a payer account that was split by a name correction", () => {
+  it("a manager merges the split accounts, and then corrects one period to the plan's new amount", async () => {
     await rest.ok(200, office.patch(`${building}/billing`, { currency: "EUR" }));
     const flat = await post(`${building}/units`, { name: "A2" });
     const anna = { name: "Anna Meier", relation: "tenant" };

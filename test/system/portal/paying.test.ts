@@ -62,7 +62,7 @@ async function downloadText(page, name) {
   return readFile(await file.path(), "latin1");
 }
 
-describeInChromium("paying", () => {
+describeInChromium("payments in the portal", () => {
   it("a paid booking does not ask for payment while its confirmation is delayed", async () => {
     const pia = await house.moveIn("Pia");
     const { id } = await house.book(pia, await house.newCourt());
@@ -149,7 +149,7 @@ describeInChromium("paying", () => {
     expect(await downloadText(page, "Download PDF")).toMatch(/^%PDF/);
   });
 
-  it("a resident moves a paid booking only while cancelling it would cost nothing more", async () => {
+  it("a resident can move a paid booking only while cancelling it would be free", async () => {
     const cancellation = [
       { hoursBefore: 96, refundPercent: 100 },
       { hoursBefore: 24, refundPercent: 50 },
@@ -166,7 +166,7 @@ describeInChromium("paying", () => {
     await page.getByRole("grid").waitFor();
   });
 
-  it("a resident finds what is open, and pays an invoice by keyboard", async () => {
+  it("a resident sees their open invoices, and pays one by keyboard", async () => {
     const bob = await house.moveIn("Bob");
     const keys = await charge(bob, "Spare key", 2_380, 2_000);
     await charge(bob, "Name plate", 1_190);
@@ -198,7 +198,7 @@ describeInChromium("paying", () => {
     await look(page, "invoices");
   });
 
-  it("a return address is no proof of payment, and a debit that fails leaves the invoice open", async () => {
+  it('a "succeeded" return URL does not count as payment, and a failed debit leaves the invoice open', async () => {
     const cleo = await house.moveIn("Cleo");
     const { id } = await charge(cleo, "Parking", 3_000);
     const page = await logIn(cleo, `/app/invoices/${id}`);
@@ -222,7 +222,7 @@ describeInChromium("paying", () => {
     await page.getByText("€30.00 to pay").waitFor();
   });
 
-  it("the provider leads back to the portal, unless a client names another address", async () => {
+  it("the provider's return URL defaults to the payment's page in the portal", async () => {
     const dan = await house.moveIn("Dan");
     const { id } = await charge(dan, "Cellar", 2_000);
     const payment = (await rest.as(dan).post(`/invoices/${id}/pay`)).body;
@@ -235,7 +235,7 @@ describeInChromium("paying", () => {
     );
   });
 
-  it("a manager opens the building's own account at the provider", async () => {
+  it("a manager sets up the building's own account at the payment provider", async () => {
     const page = await logIn(manager, "/app/money/settings", { viewport: DESK });
     await button(page, "Open an account at Stripe").click();
     await button(page, "Later").click();

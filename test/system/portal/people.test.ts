@@ -36,8 +36,8 @@ const LIST = [
   "Summe;;1.000,00;;;;;",
 ].join("\r\n");
 
-describeInChromium("a manager's first day", () => {
-  it("a German list is mapped and imported, everybody is invited, and one accepts", async () => {
+describeInChromium("adding people to a building", () => {
+  it("a manager maps and imports a German owner list and invites everybody, and one person accepts", async () => {
     const office = await logIn(manager, "/app/people", { viewport: DESK });
     await link(office, "Import a list").click();
     await upload(office, "Eigentümer.csv", Buffer.from(LIST, "latin1"));
@@ -106,7 +106,7 @@ describeInChromium("a manager's first day", () => {
     await office.getByRole("heading", { name: "W 3" }).waitFor();
   });
 
-  it("a newcomer finds the building, is confirmed, and moves out on a day that has passed", async () => {
+  it("a newcomer finds the building and is confirmed, and the manager records a move-out in the past", async () => {
     const nina = await rest.newPerson(admin, "Nina");
     const page = await logIn(nina, "/app/people");
     await link(page, "Join").click();
@@ -148,7 +148,7 @@ describeInChromium("a manager's first day", () => {
     });
   });
 
-  it("whoever is rejected reads why", async () => {
+  it("a user whose claim is rejected sees the reason", async () => {
     const rolf = await rest.newPerson(admin, "Rolf");
     const { id } = (await rest.ok(201, rest.as(rolf).post("/residencies", { unitId })))
       .body;
@@ -162,7 +162,7 @@ describeInChromium("a manager's first day", () => {
     await look(page, "claim-rejected");
   });
 
-  it("somebody on the list takes the flat that is offered, and sees how to reach the management", async () => {
+  it("a listed contact accepts the offered flat, and sees the management's contact details", async () => {
     const office = await logIn(manager, `/app${building}`, { viewport: DESK });
     await office.waitForURL("**/buildings");
     await button(office, "Edit").click();
@@ -202,7 +202,7 @@ describeInChromium("a manager's first day", () => {
     await row(office, "carl@").waitFor({ state: "detached" });
   });
 
-  it("the questions of a workbook are answered in German, and 500 flats are filtered", async () => {
+  it("a manager imports a workbook with 500 flats in German, and exports and filters the list", async () => {
     const oak = await rest.newBuilding(admin, "Oak");
     await rest.ok(200, rest.as(oak.manager).patch("/users/me", { locale: "de" }));
     const flats = Array.from({ length: 500 }, (_, n) => [

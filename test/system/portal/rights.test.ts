@@ -23,8 +23,8 @@ const press = (page, name) => page.getByRole("button", { name }).last().click();
 const setLocale = (person, locale) =>
   rest.ok(200, rest.as(person).patch("/users/me", { locale }));
 
-describeInChromium("records and rights", () => {
-  it("an owner is told what stays, and the manager that letters are needed", async () => {
+describeInChromium("deleted accounts and changed roles", () => {
+  it("an owner who deletes her account is told that fees remain, and the manager is told to send letters", async () => {
     const ida = await rest.newPerson(admin, "Ida");
     await post(manager, `/units/${unitId}/contacts`, {
       name: "Ida Winter",
@@ -51,7 +51,7 @@ describeInChromium("records and rights", () => {
     await page.getByText("Ida Winter").first().waitFor({ state: "detached" });
   });
 
-  it("names the flats that an earlier release has left without a payer", async () => {
+  it("the portal lists flats that an earlier release left without a payer, and lets the manager enter a name", async () => {
     await world.client
       .db(`${world.env.DB_PREFIX}_residency`)
       .collection("residencies")
@@ -70,7 +70,7 @@ describeInChromium("records and rights", () => {
     await setLocale(manager, "en");
   });
 
-  it("a successor accepts the building's offer, and the tradesperson has no neighbours' pages", async () => {
+  it("a manager accepts an offer that a former manager requested, and a tradesperson has no link to the posts", async () => {
     await rest.ok(
       200,
       rest.as(manager).patch(`${building}/billing`, { currency: "EUR" }),

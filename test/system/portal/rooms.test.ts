@@ -45,8 +45,8 @@ async function chooseAt(page, time) {
   await page.getByRole("button", { name: time }).click();
 }
 
-describeInChromium("rooms", () => {
-  it("a manager sets one up; a resident books it by keyboard, is approved, and cancels", async () => {
+describeInChromium("room bookings", () => {
+  it("a manager adds a room; a resident books it by keyboard, is approved, and cancels", async () => {
     const office = await logIn(manager, "/app/rooms", { viewport: DESK });
     await office.getByRole("link", { name: "Add a room" }).click();
     await office.getByLabel("Name").fill("Party room");
@@ -102,7 +102,7 @@ describeInChromium("rooms", () => {
     await page.getByText("Cancelled").waitFor();
   });
 
-  it("whoever finds a time taken waits for it, and books it when it becomes free", async () => {
+  it("a resident joins the waiting list for a taken slot, and books it when it becomes free", async () => {
     const { id } = await newRoom("Sauna");
     const [bob, cleo] = [await newResident("Bob"), await newResident("Cleo")];
     const first = await logIn(bob, `/app/rooms/${id}`);
@@ -122,7 +122,7 @@ describeInChromium("rooms", () => {
     await second.getByText("Confirmed").waitFor();
   });
 
-  it("a new resident books in the first moment after joining", async () => {
+  it("a new resident can book immediately after joining", async () => {
     const { id } = await newRoom("Workshop");
     const dan = await rest.newPerson(admin, "Dan");
     const { code } = (
@@ -142,7 +142,7 @@ describeInChromium("rooms", () => {
     ).toHaveLength(1);
   });
 
-  it("shows which days are taken, and books nights across the end of a month", async () => {
+  it("the calendar shows which days are taken, and a resident books nights across the end of a month", async () => {
     const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "15:00", to: "11:00" }];
     const room = await newRoom("Guest room", { unit: "day", capacity: 2, openingHours });
     await book(manager, room, `${YEAR}-01-02T15:00`, `${YEAR}-01-04T11:00`);
@@ -160,7 +160,7 @@ describeInChromium("rooms", () => {
     ]);
   });
 
-  it("keeps a choice that a neighbour takes, shows the refusal, and moves a booking from the start page", async () => {
+  it("the form keeps the selection and shows an error when the slot was just taken; a booking can be moved", async () => {
     const room = await newRoom("Studio", { quotaPerWeek: 1 });
     const gil = await newResident("Gil");
     const page = await logIn(gil, `/app/rooms/${room.id}`);
@@ -198,7 +198,7 @@ describeInChromium("rooms", () => {
     );
   });
 
-  it("tells staff when a caller must pay, and keeps the week readable", async () => {
+  it("staff who book for a resident see the payment deadline, and a long room name fits the week view", async () => {
     const name = "Mehrgenerationengemeinschaftsraum";
     const { id } = await newRoom(name, { price: 600, currency: "EUR" });
     for (const person of ["Abe", "Zoe"]) await newResident(person);
@@ -224,7 +224,7 @@ describeInChromium("rooms", () => {
     expect((await office.locator("thead").boundingBox()).y).toBeGreaterThanOrEqual(0);
   });
 
-  it("staff book for a resident from the week of all rooms, and she finishes early", async () => {
+  it("staff book for a resident from the week view, and the resident finishes early", async () => {
     const room = await newRoom("Gym");
     const fay = await newResident("Fay");
     const office = await logIn(manager, "/app/rooms", { viewport: DESK });

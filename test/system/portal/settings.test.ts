@@ -57,7 +57,7 @@ describeInChromium("documents, search and settings", () => {
     expect(await page.getByRole("button", { name: "Delete" }).count()).toBe(0);
   });
 
-  it("a resident's picture replaces her initials for the neighbours, with one request for a list", async () => {
+  it("a resident's picture replaces her initials for neighbours, and each list loads its pictures in one request", async () => {
     const [eva, finn] = [await newResident("Eva"), await newResident("Finn")];
     const evasPage = await logIn(eva, "/app/settings");
     await evasPage
@@ -129,7 +129,7 @@ describeInChromium("documents, search and settings", () => {
     expect((await rest.as(bob).get("/users/me")).status).toBe(401);
   });
 
-  it("a second factor is set up, and the login then asks for it", async () => {
+  it("after a second factor is set up, the login asks for it and accepts a recovery code", async () => {
     const cleo = await newResident("Cleo");
     const page = await logIn(cleo, "/app/settings/security");
     await press(page, "Set it up");
@@ -153,7 +153,7 @@ describeInChromium("documents, search and settings", () => {
     await other.getByRole("heading", { name: "Settings" }).waitFor();
   });
 
-  it("renews a push subscription that was made for another key of the server", async () => {
+  it("the portal renews a push subscription that was created for a different server key", async () => {
     const dora = await newResident("Dora");
     const keys = { p256dh: webPush.generateVAPIDKeys().publicKey, auth: "A".repeat(22) };
     const [old, fresh] = ["old", "new"].map((name) => ({
@@ -197,7 +197,7 @@ describeInChromium("documents, search and settings", () => {
     ]);
   });
 
-  it("opens without a connection once it was loaded, and shows a push message", async () => {
+  it("the service worker shows a push message, and opens the portal offline after a first load", async () => {
     const page = await logIn(manager, "/app/settings", {
       serviceWorkers: "allow",
       permissions: ["notifications"],

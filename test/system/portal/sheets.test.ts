@@ -12,8 +12,8 @@ const building = `/buildings/${buildingId}`;
 const office = rest.as(manager);
 const CSV = { "content-type": "text/csv" };
 
-describeInChromium("spreadsheets of money in the portal", () => {
-  it("are previewed, imported and audited, and a transfer with mixed signs shows its reasons", async () => {
+describeInChromium("importing amounts from spreadsheets", () => {
+  it("balances and fees are previewed, imported and audited, and a conflicting transfer shows the reasons", async () => {
     await rest.ok(
       200,
       office.patch(`${building}/billing`, { iban: IBAN, currency: "EUR" }),

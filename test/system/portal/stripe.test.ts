@@ -49,7 +49,7 @@ async function sendWebhook(intent, type) {
 }
 
 describeInChromium("paying with Stripe", () => {
-  it("loads its script only to pay, survives its failure and a declined card, and follows the payment", async () => {
+  it("Stripe's script loads only for paying, and a payment succeeds after a load failure and a declined card", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
     const office = rest.as(manager);
@@ -118,7 +118,7 @@ describeInChromium("paying with Stripe", () => {
     ["pk_test_1", true],
     ["", false],
   ])(
-    "a gateway without the secret key and with the publishable key %j allows the script and Link: %s",
+    "with only the publishable key %j, the content security policy allows Stripe's script and Link: %s",
     async (key, isAllowed) => {
       const pages = new Map(
         portalPages({

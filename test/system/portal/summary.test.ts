@@ -16,24 +16,27 @@ const COMMENTS = [
   "The motor has not arrived, so the work is postponed to Wednesday.",
 ];
 
-describeInChromium("a long thread", () => {
+describeInChromium("thread summaries", () => {
   it.each([
     ["posts", { buildingId, title, body: text }],
     ["tickets", { unitId, category: "other", title, description: text }],
-  ])("of %s begins with its latest outcome", async (kind, sent) => {
-    const { id } = (await rest.ok(201, rest.as(manager).post(`/${kind}`, sent))).body;
-    for (const body of COMMENTS)
-      await rest.ok(201, rest.as(manager).post(`/${kind}/${id}/comments`, { body }));
-    const page = await logIn(manager, `/app/${kind}/${id}`);
-    const summary = page.getByRole("region", { name: "In short" });
-    expect(await summary.textContent()).toMatch(/Garage door.*Wednesday/s);
-    await page.locator("textarea[name=body]").fill("Correction: it is <b>Friday</b>.");
-    await page.getByRole("button", { name: "Send", exact: true }).click();
-    await summary.getByText("<b>Friday</b>").waitFor();
-    await look(page, `summary-${kind}`);
-  });
+  ])(
+    "the summary of a long thread in %s includes the latest outcome, and updates after a new comment",
+    async (kind, sent) => {
+      const { id } = (await rest.ok(201, rest.as(manager).post(`/${kind}`, sent))).body;
+      for (const body of COMMENTS)
+        await rest.ok(201, rest.as(manager).post(`/${kind}/${id}/comments`, { body }));
+      const page = await logIn(manager, `/app/${kind}/${id}`);
+      const summary = page.getByRole("region", { name: "In short" });
+      expect(await summary.textContent()).toMatch(/Garage door.*Wednesday/s);
+      await page.locator("textarea[name=body]").fill("Correction: it is <b>Friday</b>.");
+      await page.getByRole("button", { name: "Send", exact: true }).click();
+      await summary.getByText("<b>Friday</b>").waitFor();
+      await look(page, `summary-${kind}`);
+    },
+  );
 
-  it("has no summary once somebody has written on a merged ticket, which Find shows by its number", async () => {
+  it("a comment on a merged duplicate hides the main ticket's summary, and the search finds the duplicate by number", async () => {
     const create = async (path: string, sent: object) =>
       (await rest.ok(201, rest.as(manager).post(path, sent))).body;
     const report = () =>

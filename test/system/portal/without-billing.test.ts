@@ -42,8 +42,8 @@ await post("/bookings", {
   to: `${later}T10:00`,
 });
 
-describeInChromium("without billing", () => {
-  it("each figure of the overview leads to its rows", async () => {
+describeInChromium("the portal without billing", () => {
+  it("each figure of the overview links to the rows that it counts", async () => {
     const page = await logIn(manager, "/app/overview", { viewport: DESK });
     await sees(page, "Tickets by week");
     await look(page, "overview-without-billing");
@@ -62,7 +62,7 @@ describeInChromium("without billing", () => {
     await sees(page, "There are no bookings here.");
   });
 
-  it("no page speaks of fees", async () => {
+  it("no page mentions fees, invoices or payments", async () => {
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
     await rest.as(ann).delete("/users/me");

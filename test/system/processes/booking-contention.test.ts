@@ -77,7 +77,7 @@ const { world, manager, residents, buildingId } = await setUp(async (defer) => {
   return { world, manager, residents, buildingId };
 });
 
-describe("bookings from three processes", () => {
+describe("concurrent bookings from three processes", () => {
   const as = (n: number): Rest =>
     restOfNode(n).as(residents[n % residents.length] as Person);
   const start = (Math.floor(Date.now() / HOUR) + 24) * HOUR;
@@ -165,7 +165,7 @@ describe("bookings from three processes", () => {
     return { made: made ?? 0, refused: taken + contested, ...others };
   };
 
-  it("of 200 for one slot exactly one is booked, the others are told that it is taken", async () => {
+  it("of 200 simultaneous requests for one slot, exactly one succeeds and the others get 409", async () => {
     const resourceId = await newResource();
     const answers = await Promise.all(
       Array.from({ length: 200 }, (_, n) =>
@@ -176,7 +176,7 @@ describe("bookings from three processes", () => {
     await expectConsistentClaims([resourceId]);
   });
 
-  it("of 200 for ten places of one slot exactly ten are", async () => {
+  it("of 200 simultaneous requests for a slot with ten places, exactly ten succeed", async () => {
     const resourceId = await newResource({ capacity: 10 });
     const answers = await Promise.all(
       Array.from({ length: 200 }, (_, n) =>

@@ -11,8 +11,8 @@ import { setUpCanaryPerson } from "../../support/fixtures/canary-person.ts";
 
 const { node, home, person, exported, found } = await setUpCanaryPerson();
 
-describe("a canary person", () => {
-  it("takes everything along that was theirs or that they said, from every service", () => {
+describe("export and erasure of a person's data", () => {
+  it("the export contains the person's data and texts from every service", () => {
     const expectedTexts = { ...own, ...said };
     // Two strings are not expected in the export: the original name, which the person has changed, and a post that was
     // removed.
@@ -45,7 +45,7 @@ describe("a canary person", () => {
     expect(services.analytics.events.length).toBeGreaterThan(5);
   });
 
-  it("stays on the flat's list by name until a manager erases that, and is in no database afterwards", async () => {
+  it("only the name on the flat's list remains, and a manager can erase that too", async () => {
     expect(await found(own)).toEqual(["residency.contacts: the new name"]);
     const office = node.rest.as(home.manager);
     const { body } = await office.get(
@@ -56,7 +56,7 @@ describe("a canary person", () => {
     expect(await found(own)).toEqual([]);
   });
 
-  it("leaves behind what they said to others, without an author", async () => {
+  it("posts, comments, messages and tickets remain, without their author", async () => {
     expect(await found(said)).toEqual([
       "community.comments: a comment",
       "community.messages: a private message",
@@ -76,7 +76,7 @@ describe("a canary person", () => {
     });
   });
 
-  it("is in no line of the log", () => {
+  it("no log line contains the person's data", () => {
     expect(node.logs().split("\n").length).toBeGreaterThan(50);
     const loggedTexts = Object.entries({ ...own, ...said }).filter(([, text]) =>
       node.logs().toLowerCase().includes(text.toLowerCase()),
@@ -84,7 +84,7 @@ describe("a canary person", () => {
     expect(loggedTexts.map(([name]) => name)).toEqual([]);
   });
 
-  it("can't log in, and the address is free again", async () => {
+  it("the deleted person can't log in, and their e-mail address can be registered again", async () => {
     const { email, password } = person;
     expect((await node.rest.post("/auth/login", { email, password })).status).toBe(401);
     expect((await node.rest.as(person).get("/users/me")).status).toBe(401);

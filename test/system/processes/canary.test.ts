@@ -113,20 +113,20 @@ const { world, node } = await setUp(async (defer) => {
   return { world, node };
 });
 
-describe("canaries", () => {
+describe("leaks of secrets", () => {
   const findSecrets = (text: string, exceptions: readonly string[] = []): string[] =>
     Object.entries(secrets).flatMap(([name, secret]) =>
       !exceptions.includes(name) && text.includes(secret) ? [name] : [],
     );
 
-  it("are long enough to be found, and of every kind", () => {
+  it("the test has collected all its secrets, and each is long enough to search for", () => {
     expect(Object.keys(secrets)).toHaveLength(11);
     for (const secret of Object.values(secrets))
       expect(secret.length).toBeGreaterThanOrEqual(10);
     expect(refusals).toHaveLength(10);
   });
 
-  it("are in no line of the log, which is one JSON object a line", () => {
+  it("the log contains no secret, and consists of one JSON object per line", () => {
     const lines = node
       .logs()
       .split("\n")
@@ -136,7 +136,7 @@ describe("canaries", () => {
     expect(findSecrets(node.logs())).toEqual([]);
   });
 
-  it("cost no request its line: each has its id, route and status", () => {
+  it("requests are still logged with their id, route and status", () => {
     const lines = node
       .logs()
       .split("\n")
@@ -149,11 +149,11 @@ describe("canaries", () => {
     for (const line of lines) expect(line.requestId).toMatch(/^[\w-]{8,}$/);
   });
 
-  it("are in no error's body", () => {
+  it("no error response contains a secret", () => {
     expect(findSecrets(JSON.stringify(refusals.map(({ body }) => body)))).toEqual([]);
   });
 
-  it("are in no database, but for the comment in its own and the token in the embedded mailbox", async () => {
+  it("no database contains a secret, except the stored comment and the token in the embedded mailbox", async () => {
     const databases = await databasesOf(world.client, world.env.DB_PREFIX);
     const found: string[] = [];
     for (const db of databases)

@@ -18,7 +18,7 @@ const defer = deferPerTest();
 const readDockerArguments = (line: RegExp): string[] =>
   JSON.parse(line.exec(dockerfile)?.[1] ?? "").slice(1);
 
-it("a node finds all its services in the cache that the build has filled", async () => {
+it("a node loads all its services from the compile cache that the image's build has filled", async () => {
   const image = await buildImage(defer);
   const env = {
     NODE_ENV: "production",
@@ -58,7 +58,7 @@ it("a node finds all its services in the cache that the build has filled", async
   expect(files.filter((file) => !accepted.includes(file))).toEqual([]);
 });
 
-it("a node that was killed in its first run leaves its cache, and the next one makes a deleted index again", async () => {
+it("after a node is killed in its first run, the next node reuses its compile cache and recreates dropped indexes", async () => {
   const folder = await mkdtemp(join(tmpdir(), "residents-cache-"));
   defer(() => rm(folder, { recursive: true }));
   const world = await createWorld();
@@ -92,7 +92,7 @@ it.each([
   ["npm start", NODE_FLAGS],
   ["the image", IMAGE_FLAGS],
 ])(
-  "the options of %s let Node use the compiled code of its own modules",
+  "the Node flags of %s don't invalidate the code cache of Node's built-in modules",
   async (_, flags) => {
     const readTag = async (...nodeFlags) =>
       (

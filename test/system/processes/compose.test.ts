@@ -73,7 +73,7 @@ function readServices(...lines: string[]): Record<string, Service> {
   return JSON.parse(json.replaceAll("$$", "$")).services;
 }
 
-it("all but `setup` restart, only `setup` builds, and every log has a limit", () => {
+it("all containers but `setup` restart, only `setup` builds, and every log has a size limit", () => {
   const services = Object.entries(readServices(TLS, BACKUP, `PUBLIC_URL=${SITE}`));
   const findNames = (fits: (service: Service) => unknown): string[] =>
     services.filter(([, service]) => fits(service)).map(([name]) => name);
@@ -90,7 +90,7 @@ it("all but `setup` restart, only `setup` builds, and every log has a limit", ()
   expect(findNames(({ ports }) => ports)).toEqual(["caddy"]);
 });
 
-it("plain http is on loopback unless HTTP_LISTEN says otherwise", () => {
+it("plain HTTP listens on loopback unless HTTP_LISTEN is set", () => {
   expect(readServices().gateway.ports).toMatchObject([
     { host_ip: "127.0.0.1", published: "3000" },
   ]);
@@ -99,7 +99,7 @@ it("plain http is on loopback unless HTTP_LISTEN says otherwise", () => {
   ]);
 });
 
-it("nodes get any password, none of root's, and need no ADMIN_PASSWORD", () => {
+it("nodes get passwords with special characters intact, get no root password, and need no ADMIN_PASSWORD", () => {
   const { gateway, relay, domains, reactions } = readServices();
   for (const { environment } of [gateway, relay, domains, reactions]) {
     const { MONGO_URL, AMQP_URL, TRANSPORTER_URL } = readEnv(environment);
@@ -112,7 +112,7 @@ it("nodes get any password, none of root's, and need no ADMIN_PASSWORD", () => {
   }
 });
 
-it("the logo and the language model are where the nodes look for them", () => {
+it("the logo and the language model are mounted where the nodes look for them", () => {
   expect(readServices().gateway.environment.FIRM_LOGO).toBe("");
   const { gateway, reactions } = readServices("FIRM_LOGO=/srv/our logo.png");
   for (const { environment, volumes } of [gateway, reactions])
@@ -125,7 +125,7 @@ it("the logo and the language model are where the nodes look for them", () => {
   );
 });
 
-it("TLS needs PUBLIC_URL, and has the site that `residents init` writes", () => {
+it("the TLS setup requires PUBLIC_URL, and its Caddyfile equals the one that `residents init` writes", () => {
   expect(() => readServices(TLS)).toThrow(/PUBLIC_URL.*set it in \.env/);
   const { caddy, gateway } = readServices(TLS, `PUBLIC_URL=${SITE}`);
   expect(gateway.environment.TRUST_PROXY).toBe("true");
@@ -134,7 +134,7 @@ it("TLS needs PUBLIC_URL, and has the site that `residents init` writes", () => 
   );
 });
 
-it("`setup`, a node and `backup` log in to MongoDB, and a missed backup is made up for", async () => {
+it("`setup`, a node and `backup` log in to MongoDB, and a missed nightly backup runs at the next start", async () => {
   const { setup, domains, backup, mongo } = readServices(BACKUP, "BACKUP_KEEP=1");
   const cwd = await buildImage(defer);
   const server = await startMongod({ dataDir: folder, binDir: BIN_DIR, port: 28_450 });

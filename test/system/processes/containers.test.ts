@@ -74,7 +74,7 @@ describe("containers", () => {
     await client.close();
   });
 
-  it("making the users a second time changes nothing but passwords; a missing setting is named", async () => {
+  it("users.mjs can be run a second time, and names a missing setting", async () => {
     const { stdout } = await makeUsers({ ...rootUrls(), ...vhosts, ...passwords });
     expect(stdout).toContain(`RabbitMQ: user residents-${prefix}e on vhost ${prefix}e`);
     expect(stdout).toContain(`MongoDB: user ${prefix}-relay`);
@@ -83,7 +83,7 @@ describe("containers", () => {
     );
   });
 
-  it("other accounts with other passwords are made beside those that work", async () => {
+  it("ACCOUNT_SUFFIX creates new accounts with other passwords, and the old accounts keep working", async () => {
     const others = { ...passwords, MONGO_NODE_PASSWORD: "other", ACCOUNT_SUFFIX: "-b" };
     const { stdout } = await makeUsers({ ...rootUrls(), ...vhosts, ...others });
     expect(stdout).toContain(`RabbitMQ: user residents-${prefix}t-b on vhost ${prefix}t`);
@@ -100,7 +100,7 @@ describe("containers", () => {
     }
   });
 
-  it("a RabbitMQ that can't yet is asked again; what it refuses is told at once", async () => {
+  it("users.mjs retries when RabbitMQ returns 500, and fails immediately on 401", async () => {
     const requestedUrls: string[] = [];
     const statuses = [500, 201, 204, 204, 401];
     const fakeRabbit = createServer(({ url }, response) => {
@@ -128,7 +128,7 @@ describe("containers", () => {
     }
   });
 
-  it("the users hold no privilege on foreign databases", async () => {
+  it("the node's MongoDB role has no privileges on other databases", async () => {
     const found = await client
       .db("admin")
       .command({ rolesInfo: `${prefix}_node`, showPrivileges: true });
@@ -141,7 +141,7 @@ describe("containers", () => {
     );
   });
 
-  it("two containers with these users are one cluster: a request crosses it, and an event travels", async () => {
+  it("two containers with these accounts form one cluster that passes requests, events and files", async () => {
     const port = await findFreePort(3_400);
     const amqp = new URL(testServers().amqpUrl);
     const url = (vhost: string): string =>
@@ -221,7 +221,7 @@ describe("containers", () => {
     expect(Buffer.from(await answer.arrayBuffer()).equals(content)).toBe(true);
   });
 
-  it("an unknown service stops the container with its name", async () => {
+  it("a container exits with an error that names an unknown service in SERVICES", async () => {
     const env = {
       PATH: process.env.PATH,
       SERVICES: "tickets,ticket",
@@ -235,11 +235,11 @@ describe("containers", () => {
 describe("docker-compose.yml and Dockerfile", () => {
   const compose = readFileSync(join(ROOT, "docker-compose.yml"), "utf8");
 
-  it("run a second relay", () => {
+  it("docker-compose.yml runs two relays", () => {
     expect(compose).toContain("replicas: 2");
   });
 
-  it("run the latest servers that doctor knows, as the manifests do", () => {
+  it("Compose and Kubernetes use the latest MongoDB and RabbitMQ versions that `doctor` knows", () => {
     const manifests = ["mongodb", "rabbitmq"].map((name) =>
       readFileSync(join(ROOT, `deploy/kubernetes/production/${name}.yaml`), "utf8"),
     );
@@ -248,7 +248,7 @@ describe("docker-compose.yml and Dockerfile", () => {
         expect(text).toContain(version);
   });
 
-  it("let the user node read the files of a checkout with a strict umask", async () => {
+  it("the Dockerfile makes files readable even if the checkout has a strict umask", async () => {
     const file = join(image, "deploy/node.mjs");
     chmodSync(file, 0o600);
     await promisify(execFile)("sh", ["-c", stepWith("chmod")], {
@@ -257,7 +257,7 @@ describe("docker-compose.yml and Dockerfile", () => {
     expect(statSync(file).mode & 0o777).toBe(0o644);
   });
 
-  it("hold no password, and copy what the tools of an operator need", async () => {
+  it("docker-compose.yml contains no password, and the image can run the operators' tools", async () => {
     expect(compose.match(/(PASSWORD|PASS): (?!\$\{|"")/g)).toBeNull();
     for (const tool of ["backup", "restore", "bindings", "repl"])
       for (const args of [[`scripts/${tool}.ts`], ["scripts/residents", tool]])

@@ -41,7 +41,7 @@ const db = await setUp(async (defer) => {
   return db;
 });
 
-describe("numbers of invoices", () => {
+describe("invoice numbers", () => {
   /** Creates a building with `count` draft invoices that belong to one run. */
   const seed = async (
     count: number,
@@ -84,7 +84,7 @@ describe("numbers of invoices", () => {
   };
 
   it(
-    "have no gap when three processes issue 100 at once",
+    "the numbers have no gap when three processes issue 100 invoices at once",
     async () => {
       const { buildingId, ids } = await seed(100);
       const shares = [ids.slice(0, 34), ids.slice(34, 67), ids.slice(67)];
@@ -100,7 +100,7 @@ describe("numbers of invoices", () => {
   );
 
   it(
-    "have no gap when a run is killed within, and the next process goes on",
+    "the numbers have no gap when a process is killed during a run and another process finishes it",
     async () => {
       const { buildingId, runId } = await seed(150);
       const first = start(buildingId, "run", runId);

@@ -67,9 +67,9 @@ async function start(settings: Record<string, string>) {
   return node;
 }
 
-describe("with the least-privilege users", () => {
+describe("least-privilege server accounts", () => {
   it(
-    "the whole product runs, and no server refuses it anything",
+    "the whole product runs without any access being denied by MongoDB or RabbitMQ",
     async () => {
       const others = allServices.filter((name) => name !== "relay");
       const relay = await start(buildSettings("relay", ["relay"]));
@@ -97,7 +97,7 @@ describe("with the least-privilege users", () => {
   );
 
   it(
-    "a node starts with another retention",
+    "a node may change the inbox's TTL index when INBOX_RETENTION_DAYS changes",
     async () => {
       const inbox = world.client.db(`${world.env.DB_PREFIX}_tickets`).collection("inbox");
       for (const days of [30, 45]) {
@@ -136,7 +136,7 @@ describe("with the least-privilege users", () => {
     expect([await made.countDocuments(), await changed.countDocuments()]).toEqual([1, 1]);
   });
 
-  it("a node can't read another program's database", async () => {
+  it("a node can't read another application's database", async () => {
     const client = new MongoClient(buildSettings("node", []).MONGO_URL);
     afterTest(() => client.close());
     await expect(client.db("other").collection("things").findOne()).rejects.toMatchObject(

@@ -42,13 +42,13 @@ describe("the loop guard", () => {
     children.clear();
   });
 
-  it("kills a process whose event loop stands still, and says why", async () => {
+  it("kills a process whose event loop is blocked, and logs the reason", async () => {
     const { child, said } = start("setTimeout(() => { for (;;); }, 100);");
     expect(await once(child, "exit")).toEqual([null, "SIGKILL"]);
     expect(said()).toContain("blocked for 1000 ms");
   });
 
-  it("lets a process live that was stopped for longer than that, and ends with it", async () => {
+  it("does not kill a process that was suspended for longer than the limit, and lets it exit normally", async () => {
     const { child, said } = start('process.on("SIGUSR2", () => process.exit(7));');
     await waitFor(() => said() === "up", { message: "the start" });
     child.kill("SIGSTOP");

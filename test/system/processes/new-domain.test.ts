@@ -115,7 +115,7 @@ async function newParcel(name: string, fields = {}) {
 }
 
 describe("npm run new:domain", () => {
-  it("writes contract, states, model, actions, handler and service under the new name, and says what is left", () => {
+  it("generates all files under the new name, and prints the remaining manual steps", () => {
     for (const name of [
       "contract.ts",
       "states.ts",
@@ -143,7 +143,7 @@ describe("npm run new:domain", () => {
     expect(said).toContain('"parcels.create": {');
   });
 
-  it("leaves a repository whose types and lint are clean, and whose references name the domain", async () => {
+  it("the generated domain passes the type check and lint, and appears in the generated docs", async () => {
     await sh(copy, "npm", "run", "messages");
     const config = {
       extends: "./tsconfig.json",
@@ -172,7 +172,7 @@ describe("npm run new:domain", () => {
     );
   });
 
-  it("writes a service test that passes, also with the recipes' test", async () => {
+  it("the generated service test passes, including the test that the recipes add", async () => {
     // The copy finds the servers through the environment.
     useServers(testServers());
     const report = await node(
@@ -184,7 +184,7 @@ describe("npm run new:domain", () => {
     expect(JSON.parse(report)).toMatchObject({ success: true, numPassedTests: 3 });
   });
 
-  it("refuses what is no name, is taken, or is the same for one and many", async () => {
+  it("rejects an invalid name, an existing domain, and a name whose plural equals its singular", async () => {
     for (const [args, reason] of [
       [[], "Nothing is not a valid name for a domain"],
       [["../evil"], "is not a valid name for a domain"],
@@ -197,8 +197,8 @@ describe("npm run new:domain", () => {
       ).rejects.toThrow(reason);
   });
 
-  describe("started", () => {
-    it("answers over REST, publishes its events and handles those of others", async () => {
+  describe("the running domain", () => {
+    it("the domain serves REST requests, publishes its events and consumes those of other services", async () => {
       const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
       const ann = await rest.newPerson(admin, "Ann");
       await rest.moveIn(ann, manager, unitId);
@@ -236,13 +236,13 @@ describe("npm run new:domain", () => {
   });
 });
 
-describe("the recipes", () => {
-  it("a field is stored and returned", async () => {
+describe("the recipes in docs/contributors/recipes.md", () => {
+  it("a new field is stored and returned", async () => {
     const { api, path } = await newParcel("Oak", { carrier: "DHL" });
     expect((await api.get(path)).body.carrier).toBe("DHL");
   });
 
-  it("a ticket's field is stored, found after an edit, exported and erased", async () => {
+  it("a new ticket field is stored, searchable after an edit, exported and erased", async () => {
     const { unitId, manager } = await rest.newBuilding(admin, "Fir");
     const ann = await rest.newPerson(admin, "Ann");
     await rest.moveIn(ann, manager, unitId);
@@ -293,20 +293,20 @@ describe("the recipes", () => {
     });
   });
 
-  it("the portal compiles with the ticket's field", async () => {
+  it("the portal compiles with the new ticket field", async () => {
     await sh(copy, "npm", "run", "messages");
     await sh(copy, "npm", "run", "client", "--", "--types");
     expect(await sh(copy, "node_modules/.bin/tsc", "-p", "portal")).toBe("");
   });
 
-  it("a command changes the document and publishes the new event", async () => {
+  it("a new command changes the document and publishes its event", async () => {
     const { api, path, id } = await newParcel("Elm");
     await rest.ok(200, api.post(`${path}/rename`, { title: "A crate" }));
     expect((await api.get(path)).body).toMatchObject({ title: "A crate", version: 2 });
     expect(await waitForEventTypes(id, 2)).toEqual(["parcel.created", "parcel.renamed"]);
   });
 
-  it("a consumer handles another service's event", async () => {
+  it("a new consumer handles another service's event", async () => {
     const { api, path, buildingId } = await newParcel("Ash");
     const building = `/buildings/${buildingId}`;
     const { affected } = (await api.get(`${building}/retirement-preview`)).body;
@@ -317,7 +317,7 @@ describe("the recipes", () => {
     });
   });
 
-  it("a rule notifies the parcel's owner", async () => {
+  it("a new notification rule notifies the parcel's owner", async () => {
     const { api } = await newParcel("Pine");
     const find = async () =>
       (await api.get("/notifications")).body.items.find(
@@ -329,7 +329,7 @@ describe("the recipes", () => {
     });
   });
 
-  it("a channel reaches a person who enables it", async () => {
+  it("a new notification channel reaches a user who enables it", async () => {
     const { unitId, manager } = await rest.newBuilding(admin, "Yew");
     const bob = await rest.newPerson(admin, "Bob");
     const api = rest.as(bob);
@@ -356,7 +356,7 @@ describe("the recipes", () => {
     });
   });
 
-  it("the event and the channel can be released", async () => {
+  it("the new event and channel are written to the released contracts", async () => {
     await node(copy, "scripts/docs/generate-docs.ts", "--contracts");
     const released = (event: string) =>
       readFileSync(join(copy, `test/released/events/${event}.json`), "utf8");
@@ -365,14 +365,14 @@ describe("the recipes", () => {
   });
 });
 
-describe("the pieces", () => {
-  it("rename in every spelling", () => {
+describe("the generator's text helpers", () => {
+  it("replaceTemplateNames replaces the name in every casing", () => {
     expect(
       replaceTemplateNames("things THINGS ThingDoc newThing thing.created", names),
     ).toBe("parcels PARCELS ParcelDoc newParcel parcel.created");
   });
 
-  it("enter the domain once in each list", () => {
+  it("the domain is added exactly once to contracts.ts and to docker-compose.yml", () => {
     const contracts = readFileSync(join(ROOT, "services/contracts.ts"), "utf8");
     const more = addToContracts(contracts, names);
     expect(more.match(/\bparcels\b/g)).toHaveLength(3);

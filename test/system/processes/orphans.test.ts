@@ -28,7 +28,7 @@ describe("a transaction whose process was killed", () => {
     await client.close();
   });
 
-  it("is ended by the first one that it is in the way of", async () => {
+  it("the first transaction that conflicts with the orphaned one aborts it and commits", async () => {
     const child = spawn(process.execPath, [
       "--input-type=module",
       "-e",

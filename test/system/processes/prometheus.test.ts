@@ -35,8 +35,8 @@ const dashboard = readFileSync(join(DEPLOY, "grafana/residents.json"), "utf8");
 const panels: { title: string; targets?: { expr: string }[] }[] =
   JSON.parse(dashboard).panels;
 
-describe("the alerts", () => {
-  it("have a section each in docs/operators/operations.md, and no section is of none", () => {
+describe("alert rules", () => {
+  it("each alert links to its own section in docs/operators/operations.md, and each section has an alert", () => {
     const alerts = [...rules.matchAll(/- alert: (\w+)/g)].map((match) => match[1]);
     const sections = [
       ...readFileSync(join(ROOT, "docs/operators/operations.md"), "utf8").matchAll(
@@ -50,7 +50,7 @@ describe("the alerts", () => {
     expect(links).toEqual(alerts.map((name) => name?.toLowerCase()));
   });
 
-  it("and the dashboard name only metrics that there are", () => {
+  it("the alerts and the dashboard use only metrics that exist", () => {
     const referencedMetrics = [...`${rules}${dashboard}`.matchAll(/residents_\w+/g)].map(
       ([name]) => name,
     );
@@ -113,19 +113,19 @@ const { page, api } = binary("prometheus")
       await fetch(`${api}/query?query=${encodeURIComponent(expr)}`)
     ).json()) as never;
 
-  it("finds nothing to complain of in the names and units of the page", () => {
+  it("promtool accepts the names and units on the metrics page", () => {
     // Moleculer's error metrics are not linted, because Moleculer's dashboards need their labels in camel case.
     const linted = page.replace(/^moleculer_\w+_error_total.*\n/gm, "");
     expect(promtool(["check", "metrics"], linted)).toBe("");
   });
 
-  it("alerts when the rules' own tests say so", () => {
+  it("the alert rules pass their promtool unit tests", () => {
     expect(
       promtool(["test", "rules", join(DEPLOY, "prometheus/alerts.test.yml")]),
     ).toContain("SUCCESS");
   });
 
-  it("reads the node, and knows who holds the lease", async () => {
+  it("Prometheus scrapes the node, and sees exactly one holder of the relay's lease", async () => {
     const holders = async () => {
       const answer = await query("sum(residents_relay_holder) == 1").catch(
         () => undefined,
@@ -136,7 +136,7 @@ const { page, api } = binary("prometheus")
     expect((await query('up{job="residents"} == 1')).data.result).toHaveLength(1);
   });
 
-  it("understands every panel of the dashboard", async () => {
+  it("Prometheus accepts the query of every dashboard panel", async () => {
     const panelQueries = panels.flatMap(({ title, targets = [] }) =>
       targets.map(({ expr }) => ({ title, expr })),
     );

@@ -44,8 +44,8 @@ const world = await setUp(async (defer) => {
   return world;
 });
 
-describe("the deployed relay", () => {
-  it("sweeps a backlog of the largest events, and takes as many from the change stream", async () => {
+describe("the relay's memory limit", () => {
+  it("the relay publishes 600 maximum-size events from the sweep and 600 from the change stream without being killed", async () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     await ensureBackboneIndexes(db, getRetentionSettings(world.env));
     const outbox = db.collection<OutboxRow>(OUTBOX);

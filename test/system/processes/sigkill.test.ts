@@ -24,7 +24,7 @@ const { world, first, resident, unitId } = await setUp(async (defer) => {
 const afterTest = deferPerTest();
 
 describe("a process that is killed after the commit", () => {
-  it("answers the repeat of its command from the store of another process; one ticket, one event, one notification", async () => {
+  it("a new process replays the stored response, and there is one ticket, one event and one notification", async () => {
     const database = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     const answers = database.collection("idempotency");
     let node = first;

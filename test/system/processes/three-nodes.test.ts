@@ -39,8 +39,8 @@ const { world, nodes, at, admin, resident, unitId } = await setUp(async (defer) 
   return { world, nodes, at, admin, resident, unitId };
 });
 
-describe("three processes", () => {
-  it("100 tickets at once through all three get the numbers 1 to 100, each once", async () => {
+describe("a cluster of three processes", () => {
+  it("100 tickets created at once through all three nodes get the numbers 1 to 100", async () => {
     allowServerErrors(503);
     const create = (n: number) =>
       at(n)
@@ -72,7 +72,7 @@ describe("three processes", () => {
     expect(numbers).toEqual(Array.from({ length: 100 }, (_, n) => n + 1));
   });
 
-  it("one key at once through all three is one ticket", async () => {
+  it("simultaneous requests with one idempotency key to all three nodes create one ticket", async () => {
     const sent = { unitId, category: "other", title: "Once", description: "It drips." };
     const post = (n: number) =>
       at(n).as(resident).post("/tickets", sent, { "idempotency-key": "at-once" });
@@ -85,7 +85,7 @@ describe("three processes", () => {
     ).toEqual(Array(9 - createdAnswers.length).fill(409));
   });
 
-  it("a logout everywhere, a change of roles and a deletion are known everywhere within a second", async () => {
+  it("logging out everywhere, a role change and a deletion invalidate a token on all nodes within a second", async () => {
     const ends: [string, (person: Person) => Promise<unknown>][] = [
       ["logout-all", (person) => at(0).as(person).post("/auth/logout-all")],
       [
@@ -110,7 +110,7 @@ describe("three processes", () => {
     }
   });
 
-  it("failed log-ins are counted across them", async () => {
+  it("failed logins are counted across all nodes", async () => {
     const tries = await Promise.all(
       Array.from({ length: 15 }, (_, n) =>
         at(n).post("/auth/login", { email: resident.email, password: "wrong" }),
@@ -121,7 +121,7 @@ describe("three processes", () => {
     expect([3, 4, 5]).toContain(refused);
   });
 
-  it("when the process whose relay holds the lease is killed, another takes over", async () => {
+  it("another relay takes over when the process that holds the lease is killed", async () => {
     const leases = world.client
       .db(`${world.env.DB_PREFIX}_relay`)
       .collection<{ _id: string; holder: string; epoch: number }>("leases");

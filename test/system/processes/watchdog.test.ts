@@ -31,8 +31,8 @@ const { proxy, node } = await setUp(async (defer) => {
   return { proxy, node };
 });
 
-describe("the watchdog of the transporter", () => {
-  it("leaves a process alone whose broker is away: a new start would not bring it back", async () => {
+describe("the transporter's watchdog", () => {
+  it("keeps the process running while the broker is unreachable, because a restart would not help", async () => {
     proxy.cut();
     await delay(LIMIT_MS + 2_000);
     expect(node.child.exitCode).toBeNull();
@@ -44,7 +44,7 @@ describe("the watchdog of the transporter", () => {
     expect(node.child.exitCode).toBeNull();
   });
 
-  it("ends a process that hears nothing through a connection that stands, with a reason", async () => {
+  it("exits the process and logs the reason when an open connection receives nothing", async () => {
     proxy.swallow();
     const since = performance.now();
     await waitFor(() => node.child.exitCode !== null, { message: "the exit" });

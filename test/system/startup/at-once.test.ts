@@ -39,8 +39,8 @@ async function runInOtherProcess(code: string) {
   return { output: String(output), kill };
 }
 
-describe("two commands at once", () => {
-  it("get different ports before either listens, and a dead one's port is free again", async () => {
+describe("two concurrent commands", () => {
+  it("two processes reserve different ports before either listens, and a killed process's port is released", async () => {
     const preferredPort = await claimRandomPort();
     const first = await runInOtherProcess(`
       const { claimPort } = await import("./cli/system/ports.ts");
@@ -52,7 +52,7 @@ describe("two commands at once", () => {
     expect(await claimPort(port)).toBe(port);
   });
 
-  it("wait for a lock, and take it in turn when its holder is killed", async () => {
+  it("processes wait for a lock, and get it one after the other when its holder is killed", async () => {
     const file = join(newFolder(), "lock");
     const holder = await runInOtherProcess(`
       const { withLock } = await import("./cli/system/lock.mjs");
@@ -69,7 +69,7 @@ describe("two commands at once", () => {
     expect(steps).toEqual(["waits", "waits", "in", "out", "in", "out"]);
   });
 
-  it("install the packages once", async () => {
+  it("two concurrent setups install the packages only once", async () => {
     const clone = newFolder();
     for (const file of ["scripts/setup.mjs", "cli/system/lock.mjs", "package-lock.json"])
       cpSync(join(ROOT, file), join(clone, file));

@@ -51,13 +51,13 @@ const { ends, urls, node, admin } = await setUp(async (defer) => {
   return { ends, urls, node, admin };
 });
 
-describe("servers that take TLS only, from clients with a certificate", () => {
-  it("carry the product: requests, and events on their way", async () => {
+describe("servers that require TLS client certificates", () => {
+  it("the product serves requests and delivers events over these connections", async () => {
     // Registering tests the events too, because an event from another service triggers the verification e-mail.
     expect((await node.rest.newPerson(admin, "Ann")).token).toMatch(/^ey/);
   });
 
-  it("refuse whoever has none, which the start says with the remedy", async () => {
+  it("the startup checks name the missing URL option when no client certificate is configured", async () => {
     const removeClientCertificate = (url: string): string =>
       url.replace(/&(certfile|tlsCert).*$/, "");
     await expect(checkRabbit(removeClientCertificate(urls.rabbit))).rejects.toThrow(
@@ -68,7 +68,7 @@ describe("servers that take TLS only, from clients with a certificate", () => {
     );
   });
 
-  it("get another authority and other certificates, and no node is started again", async () => {
+  it("a node reconnects without a restart after the authority and all certificates are replaced", async () => {
     makeCertificates(dir, ["server", "node"]);
     for (const end of ends) end.restart();
     await waitFor(() => ends.every(({ isUsed }) => isUsed), {

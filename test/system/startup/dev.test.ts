@@ -19,14 +19,14 @@ const dev = await setUp(async (defer) => {
   return dev;
 });
 
-it("rebuilds the portal, and keeps the node", async () => {
+it("a change in the portal rebuilds it without restarting the node", async () => {
   const before = dev.run()?.pids;
   save("portal/theme.css");
   await dev.said("portal: built");
   expect(dev.run()?.pids).toEqual(before);
 });
 
-it("restarts the node, and keeps the servers", async () => {
+it("a change in a service restarts the node, but not MongoDB or RabbitMQ", async () => {
   const { nodes, ...servers } = dev.run()?.pids ?? {};
   save("services/tickets/tickets.service.ts");
   await dev.said("ready again", START_MS);
@@ -34,7 +34,7 @@ it("restarts the node, and keeps the servers", async () => {
   expect(dev.run()?.pids.nodes).not.toEqual(nodes);
 });
 
-it("stops in order during a restart", async () => {
+it("SIGTERM during a restart shuts down cleanly", async () => {
   save("moleculer.config.ts");
   await dev.said("moleculer.config.ts changed");
   dev.child.kill("SIGTERM");

@@ -36,13 +36,13 @@ function start(...args: Parameters<typeof npmStart>): Started {
   return started;
 }
 
-describe("a start that can't succeed says why in one sentence and stops", () => {
+describe("startup errors", () => {
   const serverUrls = () => ({
     MONGO_URL: testServers().mongoUrl,
     AMQP_URL: testServers().amqpUrl,
   });
 
-  it("names every invalid setting, and never its value", async () => {
+  it("names every invalid setting, but does not print a password's value", async () => {
     const started = start({
       ...serverUrls(),
       PORT: "eighty",
@@ -61,7 +61,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     expect(started.output()).not.toContain("short");
   });
 
-  it("says that the logo is no picture", async () => {
+  it("exits when FIRM_LOGO is not a picture", async () => {
     const started = start({
       ...serverUrls(),
       ...createFirmSettings(afterTest, "a text"),
@@ -69,7 +69,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     await expectExitWithRemedy(started, /FIRM_LOGO must be an undamaged picture: save/);
   });
 
-  it("says that an address to listen on is not of this machine", async () => {
+  it("exits when METRICS_HOST is not an address of this machine", async () => {
     // The address is in TEST-NET-1, so no machine has it.
     const started = start({ ...serverUrls(), METRICS_HOST: "192.0.2.254" });
     await expectExitWithRemedy(
@@ -78,7 +78,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     );
   });
 
-  it("refuses production with default secrets", async () => {
+  it("exits in production when ADMIN_PASSWORD is not set", async () => {
     const started = start({
       ...serverUrls(),
       NODE_ENV: "production",
@@ -90,7 +90,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     );
   });
 
-  it("names a service that does not exist", async () => {
+  it("exits when SERVICES names a service that does not exist", async () => {
     const started = start({ ...serverUrls(), SERVICES: "relay,kitchen" });
     await expectExitWithRemedy(
       started,
@@ -98,7 +98,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     );
   });
 
-  it("says that an asked port is busy", async () => {
+  it("exits when the configured port is busy", async () => {
     const port = await findFreePort(23_000);
     const server: Server = createServer().listen(port, "127.0.0.1");
     afterTest(() => new Promise((resolve) => server.close(resolve)));
@@ -109,14 +109,14 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     );
   });
 
-  it("says that RabbitMQ refuses the login", async () => {
+  it("exits when RabbitMQ rejects the credentials", async () => {
     const url = new URL(testServers().amqpUrl);
     url.password = "wrong";
     const started = start({ ...serverUrls(), AMQP_URL: url.href });
     await expectExitWithRemedy(started, /RabbitMQ refuses the login of AMQP_URL; remedy/);
   });
 
-  it("says that the queues are another installation's", async () => {
+  it("exits when the queues belong to another installation", async () => {
     const world = await createWorld();
     afterTest(() => world.dispose());
     const { AMQP_URL, DB_PREFIX } = world.env;
@@ -128,20 +128,20 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     );
   });
 
-  it("says that the vhost does not exist", async () => {
+  it("exits when the RabbitMQ vhost does not exist", async () => {
     const url = new URL(testServers().amqpUrl);
     url.pathname = "/nowhere";
     const started = start({ ...serverUrls(), AMQP_URL: url.href });
     await expectExitWithRemedy(started, /no such vhost.*remedy: rabbitmqctl add_vhost/);
   });
 
-  it("says that MongoDB refuses the login", async () => {
+  it("exits when MongoDB rejects the credentials", async () => {
     const url = testServers().mongoUrl.replace("mongodb://", "mongodb://nobody:wrong@");
     const started = start({ ...serverUrls(), MONGO_URL: url });
     await expectExitWithRemedy(started, /MongoDB refuses the login of MONGO_URL; remedy/);
   });
 
-  it("refuses a standalone mongod, and says how to make a replica set of it", async () => {
+  it("exits on a standalone mongod, and explains how to make it a replica set", async () => {
     const port = await findFreePort(28_100);
     const dir = mkdtempSync(join(tmpdir(), "standalone-"));
     const mongod = startServer({
@@ -164,7 +164,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
     isLinux && process.getuid?.() === 0 ? undefined : "a tmpfs needs root on Linux",
   );
 
-  itWithMount("says that the disk is full before anything is written to it", async () => {
+  itWithMount("exits when the disk has too little free space", async () => {
     const dir = mkdtempSync(join(tmpdir(), "full-disk-"));
     const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", dir]);
     if (mounted.status !== 0)
@@ -180,7 +180,7 @@ describe("a start that can't succeed says why in one sentence and stops", () => 
 });
 
 describe("a start while a server is down", () => {
-  it("waits for RabbitMQ and MongoDB, says so, and stops in order when it is told to", async () => {
+  it("logs that it is waiting for RabbitMQ and MongoDB, and exits cleanly on SIGTERM", async () => {
     const started = npmStart({
       MONGO_URL: "mongodb://127.0.0.1:28999/?replicaSet=rs0",
       AMQP_URL: "amqp://127.0.0.1:28998",
@@ -197,12 +197,12 @@ describe("a start while a server is down", () => {
   });
 });
 
-describe("the decisions behind a start", () => {
+describe("version and settings checks", () => {
   it.each([
     ["5.0.30", "rs0", false, "is too old"],
     ["4.4.1", "rs0", false, "is too old"],
     ["8.0.21", undefined, false, "standalone"],
-  ])("refuses MongoDB %s (set %s)", (version, setName, isMongos, reason) => {
+  ])("rejects MongoDB %s with replica set %s", (version, setName, isMongos, reason) => {
     const verdict = assessMongo({ version, setName, isMongos });
     expect(verdict).toMatchObject({ ok: false, reason: expect.stringContaining(reason) });
   });
@@ -214,12 +214,12 @@ describe("the decisions behind a start", () => {
     ["7.0.32", false],
     ["8.0.21", false],
     ["8.2.0", false],
-  ])("takes MongoDB %s, with a warning: %s", (version, warned) => {
+  ])("accepts MongoDB %s (with a warning: %s)", (version, warned) => {
     const verdict = assessMongo({ version, setName: "rs0", isMongos: false });
     expect(verdict.ok && verdict.warning !== undefined).toBe(warned);
   });
 
-  it("keeps .env.example and the settings in step", async () => {
+  it(".env.example lists exactly the settings that exist", async () => {
     const { readEnv } = await import("../../../services/settings.ts");
     const text = readFileSync(new URL("../../../.env.example", import.meta.url), "utf8");
     const names = [...text.matchAll(/^#? ?([A-Z][A-Z0-9_]+)=/gm)].map(
@@ -240,13 +240,13 @@ describe("with deploy/users.mjs, run from another folder", () => {
   it.each([
     { MONGO_ROOT_URL: "mongodb://root:can/ary@127.0.0.1" },
     { RABBITMQ_ROOT_URL: "http://root:can/ary@127.0.0.1" },
-  ])("%j is refused without its password", (env) => {
+  ])("rejects the malformed URL in %j without printing its password", (env) => {
     const { status, stderr } = makeUsers(env);
     expect([status, stderr]).toEqual([1, expect.stringContaining("as %xx")]);
     expect(stderr).not.toContain("can/ary");
   });
 
-  it("a start with the user that has no change stream is not called ready", async () => {
+  it("a start is not reported as ready if its MongoDB user may not open the change stream", async () => {
     const { urlOf } = await guardedMongod(afterTest);
     expect(
       makeUsers({ MONGO_ROOT_URL: urlOf("root"), MONGO_NODE_PASSWORD: PASSWORD }),

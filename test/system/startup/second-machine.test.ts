@@ -10,7 +10,7 @@ import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
 
-it("a machine that would run no service is refused", async () => {
+it("the start fails if SERVICES names only disabled services", async () => {
   const started = npmStart({ SERVICES: "ai", OPTIONAL_SERVICES: "none" });
   defer(() => started.dispose());
   expect(await started.exited()).toBe(1);

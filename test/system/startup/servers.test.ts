@@ -79,7 +79,7 @@ const { dataDir, servers, abandoned, said, seen } = await setUp(async (defer) =>
   return { dataDir, servers, abandoned, said, seen };
 });
 
-describe("the servers of a start", () => {
+describe("supervised MongoDB and RabbitMQ", () => {
   /** Returns the numbers of stored documents and of queued messages. */
   const read = async (): Promise<[number, number]> => {
     const client = new MongoClient(servers.mongoUrl, {
@@ -94,7 +94,7 @@ describe("the servers of a start", () => {
     return [documents, messages];
   };
 
-  it("replace those that a killed supervisor has left, on the same ports and with their data", async () => {
+  it("a start replaces the servers that a killed supervisor left behind, keeping their ports and data", async () => {
     expect(abandoned.pids.filter(isAlive)).toEqual([]);
     for (const name of ["mongod", "RabbitMQ"])
       expect(said.join("\n")).toContain(
@@ -107,7 +107,7 @@ describe("the servers of a start", () => {
     expect(await read()).toEqual([1, 1]);
   });
 
-  it("are named by their own pids", () => {
+  it("the reported pids belong to the servers themselves, not to a wrapper shell", () => {
     const { mongod, rabbitmq } = servers.pids;
     expect([
       readProgramName(mongod as number),
@@ -115,7 +115,7 @@ describe("the servers of a start", () => {
     ]).toEqual(["mongod", "beam.smp"]);
   });
 
-  it("come again on the same ports with the same data when both are killed, and say so", async () => {
+  it("killed servers are restarted on the same ports with the same data, and the restart is logged", async () => {
     servers.enableRestarts();
     const before = servers.pids;
     for (const pid of Object.values(before)) process.kill(pid as number, "SIGKILL");
@@ -140,7 +140,7 @@ describe("the servers of a start", () => {
     }
   });
 
-  it("leave nothing at a stop, whoever was killed a moment before", async () => {
+  it("stopping leaves no process behind, even right after RabbitMQ was killed", async () => {
     process.kill(servers.pids.rabbitmq as number, "SIGKILL");
     await waitFor(() => servers.pids.rabbitmq === null, { message: "its end" });
     await servers.stop();

@@ -46,7 +46,7 @@ const world = await setUp(async (defer) => {
   return world;
 });
 
-describe("a start with other settings than the one before", () => {
+describe("a restart with changed settings", () => {
   const readTtlSeconds = async (
     database: string,
     collection: string,
@@ -58,7 +58,7 @@ describe("a start with other settings than the one before", () => {
     return indexes.flatMap(({ expireAfterSeconds }) => expireAfterSeconds ?? []);
   };
 
-  it("comes up, and what the settings shape has the new shape", async () => {
+  it("the product starts, and its TTL indexes follow the new retention settings", async () => {
     expect(await readTtlSeconds("tickets", "inbox")).toEqual([30 * DAY_S]);
     const { rest } = await startProduct(world, { env: changeSettings(world.env) });
     await waitFor(async () => (await fetch(`${rest.url}/health/ready`)).ok, {
@@ -70,7 +70,7 @@ describe("a start with other settings than the one before", () => {
     expect(await readTtlSeconds("analytics", "events")).toEqual([91 * DAY_S]);
   });
 
-  it("changes the life of an index, adds one that is new, and leaves the others", async () => {
+  it("makeIndexes changes an index's TTL, adds a new index, and leaves the others unchanged", async () => {
     const collection: Collection = world.client
       .db(`${world.env.DB_PREFIX}_index`)
       .collection("things");

@@ -33,15 +33,15 @@ const { started, env, taken } = await setUp(async (defer) => {
   return { started, env, taken };
 });
 
-describe("a running product", () => {
-  it("shows its metrics on the next free port, and says in run.json which one that is", async () => {
+describe("the supervisor of `npm start`", () => {
+  it("serves metrics on another port when the configured one is busy, and records that port in run.json", async () => {
     const { metricsUrl } = started.run() as { metricsUrl: string };
     expect(metricsUrl).not.toContain(`:${(taken.address() as AddressInfo).port}/`);
     const page = await (await fetch(metricsUrl)).text();
     expect(page).toContain('node="node-1"');
   });
 
-  it("tells other programs what runs in run.json", () => {
+  it("writes its URLs and process ids to run.json", () => {
     const run = started.run();
     expect(run).toMatchObject({
       url: expect.stringMatching(/^http:/),
@@ -56,14 +56,14 @@ describe("a running product", () => {
     expect(run?.pids.nodes).toHaveLength(1);
   });
 
-  it("refuses a second start on the same data directory and names the first", async () => {
+  it("rejects a second start on the same data directory, and names the running pid", async () => {
     const second = npmStart(env, started.dataDir);
     expect(await second.exited()).toBe(1);
     expect(second.output()).toContain(`It is already running: pid ${started.child.pid}`);
     expect(existsSync(join(started.dataDir, "run.json"))).toBe(true);
   });
 
-  it("starts a killed node again, shows its end and writes the new pid", async () => {
+  it("restarts a killed node, logs its exit and records the new pid", async () => {
     const before = started.run()?.pids.nodes[0] as number;
     process.kill(before, "SIGKILL");
     await started.said("node-1 exited (SIGKILL); restarting");
@@ -85,7 +85,7 @@ describe("a running product", () => {
     );
   });
 
-  it("stops in order on SIGTERM within 15 s, exit code 0, nothing left running", async () => {
+  it("exits with code 0 within 15 s of SIGTERM, and leaves nothing running", async () => {
     const pids = started.run()?.pids.nodes ?? [];
     started.child.kill("SIGTERM");
     expect(await started.exited(15_000)).toBe(0);
@@ -94,7 +94,7 @@ describe("a running product", () => {
     expect(existsSync(join(started.dataDir, "run.json"))).toBe(false);
   });
 
-  it("stops within 15 s also when a request never ends: kills the node, says so, and goes on when it is gone", async () => {
+  it("kills a node that is stuck on a request, and still exits within 15 s of SIGTERM", async () => {
     const restarted = npmStart(env, started.dataDir);
     await restarted.said(/^ready /m);
     const { url, pids } = restarted.run() as { url: string; pids: { nodes: number[] } };
@@ -114,7 +114,7 @@ describe("a running product", () => {
 });
 
 describe("a supervisor that was killed", () => {
-  it("takes its node with it, and the next start finds everything again", async () => {
+  it("the node exits with its killed supervisor, and the next start on the same data succeeds", async () => {
     const vhost = await createVhost();
     const env = {
       MONGO_URL: testServers().mongoUrl,

@@ -44,7 +44,7 @@ const { dir, rabbitPort, mongoPort } = await setUp(async (defer) => {
   return { dir, rabbitPort, mongoPort };
 });
 
-describe("servers that speak TLS, with an authority of our own", () => {
+describe("TLS with a private certificate authority", () => {
   const ca = (): string => join(dir, "ca.pem");
 
   const amqps = (hosts: string, query = ""): string => {
@@ -55,7 +55,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
   const mongo = (query = ""): string =>
     `mongodb://127.0.0.1:${mongoPort}/?directConnection=true&tls=true${query}`;
 
-  it("are connected to for events, whichever host of the list is there", async () => {
+  it("the event connection uses TLS, and skips a listed host that is down", async () => {
     const connection = new EventConnection({
       url: amqps(`127.0.0.1:1,127.0.0.1:${rabbitPort}`, `?cacertfile=${ca()}`),
       name: "tls",
@@ -68,7 +68,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     await connection.stop();
   });
 
-  it("carry the transporter, whichever host of the list is there", async () => {
+  it("the transporter uses TLS, and skips a listed host that is down", async () => {
     const env = readEnv({
       DB_PREFIX: "tls",
       TRANSPORTER_URL: amqps(
@@ -88,7 +88,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     await broker.stop();
   });
 
-  it("are good enough for a start: RabbitMQ, and MongoDB", async () => {
+  it("the startup checks of RabbitMQ and MongoDB pass over TLS", async () => {
     await checkRabbit(good());
     const client = createMongoClient(mongo(`&tlsCAFile=${ca()}`), "tls");
     await waitForMongo(client, silent);
@@ -101,7 +101,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
   const unknownAuthorityError =
     /The certificate of the server at (\w+) was issued by an unknown authority.*remedy: /;
 
-  it("end a start with reason and remedy where their authority is not known", async () => {
+  it("the startup checks fail with a remedy when the certificate's authority is unknown", async () => {
     const url = amqps(`127.0.0.1:${rabbitPort}`);
     await expect(checkRabbit(url)).rejects.toThrow(unknownAuthorityError);
     await expect(checkMongo(mongo())).rejects.toThrow(unknownAuthorityError);
@@ -110,7 +110,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     await client.close();
   });
 
-  it("end a start where the certificate is for another name, or where no TLS is spoken", async () => {
+  it("the startup check fails with a remedy when the host name does not match or the port has no TLS", async () => {
     const other = good().replace("127.0.0.1", "localhost");
     await expect(checkRabbit(other)).rejects.toThrow(
       /does not contain the host name.*remedy: use a host name from the certificate in AMQP_URL/,
@@ -121,7 +121,7 @@ describe("servers that speak TLS, with an authority of our own", () => {
     );
   });
 
-  it("end `npm start`, and nodes that run without it", async () => {
+  it("an unknown authority makes `npm start` and standalone nodes exit, naming the affected setting", async () => {
     const bad = amqps(`127.0.0.1:${rabbitPort}`);
     const file = join(dir, "transporter-url");
     writeFileSync(file, `${bad}\n`);

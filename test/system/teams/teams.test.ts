@@ -83,7 +83,7 @@ const next = (): Promise<Body> =>
     return { ...message, event: JSON.parse(String((message as Body).content)) };
   });
 
-describe("a team's login", () => {
+describe("a team's RabbitMQ account", () => {
   it.each<[string, (channel: ConfirmChannel) => Promise<unknown>]>([
     ["read another queue", (channel) => channel.get("billing.q")],
     ["read other dead letters", (channel) => channel.consume("billing.dlq", () => {})],
@@ -106,11 +106,11 @@ describe("a team's login", () => {
     ["use the default exchange", send("", "billing.q")],
     ["reach another retry queue", send("", "billing.retry.1s")],
     ["use a built-in exchange", send("amq.topic", "lead.created")],
-  ])("can't %s", async (_, step) => {
+  ])("a team can't %s", async (_, step) => {
     await expect(withChannel(crm, step)).rejects.toThrow(/ACCESS.REFUSED/);
   });
 
-  it("reaches only its own queue through its exchange and its retry queues, whatever the headers say", async () => {
+  it("a team's exchange and retry queues lead only to its own queue, whatever the headers say", async () => {
     const { AMQP_URL } = world.env;
     await withChannel(AMQP_URL, (channel) => channel.assertQueue("other.q"));
     await withChannel(crm, send("crm.direct", "other.q"));
@@ -122,7 +122,7 @@ describe("a team's login", () => {
     expect(await withChannel(AMQP_URL, (channel) => channel.get("other.q"))).toBe(false);
   });
 
-  it("can't forge an event by putting it under a key of its own", async () => {
+  it("a forged event under one of the team's own routing keys becomes a dead letter", async () => {
     const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
     await withChannel(crm, send("app.events", "lead.created", forged));
     expect(await waitForDeadLetter(`notifications:${forged.eventId}`)).toMatchObject({
@@ -131,7 +131,7 @@ describe("a team's login", () => {
     });
   });
 
-  it("can't forge an event by a CC header, which older brokers do not check", async () => {
+  it("a team can't forge an event with a CC header, which older brokers do not check", async () => {
     const forged = envelope("user.deleted", { userId: admin.id, version: 99 });
     const outcome = await withChannel(
       crm,
@@ -148,14 +148,14 @@ describe("a team on a RabbitMQ with several hosts", () => {
   const readUrls = (output) =>
     [/AMQP_URL=(\S+)/, /AMQP_URLS=(\S+)/].map((line) => line.exec(output)?.[1]);
 
-  it("gets no list of URLs if there is one host", async () => {
+  it("the command prints no AMQP_URLS when there is only one host", async () => {
     expect(readUrls(await command(["single", "--publishes=single.*"]))).toEqual([
       expect.any(String),
       undefined,
     ]);
   });
 
-  it("is named by doctor until the example reads its queue, although the first host is down", async () => {
+  it("doctor reports an unread team queue until the example consumes it, even with the first host down", async () => {
     // This host closes every connection immediately.
     const broken = createServer((socket) => socket.destroy()).listen(0, "127.0.0.1");
     await once(broken, "listening");
@@ -199,8 +199,8 @@ describe("a team on a RabbitMQ with several hosts", () => {
   });
 });
 
-describe("the example in Python", () => {
-  it("handles each ticket once, publishes its own event, and has a dead letter replayed", async () => {
+describe("the Python example", () => {
+  it("the example handles each ticket once, publishes its own event, and handles a replayed dead letter", async () => {
     const python = await ensurePython();
     const AMQP_URL = await admit(
       "visits",
@@ -273,7 +273,7 @@ describe("the example in Python", () => {
   });
 });
 
-describe("operators", () => {
+describe("operating other teams' services", () => {
   const createDeadLetter = async (
     team: string,
     url: string,
@@ -284,7 +284,7 @@ describe("operators", () => {
     return waitForDeadLetter(`${team}:${event.eventId}`);
   };
 
-  it("see a team's queues in the list and in the metrics, and the vhost in AsyncAPI", async () => {
+  it("a team's queues appear in the queue list and the metrics, and AsyncAPI names the vhost", async () => {
     await createDeadLetter("crm", crm, envelope("visit.missed"));
     const { items } = await read("/ops/queues");
     expect(items.filter(({ name }: Body) => name.startsWith("crm."))).toHaveLength(6);
@@ -306,7 +306,7 @@ describe("operators", () => {
     );
   });
 
-  it("edit and replay the letters of one team, with events that no contract knows, and leave the other team's alone", async () => {
+  it("an operator edits and replays one team's dead letter of an unknown event type, without affecting another team", async () => {
     const audits = await admit("audits", "--consumes", "visit.moved");
     const event = envelope("visit.moved", { day: "Mnday" });
     const [crmLetter, auditsLetter] = [
@@ -328,7 +328,7 @@ describe("operators", () => {
     ]);
   });
 
-  it("find nothing of a deleted person in a team's dead letters", async () => {
+  it("a deleted user's data is erased from a team's dead letters", async () => {
     const olga = await rest.newPerson(admin, "Olga");
     const row = await broker.backbone
       .database("iam")
@@ -344,7 +344,7 @@ describe("operators", () => {
 });
 
 describe("npm run team", () => {
-  it("finds the broker of npm start, replaces patterns and keys, keeps the password, and removes a login", async () => {
+  it("the command finds the broker of `npm start`, updates a team without changing its password, and removes it", async () => {
     const DATA_DIR = mkdtempSync(join(tmpdir(), "residents-team-"));
     afterTest(() => rmSync(DATA_DIR, { recursive: true }));
     const { AMQP_URL: amqpUrl, MONGO_URL: mongoUrl, DB_PREFIX: vhost } = world.env;
@@ -391,7 +391,7 @@ describe("npm run team", () => {
     await expect(connect(url)).rejects.toThrow(/ACCESS.REFUSED/);
   });
 
-  it("names the reason and the remedy if the broker refuses the administrator", async () => {
+  it("the command prints the reason and a remedy when the broker rejects the administrator's password", async () => {
     const wrong = Object.assign(new URL(product.root), { password: "wrong" });
     await expect(
       command(["shop", "--consumes=#"], { RABBITMQ_ROOT_URL: wrong.href }),
