@@ -2,6 +2,7 @@
 import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";
+import { help } from "./help/index.ts";
 import { incidents } from "./incidents/index.ts";
 import { invoices } from "./invoices/index.ts";
 import { marketplace } from "./marketplace/index.ts";
@@ -43,4 +44,5 @@ export const features: readonly Feature[] = [
   search,
   notifications,
   settings,
+  help,
 ].filter((feature) => feature !== false);

@@ -9,6 +9,7 @@ import type { Building, User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
+import { HelpLink } from "../help/link.tsx";
 import { moment } from "../language/format.ts";
 import { setLocale } from "../language/texts.ts";
 import { useIsPrinting } from "../print/print.tsx";
@@ -71,6 +72,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
             <Place />
           </div>
           {person.isStaff && <SearchField />}
+          <HelpLink />
           <WholeMenu label={t.menu} />
         </aside>
         <div class="beside">
@@ -82,6 +84,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
                   <Search aria-hidden="true" />
                 </a>
               )}
+              <HelpLink isIcon />
               <NotificationBell />
             </div>
           </header>

@@ -8,6 +8,7 @@ import sharp from "sharp";
 import { parseCatalog } from "#shared/catalog-files";
 import { LANGUAGE_CODES } from "#shared/languages";
 import { ROOT } from "../../cli/installation/folders.ts";
+import { buildHelp } from "./help.ts";
 import { findBundledPackages, renderLicences } from "./licences.ts";
 import { dropUnusedRules } from "./unused-css.ts";
 
@@ -32,7 +33,7 @@ export async function buildPortal(): Promise<void> {
   const style = await buildStyleSheet(
     [page, ...chunks.map(({ code }) => code)].join("\n"),
   );
-  const files: Files = new Map();
+  const files: Files = await buildHelp();
   const scripts = [...chunks, worker as OutputChunk];
   for (const { fileName, code } of scripts) files.set(fileName, code);
   const modules = [BOOTSTRAP_CSS, ...scripts.flatMap(({ moduleIds }) => moduleIds)];

@@ -28,7 +28,7 @@ const { copy, newPage } = await setUp(async (defer) => {
     "tsconfig.json",
   ])
     await cp(join(ROOT, name), join(copy, name), { recursive: true, filter });
-  for (const name of ["node_modules", "mixins", "clients"])
+  for (const name of ["node_modules", "mixins", "clients", "docs"])
     await symlink(join(ROOT, name), join(copy, name));
 
   for (const folder of ["portal/locales", "services/shared/locales"]) {

@@ -1,0 +1,52 @@
+/** Staff open the managers' pages of the manual from a view's Help link. */
+import { expect, it } from "@jest/globals";
+import { describeInChromium } from "../../support/fixtures/pages.ts";
+import { DESK, look, PHONE, setUpPortal } from "../../support/fixtures/portal.ts";
+
+const { rest, buildingId, manager, logIn } = await setUpPortal();
+
+const follow = (page, name) =>
+  page.getByRole("link", { name, exact: true }).first().click();
+const waitForSection = (page, title) =>
+  page.waitForFunction((text) => {
+    const heading = [...document.querySelectorAll("h2")].find(
+      (h2) => h2.textContent === text,
+    );
+    return Math.abs(heading?.getBoundingClientRect().top) < 40;
+  }, title);
+
+describeInChromium("the help", () => {
+  it.each([
+    ["en", DESK, "Help", "Bank statements", "your to-do list", "The start page"],
+    ["de", PHONE, "Hilfe", "Bankauszüge", "Ihre Aufgabenliste", "Die Startseite"],
+  ])(
+    "a manager whose language is %s opens the help at the view's section, sees its pictures and follows its links",
+    async (locale, viewport, help, section, link, linkedSection) => {
+      await rest.ok(200, rest.as(manager).patch("/users/me", { locale }));
+      const page = await logIn(manager, `/app/b/${buildingId}/money/bank`, { viewport });
+      await page.locator(`html[lang=${locale}] #content h1`).waitFor();
+      await follow(page, help);
+      await waitForSection(page, section);
+      await page.locator("img[src*=transfers]").evaluate((image) => image.decode());
+      await page.goBack();
+      await page.waitForURL(/money\/bank$/);
+      await follow(page, help);
+      await waitForSection(page, section);
+
+      // The second click on a link changes no address, but must scroll too.
+      for (let click = 0; click < 2; click++) {
+        await page.locator("article a[href$=bank-statements]").first().click();
+        await waitForSection(page, section);
+      }
+      await look(page, `help-guide-${locale}`);
+      await follow(page, link);
+      await waitForSection(page, linkedSection);
+      expect(page.url()).toContain(
+        `/app/b/${buildingId}/help?page=portal&section=the-start-page`,
+      );
+      await page.locator("nav a[href$=rights]").click();
+      await page.locator("#who-may-do-what").waitFor();
+      await look(page, `help-rights-${locale}`);
+    },
+  );
+});
