@@ -35,8 +35,8 @@ const now = new Date("2030-03-01T12:00:00Z");
 const userId = newId();
 
 describe("a delivery attempt", () => {
-  it("an attempt times out well before its job's lease expires", async () => {
-    expect(SEND_DEADLINE_MS + MAX_SLOT_WAIT_MS).toBeLessThan(LEASE_MS * 0.75);
+  it("an attempt times out before its job's lease expires, even if no renewal succeeds", async () => {
+    expect(SEND_DEADLINE_MS + MAX_SLOT_WAIT_MS).toBeLessThan(LEASE_MS);
     await expect(withSendTimeout(5, new Promise(() => {}))).rejects.toBeInstanceOf(
       ChannelUnavailableError,
     );

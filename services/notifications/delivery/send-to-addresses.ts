@@ -21,8 +21,8 @@ import { notifications, pushSubscriptions } from "../repository.ts";
 import type { DeadAddress } from "./outcomes.ts";
 
 /**
- * The time limit for sending a message. A job may first wait 10 s for the rate limit, and must finish before its lock
- * expires after 60 s. Otherwise another node could send the same message.
+ * The time limit for sending a message. A job may first wait 10 s for the rate limit, and its lock expires after 60 s if
+ * it can't be renewed. The attempt must end before then, or another node could send the same message.
  */
 export const SEND_DEADLINE_MS = 48_000;
 
