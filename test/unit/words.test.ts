@@ -95,20 +95,20 @@ describe("splitting into words", () => {
     ["61", "61", "#61"],
     ["#61", "#61", "61"],
   ])('the query "%s" searches for "%s" and also "%s"', (query, word, alternative) => {
-    expect(parseQueryWords(query)).toEqual([{ word, also: [alternative] }]);
+    expect(parseQueryWords(query)).toEqual([{ word, variants: [alternative] }]);
   });
 
   it.each(["neue", "blue", "Feuer", "value", "quer"])(
     'does not read "ue" or "oe" as an umlaut in "%s"',
     (query) => {
-      expect(parseQueryWords(query)).toEqual([{ word: query.toLowerCase(), also: [] }]);
+      expect(parseQueryWords(query)).toEqual([{ word: query.toLowerCase(), variants: [] }]);
     },
   );
 
   it("a prefix of one or two letters is also searched joined with the next word", () => {
     expect(parseQueryWords("o brien")).toEqual([
-      { word: "o", also: ["obrien"] },
-      { word: "brien", also: ["obrien"] },
+      { word: "o", variants: ["obrien"] },
+      { word: "brien", variants: ["obrien"] },
     ]);
     expect(parseQueryWords("wi-fi").map(({ variants: also }) => also)).toEqual([
       ["wifi"],

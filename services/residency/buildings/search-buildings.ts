@@ -38,11 +38,11 @@ const listPrefixes = (word: string): string[] =>
  * other, such as `Lindenstr.` and `Lindenstraße`. House numbers must be equal, so that 1 does not find 12.
  */
 export function buildSearchFilter(q: string): Filter<BuildingDoc> {
-  const wordFilters = parseQueryWords(q).map(({ word, variants: also }) =>
+  const wordFilters = parseQueryWords(q).map(({ word, variants }) =>
     /^\p{N}/u.test(word)
       ? { words: word }
       : {
-          $or: [word, ...also].flatMap((spelling) => [
+          $or: [word, ...variants].flatMap((spelling) => [
             { words: { $elemMatch: { $gte: spelling, $lt: `${spelling}\uffff` } } },
             { words: { $in: listPrefixes(spelling) } },
           ]),
