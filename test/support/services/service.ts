@@ -122,6 +122,9 @@ export const setUpService = (
       } as BrokerOptions,
     });
     defer(() => service.broker.stop());
+    // Cancels the second run of the migrations, which follows 30 seconds after the start. It would convert the old
+    // documents that a test has inserted, at an unpredictable moment.
+    await service.broker.getLocalService(schema.name).migrations?.stop();
 
     const delivered = new Set<string>();
     const settle = async (): Promise<void> => {
