@@ -4,7 +4,7 @@ import { maxHeaderSize } from "node:http";
 import { MAX_LIMIT } from "#backbone/contracts";
 import { MAX_PAYLOAD_BYTES } from "#backbone/operations";
 import type { Contract } from "#shared/contract";
-import { MAX_EXTRACTION_MS } from "#shared/documents/text-of-pdf";
+import { MAX_EXTRACTION_MS } from "#shared/documents/extract-pdf-text";
 import {
   LARGE_PICTURE_PIXELS,
   MAX_CONVERSION_SECONDS,

@@ -5,7 +5,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { Readable } from "node:stream";
 import { checkAccess } from "#shared/access/access";
-import { markPrechecked } from "#shared/access/let-in";
+import { markPrechecked } from "#shared/access/prechecked";
 import type { Actor } from "#shared/actor";
 import type { CallMeta } from "#shared/domain/action";
 import type { FileInfo } from "#shared/domain/implement";

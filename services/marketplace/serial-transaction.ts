@@ -2,7 +2,7 @@
 
 import type { Store } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { ContestedError } from "./errors.ts";
 import type { MarketTx } from "./repository.ts";
 

@@ -8,7 +8,7 @@ import {
 import { asMixin } from "#backbone/support";
 import type { DepsOf } from "#shared/contract";
 import { domain } from "#shared/domain/domain";
-import { ensureMinuteIndexes } from "#shared/metrics/minute-keeper";
+import { ensureMinuteIndexes } from "#shared/metrics/minute-recorder";
 import * as actions from "./actions/index.ts";
 import { sampleBackupAge } from "./backups.ts";
 import { ops } from "./contract.ts";

@@ -3,8 +3,8 @@
 import Type from "typebox";
 import { BusinessHoursSchema } from "#shared/business-time";
 import { action } from "#shared/contract";
-import { historySchema } from "#shared/dated";
 import { byId, described, Id, NameSchema, nullable, Time } from "#shared/fields";
+import { historySchema } from "#shared/value-history";
 import { RelationSchema, ResidencySchema } from "./schemas.ts";
 
 const UnitHistorySchema = Type.Object({

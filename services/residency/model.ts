@@ -5,10 +5,10 @@
 import { createHash } from "node:crypto";
 import { type Actor, isManagerOf, isPerson } from "#shared/actor";
 import { type BusinessHours, DEFAULT_HOURS } from "#shared/business-time";
-import type { Change, History } from "#shared/dated";
 import type { ResourceDoc } from "#shared/fields";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
 import type { StateOf } from "#shared/states";
+import type { Change, History } from "#shared/value-history";
 import { viewOf } from "#shared/view";
 import {
   CodeExpiredError,

@@ -1,4 +1,4 @@
-import { createNameHandlers } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/name-handlers";
 import { domain } from "#shared/domain/domain";
 import { deleteOrphanedFiles } from "#shared/files/file";
 import * as actions from "./actions/index.ts";

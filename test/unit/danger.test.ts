@@ -4,13 +4,17 @@ import { describe, expect, it } from "@jest/globals";
 import { getDangerAdvice } from "#shared/danger/advice";
 import { AMBIGUOUS_ENTRIES, CONCEPTS } from "#shared/danger/concepts";
 import { DANGERS } from "#shared/danger/kinds";
+import {
+  DANGER_PATTERNS,
+  DECISIVE_PATTERNS,
+  DOUBT_CONCEPTS,
+} from "#shared/danger/patterns";
 import { recogniseDangers, WEIGHTS_TABLE } from "#shared/danger/recognise";
-import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "#shared/danger/signs";
 import {
   createPhraseFinder,
   getOriginalText,
   splitIntoWords,
-} from "#shared/text/wording";
+} from "#shared/text/phrase-finder";
 import { isDanger, readReports, train } from "../../scripts/training/triage/train.ts";
 import { moderate } from "../../services/ai/local/moderation.ts";
 import { measure } from "../support/sets/triage-and-moderation.ts";

@@ -10,7 +10,7 @@ import Type from "typebox";
 import { type AppError, InvalidInputError, newId } from "#backbone/basics";
 import { decodeCursor, encodeCursor, toPage } from "#backbone/contracts";
 import { isInfrastructureFailure } from "#backbone/support";
-import { markPrechecked } from "#shared/access/let-in";
+import { markPrechecked } from "#shared/access/prechecked";
 import { AppErrorRegenerator, isAppError } from "#shared/domain/app-error-regenerator";
 import { TypeBoxValidator } from "#shared/domain/validator";
 import { ConflictError } from "../../mixins/util/errors/errors.ts";

@@ -6,10 +6,10 @@
 import { describe, expect, it } from "@jest/globals";
 import { getDocumentProxy } from "unpdf";
 import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
+import { extractPdfText } from "#shared/documents/extract-pdf-text";
 import { loadFonts } from "#shared/documents/fonts";
 import { drawPdf } from "#shared/documents/pdf";
 import { splitIntoRuns } from "#shared/documents/runs";
-import { extractPdfText } from "#shared/documents/text-of-pdf";
 
 const printAndReadBack = async (text: string, font = "regular"): Promise<string> => {
   const pdf = await drawPdf({ title: "Names", language: "en" }, (paper) => {

@@ -1,7 +1,7 @@
 /** Tests KeyedQueue, which runs the tasks of one key one after the other. */
 import { setTimeout as delay } from "node:timers/promises";
 import { expect, it } from "@jest/globals";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 
 it("tasks with the same key run in order, other keys run concurrently, and a failure blocks no later task", async () => {
   const queue = new KeyedQueue();

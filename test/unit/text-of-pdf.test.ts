@@ -1,9 +1,9 @@
 /** Tests extracting the text of PDFs, with limits on length, time and memory. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { cleanUpText, extractPdfText } from "#shared/documents/extract-pdf-text";
 import { joinParagraphs } from "#shared/documents/paragraphs";
 import { drawPdf } from "#shared/documents/pdf";
-import { cleanUpText, extractPdfText } from "#shared/documents/text-of-pdf";
 import { splitIntoChunks } from "../../services/residency/documents/model.ts";
 import { DOCUMENTS } from "../support/sets/house-rules.ts";
 

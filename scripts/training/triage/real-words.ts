@@ -8,7 +8,7 @@ import {
   isInVocabulary,
   listUmlautSpellings,
 } from "#shared/danger/lexicon";
-import { normalizeWord } from "#shared/text/wording";
+import { normalizeWord } from "#shared/text/phrase-finder";
 
 function readWords(file: string): Set<string> {
   // The possessive "'s" is removed first. Otherwise "gas's" would lose its apostrophe, and the typing error "gass"

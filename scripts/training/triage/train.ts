@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { analyzeWords, extractFeatures } from "#shared/danger/features";
 import { DANGERS } from "#shared/danger/kinds";
 import { LABELS, type Label, softmax, WEIGHT_UNIT } from "#shared/danger/model";
-import { splitIntoWords } from "#shared/text/wording";
+import { splitIntoWords } from "#shared/text/phrase-finder";
 
 export interface Example {
   label: Label;

@@ -1,6 +1,6 @@
 /** Checks that an AI provider's answer or summary is based on the texts that were sent to it, and is not invented. */
 import { toVisibleText } from "#shared/text/fold";
-import { createPhraseFinder, splitIntoWords } from "#shared/text/wording";
+import { createPhraseFinder, splitIntoWords } from "#shared/text/phrase-finder";
 import { AiAnswerError } from "../errors.ts";
 import { ENGLISH, GERMAN } from "../local/moderation-words.ts";
 import { listLongWords } from "../local/sentences.ts";

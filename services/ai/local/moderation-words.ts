@@ -4,7 +4,7 @@
  * In the lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, `..` for up to four
  * words, and `.` for the end of a clause.
  */
-import type { ContextualPhrase } from "#shared/text/wording";
+import type { ContextualPhrase } from "#shared/text/phrase-finder";
 
 /** The words from the npm package `obscenity` that are flagged in a text of any language. */
 export const ALWAYS_PROFANE = ["fuck", "cunt", "nigger"];

@@ -12,7 +12,7 @@ import {
   normalizeWord,
   splitIntoWords,
   type WordNormalizer,
-} from "#shared/text/wording";
+} from "#shared/text/phrase-finder";
 import type { Moderation } from "../provider.ts";
 import * as lists from "./moderation-words.ts";
 

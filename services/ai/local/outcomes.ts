@@ -3,7 +3,7 @@
  * them. In the word lists, `|` separates phrases, `/` separates alternative words, `*` stands for any letters, and `..`
  * for up to four words.
  */
-import { createPhraseFinder, splitIntoWords } from "#shared/text/wording";
+import { createPhraseFinder, splitIntoWords } from "#shared/text/phrase-finder";
 
 /** Finds phrases that report news: a correction, a decision, a solution, or a problem that has come back. */
 const findNews = createPhraseFinder(`

@@ -3,7 +3,12 @@
  * history.
  */
 import type { HandlersOf, Tx } from "#backbone";
-import { createHistory, getLatestValue, type History, withChange } from "#shared/dated";
+import {
+  createHistory,
+  getLatestValue,
+  type History,
+  withChange,
+} from "#shared/value-history";
 import { type FeeUnitDoc, feeUnits } from "./repository.ts";
 
 type Measure = "share" | "area";

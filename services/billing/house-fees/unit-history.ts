@@ -3,7 +3,7 @@
  * change without a date applies from the first period that had neither ended nor been issued when the change was
  * entered, so it never alters a fee that was already owed. Pure.
  */
-import type { Change, History } from "#shared/dated";
+import type { Change, History } from "#shared/value-history";
 import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders, type InvoiceAddressee } from "./identity.ts";

@@ -1,7 +1,7 @@
 /** Loads a building's units with the data that their charges depend on. */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { createHistory, type History } from "#shared/dated";
+import { createHistory, type History } from "#shared/value-history";
 import { invoices } from "../invoices/repository.ts";
 import { accounts } from "../payers/repository.ts";
 import { dayBefore } from "./calendar.ts";

@@ -5,7 +5,7 @@
 import type { Document } from "mongodb";
 import type { Store, Tx } from "#backbone";
 import { isDuplicateKey, isWriteConflict } from "#backbone/support";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { BookingContestedError, QuotaReachedError, SlotTakenError } from "../errors.ts";
 import { type BookingDoc, computeQuotaWeek } from "../model.ts";
 import { bookings, buildOverlapFilter, claims } from "../repository.ts";

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { createNameHandlers } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/name-handlers";
 import { buildZoneJob } from "../resources/time-zone.ts";
 
 const names = createNameHandlers<"booking">();

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { forgetName } from "#shared/directory/follow";
+import { forgetName } from "#shared/directory/name-handlers";
 import { REASONS } from "#shared/reasons";
 import { cancelAll } from "../bookings/cancel-all.ts";
 import { bookings, feeds } from "../repository.ts";

@@ -5,7 +5,7 @@
 
 import type { Tx } from "#backbone";
 import { type Actor, isStaffOf } from "#shared/actor";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { silences, writingLogs } from "../repository.ts";
 import {
   buildSilenceId,

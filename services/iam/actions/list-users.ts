@@ -1,5 +1,5 @@
 import { implement } from "#shared/domain/implement";
-import { toSubstringPattern } from "#shared/flow/having";
+import { toSubstringPattern } from "#shared/flow/substring-pattern";
 import { canonicalEmail } from "#shared/formats/email";
 import { findPage } from "#shared/mongo/find-page";
 import { viewUser } from "../model.ts";

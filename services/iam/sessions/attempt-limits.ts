@@ -7,7 +7,7 @@ import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { type AppError, later } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { TooManyTriesError } from "../errors.ts";
 
 export interface AttemptCounterDoc {

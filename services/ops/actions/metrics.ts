@@ -1,6 +1,6 @@
 import { earlier } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { minuteMetrics } from "#shared/metrics/minute-keeper";
+import { minuteMetrics } from "#shared/metrics/minute-recorder";
 import { viewMinute } from "../minutes.ts";
 
 const DEFAULT_MINUTES = 60;

@@ -5,7 +5,7 @@
 
 import type { Static } from "typebox";
 import { type Actor, belongsTo, isManagerOf } from "#shared/actor";
-import { findCutPosition } from "#shared/documents/text-of-pdf";
+import { findCutPosition } from "#shared/documents/extract-pdf-text";
 import type { ResourceDoc } from "#shared/fields";
 import type { FileMetadata } from "#shared/files/file";
 import type { createFileLinker } from "#shared/files/links";

@@ -8,7 +8,7 @@ import type { Db } from "mongodb";
 import { type Backbone, type JobKind, type Tx, untilDone } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { extractPdfText } from "#shared/documents/text-of-pdf";
+import { extractPdfText } from "#shared/documents/extract-pdf-text";
 import { deleteFileContent, openFile } from "#shared/files/file";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { declareCollection } from "#shared/mongo/collection";

@@ -1,5 +1,5 @@
 import { DateTime } from "luxon";
-import type { Change } from "#shared/dated";
+import type { Change } from "#shared/value-history";
 
 export const shiftDay = (day: string, days: number): string =>
   DateTime.fromISO(day).plus({ days }).toFormat("yyyy-MM-dd");

@@ -8,7 +8,7 @@ import {
   getLatestValue,
   type History,
   withChange,
-} from "#shared/dated";
+} from "#shared/value-history";
 import type { UnitDoc, UnitUseChange } from "../model.ts";
 
 const toRetirementChanges = (at: Date | null | undefined): Change<boolean>[] =>

@@ -2,7 +2,7 @@
  * Finds the words of a report that are denied, such as "gas" in "no smell of gas". `text/phrase-finder.ts` explains the
  * notation of the phrase lists.
  */
-import { createPhraseFinder, type Word } from "../text/wording.ts";
+import { createPhraseFinder, type Word } from "../text/phrase-finder.ts";
 
 const findNegations = createPhraseFinder(`
   no/not/never/without/nobody/nothing/isnt/arent/dont/doesnt/didnt/cant/cannot/wont/couldnt/wouldnt/hasnt/unable/neither/fails/refuses

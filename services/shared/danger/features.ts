@@ -2,13 +2,13 @@
  * Extracts the features that the danger classifier weighs from a report: its concepts, pairs of concepts, danger
  * patterns, and character n-grams of its words.
  */
-import type { Span, Word } from "../text/wording.ts";
+import type { Span, Word } from "../text/phrase-finder.ts";
 import { ACTION_CONCEPTS, isObjectConcept } from "./concepts.ts";
 import { findDenials } from "./denials.ts";
 import { findMentions, MAX_WORD_LENGTH, type Mention } from "./lexicon.ts";
 import { isName, NAME_PLACEHOLDER } from "./names.ts";
+import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "./patterns.ts";
 import { disambiguateMentions } from "./senses.ts";
-import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "./signs.ts";
 
 /**
  * A report as the classifier sees it. In `words`, names are replaced by a placeholder, and denied words by empty

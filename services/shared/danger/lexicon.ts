@@ -3,7 +3,7 @@
  * within compound words, and in words with a typing error.
  */
 import { lazy } from "../flow/lazy.ts";
-import { normalizeWord, type Span, type Word } from "../text/wording.ts";
+import { normalizeWord, type Span, type Word } from "../text/phrase-finder.ts";
 import { AMBIGUOUS_ENTRIES, CONCEPTS, UNRELATED_ENTRIES } from "./concepts.ts";
 import { REAL_WORDS } from "./real-words.ts";
 

@@ -2,7 +2,7 @@
  * Recognises the names of people and streets, so that the danger classifier can ignore them. Otherwise names such as
  * "Mr Burns", "Frau Rauch" (smoke) or "вулиця Димитрова" would suggest a fire.
  */
-import { normalizeWord, type Word } from "../text/wording.ts";
+import { normalizeWord, type Word } from "../text/phrase-finder.ts";
 
 /** The word that replaces a name in the analysed text. */
 export const NAME_PLACEHOLDER = "_";

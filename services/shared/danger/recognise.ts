@@ -10,7 +10,7 @@ import {
   type Span,
   splitIntoWords,
   type Word,
-} from "../text/wording.ts";
+} from "../text/phrase-finder.ts";
 import {
   type AnalyzedText,
   analyzeWords,

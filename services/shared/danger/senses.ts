@@ -1,5 +1,5 @@
 /** Decides what an ambiguous word in a report means, by looking at the words around it. */
-import { createPhraseFinder, type Word } from "../text/wording.ts";
+import { createPhraseFinder, type Word } from "../text/phrase-finder.ts";
 import { isObjectConcept } from "./concepts.ts";
 import type { Mention } from "./lexicon.ts";
 import { NAME_PLACEHOLDER } from "./names.ts";

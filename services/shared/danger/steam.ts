@@ -3,9 +3,9 @@
  * phrases are matched separately from the classifier's concepts, so the trained weights don't depend on them.
  * `text/phrase-finder.ts` explains the notation of the phrase lists.
  */
-import { createPhraseFinder, type Span, type Word } from "../text/wording.ts";
+import { createPhraseFinder, type Span, type Word } from "../text/phrase-finder.ts";
 import { type AnalyzedText, getMentions } from "./features.ts";
-import { DOUBT_CONCEPTS } from "./signs.ts";
+import { DOUBT_CONCEPTS } from "./patterns.ts";
 
 const ESCAPES =
   "pouring/pours/gushing/spraying/sprays/shooting/spurting/escaping/escapes/leaking/leaks/streaming";

@@ -5,7 +5,7 @@ import anyAscii from "any-ascii";
 import type { Bidi } from "bidi-js";
 import type { Font } from "fontkit";
 import { requirePackage } from "#shared/flow/lazy";
-import { findFallbackFont, hasGlyphs } from "./more-fonts.ts";
+import { findFallbackFont, hasGlyphs } from "./fallback-fonts.ts";
 
 export interface Run {
   text: string;

@@ -17,7 +17,7 @@ import {
   withLogContext,
 } from "#backbone/support";
 import { checkAccess } from "#shared/access/access";
-import { isPrechecked } from "#shared/access/let-in";
+import { isPrechecked } from "#shared/access/prechecked";
 import type { Actor } from "#shared/actor";
 import type { ActionDef } from "#shared/contract";
 import { timeAction } from "#shared/metrics/time-action";

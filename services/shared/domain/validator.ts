@@ -8,7 +8,7 @@ import type { TSchema } from "typebox";
 import { type AppError, InvalidInputError } from "#backbone/basics";
 import { compileCheck, compileValidator, invalidInput } from "#backbone/contracts";
 import { asMiddleware } from "#backbone/support";
-import { isPrechecked } from "#shared/access/let-in";
+import { isPrechecked } from "#shared/access/prechecked";
 import { withoutStoredFormats } from "./or-stored.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;

@@ -4,7 +4,7 @@ import { lazy, requirePackage } from "#shared/flow/lazy";
 import { inWorker } from "#shared/workers/pool";
 import { createBoundedQueue } from "#shared/workers/queue";
 import { PictureUnreadableError } from "./errors.ts";
-import type { withoutPlaces } from "./films.ts";
+import type { withoutPlaces } from "./video-location.ts";
 
 const loadSharp = lazy(() => {
   const sharp = requirePackage<typeof import("sharp").default>("sharp");
@@ -147,7 +147,7 @@ function overwriteMetadata(
 }
 
 const removeVideoLocationInWorker = inWorker<typeof withoutPlaces>(
-  new URL("./films.ts", import.meta.url),
+  new URL("./video-location.ts", import.meta.url),
   "withoutPlaces",
 );
 

@@ -13,7 +13,7 @@ import { listOmitted } from "#shared/installation/optional-services";
 import { API_REQUESTS, buildMetricOptions } from "#shared/metrics/app-metrics";
 import { serveClassicMetrics } from "#shared/metrics/classic/serve";
 import { TrafficMetrics } from "#shared/metrics/classic/traffic";
-import { MinuteRecorder } from "#shared/metrics/minute-keeper";
+import { MinuteRecorder } from "#shared/metrics/minute-recorder";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
 import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";

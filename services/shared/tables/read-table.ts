@@ -29,8 +29,8 @@ import {
   findUnreadMoneyColumns,
   type MoneyRule,
 } from "./money-columns.ts";
+import { createNonDataDetector } from "./non-data-lines.ts";
 import { type OpenedTable, openTable } from "./open.ts";
-import { createNonDataDetector } from "./other-lines.ts";
 import type { LeftOut, TableOptions, TableReport } from "./schemas.ts";
 
 export interface TableDef<C extends Columns> {

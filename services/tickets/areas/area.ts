@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import type { Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
-import { saveName } from "#shared/directory/follow";
+import { saveName } from "#shared/directory/name-handlers";
 import type { ResourceDoc } from "#shared/fields";
 import { declareCollection } from "#shared/mongo/collection";
 import { viewOf } from "#shared/view";

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { createNameHandlers } from "#shared/directory/follow";
+import { createNameHandlers } from "#shared/directory/name-handlers";
 import { buildRecalculationJob } from "../hours/recalculate.ts";
 
 const nameHandlers = createNameHandlers<"tickets">();

@@ -1,5 +1,5 @@
 import type { HandlersOf } from "#backbone";
-import { forgetName } from "#shared/directory/follow";
+import { forgetName } from "#shared/directory/name-handlers";
 import { alarms } from "../alarm-limit.ts";
 import { attachments } from "../attachments.ts";
 import { UNASSIGNED } from "../desk/desk.ts";

@@ -8,7 +8,7 @@ import {
   ensureMinuteIndexes,
   MinuteRecorder,
   minuteMetrics,
-} from "#shared/metrics/minute-keeper";
+} from "#shared/metrics/minute-recorder";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";

@@ -1,7 +1,7 @@
 import { checkVersion, ForbiddenError, NotFoundError, newId } from "#backbone/basics";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { findPage } from "#shared/mongo/find-page";
 import { publishCorrection } from "../../basics/audit.ts";
 import { viewRefund } from "../../card-payments/model.ts";

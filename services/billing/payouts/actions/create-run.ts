@@ -3,7 +3,7 @@ import { NotFoundError, newId } from "#backbone/basics";
 import { isWriteConflict } from "#backbone/support";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { KeyedQueue } from "#shared/flow/serial";
+import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { publishCorrection } from "../../basics/audit.ts";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";

@@ -1,5 +1,5 @@
-import { createHistory } from "#shared/dated";
 import { implement } from "#shared/domain/implement";
+import { createHistory } from "#shared/value-history";
 import type { UnitDoc } from "../../model.ts";
 import {
   buildings,

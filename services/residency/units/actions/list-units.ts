@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { toSubstringPattern } from "#shared/flow/having";
+import { toSubstringPattern } from "#shared/flow/substring-pattern";
 import { findPage } from "#shared/mongo/find-page";
 import { unitKey } from "#shared/text/name-key";
 import { viewUnit } from "../../model.ts";

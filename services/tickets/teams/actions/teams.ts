@@ -4,7 +4,7 @@ import { checkVersion, NotFoundError, newId } from "#backbone/basics";
 import { identity, mapPage } from "#backbone/contracts";
 import { isDuplicateKey } from "#backbone/support";
 import { type Actor, isManagerOf, isStaffOf } from "#shared/actor";
-import { saveName } from "#shared/directory/follow";
+import { saveName } from "#shared/directory/name-handlers";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
