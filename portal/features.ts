@@ -1,4 +1,4 @@
-/** The features that this installation has, in the order of the menu. */
+/** The portal's features, in the order of the menu. Features whose service is not installed are left out. */
 import { admin } from "./admin/index.ts";
 import { desk } from "./desk/index.ts";
 import { documents } from "./documents/index.ts";

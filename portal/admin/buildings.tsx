@@ -1,13 +1,13 @@
 import type { VNode } from "preact";
 import { api, type Building } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { texts } from "../language/texts.ts";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Empty } from "../ui/loaded.tsx";
+import { EmptyState } from "../ui/loaded.tsx";
 import { Heading, Page, Row, Rows } from "../ui/page.tsx";
 
 const t = texts("admin");
@@ -35,15 +35,15 @@ export default function Buildings(): VNode {
       wideOnly: true,
     },
   ];
-  const add = isAdmin(me) && (
+  const addButton = isAdmin(me) && (
     <a class="btn btn-primary" href="/app/admin/buildings/new">
       {t.addBuilding}
     </a>
   );
   return (
-    <Page title={t.buildings} actions={add} wide>
+    <Page title={t.buildings} actions={addButton} wide>
       {buildings.length === 0 ? (
-        <Empty>{t.noBuildings}</Empty>
+        <EmptyState>{t.noBuildings}</EmptyState>
       ) : (
         <DataTable
           label={t.buildings}
@@ -53,21 +53,21 @@ export default function Buildings(): VNode {
           initialSort="name"
         />
       )}
-      {isAdmin(me) && <Removed />}
+      {isAdmin(me) && <RemovedBuildings />}
     </Page>
   );
 }
 
-function Removed(): VNode | null {
-  const removed = useAll("/buildings", { query: { retired: true } }).data;
-  if (!removed?.length) return null;
+function RemovedBuildings(): VNode | null {
+  const removedBuildings = useAllPages("/buildings", { query: { retired: true } }).data;
+  if (!removedBuildings?.length) return null;
   const restore = (id: string): Promise<unknown> =>
     api.post("/buildings/{id}/restore", { path: { id } });
   return (
     <>
       <Heading text={people.removed} />
       <Rows>
-        {removed.map(({ id, name, address }) => (
+        {removedBuildings.map(({ id, name, address }) => (
           <Row
             key={id}
             title={name}

@@ -1,13 +1,13 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
-import { readAgain } from "../api/hooks.ts";
-import { arriveIn } from "../entrance/arrive.ts";
-import { here } from "../entrance/parts.tsx";
+import { refetchAll } from "../api/hooks.ts";
+import { waitForBuildingAccess } from "../entrance/arrive.ts";
+import { getBrowserSettings } from "../entrance/parts.tsx";
 import { LANGUAGES, language } from "../language/language.ts";
 import { texts } from "../language/texts.ts";
 import { BuildingFields } from "../people/building-fields.tsx";
-import { addAreas, UsualAreas } from "../people/common-areas.tsx";
+import { addAreas, DefaultAreasField } from "../people/common-areas.tsx";
 import { listZones } from "../people/time-zone.tsx";
 import { t as people } from "../people/words.ts";
 import { inBuilding } from "../shell/address.ts";
@@ -15,7 +15,7 @@ import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Select } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
 
 const t = texts("admin");
@@ -25,7 +25,7 @@ export default function NewBuilding(): VNode {
   const { building } = usePerson();
   const zone = building?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-  async function create({ text, optional, all }: Values): Promise<void> {
+  async function create({ text, optional, all: getAll }: FormValues): Promise<void> {
     const { id } = await api.post("/buildings", {
       body: {
         name: text("name"),
@@ -34,17 +34,17 @@ export default function NewBuilding(): VNode {
         timeZone: text("timeZone"),
       },
     });
-    await addAreas(id, all("area"));
-    await arriveIn(id);
-    // The frame must know the building before an address names it.
-    await readAgain();
+    await addAreas(id, getAll("area"));
+    await waitForBuildingAccess(id);
+    // Reload the list of buildings first, because the app's frame must know the new building before a URL refers to it.
+    await refetchAll();
     route(inBuilding(id, "/app/setup"), true);
   }
 
   return (
     <Page
       title={building ? t.addBuilding : t.firstBuilding}
-      actions={!building && <OtherLanguages />}
+      actions={!building && <LanguageButtons />}
     >
       <p>{t.newBuildingHelp({ hasFees: installed.billing })}</p>
       <Card>
@@ -56,22 +56,27 @@ export default function NewBuilding(): VNode {
             initial={zone}
             choices={listZones(zone)}
           />
-          <UsualAreas />
+          <DefaultAreasField />
         </Form>
       </Card>
     </Page>
   );
 }
 
-/** The first administrator's account is made by the server, in English, and the common areas get their names in its language. */
-const OtherLanguages = (): VNode => (
+/**
+ * Buttons that switch the user's language. The server creates the first administrator's account in English, and the new
+ * building's common areas are named in the user's language, so the user should be able to switch first.
+ */
+const LanguageButtons = (): VNode => (
   <>
     {Object.entries(LANGUAGES)
       .filter(([code]) => code !== language())
       .map(([code, name]) => (
         <ActionButton
           key={code}
-          onClick={() => api.patch("/users/me", { body: { ...here(), locale: code } })}
+          onClick={() =>
+            api.patch("/users/me", { body: { ...getBrowserSettings(), locale: code } })
+          }
         >
           <span lang={code}>{name}</span>
         </ActionButton>

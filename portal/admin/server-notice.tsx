@@ -1,4 +1,4 @@
-/** Tells an administrator, above every view, that the server's self-check has found a fault. */
+/** A banner above every view, which tells an administrator that the server's self-check has found a fault. */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useApi } from "../api/hooks.ts";
@@ -6,7 +6,7 @@ import { texts } from "../language/texts.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
 
 const t = texts("menu/admin");
-const PAGE = "/app/admin/server";
+const SERVER_PAGE_PATH = "/app/admin/server";
 
 export function ServerNotice(): VNode | null {
   const { me } = usePerson();
@@ -14,11 +14,11 @@ export function ServerNotice(): VNode | null {
   const query = { locale: me.locale };
   const { data } = useApi("/ops/self-check", { query }, { enabled: isAdmin(me) });
   const count = data?.items.length ?? 0;
-  if (count === 0 || path === PAGE) return null;
+  if (count === 0 || path === SERVER_PAGE_PATH) return null;
   return (
     <p class="alert alert-danger d-print-none py-2" role="status">
       {t.serverFaults({ count })}{" "}
-      <a class="alert-link" href={PAGE}>
+      <a class="alert-link" href={SERVER_PAGE_PATH}>
         {t.showFaults}
       </a>
     </p>

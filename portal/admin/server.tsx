@@ -1,10 +1,10 @@
-/** What the server's self-check finds. */
+/** The administrator's view of the faults that the server's self-check has found, each with its remedy. */
 import type { VNode } from "preact";
 import { useApi } from "../api/hooks.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { usePerson } from "../shell/person.ts";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 
 const t = texts("admin/server");
@@ -21,10 +21,10 @@ export default function Server(): VNode {
         </a>
       }
     >
-      <Loaded from={check}>
+      <WhenLoaded from={check}>
         {({ checkedAt, items }) =>
           checkedAt === null ? (
-            <Empty>{t.unchecked}</Empty>
+            <EmptyState>{t.unchecked}</EmptyState>
           ) : (
             <div class="text-break">
               {items.length === 0 && <p class="alert alert-success">{t.fine}</p>}
@@ -37,17 +37,17 @@ export default function Server(): VNode {
                     </p>
                   )}
                   <small class="text-body-secondary">
-                    {t.since({ time: moment(since) })}
+                    {t.since({ time: formatDateTime(since) })}
                   </small>
                 </Card>
               ))}
               <p class="text-body-secondary">
-                {t.checkedAt({ time: moment(checkedAt) })}
+                {t.checkedAt({ time: formatDateTime(checkedAt) })}
               </p>
             </div>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

@@ -1,9 +1,9 @@
-/** One account with its roles. Nobody changes their own. */
+/** The administrator's view of one user account and its roles. Administrators can't change their own account here. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { flatHref } from "../people/parts.tsx";
 import { RemoveEverywhere, RevokeRole } from "../people/revoke-role.tsx";
@@ -12,49 +12,49 @@ import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page, Row, Rows } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page, Row, Rows } from "../ui/page.tsx";
+import { showToast } from "../ui/toast.tsx";
 
 const t = texts("admin");
 const ROLES = ["manager", "staff", "admin"] as const;
 
-export default function OneUser({ id }: { id: string }): VNode {
-  const found = useApi("/users/{id}", { path: { id } });
-  const isOwn = usePerson().me.id === id;
-  const actions = found.data && !isOwn && (
+export default function UserView({ id }: { id: string }): VNode {
+  const userQuery = useApi("/users/{id}", { path: { id } });
+  const isOwnAccount = usePerson().me.id === id;
+  const actions = userQuery.data && !isOwnAccount && (
     <>
       <GrantRole id={id} />
-      <ResetSecondFactor of={found.data} />
-      <RemoveEverywhere of={found.data} />
+      <ResetSecondFactor of={userQuery.data} />
+      <RemoveEverywhere of={userQuery.data} />
     </>
   );
   return (
     <Page
-      title={found.data?.displayName ?? t.users}
+      title={userQuery.data?.displayName ?? t.users}
       back="/app/admin/users"
       actions={actions}
     >
-      <Loaded from={found}>
+      <WhenLoaded from={userQuery}>
         {(user) => (
           <>
             <Card>
-              <Facts
+              <FactList
                 of={[
                   [people.email, user.email],
                   [t.emailVerified, user.emailVerified ? people.yes : people.no],
                   [people.phone, user.phone],
-                  [t.registered, day(user.createdAt)],
+                  [t.registered, formatDay(user.createdAt)],
                 ]}
               />
             </Card>
             <h2 class="h5 mt-4">{t.roles}</h2>
             <Roles of={user} />
-            {isOwn && <p class="text-body-secondary">{t.ownRoles}</p>}
+            {isOwnAccount && <p class="text-body-secondary">{t.ownRoles}</p>}
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -62,9 +62,10 @@ export default function OneUser({ id }: { id: string }): VNode {
 function Roles({ of: user }: { of: User }): VNode {
   const { buildings } = usePerson();
   const findName = (id: string): string =>
-    buildings.find((one) => one.id === id)?.name ?? people.building;
+    buildings.find((building) => building.id === id)?.name ?? people.building;
   const grants = user.roles.filter(({ role }) => role !== "resident");
-  if (grants.length + user.memberships.length === 0) return <Empty>{t.noRoles}</Empty>;
+  if (grants.length + user.memberships.length === 0)
+    return <EmptyState>{t.noRoles}</EmptyState>;
   return (
     <Rows>
       {grants.map((grant) => (
@@ -90,7 +91,7 @@ function Roles({ of: user }: { of: User }): VNode {
 }
 
 function GrantRole({ id }: { id: string }): VNode {
-  const grant = ({ text, optional }: Values): Promise<unknown> =>
+  const grant = ({ text, optional }: FormValues): Promise<unknown> =>
     api.post("/users/{id}/roles", {
       path: { id },
       body: {
@@ -114,7 +115,7 @@ function RoleFields(): VNode {
         name="role"
         label={people.relation}
         help={role === "admin" ? t.adminHelp : t.grantHelp}
-        choices={ROLES.map((one) => [one, roles[one] ?? one])}
+        choices={ROLES.map((roleName) => [roleName, roles[roleName] ?? roleName])}
         onChange={setRole}
       />
       {role !== "admin" && (
@@ -134,7 +135,7 @@ const ResetSecondFactor = ({ of: { id, displayName: name } }: { of: User }): VNo
     title={t.reset}
     kind="danger"
     onSubmit={() => api.post("/users/{id}/second-factor/reset", { path: { id } })}
-    onDone={() => tell(t.wasReset)}
+    onDone={() => showToast(t.wasReset)}
   >
     <p>{t.resetHelp({ name })}</p>
   </DialogButton>

@@ -6,7 +6,7 @@ import { texts } from "../language/texts.ts";
 import { roles } from "../people/words.ts";
 import { withQuery } from "../shell/address.ts";
 import { Form } from "../ui/form.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
 
 const t = texts("admin");
@@ -46,10 +46,10 @@ export default function Users(): VNode {
           maxLength={254}
         />
       </Form>
-      <Listed from={users} empty={t.noUsers}>
-        {(all) => (
+      <PagedList from={users} empty={t.noUsers}>
+        {(items) => (
           <Rows>
-            {all.map((user) => (
+            {items.map((user) => (
               <Row
                 key={user.id}
                 title={user.displayName}
@@ -63,7 +63,7 @@ export default function Users(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

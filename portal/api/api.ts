@@ -1,9 +1,9 @@
-/** Requests through the generated client. Paths are those of the API reference, without `/api/v1`. */
+/** Sends requests through the generated API client. Paths are written as in the API reference, without `/api/v1`. */
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
-import { keyOf } from "./keys.ts";
+import { getIdempotencyKey } from "./keys.ts";
 import { pause } from "./pause.ts";
-import { ApiError, isPassing } from "./problem.ts";
-import { accessToken, IN_COOKIE } from "./session.ts";
+import { ApiError, isTransientError } from "./problem.ts";
+import { getAccessToken, REFRESH_COOKIE_HEADER } from "./session.ts";
 
 export type * from "../../clients/typescript/src/schema.ts";
 
@@ -15,31 +15,40 @@ export type Path<M extends Method> = {
   [P in keyof Paths]: Paths[P] extends Record<M, object> ? P : never;
 }[keyof Paths];
 
-/** Optional fields may also be `undefined`, and are then left out. */
-type Loose<T> = { [K in keyof T]: T[K] | (undefined extends T[K] ? undefined : never) };
-type Part<O, Name extends string> = O extends { parameters: { [N in Name]?: infer T } }
-  ? Loose<NonNullable<T>>
+/** Lets the optional fields of `T` be set to `undefined`. Fields with that value are left out of the request. */
+type AllowUndefined<T> = {
+  [K in keyof T]: T[K] | (undefined extends T[K] ? undefined : never);
+};
+type OperationParams<O, Name extends string> = O extends {
+  parameters: { [N in Name]?: infer T };
+}
+  ? AllowUndefined<NonNullable<T>>
   : never;
-type Json<T> = T extends { content: { "application/json": infer Body } }
+type JsonContent<T> = T extends { content: { "application/json": infer Body } }
   ? Body
   : undefined;
-type Body<O> = O extends { requestBody?: infer R } ? Json<NonNullable<R>> : never;
-/** The generator makes fields with a default value required. */
-type Sent<T> = T extends object ? { [K in keyof T]?: T[K] | undefined } : never;
+type RequestBody<O> = O extends { requestBody?: infer R }
+  ? JsonContent<NonNullable<R>>
+  : never;
+/**
+ * Makes all fields of a request body optional, because the generated types mark fields with a default value as
+ * required.
+ */
+type PartialBody<T> = T extends object ? { [K in keyof T]?: T[K] | undefined } : never;
 
 export interface Input<M extends Method, P extends Path<M>> {
-  path?: Part<Paths[P][M], "path">;
-  query?: Part<Paths[P][M], "query">;
-  body?: Sent<Body<Paths[P][M]>>;
-  /** Sent instead of a JSON body. */
+  path?: OperationParams<Paths[P][M], "path">;
+  query?: OperationParams<Paths[P][M], "query">;
+  body?: PartialBody<RequestBody<Paths[P][M]>>;
+  /** A file to upload instead of a JSON body. */
   file?: File;
-  /** The version that the person has seen: 412 if somebody has changed it since. */
+  /** The version of the record that the user has seen. The server responds with 412 if the record has changed since. */
   version?: number;
 }
-export type Answer<M extends Method, P extends Path<M>> = Paths[P][M] extends {
+export type ResponseBody<M extends Method, P extends Path<M>> = Paths[P][M] extends {
   responses: infer R;
 }
-  ? Json<R[keyof R & (200 | 201 | 202 | 204)]>
+  ? JsonContent<R[keyof R & (200 | 201 | 202 | 204)]>
   : never;
 
 interface AnyInput {
@@ -49,17 +58,20 @@ interface AnyInput {
   file?: File;
   version?: number;
 }
-interface Exchange {
+interface HttpResult {
   data?: unknown;
   error?: unknown;
   response: Response;
 }
-type Request = (method: string, path: string, init: object) => Promise<Exchange>;
+type Request = (method: string, path: string, init: object) => Promise<HttpResult>;
 
 const request = createClient({ url: location.origin }).request as unknown as Request;
-/** Pauses before a request is sent again. */
-const PAUSES_MS = [500, 2_000];
-/** Without a key these would be done twice. */
+/** The delays before the first and the second retry of a request. */
+const RETRY_DELAYS_MS = [500, 2_000];
+/**
+ * Returns whether a failed request is safe to retry. POST requests to `/auth/` are not, because these routes ignore the
+ * idempotency key and would run twice.
+ */
 const isRepeatable = (method: Method, path: string): boolean =>
   method !== "post" || !path.startsWith("/auth/");
 
@@ -68,8 +80,8 @@ async function send(
   path: string,
   { body, file, version, ...params }: AnyInput,
   parseAs: "json" | "blob",
-): Promise<Exchange> {
-  const said = JSON.stringify([
+): Promise<HttpResult> {
+  const fingerprint = JSON.stringify([
     path,
     params,
     body,
@@ -78,59 +90,66 @@ async function send(
     file?.lastModified,
   ]);
   const headers = {
-    ...(path.startsWith("/auth/") && IN_COOKIE),
-    ...(method === "post" && { "Idempotency-Key": keyOf(said) }),
+    ...(path.startsWith("/auth/") && REFRESH_COOKIE_HEADER),
+    ...(method === "post" && { "Idempotency-Key": getIdempotencyKey(fingerprint) }),
     ...(version !== undefined && { "If-Match": `"${version}"` }),
   };
-  const once = async (refused?: string): Promise<Exchange> => {
-    const token = await accessToken(refused);
-    const exchange = await request(method, `/api/v1${path}`, {
+  const sendOnce = async (rejectedToken?: string): Promise<HttpResult> => {
+    const token = await getAccessToken(rejectedToken);
+    const result = await request(method, `/api/v1${path}`, {
       params,
       parseAs,
       headers: { ...headers, ...(token && { Authorization: `Bearer ${token}` }) },
-      body: file ? formWith(file) : body,
+      body: file ? toFormData(file) : body,
     }).catch(() => Promise.reject(new ApiError(0)));
-    if (exchange.response.ok) return exchange;
-    const error = new ApiError(exchange.response.status, exchange.error);
-    if (token && !refused && STALE.includes(error.code)) return once(token);
+    if (result.response.ok) return result;
+    const error = new ApiError(result.response.status, result.error);
+    if (token && !rejectedToken && STALE_TOKEN_CODES.includes(error.code))
+      return sendOnce(token);
     throw error;
   };
-  for (const ms of isRepeatable(method, path) ? PAUSES_MS : []) {
+  for (const ms of isRepeatable(method, path) ? RETRY_DELAYS_MS : []) {
     try {
-      return await once();
+      return await sendOnce();
     } catch (error) {
-      if (!isPassing(error)) throw error;
+      if (!isTransientError(error)) throw error;
       await pause(ms);
     }
   }
-  return once();
+  return sendOnce();
 }
 
-const STALE = ["TOKEN_INVALID", "TOKEN_EXPIRED", "SESSION_ENDED"];
+const STALE_TOKEN_CODES = ["TOKEN_INVALID", "TOKEN_EXPIRED", "SESSION_ENDED"];
 
-function formWith(file: File): FormData {
+function toFormData(file: File): FormData {
   const form = new FormData();
   form.set("file", file);
   return form;
 }
 
-const caller =
+const createMethod =
   <M extends Method>(method: M) =>
-  async <P extends Path<M>>(path: P, input: Input<M, P> = {}): Promise<Answer<M, P>> =>
-    (await send(method, path, input, "json")).data as Answer<M, P>;
+  async <P extends Path<M>>(
+    path: P,
+    input: Input<M, P> = {},
+  ): Promise<ResponseBody<M, P>> =>
+    (await send(method, path, input, "json")).data as ResponseBody<M, P>;
 
-/** Each returns the answer's body. @throws ApiError */
+/**
+ * The API client, with one function for each HTTP method. Each function returns the body of the response.
+ * @throws ApiError if the request fails
+ */
 export const api = {
-  get: caller("get"),
-  post: caller("post"),
-  put: caller("put"),
-  patch: caller("patch"),
-  delete: caller("delete"),
+  get: createMethod("get"),
+  post: createMethod("post"),
+  put: createMethod("put"),
+  patch: createMethod("patch"),
+  delete: createMethod("delete"),
 };
 
 /**
- * Saves the answer as a file. A plain link can't, because it carries no token.
- * @throws ApiError, also after saving a file that lacks entries
+ * Requests a file from the API and saves it under `name`. A plain link can't do this, because it sends no access token.
+ * @throws ApiError if the request fails, or after saving if the server reports that it left entries out of the file
  */
 export async function download<M extends "get" | "post", P extends Path<M>>(
   name: string,

@@ -1,4 +1,7 @@
-/** What views read and change. Everything that is shown is read again after an action, and after a change in the stream. */
+/**
+ * The hooks with which views read and change data. All displayed data is refetched after each user action, and whenever
+ * the server's live stream reports a change.
+ */
 import {
   keepPreviousData,
   onlineManager,
@@ -8,19 +11,21 @@ import {
   useQuery,
 } from "@tanstack/preact-query";
 import { useRef, useState } from "preact/hooks";
-import { type Answer, api, type Input, type Path } from "./api.ts";
-import { asOneAction } from "./keys.ts";
+import { api, type Input, type Path, type ResponseBody } from "./api.ts";
+import { runUserAction } from "./keys.ts";
 
-// The library assumes a connection at its start, and would not notice the first one.
+// TanStack Query assumes that it starts online. If the page is opened offline, it would miss the reconnection, so we
+// set the real state.
 onlineManager.setOnline(navigator.onLine);
 
-export const queries: QueryClient = new QueryClient({
-  // `api` tries again by itself, and says when there is no connection.
+export const queryClient: QueryClient = new QueryClient({
+  // TanStack Query's retries and offline mode are off, because `api` retries requests and reports a lost connection
+  // itself.
   defaultOptions: {
     queries: {
       retry: false,
       staleTime: 5_000,
-      // Back needs all the pages that a list had loaded.
+      // Keep the cache for long, so that the Back button finds all pages that a list had loaded.
       gcTime: 30 * 60_000,
       networkMode: "always",
       refetchOnReconnect: true,
@@ -28,22 +33,29 @@ export const queries: QueryClient = new QueryClient({
   },
 });
 
-export const readAgain = (): Promise<void> => queries.invalidateQueries();
+/** Marks all cached queries as stale, and refetches those that are on screen. */
+export const refetchAll = (): Promise<void> => queryClient.invalidateQueries();
 
-export interface Options<T> {
-  /** false: not yet. */
+export interface QueryOptions<T> {
+  /** Set it to false to postpone the request. */
   enabled?: boolean;
-  /** Reads again every second while this holds, for work that the stream does not announce. */
-  pollWhile?: (answer: T) => boolean;
-  /** The last answer stays while that to another input loads, and with it the focus. */
+  /**
+   * Refetches every second while this function returns true. Use it for changes that the server's live stream doesn't
+   * report.
+   */
+  pollWhile?: (response: T) => boolean;
+  /**
+   * Keeps showing the previous response while the response for a new input loads, so that the view doesn't lose the
+   * focus.
+   */
   keepsPrevious?: boolean;
 }
 
 export function useApi<P extends Path<"get">>(
   path: P,
   input: Input<"get", P> = {},
-  { enabled = true, pollWhile, keepsPrevious }: Options<Answer<"get", P>> = {},
-): UseQueryResult<Answer<"get", P>> {
+  { enabled = true, pollWhile, keepsPrevious }: QueryOptions<ResponseBody<"get", P>> = {},
+): UseQueryResult<ResponseBody<"get", P>> {
   return useQuery({
     queryKey: [path, input],
     queryFn: () => api.get(path, input),
@@ -51,7 +63,7 @@ export function useApi<P extends Path<"get">>(
     ...(keepsPrevious && { placeholderData: keepPreviousData }),
     refetchInterval: ({ state }) =>
       state.data && pollWhile?.(state.data) ? 1_000 : false,
-  }) as UseQueryResult<Answer<"get", P>>;
+  }) as UseQueryResult<ResponseBody<"get", P>>;
 }
 
 export interface Loadable<T> {
@@ -60,21 +72,21 @@ export interface Loadable<T> {
   refetch(): unknown;
 }
 export interface Paged<T> extends Loadable<T[]> {
-  /** undefined: there is no more. */
+  /** Loads the next page. It is undefined if there are no more pages. */
   more: (() => Promise<unknown>) | undefined;
 }
-type ItemOf<T> = T extends { items: (infer Item)[] } ? Item : never;
+type PageItem<T> = T extends { items: (infer Item)[] } ? Item : never;
 type AnyPage = { items: unknown[]; nextCursor?: string | null };
 
-/** A list with a cursor: the items of all pages that were asked for. */
+/** Reads a paginated list. `data` holds the items of all pages that have been loaded so far. */
 export function useList<P extends Path<"get">>(
   path: P,
   input: Input<"get", P> = {},
-  { enabled = true }: Pick<Options<never>, "enabled"> = {},
-): Paged<ItemOf<Answer<"get", P>>> {
+  { enabled = true }: Pick<QueryOptions<never>, "enabled"> = {},
+): Paged<PageItem<ResponseBody<"get", P>>> {
   const { data, error, refetch, hasNextPage, fetchNextPage } = useInfiniteQuery({
     queryKey: [path, input, "pages"],
-    queryFn: ({ pageParam }) => pageOf(path, input, pageParam),
+    queryFn: ({ pageParam }) => loadPage(path, input, pageParam),
     initialPageParam: undefined as string | undefined,
     getNextPageParam: ({ nextCursor }) => nextCursor,
     enabled,
@@ -88,31 +100,31 @@ export function useList<P extends Path<"get">>(
   };
 }
 
-/** All pages of a list that is known to be short, such as the choices of a field. */
-export function useAll<P extends Path<"get">>(
+/** Reads all pages of a list. Use it only for short lists, such as the options of a select field. */
+export function useAllPages<P extends Path<"get">>(
   path: P,
   input: Input<"get", P> = {},
-  { enabled = true }: Pick<Options<never>, "enabled"> = {},
-): Loadable<ItemOf<Answer<"get", P>>[]> {
+  { enabled = true }: Pick<QueryOptions<never>, "enabled"> = {},
+): Loadable<PageItem<ResponseBody<"get", P>>[]> {
   return useQuery({
     queryKey: [path, input, "all"],
-    queryFn: () => loadAll(path, input),
+    queryFn: () => loadAllPages(path, input),
     enabled,
   });
 }
 
-export async function loadAll<P extends Path<"get">>(
+export async function loadAllPages<P extends Path<"get">>(
   path: P,
   input: Input<"get", P>,
-): Promise<ItemOf<Answer<"get", P>>[]> {
-  const large = { ...input, query: { limit: 100, ...(input.query as object) } };
-  const pages = [await pageOf(path, large, undefined)];
-  for (let next = pages[0]?.nextCursor; next; next = pages.at(-1)?.nextCursor)
-    pages.push(await pageOf(path, large, next));
-  return pages.flatMap((page) => page.items) as ItemOf<Answer<"get", P>>[];
+): Promise<PageItem<ResponseBody<"get", P>>[]> {
+  const largePageInput = { ...input, query: { limit: 100, ...(input.query as object) } };
+  const pages = [await loadPage(path, largePageInput, undefined)];
+  for (let cursor = pages[0]?.nextCursor; cursor; cursor = pages.at(-1)?.nextCursor)
+    pages.push(await loadPage(path, largePageInput, cursor));
+  return pages.flatMap((page) => page.items) as PageItem<ResponseBody<"get", P>>[];
 }
 
-const pageOf = (
+const loadPage = (
   path: Path<"get">,
   input: { query?: unknown },
   cursor: string | undefined,
@@ -123,31 +135,34 @@ const pageOf = (
   } as never) as Promise<AnyPage>;
 
 export interface Action {
-  /** Does nothing while an earlier run lasts. @returns whether the work has succeeded */
+  /**
+   * Runs `work`, and then refetches the displayed data. The call is ignored while an earlier call is still running.
+   * @returns whether `work` has succeeded
+   */
   run(work: () => unknown): Promise<boolean>;
   isBusy: boolean;
   error: unknown;
 }
 
-/** What a person asks for with one click. */
+/** Runs an operation that the user starts with a click, and tracks whether it is running or has failed. */
 export function useAction(): Action {
   const [state, setState] = useState({ isBusy: false, error: undefined as unknown });
-  // The state changes too late for the second click of a double click.
+  // A ref, because the state is updated too late to block the second click of a double click.
   const isRunning = useRef(false);
   async function run(work: () => unknown): Promise<boolean> {
     if (isRunning.current) return false;
     isRunning.current = true;
     setState({ isBusy: true, error: undefined });
-    const failed = await asOneAction(async () => work()).then(
+    const failure = await runUserAction(async () => work()).then(
       () => undefined,
       (error: unknown) => ({ error }),
     );
-    // Also after a refusal, which often means that the view is out of date.
-    const reading = readAgain();
-    if (!failed) await reading;
+    // Refetch after a failure too, because a rejected request often means that the view is out of date.
+    const refetching = refetchAll();
+    if (!failure) await refetching;
     isRunning.current = false;
-    setState({ isBusy: false, error: failed?.error });
-    return !failed;
+    setState({ isBusy: false, error: failure?.error });
+    return !failure;
   }
   return { run, ...state };
 }

@@ -1,39 +1,46 @@
 /**
- * Idempotency keys. The same request has the same key until the person's action has succeeded as a whole, also after a
- * reload. So trying again after a lost answer repeats none of its steps.
+ * Stores idempotency keys in `sessionStorage`. A user's action can consist of several requests. Each request keeps its
+ * key until the whole action has succeeded, even across a reload. So if the user tries again after a lost response, the
+ * server executes no request twice.
  */
-const STORE = "residents.keys";
+const STORAGE_KEY = "residents.keys";
 
-const read = (): Record<string, string> =>
-  JSON.parse(sessionStorage.getItem(STORE) ?? "{}");
+const readKeys = (): Record<string, string> =>
+  JSON.parse(sessionStorage.getItem(STORAGE_KEY) ?? "{}");
 
-/** Requests hold passwords, so only a digest is stored (FNV-1a; `crypto.subtle` needs https). */
+/**
+ * Hashes a request with FNV-1a. Requests can contain passwords, so only their hashes are stored. `crypto.subtle` is not
+ * used because it needs HTTPS.
+ */
 function digest(text: string): string {
   let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++)
-    hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  for (let index = 0; index < text.length; index++)
+    hash = Math.imul(hash ^ text.charCodeAt(index), 0x01000193);
   return String(hash >>> 0);
 }
 
-/** The requests of each action that is running. */
-const running = new Set<Set<string>>();
+/** For each user action that is running, the hashes of the requests that it has sent. */
+const runningActions = new Set<Set<string>>();
 
-export function keyOf(request: string): string {
-  const keys = read();
-  const name = digest(request);
-  keys[name] ??= crypto.getRandomValues(new Uint32Array(4)).join("-");
-  if (running.size === 0) return keys[name];
-  for (const names of running) names.add(name);
-  sessionStorage.setItem(STORE, JSON.stringify(keys));
-  return keys[name];
+export function getIdempotencyKey(request: string): string {
+  const keys = readKeys();
+  const requestHash = digest(request);
+  keys[requestHash] ??= crypto.getRandomValues(new Uint32Array(4)).join("-");
+  if (runningActions.size === 0) return keys[requestHash];
+  for (const hashes of runningActions) hashes.add(requestHash);
+  sessionStorage.setItem(STORAGE_KEY, JSON.stringify(keys));
+  return keys[requestHash];
 }
 
-/** Runs what a person has asked for. After its success, the same requests are new ones. */
-export async function asOneAction<T>(work: () => Promise<T>): Promise<T> {
-  const names = new Set<string>();
-  running.add(names);
-  const result = await work().finally(() => running.delete(names));
-  const others = Object.entries(read()).filter(([name]) => !names.has(name));
-  sessionStorage.setItem(STORE, JSON.stringify(Object.fromEntries(others)));
+/**
+ * Runs a user's action. If it succeeds, the idempotency keys of its requests are deleted, so that identical requests
+ * get new keys afterwards.
+ */
+export async function runUserAction<T>(work: () => Promise<T>): Promise<T> {
+  const hashes = new Set<string>();
+  runningActions.add(hashes);
+  const result = await work().finally(() => runningActions.delete(hashes));
+  const remainingKeys = Object.entries(readKeys()).filter(([hash]) => !hashes.has(hash));
+  sessionStorage.setItem(STORAGE_KEY, JSON.stringify(Object.fromEntries(remainingKeys)));
   return result;
 }

@@ -1,51 +1,61 @@
 /**
- * Chooses one tab of the browser for a task: the one that was looked at last. Web Locks would not do, because plain http
- * has none, and a phone freezes a tab in the background together with its lock.
+ * Elects one browser tab as the leader for a task: the tab that the user viewed last. Web Locks are not used, because
+ * they need HTTPS, and because a phone freezes a background tab while it still holds the lock.
  */
 
-/** The time of a claim, or a request that a visible tab take over. */
+/**
+ * A message between tabs. A number is the time at which a tab claimed the leadership. "vacant" asks a visible tab to
+ * take over.
+ */
 type Message = number | "vacant";
 
-/** @param lead is called whenever this tab becomes the leader; its signal ends when another one does */
+/**
+ * Lets this tab take part in the election of a leader, until `signal` is aborted.
+ * @param onElected called whenever this tab becomes the leader, with a signal that is aborted when the leadership ends
+ */
 export function electLeader(
   name: string,
   signal: AbortSignal,
-  lead: (term: AbortSignal) => void,
+  onElected: (term: AbortSignal) => void,
 ): void {
   const channel = new BroadcastChannel(name);
   let term: AbortController | undefined;
-  let latest = 0;
+  let latestClaim = 0;
 
   function claim(): void {
     if (term || document.hidden) return;
-    // The fraction decides between claims of the same millisecond.
-    latest = Math.max(Date.now(), latest + 1) + Math.random();
-    channel.postMessage(latest);
+    // The random fraction breaks the tie if two tabs claim the leadership in the same millisecond.
+    latestClaim = Math.max(Date.now(), latestClaim + 1) + Math.random();
+    channel.postMessage(latestClaim);
     term = new AbortController();
-    lead(term.signal);
+    onElected(term.signal);
   }
   function stop(): void {
     term?.abort();
     term = undefined;
   }
-  function offer(): void {
+  function offerLeadership(): void {
     if (term) channel.postMessage("vacant");
   }
   function resign(): void {
-    offer();
+    offerLeadership();
     stop();
   }
 
   channel.onmessage = ({ data }: MessageEvent<Message>) => {
     if (data === "vacant") claim();
-    else if (data > latest) {
-      latest = data;
+    else if (data > latestClaim) {
+      latestClaim = data;
       stop();
-    } else if (term && data < latest) channel.postMessage(latest);
+    } else if (term && data < latestClaim) channel.postMessage(latestClaim);
   };
-  addEventListener("visibilitychange", () => (document.hidden ? offer() : claim()), {
-    signal,
-  });
+  addEventListener(
+    "visibilitychange",
+    () => (document.hidden ? offerLeadership() : claim()),
+    {
+      signal,
+    },
+  );
   addEventListener("focus", claim, { signal });
   addEventListener("pageshow", claim, { signal });
   addEventListener("pagehide", resign, { signal });

@@ -1,61 +1,74 @@
-/** Follows the stream of changes. One tab does so for all, because over HTTP/1.1 a browser has six connections to a host. */
+/**
+ * Listens to the server's live stream of changes. Only one tab connects, and it notifies the other tabs, because over
+ * HTTP/1.1 a browser opens at most six connections to a host.
+ */
 import { changes } from "../../clients/typescript/src/index.ts";
-import { queries } from "./hooks.ts";
+import { queryClient } from "./hooks.ts";
 import { electLeader } from "./leader.ts";
 import { pause } from "./pause.ts";
-import { accessToken } from "./session.ts";
+import { getAccessToken } from "./session.ts";
 
-/** A burst of changes is read once. */
-const GATHER_MS = 300;
-const AFTER_REFUSAL_MS = 5_000;
-/** What the stream says nothing about. */
-const STILL: readonly unknown[] = ["/buildings", "/avatar-links"];
+/** Changes that arrive within this time cause only one refetch. */
+const BATCH_WINDOW_MS = 300;
+const RECONNECT_DELAY_MS = 5_000;
+/**
+ * API paths whose changes the stream doesn't report. A change in the stream refetches them only if their last request
+ * failed.
+ */
+const UNSTREAMED_PATHS: readonly unknown[] = ["/buildings", "/avatar-links"];
 
-/** Reads what is shown again whenever something has changed, until the signal ends it. */
+/** Refetches the displayed data whenever the server reports a change, until `signal` is aborted. */
 export function followChanges(signal: AbortSignal): void {
-  let isGathering = false;
-  const changed = (): void => {
-    if (isGathering) return;
-    isGathering = true;
+  let isScheduled = false;
+  const scheduleRefetch = (): void => {
+    if (isScheduled) return;
+    isScheduled = true;
     setTimeout(() => {
-      isGathering = false;
-      void queries.invalidateQueries({
+      isScheduled = false;
+      void queryClient.invalidateQueries({
         predicate: ({ queryKey, state }) =>
-          state.status === "error" || !STILL.includes(queryKey[0]),
-        // A hidden tab reads when it is looked at again.
+          state.status === "error" || !UNSTREAMED_PATHS.includes(queryKey[0]),
+        // A hidden tab only marks its data as stale, and refetches when it becomes visible again.
         refetchType: document.hidden ? "none" : "active",
       });
-    }, GATHER_MS);
+    }, BATCH_WINDOW_MS);
   };
-  const tabs = new BroadcastChannel("residents.changes");
-  tabs.onmessage = changed;
-  signal.addEventListener("abort", () => tabs.close());
-  // A tab that has just been opened reads everything anyway.
-  let isFresh = !document.hidden;
+  const tabChannel = new BroadcastChannel("residents.changes");
+  tabChannel.onmessage = scheduleRefetch;
+  signal.addEventListener("abort", () => tabChannel.close());
+  // A tab that was just opened is loading all its data anyway, so it skips the refetch when the stream first connects.
+  let isJustOpened = !document.hidden;
   electLeader("residents.stream", signal, (term) => {
     term.addEventListener("abort", () => {
-      isFresh = false;
+      isJustOpened = false;
     });
     void readStream(term, () => {
       if (term.aborted) return;
-      tabs.postMessage("changed");
-      if (!isFresh) changed();
-      isFresh = false;
+      tabChannel.postMessage("changed");
+      if (!isJustOpened) scheduleRefetch();
+      isJustOpened = false;
     });
   });
 }
 
-/** @param tell is also called when the stream opens, because changes before that were missed */
-async function readStream(signal: AbortSignal, tell: () => void): Promise<void> {
+/**
+ * Reads the stream of changes, and reconnects after a failure, until `signal` is aborted.
+ * @param onChange called for each change, and also on connecting, because earlier changes may have been missed
+ */
+async function readStream(signal: AbortSignal, onChange: () => void): Promise<void> {
   while (!signal.aborted) {
     try {
-      const stream = await changes({ url: location.origin, token: accessToken, signal });
-      tell();
-      for await (const _ of stream) tell();
+      const stream = await changes({
+        url: location.origin,
+        token: getAccessToken,
+        signal,
+      });
+      onChange();
+      for await (const _ of stream) onChange();
     } catch {
-      // Reading again also notices a session that has ended.
-      tell();
-      await pause(AFTER_REFUSAL_MS);
+      // Trigger a refetch, which also detects whether the stream failed because the session has ended.
+      onChange();
+      await pause(RECONNECT_DELAY_MS);
     }
   }
 }

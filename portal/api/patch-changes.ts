@@ -2,7 +2,7 @@ import { api, type Input, type Path } from "./api.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A missing field equals `null`. */
+/** Compares two values deeply. A missing field counts as equal to `null`. */
 function isEqual(a: unknown, b: unknown): boolean {
   if (!a || !b || typeof a !== "object" || typeof b !== "object")
     return (a ?? null) === (b ?? null);
@@ -11,7 +11,10 @@ function isEqual(a: unknown, b: unknown): boolean {
   );
 }
 
-/** Sends the fields of the body that differ from the stored record, and nothing if there are none. */
+/**
+ * Sends a PATCH request with only those fields of the body that differ from the `stored` record. Sends nothing if no
+ * field differs.
+ */
 export async function patchChanges<P extends Path<"patch">>(
   path: P,
   { stored, ...input }: Input<"patch", P> & { stored: object },

@@ -1,14 +1,14 @@
-/** A refusal of the API, or no answer at all (status 0). */
+/** An error response of the API. The status is 0 if no response arrived at all. */
 export class ApiError extends Error {
   readonly status: number;
   readonly code: string;
-  /** Fields that were refused. */
+  /** The fields of the request that failed validation. */
   readonly errors: readonly { path: string; message: string }[];
-  /** The whole answer. */
+  /** The whole body of the error response. */
   readonly problem: Readonly<Record<string, unknown>>;
 
-  constructor(status: number, answer?: unknown) {
-    const problem = Object(answer) as Partial<ApiError> & { detail?: string };
+  constructor(status: number, body?: unknown) {
+    const problem = Object(body) as Partial<ApiError> & { detail?: string };
     super(problem.detail ?? "");
     this.status = status;
     this.code = problem.code ?? "";
@@ -17,7 +17,7 @@ export class ApiError extends Error {
   }
 }
 
-/** The same request may succeed later. */
-export const isPassing = (error: unknown): boolean =>
+/** Returns whether the error is temporary, so that the same request may succeed later. */
+export const isTransientError = (error: unknown): boolean =>
   error instanceof ApiError &&
   (error.status === 0 || error.status >= 502 || error.code === "IDEMPOTENCY_KEY_IN_USE");

@@ -1,59 +1,83 @@
-/** The login. The access token lives in memory; the refresh token is a cookie that scripts can't read. */
+/**
+ * The user's session. The access token is kept in memory, and the refresh token is in a cookie that scripts can't read.
+ */
 import { createClient, type Tokens } from "../../clients/typescript/src/index.ts";
 import { ApiError } from "./problem.ts";
 
-/** No secret: it saves a request without a login, and tells other tabs of a logout. */
-const MARK = "residents.session";
-const EARLY_MS = 30_000;
+/**
+ * The `localStorage` key of a flag that says that somebody is logged in. The flag holds no secret. It avoids a needless
+ * refresh request when nobody is logged in, and its removal tells other tabs about a logout.
+ */
+const SESSION_FLAG_KEY = "residents.session";
+const RENEWAL_MARGIN_MS = 30_000;
 
-export const IN_COOKIE = { "Refresh-Token-In": "cookie" } as const;
+export const REFRESH_COOKIE_HEADER = { "Refresh-Token-In": "cookie" } as const;
 
-let access: { token: string; until: number } | undefined;
-let renewing: Promise<void> | undefined;
+let cachedToken: { token: string; until: number } | undefined;
+let pendingRenewal: Promise<void> | undefined;
 
-export const isLoggedIn = (): boolean => localStorage.getItem(MARK) !== null;
+export const isLoggedIn = (): boolean => localStorage.getItem(SESSION_FLAG_KEY) !== null;
 
-function keep({ accessToken, expiresIn }: Tokens): void {
+function storeAccessToken({ accessToken, expiresIn }: Tokens): void {
   const ms = expiresIn * 1000;
-  access = { token: accessToken, until: Date.now() + Math.max(ms - EARLY_MS, ms / 2) };
+  cachedToken = {
+    token: accessToken,
+    until: Date.now() + Math.max(ms - RENEWAL_MARGIN_MS, ms / 2),
+  };
 }
 
 export function beginSession(tokens: Tokens): void {
-  keep(tokens);
-  localStorage.setItem(MARK, String(Date.now()));
+  storeAccessToken(tokens);
+  localStorage.setItem(SESSION_FLAG_KEY, String(Date.now()));
   dispatchEvent(new Event("sessionchange"));
 }
 
 export function endSession(): void {
-  access = undefined;
-  localStorage.removeItem(MARK);
+  cachedToken = undefined;
+  localStorage.removeItem(SESSION_FLAG_KEY);
   dispatchEvent(new Event("sessionchange"));
 }
 
 addEventListener("storage", ({ key }) => {
-  if (key !== MARK) return;
-  access = undefined;
+  if (key !== SESSION_FLAG_KEY) return;
+  cachedToken = undefined;
   dispatchEvent(new Event("sessionchange"));
 });
 
-/** undefined: nobody is logged in. @param refused a token that the server no longer takes @throws ApiError */
-export async function accessToken(refused?: string): Promise<string | undefined> {
+/**
+ * Returns the access token, which is renewed first if necessary. Returns undefined if nobody is logged in.
+ * @param rejectedToken a token that the server has rejected, and that must therefore be renewed
+ * @throws ApiError if the renewal fails
+ */
+export async function getAccessToken(
+  rejectedToken?: string,
+): Promise<string | undefined> {
   if (!isLoggedIn()) return undefined;
-  if (!access || access.until < Date.now() || access.token === refused) {
-    // Tabs take turns, because a refresh token can be used once. Plain http has no locks.
-    renewing ??= (navigator.locks?.request(MARK, renew) ?? renew()).finally(() => {
-      renewing = undefined;
+  if (
+    !cachedToken ||
+    cachedToken.until < Date.now() ||
+    cachedToken.token === rejectedToken
+  ) {
+    // A Web Lock makes the tabs renew one after the other, because each refresh token works only once. Without HTTPS
+    // there are no Web Locks, so we renew without the lock.
+    pendingRenewal ??= (
+      navigator.locks?.request(SESSION_FLAG_KEY, renew) ?? renew()
+    ).finally(() => {
+      pendingRenewal = undefined;
     });
-    await renewing;
+    await pendingRenewal;
   }
-  return access?.token;
+  return cachedToken?.token;
 }
 
 async function renew(): Promise<void> {
   const { data, error, response } = await createClient({ url: location.origin })
-    .POST("/api/v1/auth/refresh", { headers: IN_COOKIE, body: { refreshToken: "" } })
+    .POST("/api/v1/auth/refresh", {
+      headers: REFRESH_COOKIE_HEADER,
+      body: { refreshToken: "" },
+    })
     .catch(() => Promise.reject(new ApiError(0)));
-  if (data) keep(data);
+  if (data) storeAccessToken(data);
   else if (response.status === 401) endSession();
   else throw new ApiError(response.status, error);
 }

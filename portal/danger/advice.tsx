@@ -3,34 +3,38 @@ import type { ComponentChildren, VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { t } from "./words.ts";
 
-/** Every advice names it. */
+/** The phone number behind the call button that is shown with all safety advice. */
 const EMERGENCY_NUMBER = "112";
 
-export const Advice = ({
-  of,
+export const SafetyAdvice = ({
+  of: danger,
   children,
 }: {
   of: Omit<NonNullable<Ticket["danger"]>, "reportedAt"> | null;
   children?: ComponentChildren;
 }): VNode | null =>
-  of && (
+  danger && (
     <div class="alert alert-danger" role="alert">
       <strong class="d-flex align-items-center gap-2 mb-1">
-        <TriangleAlert aria-hidden="true" /> {of.name}
+        <TriangleAlert aria-hidden="true" /> {danger.name}
       </strong>
-      {of.advice}
+      {danger.advice}
       <div class="mt-2 d-print-none">
         <a class="btn btn-danger" href={`tel:${EMERGENCY_NUMBER}`}>
           <Phone aria-hidden="true" /> {t.call({ number: EMERGENCY_NUMBER })}
         </a>
       </div>
-      {of.isAlarmWithheld && <strong class="d-block mt-2">{t.withheld}</strong>}
+      {danger.isAlarmWithheld && <strong class="d-block mt-2">{t.withheld}</strong>}
       {children}
     </div>
   );
 
-/** What the rules found in a text whose author has said that nobody is in danger. */
-export const Denial = ({ of }: { of: Pick<Ticket, "deniedDanger"> }): VNode | null =>
-  of.deniedDanger ? (
-    <div class="small text-warning-emphasis mb-1">{t.denied(of.deniedDanger)}</div>
+/** Shows which danger the detection rules found in a ticket whose author has answered that nobody is in danger. */
+export const DeniedDangerNote = ({
+  of: ticket,
+}: {
+  of: Pick<Ticket, "deniedDanger">;
+}): VNode | null =>
+  ticket.deniedDanger ? (
+    <div class="small text-warning-emphasis mb-1">{t.denied(ticket.deniedDanger)}</div>
   ) : null;

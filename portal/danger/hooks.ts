@@ -1,75 +1,90 @@
 import type { RefObject } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { type Answer, api } from "../api/api.ts";
+import { api, type ResponseBody } from "../api/api.ts";
 import { pause } from "../api/pause.ts";
 
-export type Danger = Answer<"post", "/danger-checks">["danger"];
+export type Danger = ResponseBody<"post", "/danger-checks">["danger"];
 
-interface Checked {
+interface DangerCheck {
   text: string;
   danger: Danger;
-  /** The last text whose check has succeeded. */
+  /** The last text that was checked successfully. `danger` is the result for this text. */
   judged: string;
 }
 
-/** This pause keeps somebody who types without a break within the route's limit. */
-const PAUSE_MS = 700;
+/** The pause between two checks. It keeps a user who types without a break within the route's rate limit. */
+const CHECK_INTERVAL_MS = 700;
 
 /**
- * What the text sounds like. A slow check must not hold up sending, so it is no query, for which a form would wait, and
- * it takes only one of the browser's connections. If it fails, the last advice stays.
+ * Asks the server whether the text describes a danger, such as a gas leak. If a check fails, the previous result is
+ * kept.
+ * A slow check must not delay sending the form. So only one request runs at a time, and it bypasses TanStack Query,
+ * because forms wait for running queries.
  */
-export function useDangerCheck(text: string): Omit<Checked, "text"> {
-  const [checked, setChecked] = useState<Checked>({ text: "", danger: null, judged: "" });
+export function useDangerCheck(text: string): Omit<DangerCheck, "text"> {
+  const [lastCheck, setLastCheck] = useState<DangerCheck>({
+    text: "",
+    danger: null,
+    judged: "",
+  });
   const [isBusy, setBusy] = useState(false);
   useEffect(() => {
-    if (isBusy || text === checked.text) return;
-    if (!text) return setChecked({ text, danger: null, judged: text });
+    if (isBusy || text === lastCheck.text) return;
+    if (!text) return setLastCheck({ text, danger: null, judged: text });
     setBusy(true);
     void api
       .post("/danger-checks", { body: { text } })
       .then(
-        ({ danger }) => setChecked({ text, danger, judged: text }),
-        () => setChecked({ ...checked, text }),
+        ({ danger }) => setLastCheck({ text, danger, judged: text }),
+        () => setLastCheck({ ...lastCheck, text }),
       )
-      .then(() => pause(PAUSE_MS))
+      .then(() => pause(CHECK_INTERVAL_MS))
       .then(() => setBusy(false));
-  }, [text, checked, isBusy]);
-  return { danger: text ? checked.danger : null, judged: checked.judged };
+  }, [text, lastCheck, isBusy]);
+  return { danger: text ? lastCheck.danger : null, judged: lastCheck.judged };
 }
 
-type Typed = Partial<
+type TypedValues = Partial<
   Record<"title" | "description" | "body" | "urgency" | "outcome" | "internal", string>
 > & {
-  /** The name of the text field that the person has last typed in. */
+  /** The name of the text field in which the user typed last. */
   typedIn?: string | undefined;
 };
 
-/** The events of a restored draft are not trusted. */
+/**
+ * Returns whether the user has typed in the title or a text area. Restoring a draft also fires input events, but their
+ * `isTrusted` is false.
+ */
 export const isTyping = ({ target, isTrusted }: Event): boolean =>
   isTrusted && (target as Element).matches("[name=title], textarea");
 
-/** What the form around an element holds now, also after a draft was restored or the form was emptied. */
-export function useTyped(
-  inside: RefObject<HTMLElement | null>,
+/**
+ * Returns the current values of the form that contains `elementRef`. The values are also updated when a draft is
+ * restored or the form is reset.
+ */
+export function useTypedValues(
+  elementRef: RefObject<HTMLElement | null>,
   onInput?: (event: Event) => void,
-): Typed {
-  const [typed, setTyped] = useState<Typed>({});
+): TypedValues {
+  const [typedValues, setTypedValues] = useState<TypedValues>({});
   useLayoutEffect(() => {
-    const form = inside.current?.closest("form");
-    const read = (event: Event): void => {
+    const form = elementRef.current?.closest("form");
+    const readForm = (event: Event): void => {
       onInput?.(event);
       const values = Object.fromEntries(new FormData(form ?? undefined));
       const { name } = event.target as HTMLInputElement;
-      const isTyped = isTyping(event);
-      setTyped(({ typedIn }) => ({ ...values, typedIn: isTyped ? name : typedIn }));
+      const isUserInput = isTyping(event);
+      setTypedValues(({ typedIn: activeField }) => ({
+        ...values,
+        typedIn: isUserInput ? name : activeField,
+      }));
     };
-    const listening = new AbortController();
-    // The events of a restored draft do not bubble.
-    const options = { capture: true, signal: listening.signal };
-    form?.addEventListener("input", read, options);
-    form?.addEventListener("reset", () => setTyped({}), options);
-    return () => listening.abort();
+    const listeners = new AbortController();
+    // Listen in the capture phase, because the events that are fired when a draft is restored don't bubble.
+    const options = { capture: true, signal: listeners.signal };
+    form?.addEventListener("input", readForm, options);
+    form?.addEventListener("reset", () => setTypedValues({}), options);
+    return () => listeners.abort();
   }, []);
-  return typed;
+  return typedValues;
 }

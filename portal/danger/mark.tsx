@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { RelativeTime } from "../print/print.tsx";
 
-/** Tells staff in a list which danger it is, and how long it has waited. */
+/** Shows in the staff's ticket lists which danger was reported, and how long ago. */
 export const DangerMark = ({ of }: { of: Ticket["danger"] }): VNode | null =>
   of && (
     <div class="danger-mark small fw-semibold text-danger-emphasis">

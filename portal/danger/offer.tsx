@@ -1,47 +1,56 @@
-/** Posts alert nobody, so the author of one that sounds like a danger gets the advice and a report that is filled in. */
+/**
+ * A post on the notice board alerts nobody. So if a post seems to describe a danger, its author is shown safety advice
+ * and a link to a prefilled ticket form.
+ */
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
-import { keepDraft } from "../ui/drafts.ts";
-import { Advice } from "./advice.tsx";
-import { AdvisedFields, type Fields } from "./advised-fields.tsx";
-import { useDangerCheck, useTyped } from "./hooks.ts";
+import { saveDraft } from "../ui/drafts.ts";
+import { SafetyAdvice } from "./advice.tsx";
+import { FieldsWithAdvice, type TextFields } from "./advised-fields.tsx";
+import { useDangerCheck, useTypedValues } from "./hooks.ts";
 import { t } from "./words.ts";
 
-/** @param of a published post; without it, the text is that of the surrounding form */
+/**
+ * Shows safety advice and a link to the ticket form if a post seems to describe a danger.
+ * @param post the published post to check; by default, the text in the surrounding form is checked
+ */
 export function ReportOffer({
   buildingId,
-  of,
+  of: post,
   ...fields
-}: Fields & {
+}: TextFields & {
   buildingId: string;
   of?: Record<"title" | "body", string | null>;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
-  const typed = useTyped(ref);
-  const form = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
-  const [title, body] = [(of ?? typed).title ?? "", (of ?? typed).body ?? ""];
+  const typedValues = useTypedValues(ref);
+  const formPath = worksIn(usePerson().me, buildingId) ? "desk" : "tickets";
+  const [title, body] = [
+    (post ?? typedValues).title ?? "",
+    (post ?? typedValues).body ?? "",
+  ];
   const { danger } = useDangerCheck(`${title}\n${body}`.trim());
   function fillReport(): void {
     const edits = new Map([
       ["title", { value: title || (danger?.name ?? ""), base: "" }],
       ["description", { value: body.slice(0, 5_000), base: "" }],
     ]);
-    keepDraft(`from-post/${buildingId}`, edits);
+    saveDraft(`from-post/${buildingId}`, edits);
   }
-  const href = inBuilding(buildingId, `/app/${form}/new?fromPost=1`);
+  const href = inBuilding(buildingId, `/app/${formPath}/new?fromPost=1`);
   const advice = danger && (
-    <Advice of={danger}>
+    <SafetyAdvice of={danger}>
       <div class="small my-2">{t.onlyPost}</div>
       <a class="btn btn-danger" href={href} onClick={fillReport}>
         {t.report}
       </a>
-    </Advice>
+    </SafetyAdvice>
   );
   return (
     <div ref={ref}>
-      <AdvisedFields {...fields} advice={advice} typedIn={typed.typedIn} />
+      <FieldsWithAdvice {...fields} advice={advice} typedIn={typedValues.typedIn} />
     </div>
   );
 }

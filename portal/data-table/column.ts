@@ -1,5 +1,5 @@
 import type { ComponentChildren } from "preact";
-import { currencyPlaces, money } from "../language/format.ts";
+import { formatMoney, getCurrencyDecimals } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import type { CellValue } from "./csv.ts";
 
@@ -27,7 +27,7 @@ export function formatValue<Row>(column: Column<Row>, row: Row): string {
   if (typeof value === "string") return value;
   const currency = getCurrency(column, row);
   return currency
-    ? money(value, currency)
+    ? formatMoney(value, currency)
     : value.toLocaleString(locale(), { maximumFractionDigits: 10 });
 }
 
@@ -35,7 +35,7 @@ export function formatValue<Row>(column: Column<Row>, row: Row): string {
 export function exportValue<Row>(column: Column<Row>, row: Row): CellValue {
   const [value, currency] = [column.value(row), getCurrency(column, row)];
   return currency && typeof value === "number"
-    ? value / 10 ** currencyPlaces(currency)
+    ? value / 10 ** getCurrencyDecimals(currency)
     : value;
 }
 
@@ -47,5 +47,5 @@ export function formatSum<Row>(column: Column<Row>, rows: readonly Row[]): strin
     if (currency)
       sums.set(currency, (sums.get(currency) ?? 0) + Number(column.value(row) ?? 0));
   }
-  return [...sums].map(([currency, sum]) => money(sum, currency)).join(" + ");
+  return [...sums].map(([currency, sum]) => formatMoney(sum, currency)).join(" + ");
 }

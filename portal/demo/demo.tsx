@@ -1,4 +1,4 @@
-/** What only the demo of `npm start` shows, and only to a browser on its machine. */
+/** Parts of the portal that appear only in the demo (`npm start`), and only in a browser on the same machine. */
 import { useQuery } from "@tanstack/preact-query";
 import { type LucideIcon, Repeat, Route } from "lucide-preact";
 import type { VNode } from "preact";
@@ -13,7 +13,7 @@ interface DemoLogin {
   password: string;
 }
 
-/** Empty outside the demo. */
+/** Returns the demo's user accounts. The list is empty outside the demo. */
 export const useDemoLogins = (): DemoLogin[] =>
   useQuery({
     queryKey: ["demo"],
@@ -21,7 +21,7 @@ export const useDemoLogins = (): DemoLogin[] =>
     staleTime: "static",
   }).data ?? [];
 
-/** Its place is the console. */
+/** Returns whether the demo account is meant for the operators' console rather than for the portal. */
 export const isOperator = ({ role }: DemoLogin): boolean =>
   role === "observer" || role === "admin";
 
@@ -34,15 +34,23 @@ const ConsoleLink = (props: { icon: LucideIcon; place: string; text: string }): 
   </p>
 );
 
-/** Leads to the console. @param ticketId default: the newest ticket, and an event that fails */
+/**
+ * In the demo, shows a link to the operators' console, where the user can follow a ticket's event.
+ * @param ticketId the ticket to follow. Without it, the link leads to the newest ticket, and a second link demonstrates
+ * a failing event.
+ */
 export function EventLink({ ticketId }: { ticketId?: string }): VNode | null {
   const roles = useDemoLogins().map(({ role }) => role);
   if (!roles.includes("observer")) return null;
-  const place = withQuery("/newest/ticket.created", { aggregateId: ticketId });
+  const consolePath = withQuery("/newest/ticket.created", { aggregateId: ticketId });
   const canFail = !ticketId && roles.includes("admin") && roles.includes("resident");
   return (
     <>
-      <ConsoleLink icon={Route} place={place} text={ticketId ? t.followThis : t.follow} />
+      <ConsoleLink
+        icon={Route}
+        place={consolePath}
+        text={ticketId ? t.followThis : t.follow}
+      />
       {canFail && <ConsoleLink icon={Repeat} place="/failing-event" text={t.fail} />}
     </>
   );

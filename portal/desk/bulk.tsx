@@ -1,29 +1,29 @@
-/** What staff do with several tickets at once. */
+/** The actions that the staff can apply to several selected tickets at once. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type Ticket } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { DeclareIncident } from "../incidents/declare.tsx";
 import { needsSkipStart } from "../tickets/step.tsx";
 import { priorities, statuses, terms } from "../tickets/terms.tsx";
 import { explain, t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { tell } from "../ui/toast.tsx";
+import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
-import { refusals, t } from "./words.ts";
+import { rejectionMessages, t } from "./words.ts";
 
-export interface Refusal {
+export interface Rejection {
   ticket: Ticket;
   code: string;
 }
-interface Outcome {
+interface BulkResult {
   refused: { id: string; code: string }[];
 }
 
-const nameTicket = ({ number, title }: Ticket): string =>
+const formatTicketLabel = ({ number, title }: Ticket): string =>
   `${terms.numbered({ number })}: ${title}`;
 
 export function BulkActions({
@@ -31,39 +31,41 @@ export function BulkActions({
   onDone,
 }: {
   tickets: Ticket[];
-  onDone: (refused: Refusal[]) => void;
+  onDone: (refused: Rejection[]) => void;
 }): VNode {
   const ids = tickets.map(({ id }) => id);
-  const [buildingId = "", otherBuilding] = new Set(tickets.map((one) => one.buildingId));
-  const staff = useAll("/members", { query: { buildingId, staff: true } }).data ?? [];
-  const submit =
-    (change: (values: Values) => Promise<Outcome>) => async (values: Values) => {
+  const [buildingId = "", otherBuilding] = new Set(tickets.map((row) => row.buildingId));
+  const staff =
+    useAllPages("/members", { query: { buildingId, staff: true } }).data ?? [];
+  const toSubmitHandler =
+    (change: (values: FormValues) => Promise<BulkResult>) =>
+    async (values: FormValues) => {
       const { refused } = await change(values);
       if (refused.length < ids.length)
-        tell(t.changedMany({ count: ids.length - refused.length }));
+        showToast(t.changedMany({ count: ids.length - refused.length }));
       onDone(
-        tickets.flatMap((one) =>
+        tickets.flatMap((row) =>
           refused
-            .filter(({ id }) => id === one.id)
-            .map(({ code }) => ({ ticket: one, code })),
+            .filter(({ id }) => id === row.id)
+            .map(({ code }) => ({ ticket: row, code })),
         ),
       );
     };
-  const assign = ({ text }: Values): Promise<Outcome> =>
+  const assign = ({ text }: FormValues): Promise<BulkResult> =>
     api.post("/tickets/assign", {
       body: { ids, assigneeId: text("to") === "none" ? null : text("to") },
     });
-  async function merge({ text }: Values): Promise<Outcome> {
+  async function merge({ text }: FormValues): Promise<BulkResult> {
     const id = text("main");
     await api.post("/tickets/{id}/merge", {
       path: { id },
-      body: { duplicateIds: ids.filter((one) => one !== id) },
+      body: { duplicateIds: ids.filter((ticketId) => ticketId !== id) },
     });
     return { refused: [] };
   }
   return (
     <>
-      <DialogButton title={t.assign} onSubmit={submit(assign)}>
+      <DialogButton title={t.assign} onSubmit={toSubmitHandler(assign)}>
         <Select
           name="to"
           label={ticket.assignee}
@@ -77,14 +79,14 @@ export function BulkActions({
       <DialogButton
         title={t.setStatus}
         submit={common.save}
-        onSubmit={submit((values) => setStatus(tickets, values))}
+        onSubmit={toSubmitHandler((values) => setStatus(tickets, values))}
       >
         <StatusFields />
       </DialogButton>
       <DialogButton
         title={t.setPriority}
         submit={common.save}
-        onSubmit={submit(({ text }) =>
+        onSubmit={toSubmitHandler(({ text }) =>
           setPriority(ids, text("to") as Ticket["priority"]),
         )}
       >
@@ -98,20 +100,20 @@ export function BulkActions({
       {!otherBuilding && tickets.length > 1 && (
         <DialogButton
           title={t.merge}
-          explain={{ ...explain, ...refusals }}
-          onSubmit={submit(merge)}
+          explain={{ ...explain, ...rejectionMessages }}
+          onSubmit={toSubmitHandler(merge)}
         >
           <fieldset class="mb-3">
             <legend class="fs-6">{t.whichStays}</legend>
             {tickets
               .toSorted((a, b) => a.number - b.number)
-              .map((one, index) => (
-                <Check
-                  key={one.id}
+              .map((row, index) => (
+                <CheckField
+                  key={row.id}
                   type="radio"
                   name="main"
-                  value={one.id}
-                  label={nameTicket(one)}
+                  value={row.id}
+                  label={formatTicketLabel(row)}
                   initial={index === 0}
                 />
               ))}
@@ -126,8 +128,8 @@ export function BulkActions({
 
 async function setStatus(
   tickets: Ticket[],
-  { text, optional }: Values,
-): Promise<Outcome> {
+  { text, optional }: FormValues,
+): Promise<BulkResult> {
   const [to, until] = [text("to") as Ticket["status"], optional("until")];
   const ids = tickets.filter(({ status }) => status !== to).map(({ id }) => id);
   if (ids.length === 0) return { refused: [] };
@@ -146,8 +148,8 @@ async function setStatus(
 async function setPriority(
   ids: string[],
   priority: Ticket["priority"],
-): Promise<Outcome> {
-  const refused: Outcome["refused"] = [];
+): Promise<BulkResult> {
+  const refused: BulkResult["refused"] = [];
   for (const id of ids)
     await api
       .patch("/tickets/{id}", { path: { id }, body: { priority } })
@@ -185,17 +187,17 @@ function StatusFields(): VNode {
   );
 }
 
-export function Refusals({ of }: { of: Refusal[] }): VNode | null {
-  const reasons: Readonly<Record<string, string>> = { ...explain, ...refusals };
-  if (of.length === 0) return null;
+export function RejectionList({ of: rejections }: { of: Rejection[] }): VNode | null {
+  const reasons: Readonly<Record<string, string>> = { ...explain, ...rejectionMessages };
+  if (rejections.length === 0) return null;
   return (
     <div class="alert alert-warning" role="alert">
       {t.notChanged}
       <ul class="mb-0">
-        {of.map(({ ticket: one, code }) => (
-          <li key={one.id}>
-            <a class="alert-link" href={`/app/tickets/${one.id}`}>
-              {nameTicket(one)}
+        {rejections.map(({ ticket: row, code }) => (
+          <li key={row.id}>
+            <a class="alert-link" href={`/app/tickets/${row.id}`}>
+              {formatTicketLabel(row)}
             </a>{" "}
             – {reasons[code] ?? t.openToSee}
           </li>

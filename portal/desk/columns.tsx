@@ -1,5 +1,5 @@
 import type { Ticket } from "../api/api.ts";
-import { Denial } from "../danger/advice.tsx";
+import { DeniedDangerNote } from "../danger/advice.tsx";
 import { DangerMark } from "../danger/mark.tsx";
 import { t as danger } from "../danger/words.ts";
 import type { Column } from "../data-table/data-table.tsx";
@@ -14,10 +14,10 @@ import {
   describeDuplicate,
   isOverdue,
   isRunning,
-  Priority,
+  PriorityBadge,
   priorities,
   ReplyMark,
-  Status,
+  StatusBadge,
   statuses,
   terms,
 } from "../tickets/terms.tsx";
@@ -28,23 +28,23 @@ import { t } from "./words.ts";
 const timeColumn = (
   id: string,
   header: string,
-  at: (row: Ticket) => string,
+  getTime: (row: Ticket) => string,
 ): Column<Ticket> => ({
   id,
   header,
-  value: (row) => at(row) && wallClock(at(row), undefined).replace("T", " "),
+  value: (row) => getTime(row) && wallClock(getTime(row), undefined).replace("T", " "),
   cell: (row) => (
     <span
       class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}
     >
-      {at(row) &&
-        (id === "due" && row.danger ? danger.atOnce : <RelativeTime at={at(row)} />)}
+      {getTime(row) &&
+        (id === "due" && row.danger ? danger.atOnce : <RelativeTime at={getTime(row)} />)}
     </span>
   ),
   wideOnly: true,
 });
 
-export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
+export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
   {
     id: "number",
     header: t.number,
@@ -76,15 +76,15 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
           )}
           <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
             {terms.numbered({ number: row.number })} ·{" "}
-            {namesBuildings ? `${row.unitName}, ${row.buildingName}` : row.unitName}
-            {row.priority !== "normal" && <Priority of={row.priority} />}
+            {showsBuilding ? `${row.unitName}, ${row.buildingName}` : row.unitName}
+            {row.priority !== "normal" && <PriorityBadge of={row.priority} />}
             {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
           </div>
-          {!row.danger && <Denial of={row} />}
-          {row.duplicates?.map((one) => (
-            <div key={one.id} class="small text-body-secondary">
-              + {describeDuplicate(one)}
-              <span class="d-none d-print-inline">: {one.title}</span>
+          {!row.danger && <DeniedDangerNote of={row} />}
+          {row.duplicates?.map((duplicate) => (
+            <div key={duplicate.id} class="small text-body-secondary">
+              + {describeDuplicate(duplicate)}
+              <span class="d-none d-print-inline">: {duplicate.title}</span>
             </div>
           ))}
         </div>
@@ -96,7 +96,7 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     header: t.building,
     value: ({ buildingName }) => buildingName,
     wideOnly: true,
-    exportOnly: !namesBuildings,
+    exportOnly: !showsBuilding,
   },
   {
     id: "category",
@@ -127,13 +127,13 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     id: "status",
     header: ticket.status,
     value: ({ status }) => statuses[status],
-    cell: ({ status }) => <Status of={status} />,
+    cell: ({ status }) => <StatusBadge of={status} />,
   },
   {
     id: "priority",
     header: ticket.priority,
     value: ({ priority }) => priorities[priority],
-    cell: ({ priority }) => <Priority of={priority} />,
+    cell: ({ priority }) => <PriorityBadge of={priority} />,
     wideOnly: true,
   },
   {
@@ -168,7 +168,9 @@ export const listColumns = (namesBuildings: boolean): Column<Ticket>[] => [
     id: "duplicates",
     header: ticket.duplicates,
     value: ({ duplicates }) =>
-      duplicates?.map((one) => `${describeDuplicate(one)}: ${one.title}`).join("\n"),
+      duplicates
+        ?.map((duplicate) => `${describeDuplicate(duplicate)}: ${duplicate.title}`)
+        .join("\n"),
     exportOnly: true,
   },
 ];

@@ -1,38 +1,46 @@
-/** The API filters and sorts, and sends one page at a time, so the number of tickets makes no difference. */
+/**
+ * The ticket desk, where the staff see their tickets in a table. The API filters, sorts and paginates, so the view
+ * stays fast with any number of tickets.
+ */
 import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
-import { loadAll, useAll, useApi } from "../api/hooks.ts";
+import { loadAllPages, useAllPages, useApi } from "../api/hooks.ts";
 import { DataTable } from "../data-table/data-table.tsx";
 import { saveCsv } from "../data-table/save-csv.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { Dangers } from "../start/dangers.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
-import { BulkActions, type Refusal, Refusals } from "./bulk.tsx";
+import { BulkActions, type Rejection, RejectionList } from "./bulk.tsx";
 import { listColumns } from "./columns.tsx";
-import { addressWith, askedBy, Filters, type ListParams } from "./filters.tsx";
+import { buildDeskUrl, Filters, type ListParams, toListParams } from "./filters.tsx";
 import { t } from "./words.ts";
 
-const PAGE = 25;
-const ALL = "/app/desk?status=all";
+const PAGE_SIZE = 25;
+const ALL_TICKETS_URL = "/app/desk?status=all";
 
 const isOpenDanger = ({ danger, status }: Ticket): boolean =>
   danger !== null && status !== "deferred";
 
-/** The first page begins with all open dangers, whatever the order. */
-async function loadPage(asked: ListParams, cursor: string | undefined) {
-  const query = { ...asked, covers: "tiny" } as const;
+/**
+ * Loads one page of tickets. The first page starts with all matching tickets that report an open danger, regardless of
+ * the sort order.
+ */
+async function loadPage(listParams: ListParams, cursor: string | undefined) {
+  const query = { ...listParams, covers: "tiny" } as const;
   const [dangers, page] = await Promise.all([
-    cursor ? [] : loadAll("/tickets", { query: { ...query, danger: true } }),
-    api.get("/tickets", { query: { ...query, danger: false, cursor, limit: PAGE } }),
+    cursor ? [] : loadAllPages("/tickets", { query: { ...query, danger: true } }),
+    api.get("/tickets", { query: { ...query, danger: false, cursor, limit: PAGE_SIZE } }),
   ]);
-  // A ticket may change between the two requests.
-  const others = page.items.filter(({ id }) => !dangers.some((one) => one.id === id));
-  return { ...page, items: [...dangers, ...others] };
+  // Remove duplicates: a ticket can appear in both responses if it changed between the two requests.
+  const otherTickets = page.items.filter(
+    ({ id }) => !dangers.some((danger) => danger.id === id),
+  );
+  return { ...page, items: [...dangers, ...otherTickets] };
 }
 
 export default function Desk(): VNode {
@@ -40,31 +48,32 @@ export default function Desk(): VNode {
   const { building, isStaff } = usePerson();
   const buildingId = isStaff && !query.everywhere ? building?.id : undefined;
   const { sort, cursor, ...filter } = {
-    ...askedBy(query, building?.timeZone),
+    ...toListParams(query, building?.timeZone),
     buildingId,
   };
-  const asked = { ...filter, sort, duplicates: true };
-  // The table stays while another order loads, and with it the focus and the selection.
+  const listParams = { ...filter, sort, duplicates: true };
+  // Keep showing the old table while a new sort order loads, so that the focus and the selection aren't lost.
   const page = useQuery({
-    queryKey: ["/tickets", { query: { ...asked, cursor } }],
-    queryFn: () => loadPage(asked, cursor),
+    queryKey: ["/tickets", { query: { ...listParams, cursor } }],
+    queryFn: () => loadPage(listParams, cursor),
     placeholderData: keepPreviousData,
   });
   const isPaged = Boolean(cursor || page.data?.nextCursor);
   const totals = useApi("/tickets/totals", { query: filter }, { enabled: isPaged });
   const count = isPaged ? totals.data?.total : page.data?.items.length;
-  const [refused, setRefused] = useState<Refusal[]>([]);
+  const [rejections, setRejections] = useState<Rejection[]>([]);
   const columns = listColumns(!buildingId);
   const loadTickets = async (): Promise<Ticket[]> =>
-    (await loadAll("/tickets", { query: asked })).toSorted(
+    (await loadAllPages("/tickets", { query: listParams })).toSorted(
       (a, b) => Number(isOpenDanger(b)) - Number(isOpenDanger(a)),
     );
   const exportAll = async (): Promise<void> =>
     saveCsv(t.desk, columns, await loadTickets());
-  useEffect(() => setRefused([]), [url]);
-  // Dangers that the filters exclude are listed apart, so that "Select all" and the count never include them.
-  const otherDangers = useAll("/tickets", {
-    // The index of this order begins with the urgent tickets.
+  useEffect(() => setRejections([]), [url]);
+  // Open dangers that are not in the table, for example because of a filter, are listed separately. That way, "Select
+  // all" and the count don't include them.
+  const otherDangers = useAllPages("/tickets", {
+    // Sorting by priority is fast here, because the database index for this order starts with the urgent tickets.
     query: { buildingId, danger: true, sort: "-priority" },
   }).data?.filter((danger) => page.data?.items.every(({ id }) => id !== danger.id));
   return (
@@ -87,8 +96,8 @@ export default function Desk(): VNode {
     >
       <Filters />
       {otherDangers?.[0] && <Dangers of={otherDangers} />}
-      <Refusals of={refused} />
-      <Loaded from={page}>
+      <RejectionList of={rejections} />
+      <WhenLoaded from={page}>
         {({ items }) =>
           items.length > 0 ? (
             <DataTable
@@ -107,35 +116,35 @@ export default function Desk(): VNode {
               actions={(selected, clear) => (
                 <BulkActions
                   tickets={selected}
-                  onDone={(left) => {
-                    setRefused(left);
+                  onDone={(rejected) => {
+                    setRejections(rejected);
                     clear();
                   }}
                 />
               )}
             />
           ) : (
-            <Empty>
+            <EmptyState>
               <p>{t.none}</p>
-              {url === ALL ? (
+              {url === ALL_TICKETS_URL ? (
                 <a href="/app/desk/new">{t.recordFirst}</a>
               ) : (
-                <a href={ALL}>{t.showAll}</a>
+                <a href={ALL_TICKETS_URL}>{t.showAll}</a>
               )}
-            </Empty>
+            </EmptyState>
           )
         }
-      </Loaded>
+      </WhenLoaded>
       <nav class="d-flex gap-2" aria-label={t.pages}>
         {query.cursor && (
-          <a class="btn btn-secondary" href={addressWith(query, {})}>
+          <a class="btn btn-secondary" href={buildDeskUrl(query, {})}>
             {t.first}
           </a>
         )}
         {page.data?.nextCursor && (
           <a
             class="btn btn-secondary ms-auto"
-            href={addressWith(query, { cursor: page.data.nextCursor })}
+            href={buildDeskUrl(query, { cursor: page.data.nextCursor })}
           >
             {t.next}
           </a>

@@ -1,11 +1,11 @@
-/** The desk's filters, which live in the address. */
+/** The filters of the ticket desk. Their values are stored in the URL's query. */
 
 import { Search } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
@@ -13,7 +13,7 @@ import { withQuery } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { categories, priorities, statuses, terms } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
-import { Choice } from "../ui/choice.tsx";
+import { ControlledSelect } from "../ui/choice.tsx";
 import type { Choices } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { t } from "./words.ts";
@@ -21,12 +21,18 @@ import { t } from "./words.ts";
 type Query = Readonly<Record<string, string | undefined>>;
 export type ListParams = NonNullable<Input<"get", "/tickets">["query"]>;
 
-/** Another filter begins at the first page. */
-export const addressWith = (query: Query, changes: Query): string =>
+/**
+ * Returns the desk's URL with changed parameters. The cursor is cleared unless `changes` sets it, so that a new filter
+ * starts at the first page.
+ */
+export const buildDeskUrl = (query: Query, changes: Query): string =>
   withQuery("/app/desk", { ...query, cursor: "", ...changes });
 
-/** The API refuses values that somebody has made up. */
-export function askedBy(query: Query, timeZone: string | undefined): ListParams {
+/**
+ * Converts the URL's query to the parameters of `GET /tickets`. Most values aren't validated here, because the API
+ * rejects invalid ones.
+ */
+export function toListParams(query: Query, timeZone: string | undefined): ListParams {
   const {
     status,
     priority,
@@ -39,14 +45,14 @@ export function askedBy(query: Query, timeZone: string | undefined): ListParams 
     sort,
     cursor,
   } = query;
-  // A resident also replies on deferred and resolved tickets.
-  const toDo = replied ? undefined : ["open", "in_progress"];
-  const some = status ? status.split(",") : toDo;
+  // The "replied" filter covers all statuses by default, because residents also reply on deferred and resolved tickets.
+  const defaultStatuses = replied ? undefined : ["open", "in_progress"];
+  const statusList = status ? status.split(",") : defaultStatuses;
   const [created, ended] = [query.created, query.ended]
     .map(parsePeriod)
     .map((period) => period && toInstants(period, timeZone));
   return {
-    status: status === "all" ? undefined : some,
+    status: status === "all" ? undefined : statusList,
     priority: priority && [priority],
     category: category && [category],
     assigneeId: assignee,
@@ -67,37 +73,39 @@ export function Filters(): VNode {
   const { query, route } = useLocation();
   const { me, building } = usePerson();
   const staff =
-    useAll("/members", { query: { buildingId: building?.id, staff: true } }).data ?? [];
-  const others = staff
+    useAllPages("/members", { query: { buildingId: building?.id, staff: true } }).data ??
+    [];
+  const colleagues = staff
     .filter(({ userId }) => userId !== me.id)
     .map(({ userId, displayName }) => [userId, displayName] as const);
-  // On a phone the choices would push the tickets off the screen.
+  // On a phone, the select fields are collapsed at first unless one is in use, because they would push the tickets off
+  // the screen.
   const [isExpanded, setExpanded] = useState(
     Boolean(query.priority ?? query.assignee ?? query.category),
   );
   const [text, setText] = useState(query.text ?? "");
   useEffect(() => setText(query.text ?? ""), [query.text]);
-  const set = (changes: Query): void => route(addressWith(query, changes));
-  const choice = (name: string, label: string, choices: Choices): VNode => (
-    <Choice
+  const applyFilters = (changes: Query): void => route(buildDeskUrl(query, changes));
+  const renderSelect = (name: string, label: string, choices: Choices): VNode => (
+    <ControlledSelect
       label={label}
       choices={choices}
       value={query[name] ?? ""}
-      onChange={(value) => set({ [name]: value })}
+      onChange={(value) => applyFilters({ [name]: value })}
     />
   );
-  const tick = (name: string, label: string): VNode => (
+  const renderCheckbox = (name: string, label: string): VNode => (
     <label class="form-check mb-0">
       <input
         class="form-check-input"
         type="checkbox"
         checked={Boolean(query[name])}
-        onChange={() => set({ [name]: query[name] ? "" : "1" })}
+        onChange={() => applyFilters({ [name]: query[name] ? "" : "1" })}
       />
       {label}
     </label>
   );
-  const all = ["", common.all] as const;
+  const allOption = ["", common.all] as const;
   return (
     <search class="d-grid gap-2 mb-3" aria-label={t.filters}>
       <div class="d-flex flex-wrap align-items-center column-gap-3 row-gap-2">
@@ -105,8 +113,12 @@ export function Filters(): VNode {
           class="input-group desk-search"
           onSubmit={(event) => {
             event.preventDefault();
-            // Whoever looks for a ticket may not know its status.
-            set({ text: text.trim(), status: query.status ?? (text.trim() && "all") });
+            // A text search covers all statuses unless one is chosen, because the user may not know the ticket's
+            // status.
+            applyFilters({
+              text: text.trim(),
+              status: query.status ?? (text.trim() && "all"),
+            });
           }}
         >
           <input
@@ -122,16 +134,19 @@ export function Filters(): VNode {
             <Search aria-hidden="true" />
           </button>
         </form>
-        {query.unit && tick("unit", t.onlyPlace)}
+        {query.unit && renderCheckbox("unit", t.onlyPlace)}
         {(["created", "ended"] as const).map((name) => {
           const period = parsePeriod(query[name]);
           return (
             period &&
-            tick(name, t.onlyPeriod({ name, period: formatPeriod(period, locale()) }))
+            renderCheckbox(
+              name,
+              t.onlyPeriod({ name, period: formatPeriod(period, locale()) }),
+            )
           );
         })}
-        {tick("replied", terms.replied)}
-        {tick("overdue", t.onlyOverdue)}
+        {renderCheckbox("replied", terms.replied)}
+        {renderCheckbox("overdue", t.onlyOverdue)}
         <button
           type="button"
           class="btn btn-secondary btn-sm d-md-none"
@@ -142,21 +157,27 @@ export function Filters(): VNode {
         </button>
       </div>
       <div class={`desk-filters ${isExpanded ? "" : "d-none d-md-grid"}`}>
-        {choice("status", ticket.status, [
+        {renderSelect("status", ticket.status, [
           ["", t.toDo],
           ...Object.entries(statuses),
           ["resolved,closed", t.resolvedOrClosed],
           ["all", common.all],
         ])}
-        {choice("assignee", ticket.assignee, [
-          all,
+        {renderSelect("assignee", ticket.assignee, [
+          allOption,
           [me.id, t.me],
           ["none", ticket.nobody],
-          ...others,
+          ...colleagues,
         ])}
-        {choice("priority", ticket.priority, [all, ...Object.entries(priorities)])}
-        {choice("category", ticket.category, [all, ...Object.entries(categories)])}
-        {choice("sort", t.sort, [
+        {renderSelect("priority", ticket.priority, [
+          allOption,
+          ...Object.entries(priorities),
+        ])}
+        {renderSelect("category", ticket.category, [
+          allOption,
+          ...Object.entries(categories),
+        ])}
+        {renderSelect("sort", t.sort, [
           ["", t.newest],
           ["due", ticket.due],
           ["-priority", ticket.priority],

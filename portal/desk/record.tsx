@@ -1,25 +1,30 @@
-/** Staff record what somebody tells them, or what they have seen themselves. */
+/**
+ * The form in which the staff create a ticket for a problem that somebody has told them about, or that they have seen
+ * themselves.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
-import { readAnswer, readPriority } from "../danger/question.tsx";
+import { useAllPages, useApi } from "../api/hooks.ts";
+import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { type Places, usePlaces } from "../tickets/place-field.tsx";
-import { ProblemFields, problemOf } from "../tickets/problem-fields.tsx";
+import { ProblemFields, readProblem } from "../tickets/problem-fields.tsx";
 import { t as ticket } from "../tickets/words.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
-export default function Record(): VNode {
+export default function RecordTicket(): VNode {
   const { id } = useBuilding();
   return (
     <Page title={t.record} back="/app/desk">
-      <Loaded from={usePlaces(id)}>{(places) => <RecordForm {...places} />}</Loaded>
+      <WhenLoaded from={usePlaces(id)}>
+        {(places) => <RecordForm {...places} />}
+      </WhenLoaded>
     </Page>
   );
 }
@@ -31,23 +36,27 @@ function RecordForm({ units, areas }: Places): VNode {
   const [reporterId, setReporterId] = useState("");
   const isFlat = units.some(([id]) => id === unitId);
   const members =
-    useAll("/members", { query: { buildingId, unitId } }, { enabled: isFlat }).data ?? [];
+    useAllPages("/members", { query: { buildingId, unitId } }, { enabled: isFlat })
+      .data ?? [];
   const residents: Choices = members.map(({ userId, displayName }) => [
     userId,
     displayName,
   ]);
 
   const { isManager } = usePerson();
-  const asked = { path: { id: buildingId }, query: { unitId: query.unit } };
-  const flat = useApi("/buildings/{id}/people", asked, {
+  const flatRequest = { path: { id: buildingId }, query: { unitId: query.unit } };
+  const flat = useApi("/buildings/{id}/people", flatRequest, {
     enabled: isManager && Boolean(query.unit),
   });
-  const [only, other] =
+  const [firstOccupant, secondOccupant] =
     flat.data?.items[0]?.people.filter(({ status }) => status !== "left") ?? [];
-  // The search has found this flat, so its one person without a login is likely the caller.
-  const likely = unitId === query.unit && !other && !only?.userId ? only : undefined;
+  // Prefill the caller if the URL names a flat (as links from the search do) whose only occupant has no user account.
+  const likelyCaller =
+    unitId === query.unit && !secondOccupant && !firstOccupant?.userId
+      ? firstOccupant
+      : undefined;
 
-  async function record(values: Values): Promise<void> {
+  async function record(values: FormValues): Promise<void> {
     const [name, phone] = [values.optional("name"), values.optional("phone")];
     const caller =
       name || phone
@@ -55,10 +64,10 @@ function RecordForm({ units, areas }: Places): VNode {
         : undefined;
     const { id } = await api.post("/tickets", {
       body: {
-        ...problemOf(values),
+        ...readProblem(values),
         priority: readPriority(values),
         caller,
-        isEmergency: readAnswer(values),
+        isEmergency: readEmergencyAnswer(values),
         reporterId: values.optional("reporterId"),
       },
     });
@@ -98,11 +107,11 @@ function RecordForm({ units, areas }: Places): VNode {
           />
         )}
         {!reporterId && (
-          <div key={likely?.contactId} class="row row-cols-1 row-cols-md-2">
+          <div key={likelyCaller?.contactId} class="row row-cols-1 row-cols-md-2">
             <Field
               name="name"
               label={t.callerName}
-              initial={likely?.name ?? undefined}
+              initial={likelyCaller?.name ?? undefined}
               maxLength={80}
               autocomplete="off"
               optional
@@ -110,7 +119,7 @@ function RecordForm({ units, areas }: Places): VNode {
             <Field
               name="phone"
               label={t.callerPhone}
-              initial={likely?.phone ?? undefined}
+              initial={likelyCaller?.phone ?? undefined}
               type="tel"
               minLength={3}
               maxLength={40}

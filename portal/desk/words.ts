@@ -1,4 +1,4 @@
 import { texts } from "../language/texts.ts";
 
 export const t = texts("desk");
-export const refusals = texts("desk/refusals");
+export const rejectionMessages = texts("desk/refusals");

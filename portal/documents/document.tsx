@@ -4,54 +4,54 @@ import { useLocation } from "preact-iso/router";
 import { api, type BuildingDocument, saveAs } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { AboutFields, aboutOf, FileField } from "./fields.tsx";
+import { FileField, MetadataFields, readMetadata } from "./fields.tsx";
 import { audiences, kinds, t } from "./words.ts";
 
-export default function OneDocument({ id }: { id: string }): VNode {
+export default function DocumentView({ id }: { id: string }): VNode {
   const { me } = usePerson();
-  const found = useApi("/documents/{id}", { path: { id } });
-  // The link to the file lasts some minutes only, so a new one is asked for.
+  const documentQuery = useApi("/documents/{id}", { path: { id } });
+  // Fetch the document again to get a fresh download link, because links expire after a few minutes.
   async function save(): Promise<void> {
     const { file } = await api.get("/documents/{id}", { path: { id } });
     saveAs(file.name, file.url);
   }
   return (
-    <Page title={found.data?.title ?? t.documents} back="/app/documents">
-      <Loaded from={found}>
-        {(one) => (
+    <Page title={documentQuery.data?.title ?? t.documents} back="/app/documents">
+      <WhenLoaded from={documentQuery}>
+        {(doc) => (
           <Card>
-            {one.description && <p class="prose">{one.description}</p>}
-            <Facts
+            {doc.description && <p class="prose">{doc.description}</p>}
+            <FactList
               of={[
-                [t.kind, kinds[one.kind]],
-                [t.audience, audiences[one.audience]],
-                [t.changed, day(one.updatedAt)],
-                [t.file, one.file.name],
+                [t.kind, kinds[doc.kind]],
+                [t.audience, audiences[doc.audience]],
+                [t.changed, formatDay(doc.updatedAt)],
+                [t.file, doc.file.name],
               ]}
             />
             <div class="d-flex flex-wrap gap-2 mt-3">
               <ActionButton kind="primary" onClick={save}>
                 <Download aria-hidden="true" /> {t.download}
               </ActionButton>
-              {manages(me, one.buildingId) && <Changes of={one} />}
+              {manages(me, doc.buildingId) && <ManagerButtons of={doc} />}
             </div>
           </Card>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
 
-function Changes({ of }: { of: BuildingDocument }): VNode {
+function ManagerButtons({ of: doc }: { of: BuildingDocument }): VNode {
   const { route } = useLocation();
-  const path = { id: of.id };
+  const path = { id: doc.id };
   async function remove(): Promise<void> {
     await api.delete("/documents/{id}", { path });
     route("/app/documents", true);
@@ -64,16 +64,16 @@ function Changes({ of }: { of: BuildingDocument }): VNode {
         isEditing
         onSubmit={(values) =>
           patchChanges("/documents/{id}", {
-            stored: of,
+            stored: doc,
             path,
             body: {
-              ...aboutOf(values),
+              ...readMetadata(values),
               description: values.optional("description") ?? null,
             },
           })
         }
       >
-        <AboutFields of={of} />
+        <MetadataFields of={doc} />
       </DialogButton>
       <DialogButton
         title={t.replace}

@@ -1,10 +1,10 @@
 import type { VNode } from "preact";
 import type { BuildingDocument } from "../api/api.ts";
 import { Field, Select, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { audiences, kinds, t } from "./words.ts";
 
-type About = Pick<BuildingDocument, "title" | "kind" | "audience">;
+type DocumentMetadata = Pick<BuildingDocument, "title" | "kind" | "audience">;
 
 export const FileField = (): VNode => (
   <Field
@@ -16,30 +16,34 @@ export const FileField = (): VNode => (
   />
 );
 
-export const AboutFields = ({ of }: { of?: BuildingDocument }): VNode => (
+export const MetadataFields = ({ of: doc }: { of?: BuildingDocument }): VNode => (
   <>
-    <Field name="title" label={t.title} initial={of?.title} />
+    <Field name="title" label={t.title} initial={doc?.title} />
     <Select
       name="kind"
       label={t.kind}
-      initial={of?.kind}
+      initial={doc?.kind}
       choices={Object.entries(kinds)}
     />
     <Select
       name="audience"
       label={t.audience}
-      initial={of?.audience}
+      initial={doc?.audience}
       choices={Object.entries(audiences)}
     />
     <TextArea
       name="description"
       label={t.description}
-      initial={of?.description ?? ""}
+      initial={doc?.description ?? ""}
       rows={2}
       optional
     />
   </>
 );
 
-export const aboutOf = ({ text }: Values): About =>
-  ({ title: text("title"), kind: text("kind"), audience: text("audience") }) as About;
+export const readMetadata = ({ text }: FormValues): DocumentMetadata =>
+  ({
+    title: text("title"),
+    kind: text("kind"),
+    audience: text("audience"),
+  }) as DocumentMetadata;

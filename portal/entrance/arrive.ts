@@ -2,15 +2,19 @@ import { api } from "../api/api.ts";
 import { pause } from "../api/pause.ts";
 import { rememberBuilding } from "../shell/person.ts";
 
-const PAUSE_MS = 250;
-const TRIES = 80;
+const POLL_INTERVAL_MS = 250;
+const MAX_ATTEMPTS = 80;
 
-/** An account hears of its new home or role by an event. This waits for it, so that the first view has the building. */
-export async function arriveIn(buildingId: string): Promise<void> {
+/**
+ * Selects the building, and polls until the user's account has a membership or role in it, for about 20 seconds at
+ * most. The account is updated asynchronously by an event, so the next view might otherwise lack the building.
+ */
+export async function waitForBuildingAccess(buildingId: string): Promise<void> {
   rememberBuilding(buildingId);
-  for (let tries = 0; tries < TRIES; tries++) {
+  for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
     const { memberships, roles } = await api.get("/users/me");
-    if ([...memberships, ...roles].some((one) => one.buildingId === buildingId)) return;
-    await pause(PAUSE_MS);
+    if ([...memberships, ...roles].some((grant) => grant.buildingId === buildingId))
+      return;
+    await pause(POLL_INTERVAL_MS);
   }
 }

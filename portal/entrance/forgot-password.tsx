@@ -2,15 +2,15 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../api/api.ts";
 import { Form } from "../ui/form.tsx";
-import { Done, Door, Email } from "./parts.tsx";
+import { EmailField, EntrancePage, SuccessMessage } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
 export default function ForgotPassword(): VNode {
   const [isSent, setSent] = useState(false);
   return (
-    <Door title={t.forgot} below={!isSent && <a href="/app/login">{t.logIn}</a>}>
+    <EntrancePage title={t.forgot} below={!isSent && <a href="/app/login">{t.logIn}</a>}>
       {isSent ? (
-        <Done text={t.resetSent} />
+        <SuccessMessage text={t.resetSent} />
       ) : (
         <Form
           submit={t.sendLink}
@@ -20,9 +20,9 @@ export default function ForgotPassword(): VNode {
           }
           onDone={() => setSent(true)}
         >
-          <Email />
+          <EmailField />
         </Form>
       )}
-    </Door>
+    </EntrancePage>
   );
 }

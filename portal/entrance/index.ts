@@ -1,4 +1,7 @@
-/** The views that need no login. Opening one changes nothing, because mail scanners follow every link. */
+/**
+ * The views that need no login. Merely opening one of them changes nothing, because mail scanners open every link in an
+ * email.
+ */
 import type { Feature, View } from "../shell/feature.ts";
 
 export const LOGIN: View = { path: "/login", load: () => import("./login.tsx") };

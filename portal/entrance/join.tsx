@@ -1,64 +1,77 @@
-/** Joining by a mailed invitation, or by a printed code. */
+/** The view in which a person joins a building, with an emailed invitation or with a printed code. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api } from "../api/api.ts";
+import { api, type ResponseBody } from "../api/api.ts";
 import { beginSession, isLoggedIn } from "../api/session.ts";
 import { Field } from "../ui/fields.tsx";
 import { PrivacyHint } from "../ui/firm.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
-import { Problem } from "../ui/problem.tsx";
-import { arriveIn } from "./arrive.ts";
+import { ErrorAlert } from "../ui/problem.tsx";
+import { waitForBuildingAccess } from "./arrive.ts";
 import { WAITING_CODE } from "./login.tsx";
-import { Done, Door, fromLink, here, Name, NewPassword } from "./parts.tsx";
+import {
+  EntrancePage,
+  getBrowserSettings,
+  NameField,
+  NewPasswordField,
+  readUrlFragment,
+  SuccessMessage,
+} from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
-type Invitation = Answer<"post", "/auth/show-invitation">;
+type Invitation = ResponseBody<"post", "/auth/show-invitation">;
 
 export default function Join(): VNode {
-  const token = fromLink("token");
-  return token ? <ByInvitation token={token} /> : <ByCode />;
+  const token = readUrlFragment("token");
+  return token ? <JoinByInvitation token={token} /> : <JoinByCode />;
 }
 
-function ByInvitation({ token }: { token: string }): VNode {
-  // Read once and kept here, because an accepted invitation can't be shown again.
+function JoinByInvitation({ token }: { token: string }): VNode {
+  // The invitation is loaded once and kept in the state, because the server doesn't return it any more after it was
+  // accepted.
   const [invitation, setInvitation] = useState<Invitation>();
   const [error, setError] = useState<Error>();
   useEffect(() => {
     api.post("/auth/show-invitation", { body: { token } }).then(setInvitation, setError);
   }, [token]);
   return (
-    <Door title={t.invitation} below={error && <a href="/app/">{t.logIn}</a>}>
-      {invitation && <Accept token={token} invitation={invitation} />}
-      {!invitation && (error ? <Problem error={error} explain={explain} /> : <Loading />)}
-    </Door>
+    <EntrancePage title={t.invitation} below={error && <a href="/app/">{t.logIn}</a>}>
+      {invitation && <AcceptForm token={token} invitation={invitation} />}
+      {!invitation &&
+        (error ? <ErrorAlert error={error} explain={explain} /> : <Loading />)}
+    </EntrancePage>
   );
 }
 
-function Accept(props: { token: string; invitation: Invitation }): VNode {
+function AcceptForm(props: { token: string; invitation: Invitation }): VNode {
   const { token, invitation } = props;
   const { email, hasAccount, unitName, buildingName } = invitation;
   const { route } = useLocation();
-  const [accepted, setAccepted] = useState<Answer<"post", "/auth/accept-invitation">>();
+  const [savedAcceptance, setSavedAcceptance] =
+    useState<ResponseBody<"post", "/auth/accept-invitation">>();
 
-  async function accept({ text, exact }: Values): Promise<void> {
-    const password = exact("password");
+  async function accept({ text, exact: rawText }: FormValues): Promise<void> {
+    const password = rawText("password");
     const account = hasAccount
       ? {}
-      : { displayName: text("displayName"), password, ...here() };
-    // If only the login below has failed, the invitation is used up.
-    const done =
-      accepted ??
+      : { displayName: text("displayName"), password, ...getBrowserSettings() };
+    // An invitation can be accepted only once. If the user tries again because the login below failed, reuse the
+    // earlier result.
+    const acceptance =
+      savedAcceptance ??
       (await api.post("/auth/accept-invitation", { body: { token, ...account } }));
-    setAccepted(done);
+    setSavedAcceptance(acceptance);
     if (hasAccount) return;
     beginSession(await api.post("/auth/login", { body: { email, password } }));
-    if (done.status !== "upcoming") await arriveIn(done.buildingId);
+    if (acceptance.status !== "upcoming")
+      await waitForBuildingAccess(acceptance.buildingId);
     route("/app/", true);
   }
 
-  if (accepted && hasAccount) return <Done text={t.joined({ house: buildingName })} />;
+  if (savedAcceptance && hasAccount)
+    return <SuccessMessage text={t.joined({ house: buildingName })} />;
   return (
     <Form submit={t.accept} onSubmit={accept} explain={explain}>
       <p>
@@ -73,41 +86,41 @@ function Accept(props: { token: string; invitation: Invitation }): VNode {
         readOnly
         autocomplete="username"
       />
-      {!hasAccount && <Name initial={invitation.name ?? undefined} />}
-      {!hasAccount && <NewPassword />}
+      {!hasAccount && <NameField initial={invitation.name ?? undefined} />}
+      {!hasAccount && <NewPasswordField />}
       {!hasAccount && <PrivacyHint />}
     </Form>
   );
 }
 
-const OtherWays = (): VNode => (
+const AlternativeLinks = (): VNode => (
   <div class="d-flex flex-wrap justify-content-between gap-3">
     <a href="/app/claim">{t.noCode}</a>
     <a href="/app/">{t.later}</a>
   </div>
 );
 
-function ByCode(): VNode {
+function JoinByCode(): VNode {
   const { route } = useLocation();
-  const [initial] = useState(() => {
-    const waiting = localStorage.getItem(WAITING_CODE) ?? "";
+  const [initialCode] = useState(() => {
+    const pendingCode = localStorage.getItem(WAITING_CODE) ?? "";
     if (isLoggedIn()) localStorage.removeItem(WAITING_CODE);
-    return fromLink("code") || waiting;
+    return readUrlFragment("code") || pendingCode;
   });
 
-  async function join({ text, has }: Values): Promise<void> {
+  async function join({ text, has }: FormValues): Promise<void> {
     const code = text("code");
     if (!isLoggedIn()) {
       localStorage.setItem(WAITING_CODE, code);
       return route(has("known") ? "/app/login" : "/app/register");
     }
     const { buildingId, status } = await api.post("/residencies", { body: { code } });
-    if (status === "verified") await arriveIn(buildingId);
+    if (status === "verified") await waitForBuildingAccess(buildingId);
     route("/app/", true);
   }
 
   return (
-    <Door title={t.join} below={isLoggedIn() && <OtherWays />}>
+    <EntrancePage title={t.join} below={isLoggedIn() && <AlternativeLinks />}>
       <Form
         submit={isLoggedIn() ? t.join : t.register}
         onSubmit={join}
@@ -124,11 +137,11 @@ function ByCode(): VNode {
           name="code"
           label={t.code}
           help={t.codeHelp}
-          initial={initial}
+          initial={initialCode}
           autocomplete="off"
           autocapitalize="characters"
         />
       </Form>
-    </Door>
+    </EntrancePage>
   );
 }

@@ -8,34 +8,34 @@ import { beginSession } from "../api/session.ts";
 import { EventLink, isOperator, useDemoLogins } from "../demo/demo.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { Door, Email } from "./parts.tsx";
+import { EmailField, EntrancePage } from "./parts.tsx";
 import { canUsePasskeys } from "./passkeys.ts";
 import { demoRoles, explain, t } from "./words.ts";
 
-/** A code that waits for its owner to register and log in. */
+/** The `localStorage` key that keeps a building's join code while the person who entered it registers and logs in. */
 export const WAITING_CODE = "residents.code";
 
 export default function Login(): VNode {
   const { path, route } = useLocation();
   const [needsCode, setNeedsCode] = useState(false);
 
-  function enter(tokens: Tokens): void {
+  function onLogin(tokens: Tokens): void {
     if (localStorage.getItem(WAITING_CODE)) route("/app/join", true);
     else if (path === "/app/login") route("/app/", true);
     beginSession(tokens);
   }
 
-  async function logIn(values: Values): Promise<void> {
+  async function logIn(values: FormValues): Promise<void> {
     const body = {
       email: values.text("email"),
       password: values.exact("password"),
       code: values.optional("code"),
     };
     try {
-      enter(await api.post("/auth/login", { body }));
+      onLogin(await api.post("/auth/login", { body }));
     } catch (error) {
       if (!(error instanceof ApiError && error.code === "SECOND_FACTOR_NEEDED"))
         throw error;
@@ -43,17 +43,17 @@ export default function Login(): VNode {
     }
   }
 
-  const below = (
+  const footer = (
     <>
       <p class="d-flex flex-wrap justify-content-between gap-2">
         <a href="/app/join">{t.haveCode}</a>
         <a href="/app/register">{t.register}</a>
       </p>
-      <Demo enter={enter} />
+      <DemoLogins enter={onLogin} />
     </>
   );
   return (
-    <Door title={t.logIn} below={below}>
+    <EntrancePage title={t.logIn} below={footer}>
       <Form
         draft="login"
         submit={t.logIn}
@@ -62,7 +62,7 @@ export default function Login(): VNode {
         beside={
           canUsePasskeys() && (
             <ActionButton
-              onClick={async () => enter(await withPasskey())}
+              onClick={async () => onLogin(await logInWithPasskey())}
               explain={explain}
             >
               <KeyRound aria-hidden="true" /> {t.passkey}
@@ -70,7 +70,7 @@ export default function Login(): VNode {
           )
         }
       >
-        <Email />
+        <EmailField />
         <Field
           name="password"
           label={t.password}
@@ -89,11 +89,11 @@ export default function Login(): VNode {
           <a href="/app/forgot-password">{t.forgot}</a>
         </p>
       </Form>
-    </Door>
+    </EntrancePage>
   );
 }
 
-async function withPasskey(): Promise<Tokens> {
+async function logInWithPasskey(): Promise<Tokens> {
   const [{ startAuthentication }, { options }] = await Promise.all([
     import("@simplewebauthn/browser"),
     api.post("/auth/passkey/options"),
@@ -104,17 +104,21 @@ async function withPasskey(): Promise<Tokens> {
   return api.post("/auth/passkey/login", { body: { credential: credential as never } });
 }
 
-function Demo({ enter }: { enter: (tokens: Tokens) => void }): VNode | null {
-  const data = useDemoLogins().filter((login) => !isOperator(login));
-  if (data.length === 0) return null;
+function DemoLogins({
+  enter: onLogin,
+}: {
+  enter: (tokens: Tokens) => void;
+}): VNode | null {
+  const logins = useDemoLogins().filter((login) => !isOperator(login));
+  if (logins.length === 0) return null;
   return (
     <Card title={t.demo}>
       <div class="d-flex flex-wrap gap-2">
-        {data.map(({ role, ...body }) => (
+        {logins.map(({ role, ...body }) => (
           <ActionButton
             key={role}
             explain={explain}
-            onClick={async () => enter(await api.post("/auth/login", { body }))}
+            onClick={async () => onLogin(await api.post("/auth/login", { body }))}
           >
             {demoRoles[role] ?? role}
           </ActionButton>

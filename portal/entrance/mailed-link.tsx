@@ -1,31 +1,40 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Form, type Values } from "../ui/form.tsx";
-import { Done, Door, fromLink, Incomplete } from "./parts.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import {
+  EntrancePage,
+  IncompleteLinkAlert,
+  readUrlFragment,
+  SuccessMessage,
+} from "./parts.tsx";
 import { explain } from "./words.ts";
 
 interface Props {
   title: string;
   submit: string;
-  /** @returns what to tell the person */
-  use: (token: string, values: Values) => Promise<string>;
+  /** Sends the link's token to the server, and returns the success message to show. */
+  use: (token: string, values: FormValues) => Promise<string>;
   children?: ComponentChildren;
 }
 
-/** The view behind a link with a token, which is used at a click and not before. */
-export function MailedLink({ title, submit, use, children }: Props): VNode {
-  const [told, setTold] = useState("");
-  const token = fromLink("token");
+/** The view that opens from an emailed link with a token. The token is sent only when the user clicks the button. */
+export function MailedLink({ title, submit, use: redeemToken, children }: Props): VNode {
+  const [successText, setSuccessText] = useState("");
+  const token = readUrlFragment("token");
   const form = token ? (
     <Form
       submit={submit}
       explain={explain}
-      onSubmit={async (values) => setTold(await use(token, values))}
+      onSubmit={async (values) => setSuccessText(await redeemToken(token, values))}
     >
       {children}
     </Form>
   ) : (
-    <Incomplete />
+    <IncompleteLinkAlert />
   );
-  return <Door title={title}>{told ? <Done text={told} /> : form}</Door>;
+  return (
+    <EntrancePage title={title}>
+      {successText ? <SuccessMessage text={successText} /> : form}
+    </EntrancePage>
+  );
 }

@@ -5,17 +5,18 @@ import { Field } from "../ui/fields.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
-/** Tokens and codes are in the fragment, so that no server logs them. */
-export const fromLink = (name: "token" | "code"): string =>
+/** Reads a token or code from the URL's fragment. Links carry them there so that they don't appear in server logs. */
+export const readUrlFragment = (name: "token" | "code"): string =>
   new URLSearchParams(location.hash.slice(1)).get(name) ?? "";
 
-/** What a new account takes from its browser. */
-export const here = (): { locale: string; timeZone: string } => ({
+/** Returns the browser's language and time zone, which become the settings of a new account. */
+export const getBrowserSettings = (): { locale: string; timeZone: string } => ({
   locale: locale(),
   timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone,
 });
 
-export const Door = (props: {
+/** The layout of the views that need no login: a card, with a language switcher below it. */
+export const EntrancePage = (props: {
   title: string;
   below?: ComponentChildren;
   children: ComponentChildren;
@@ -40,8 +41,8 @@ export const Door = (props: {
   </Page>
 );
 
-/** The end of a step outside the login. */
-export const Done = ({ text }: { text: string }): VNode => (
+/** Confirms that a step such as registering has succeeded, and links to the portal's start page. */
+export const SuccessMessage = ({ text }: { text: string }): VNode => (
   <>
     <p role="status">{text}</p>
     <a class="btn btn-primary" href="/app/">
@@ -50,17 +51,17 @@ export const Done = ({ text }: { text: string }): VNode => (
   </>
 );
 
-export const Incomplete = (): VNode => (
+export const IncompleteLinkAlert = (): VNode => (
   <p class="alert alert-danger mb-0" role="alert">
     {t.incomplete}
   </p>
 );
 
-export const Email = (): VNode => (
+export const EmailField = (): VNode => (
   <Field name="email" label={t.email} type="email" autocomplete="username" />
 );
 
-export const NewPassword = (): VNode => (
+export const NewPasswordField = (): VNode => (
   <Field
     name="password"
     label={t.newPassword}
@@ -72,6 +73,6 @@ export const NewPassword = (): VNode => (
   />
 );
 
-export const Name = ({ initial }: { initial?: string | undefined }): VNode => (
+export const NameField = ({ initial }: { initial?: string | undefined }): VNode => (
   <Field name="displayName" label={t.name} initial={initial} autocomplete="name" />
 );

@@ -1,13 +1,13 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { MailedLink } from "./mailed-link.tsx";
-import { NewPassword } from "./parts.tsx";
+import { NewPasswordField } from "./parts.tsx";
 import { t } from "./words.ts";
 
-async function reset(token: string, { exact }: Values): Promise<string> {
+async function reset(token: string, { exact: rawText }: FormValues): Promise<string> {
   await api.post("/auth/reset-password", {
-    body: { token, password: exact("password") },
+    body: { token, password: rawText("password") },
   });
   return t.passwordSet;
 }
@@ -15,7 +15,7 @@ async function reset(token: string, { exact }: Values): Promise<string> {
 export default function ResetPassword(): VNode {
   return (
     <MailedLink title={t.choosePassword} submit={t.setPassword} use={reset}>
-      <NewPassword />
+      <NewPasswordField />
     </MailedLink>
   );
 }

@@ -8,7 +8,7 @@ import { language } from "../language/language.ts";
 import { withQuery } from "../shell/address.ts";
 import { inCurrentBuilding } from "../shell/router.tsx";
 import { t } from "../shell/words.ts";
-import { Loaded, Loading } from "../ui/loaded.tsx";
+import { Loading, WhenLoaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { findSection } from "./sections.ts";
 
@@ -37,7 +37,7 @@ export default function Help(): VNode {
     );
   }, [query]);
   if (!query.page) return <Loading />;
-  return <Loaded from={pages}>{(all) => <Article pages={all} />}</Loaded>;
+  return <WhenLoaded from={pages}>{(all) => <Article pages={all} />}</WhenLoaded>;
 }
 
 function Article({ pages }: { pages: HelpPage[] }): VNode {

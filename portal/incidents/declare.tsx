@@ -2,22 +2,25 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { usePlace } from "../marketplace/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { CheckField, Select } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
 import { IncidentFields, readIncident } from "./fields.tsx";
 import { explain, t } from "./words.ts";
 
-const NEW = "new";
+const NEW_INCIDENT = "new";
 
 interface Props {
   buildingId: string;
-  /** They may also join an incident that is open already. */
+  /**
+   * The tickets to link to the incident. If they are given, the user may also choose an open incident instead of
+   * creating a new one.
+   */
   ticketIds?: string[];
 }
 
@@ -25,17 +28,20 @@ export function DeclareIncident(props: Props): VNode {
   const { buildingId, ticketIds } = props;
   const { route } = useLocation();
   const zone = usePlace(buildingId)?.timeZone;
-  async function declare(values: Values): Promise<void> {
-    const [chosen = NEW, unitIds] = [values.optional("incident"), values.all("unitIds")];
+  async function declare(values: FormValues): Promise<void> {
+    const [incidentId = NEW_INCIDENT, unitIds] = [
+      values.optional("incident"),
+      values.all("unitIds"),
+    ];
     if (values.has("some") && unitIds.length === 0) throw new InputError(t.chooseFlats);
     const { id } =
-      chosen === NEW
+      incidentId === NEW_INCIDENT
         ? await api.post("/buildings/{id}/incidents", {
             path: { id: buildingId },
             body: { ...readIncident(values, zone), unitIds, ticketIds },
           })
         : await api.post("/incidents/{id}/tickets", {
-            path: { id: chosen },
+            path: { id: incidentId },
             body: { ticketIds },
           });
     route(`/app/incidents/${id}`);
@@ -48,60 +54,68 @@ export function DeclareIncident(props: Props): VNode {
       explain={explain}
       onSubmit={declare}
     >
-      <Fields {...props} zone={zone} />
+      <DeclareFields {...props} zone={zone} />
     </DialogButton>
   );
 }
 
-function Fields({
+function DeclareFields({
   buildingId: id,
   ticketIds,
   zone,
 }: Props & { zone: string | undefined }): VNode {
-  const [chosen, setChosen] = useState(NEW);
-  const open =
-    useAll("/buildings/{id}/incidents", { path: { id }, query: { status: "open" } })
+  const [incidentId, setIncidentId] = useState(NEW_INCIDENT);
+  const openIncidents =
+    useAllPages("/buildings/{id}/incidents", { path: { id }, query: { status: "open" } })
       .data ?? [];
   return (
     <>
-      {ticketIds && open.length > 0 && (
+      {ticketIds && openIncidents.length > 0 && (
         <Select
           name="incident"
           label={t.incident}
-          onChange={setChosen}
-          choices={[[NEW, t.newOne], ...open.map((one) => [one.id, one.title] as const)]}
+          onChange={setIncidentId}
+          choices={[
+            [NEW_INCIDENT, t.newOne],
+            ...openIncidents.map((incident) => [incident.id, incident.title] as const),
+          ]}
         />
       )}
-      {chosen === NEW && (
+      {incidentId === NEW_INCIDENT && (
         <>
           <IncidentFields zone={zone} />
-          <Flats id={id} />
+          <AffectedFlatsField id={id} />
         </>
       )}
     </>
   );
 }
 
-function Flats({ id }: { id: string }): VNode {
+function AffectedFlatsField({ id }: { id: string }): VNode {
   const [enabled, setEnabled] = useState(false);
-  const units = useAll("/buildings/{id}/units", { path: { id } }, { enabled });
+  const units = useAllPages("/buildings/{id}/units", { path: { id } }, { enabled });
   return (
     <div class="mb-3">
-      <Check name="some" label={t.onlySome} onChange={setEnabled} />
+      <CheckField name="some" label={t.onlySome} onChange={setEnabled} />
       {enabled && (
-        <Loaded from={units}>
-          {(all) => (
+        <WhenLoaded from={units}>
+          {(flats) => (
             <fieldset class="d-flex flex-wrap column-gap-4 ps-4" aria-label={t.affected}>
-              {all
+              {flats
                 .toSorted((a, b) =>
                   a.name.localeCompare(b.name, undefined, { numeric: true }),
                 )
                 .map((unit) => (
-                  <Check key={unit.id} name="unitIds" value={unit.id} label={unit.name} />
+                  <CheckField
+                    key={unit.id}
+                    name="unitIds"
+                    value={unit.id}
+                    label={unit.name}
+                  />
                 ))}
             </fieldset>
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
     </div>
   );

@@ -2,11 +2,11 @@ import type { VNode } from "preact";
 import type { Incident } from "../api/api.ts";
 import { instant, wallClock } from "../marketplace/wall-clock.ts";
 import { Field, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
 export function readIncident(
-  { text }: Values,
+  { text }: FormValues,
   zone: string | undefined,
 ): Pick<Incident, "title" | "text" | "expectedEndAt"> {
   const [day, time] = text("end").split("T");
@@ -18,19 +18,19 @@ export function readIncident(
 }
 
 export const IncidentFields = ({
-  of,
+  of: incident,
   zone,
 }: {
   of?: Incident;
   zone: string | undefined;
 }): VNode => (
   <>
-    <Field name="title" label={t.title} initial={of?.title} maxLength={140} />
+    <Field name="title" label={t.title} initial={incident?.title} maxLength={140} />
     <TextArea
       name="text"
       label={t.text}
-      help={of ? t.nobodyTold : t.allTold}
-      initial={of?.text}
+      help={incident ? t.nobodyTold : t.allTold}
+      initial={incident?.text}
       rows={3}
       maxLength={2_000}
     />
@@ -39,7 +39,7 @@ export const IncidentFields = ({
       label={t.expectedEnd}
       type="datetime-local"
       max="9999-12-31T00:00"
-      initial={of?.expectedEndAt ? wallClock(of.expectedEndAt, zone) : ""}
+      initial={incident?.expectedEndAt ? wallClock(incident.expectedEndAt, zone) : ""}
       optional
     />
   </>

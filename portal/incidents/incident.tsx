@@ -1,59 +1,70 @@
-/** One incident, for staff and for the residents whom it affects. */
+/** The view of one incident, for the staff and for the residents whom it affects. */
 import type { VNode } from "preact";
 import { api, type Incident } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { usePlace } from "../marketplace/hooks.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
-import { Status } from "../tickets/terms.tsx";
+import { StatusBadge } from "../tickets/terms.tsx";
 import { t as ticket } from "../tickets/words.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { IncidentFields, readIncident } from "./fields.tsx";
 import { explain, t } from "./words.ts";
 
 export default function IncidentView({ id }: { id: string }): VNode {
   return (
-    <Loaded from={useApi("/incidents/{id}", { path: { id } })}>
-      {(found) => <Details of={found} />}
-    </Loaded>
+    <WhenLoaded from={useApi("/incidents/{id}", { path: { id } })}>
+      {(incident) => <IncidentDetails of={incident} />}
+    </WhenLoaded>
   );
 }
 
-function Details({ of }: { of: Incident }): VNode {
-  const isStaff = worksIn(usePerson().me, of.buildingId);
-  const zone = usePlace(of.buildingId)?.timeZone;
-  const isOpen = of.status === "open";
+function IncidentDetails({ of: incident }: { of: Incident }): VNode {
+  const isStaff = worksIn(usePerson().me, incident.buildingId);
+  const zone = usePlace(incident.buildingId)?.timeZone;
+  const isOpen = incident.status === "open";
   return (
     <Page
-      title={of.title}
+      title={incident.title}
       back={isStaff ? "/app/incidents" : "/app/"}
-      actions={isStaff && isOpen && <Steps of={of} zone={zone} />}
+      actions={isStaff && isOpen && <StaffButtons of={incident} zone={zone} />}
     >
       <Card>
-        <p class="prose">{of.text}</p>
-        <Facts
+        <p class="prose">{incident.text}</p>
+        <FactList
           of={[
-            [ticket.status, <Status key="status" of={of.status} />],
-            [t.affected, t.flats({ count: of.unitIds.length })],
-            [ticket.reported, moment(of.createdAt, zone)],
-            [t.expectedEnd, isOpen && of.expectedEndAt && moment(of.expectedEndAt, zone)],
-            [ticket.resolution, of.resolution],
+            [ticket.status, <StatusBadge key="status" of={incident.status} />],
+            [t.affected, t.flats({ count: incident.unitIds.length })],
+            [ticket.reported, formatDateTime(incident.createdAt, zone)],
+            [
+              t.expectedEnd,
+              isOpen &&
+                incident.expectedEndAt &&
+                formatDateTime(incident.expectedEndAt, zone),
+            ],
+            [ticket.resolution, incident.resolution],
           ]}
         />
       </Card>
-      {isStaff && <Tickets id={of.id} isOpen={isOpen} />}
+      {isStaff && <LinkedTickets id={incident.id} isOpen={isOpen} />}
     </Page>
   );
 }
 
-function Steps({ of, zone }: { of: Incident; zone: string | undefined }): VNode {
-  const path = { id: of.id };
+function StaffButtons({
+  of: incident,
+  zone,
+}: {
+  of: Incident;
+  zone: string | undefined;
+}): VNode {
+  const path = { id: incident.id };
   return (
     <>
       <DialogButton
@@ -63,18 +74,18 @@ function Steps({ of, zone }: { of: Incident; zone: string | undefined }): VNode 
         explain={explain}
         onSubmit={(values) =>
           patchChanges("/incidents/{id}", {
-            stored: of,
+            stored: incident,
             path,
             body: readIncident(values, zone),
           })
         }
       >
-        <IncidentFields of={of} zone={zone} />
+        <IncidentFields of={incident} zone={zone} />
       </DialogButton>
       <DialogButton
         title={ticket.resolve}
         opener="primary"
-        draft={`incident/${of.id}`}
+        draft={`incident/${incident.id}`}
         explain={explain}
         onSubmit={({ text }) =>
           api.post("/incidents/{id}/resolve", {
@@ -95,8 +106,8 @@ function Steps({ of, zone }: { of: Incident; zone: string | undefined }): VNode 
   );
 }
 
-const Tickets = ({ id, isOpen }: { id: string; isOpen: boolean }): VNode => (
-  <Loaded from={useApi("/incidents/{id}/tickets", { path: { id } })}>
+const LinkedTickets = ({ id, isOpen }: { id: string; isOpen: boolean }): VNode => (
+  <WhenLoaded from={useApi("/incidents/{id}/tickets", { path: { id } })}>
     {({ items }) =>
       items.length > 0 ? (
         <>
@@ -105,11 +116,11 @@ const Tickets = ({ id, isOpen }: { id: string; isOpen: boolean }): VNode => (
         </>
       ) : (
         isOpen && (
-          <Empty>
+          <EmptyState>
             <a href="/app/desk">{t.linkAtDesk}</a>
-          </Empty>
+          </EmptyState>
         )
       )
     }
-  </Loaded>
+  </WhenLoaded>
 );

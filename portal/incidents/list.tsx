@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
-import { Status } from "../tickets/terms.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { StatusBadge } from "../tickets/terms.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page, Row, Rows } from "../ui/page.tsx";
 import { DeclareIncident } from "./declare.tsx";
 import { t } from "./words.ts";
@@ -17,25 +17,25 @@ export default function Incidents(): VNode {
       back={isStaff ? "/app/desk" : "/app/"}
       actions={isStaff && <DeclareIncident buildingId={id} />}
     >
-      <Listed
+      <PagedList
         from={useList("/buildings/{id}/incidents", { path: { id } })}
         empty={t.none}
       >
-        {(all) => (
+        {(incidents) => (
           <Rows>
-            {all.map((one) => (
+            {incidents.map((incident) => (
               <Row
-                key={one.id}
-                title={one.title}
-                href={`/app/incidents/${one.id}`}
-                aside={<Status of={one.status} />}
+                key={incident.id}
+                title={incident.title}
+                href={`/app/incidents/${incident.id}`}
+                aside={<StatusBadge of={incident.status} />}
               >
-                {moment(one.createdAt, timeZone)}
+                {formatDateTime(incident.createdAt, timeZone)}
               </Row>
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useApi } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { t } from "./words.ts";
 
@@ -20,7 +20,7 @@ export function ClosedPeriodNotice({
   if (!date || !closedUntil || date > closedUntil) return null;
   return (
     <p class="alert alert-warning mt-2" role="status">
-      {t.closedDay({ until: day(closedUntil) })}
+      {t.closedDay({ until: formatDay(closedUntil) })}
     </p>
   );
 }

@@ -2,9 +2,9 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { minorUnits } from "../language/format.ts";
-import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import { toMinorUnits } from "../language/format.ts";
+import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { CurrencyField } from "../ui/number-field.tsx";
 import { ClosedPeriodNotice } from "./closed-notice.tsx";
 import { paymentMethods, t } from "./words.ts";
@@ -76,14 +76,17 @@ export function MoneyFields(props: {
       />
       <DayField zone={zone} />
       <TextArea name="note" label={t.note} help={t.managersOnly} rows={1} optional />
-      <Check name="separate" label={t.separate} />
+      <CheckField name="separate" label={t.separate} />
     </>
   );
 }
 
 /** Converts the values of `MoneyFields` into the body of a request that records a payment. */
-export const readMoneyFields = ({ text, optional, has }: Values, currency: string) => ({
-  amount: minorUnits(text("amount"), currency),
+export const readMoneyFields = (
+  { text, optional, has }: FormValues,
+  currency: string,
+) => ({
+  amount: toMinorUnits(text("amount"), currency),
   way: text("way") as PaymentMethod,
   day: text("day"),
   note: optional("note"),

@@ -3,11 +3,11 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Invoice } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { money } from "../language/format.ts";
+import { formatMoney } from "../language/format.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Card } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { groupInFours } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
@@ -29,7 +29,7 @@ export function HowToPay({
   }
 
   return (
-    <Card title={t.toPay({ sum: money(rest, currency) })}>
+    <Card title={t.toPay({ sum: formatMoney(rest, currency) })}>
       <ActionButton kind="primary" explain={explain} onClick={pay}>
         {t.byCard}
       </ActionButton>
@@ -78,8 +78,8 @@ const CopyableValue = ({
         aria-label={t.copy({ what: name })}
         onClick={() =>
           navigator.clipboard.writeText(value).then(
-            () => tell(t.copied),
-            () => tell(t.notCopied),
+            () => showToast(t.copied),
+            () => showToast(t.notCopied),
           )
         }
       >

@@ -1,15 +1,15 @@
 import type { VNode } from "preact";
 import { download, type Invoice } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day, money } from "../language/format.ts";
+import { formatDay, formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { pathOf } from "../notifications/subjects.ts";
+import { getSubjectPath } from "../notifications/subjects.ts";
 import { CardPayments } from "../payments/refund.tsx";
 import { subjectLinkLabels } from "../payments/words.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { HowToPay } from "./how-to-pay.tsx";
 import { ManagerActions } from "./managing.tsx";
 import { InvoiceStatus, isOwed, useZones } from "./parts.tsx";
@@ -49,7 +49,7 @@ export default function InvoicePage({ id }: { id: string }): VNode {
         )
       }
     >
-      <Loaded from={invoiceQuery}>
+      <WhenLoaded from={invoiceQuery}>
         {(invoice) => (
           <>
             <Card>
@@ -65,7 +65,7 @@ export default function InvoicePage({ id }: { id: string }): VNode {
             )}
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -80,12 +80,12 @@ function InvoiceFacts({
   const { seller, buyer, issuedAt, dueAt, period, corrects, subject, note } = invoice;
   const zone = useZones()(invoice.buildingId);
   return (
-    <Facts
+    <FactList
       of={[
         [t.status, <InvoiceStatus key="status" invoice={invoice} />],
-        [t.due, isOwed(invoice) && dueAt && day(dueAt, zone)],
-        [t.date, issuedAt && day(issuedAt, zone)],
-        [t.period, period && `${day(period.from)} – ${day(period.to)}`],
+        [t.due, isOwed(invoice) && dueAt && formatDay(dueAt, zone)],
+        [t.date, issuedAt && formatDay(issuedAt, zone)],
+        [t.period, period && `${formatDay(period.from)} – ${formatDay(period.to)}`],
         [t.seller, seller.name],
         [
           t.buyer,
@@ -105,7 +105,7 @@ function InvoiceFacts({
         [
           t.subject,
           subject.type !== "invoice" && (
-            <a href={pathOf(subject) ?? ""}>{subjectLinkLabels[subject.type]}</a>
+            <a href={getSubjectPath(subject) ?? ""}>{subjectLinkLabels[subject.type]}</a>
           ),
         ],
         [t.note, note && <span class="prose">{note}</span>],
@@ -118,7 +118,7 @@ function InvoiceLines({ invoice }: { invoice: Invoice }): VNode {
   const renderLine = (text: string, amount: number, className = ""): VNode => (
     <tr class={className}>
       <td>{text}</td>
-      <td class="figure-cell">{money(amount, invoice.currency)}</td>
+      <td class="figure-cell">{formatMoney(amount, invoice.currency)}</td>
     </tr>
   );
   const formatPercent = (rate: number): string =>

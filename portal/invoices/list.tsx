@@ -1,16 +1,16 @@
 /** The page with the user's own balance and invoices. Unpaid invoices are listed first. */
 import type { VNode } from "preact";
-import { useAll, useList } from "../api/hooks.ts";
+import { useAllPages, useList } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
-import { Listed, Loaded } from "../ui/loaded.tsx";
+import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { Balance, InvoiceRows, InvoiceTabs, isOwed, UNPAID_STATUSES } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Invoices(): VNode {
   const { me, buildings } = usePerson();
-  const accounts = useAll("/payer-accounts");
-  const unpaidInvoices = useAll("/invoices", {
+  const accounts = useAllPages("/payer-accounts");
+  const unpaidInvoices = useAllPages("/invoices", {
     query: { payerId: me.id, kind: "invoice", status: UNPAID_STATUSES },
   });
   const invoiceList = useList("/invoices", {
@@ -19,7 +19,7 @@ export default function Invoices(): VNode {
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
-      <Loaded from={accounts}>
+      <WhenLoaded from={accounts}>
         {(ownAccounts) =>
           ownAccounts.map((account) => (
             <Card key={account.id}>
@@ -33,8 +33,8 @@ export default function Invoices(): VNode {
             </Card>
           ))
         }
-      </Loaded>
-      <Loaded from={unpaidInvoices}>
+      </WhenLoaded>
+      <WhenLoaded from={unpaidInvoices}>
         {(items) =>
           items.length > 0 && (
             <>
@@ -47,8 +47,8 @@ export default function Invoices(): VNode {
             </>
           )
         }
-      </Loaded>
-      <Listed from={invoiceList} empty={t.none}>
+      </WhenLoaded>
+      <PagedList from={invoiceList} empty={t.none}>
         {(items) => {
           const settledInvoices = items.filter(
             (invoice) => invoice.number && !isOwed(invoice),
@@ -62,7 +62,7 @@ export default function Invoices(): VNode {
             )
           );
         }}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

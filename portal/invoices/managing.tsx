@@ -2,9 +2,9 @@
 
 import type { VNode } from "preact";
 import { api, type Invoice } from "../api/api.ts";
-import { minorUnits } from "../language/format.ts";
+import { toMinorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, TextArea } from "../ui/fields.tsx";
+import { CheckField, TextArea } from "../ui/fields.tsx";
 import { ClosedPeriodNotice } from "./closed-notice.tsx";
 import { AmountField, MoneyFields, readMoneyFields, toLocalDay } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
@@ -65,7 +65,7 @@ export function ManagerActions({ invoice }: { invoice: Invoice }): VNode {
             api.post("/invoices/{id}/credit-notes", {
               path,
               body: {
-                amount: minorUnits(text("amount"), currency),
+                amount: toMinorUnits(text("amount"), currency),
                 reason: text("reason"),
                 isMistake: has("isMistake"),
               },
@@ -79,7 +79,7 @@ export function ManagerActions({ invoice }: { invoice: Invoice }): VNode {
             max={creditableAmount}
           />
           <TextArea name="reason" label={t.reason} help={t.printed} rows={2} />
-          <Check name="isMistake" label={t.isMistake} initial />
+          <CheckField name="isMistake" label={t.isMistake} initial />
           <ClosedPeriodNotice
             date={invoice.issuedAt && toLocalDay(invoice.issuedAt, zone)}
           />

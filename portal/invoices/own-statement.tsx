@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
-import { useAll } from "../api/hooks.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { useAllPages } from "../api/hooks.ts";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { InvoiceTabs } from "./parts.tsx";
 import { Statements } from "./statement.tsx";
@@ -10,9 +10,9 @@ export default function OwnStatement(): VNode {
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
-      <Listed from={useAll("/payer-accounts")} empty={t.none}>
+      <PagedList from={useAllPages("/payer-accounts")} empty={t.none}>
         {(accounts) => <Statements accounts={accounts} />}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

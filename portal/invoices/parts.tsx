@@ -1,9 +1,9 @@
 /** The components and helpers for invoices that the payers' and the managers' views share. */
 import type { VNode } from "preact";
 import type { Invoice, PayerAccount } from "../api/api.ts";
-import { day, money, withPeriod } from "../language/format.ts";
+import { appendPeriod, formatDay, formatMoney } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
-import { Badge, Facts, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
+import { Badge, FactList, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
 import { lineKinds, statuses, t } from "./words.ts";
 
 export const UNPAID_STATUSES: Invoice["status"][] = ["issued", "partly_paid", "overdue"];
@@ -74,20 +74,20 @@ export function InvoiceRows(props: { invoices: readonly Invoice[] }): VNode {
   const findZone = useZones();
   const describeDate = (invoice: Invoice): string | null =>
     isOwed(invoice) && invoice.dueAt
-      ? t.dueOn({ day: day(invoice.dueAt, findZone(invoice.buildingId)) })
-      : invoice.issuedAt && day(invoice.issuedAt, findZone(invoice.buildingId));
+      ? t.dueOn({ day: formatDay(invoice.dueAt, findZone(invoice.buildingId)) })
+      : invoice.issuedAt && formatDay(invoice.issuedAt, findZone(invoice.buildingId));
   return (
     <Rows>
       {props.invoices.map((invoice) => (
         <Row
           key={invoice.id}
           href={`/app/invoices/${invoice.id}`}
-          title={withPeriod(invoice.lines[0]?.text, invoice.period)}
+          title={appendPeriod(invoice.lines[0]?.text, invoice.period)}
           aside={
             <>
               <InvoiceStatus invoice={invoice} />
               <strong>
-                {money(
+                {formatMoney(
                   isOwed(invoice) ? invoice.rest : getSignedTotal(invoice),
                   invoice.currency,
                 )}
@@ -100,7 +100,7 @@ export function InvoiceRows(props: { invoices: readonly Invoice[] }): VNode {
             describeDate(invoice),
             isOwed(invoice) &&
               invoice.rest < invoice.total &&
-              t.restOf({ sum: money(invoice.total, invoice.currency) }),
+              t.restOf({ sum: formatMoney(invoice.total, invoice.currency) }),
           ]
             .filter(Boolean)
             .join(" · ")}
@@ -117,7 +117,9 @@ export function InvoiceRows(props: { invoices: readonly Invoice[] }): VNode {
 export const describeBalance = (balance: number, currency: string): string =>
   balance === 0
     ? t.settled
-    : (balance > 0 ? t.toPay : t.inCredit)({ sum: money(Math.abs(balance), currency) });
+    : (balance > 0 ? t.toPay : t.inCredit)({
+        sum: formatMoney(Math.abs(balance), currency),
+      });
 
 export function Balance({ account: { balances } }: { account: PayerAccount }): VNode {
   if (balances.length === 0) return <p class="fs-3 fw-semibold mb-0">{t.settled}</p>;
@@ -129,10 +131,10 @@ export function Balance({ account: { balances } }: { account: PayerAccount }): V
           <p class="fs-3 fw-semibold mb-0">
             {describeBalance(balance + prepaid, currency)}
           </p>
-          <Facts
+          <FactList
             of={[
-              [t.overdue, overdue > 0 && money(overdue, currency)],
-              [t.prepaid, prepaid > 0 && money(prepaid, currency)],
+              [t.overdue, overdue > 0 && formatMoney(overdue, currency)],
+              [t.prepaid, prepaid > 0 && formatMoney(prepaid, currency)],
             ]}
           />
         </div>

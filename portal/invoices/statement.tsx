@@ -3,11 +3,11 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { type AccountStatement, download, type PayerAccount } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day, money, withPeriod } from "../language/format.ts";
+import { appendPeriod, formatDay, formatMoney } from "../language/format.ts";
 import { language } from "../language/language.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Choice } from "../ui/choice.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { ControlledSelect } from "../ui/choice.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { describeBalance } from "./parts.tsx";
 import { explain, lineKinds, t } from "./words.ts";
@@ -62,7 +62,7 @@ function Statement({
   return (
     <>
       <div class="d-flex flex-wrap align-items-end justify-content-between gap-2 mb-3">
-        <Choice
+        <ControlledSelect
           label={t.period}
           value={year}
           choices={[["", t.allTime], ...years.map((choice) => [choice, choice] as const)]}
@@ -85,7 +85,7 @@ function Statement({
           {t.pdf}
         </ActionButton>
       </div>
-      <Loaded from={statementQuery}>
+      <WhenLoaded from={statementQuery}>
         {(statement) =>
           statement.lines.length === 0 && statement.closing === 0 ? (
             <p class="mb-0">{t.noLines}</p>
@@ -93,7 +93,7 @@ function Statement({
             <StatementLines statement={statement} />
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </>
   );
 }
@@ -115,8 +115,10 @@ const StatementLines = ({
       {from && (
         <tr>
           <td>{t.broughtForward}</td>
-          <td class="figure-cell">{money(opening, currency)}</td>
-          <td class="figure-cell d-none d-sm-table-cell">{money(opening, currency)}</td>
+          <td class="figure-cell">{formatMoney(opening, currency)}</td>
+          <td class="figure-cell d-none d-sm-table-cell">
+            {formatMoney(opening, currency)}
+          </td>
         </tr>
       )}
       {lines.map((line, index) => (
@@ -128,18 +130,18 @@ const StatementLines = ({
             {line.number && <a href={`/app/invoices/${line.invoiceId}`}>{line.number}</a>}
             <div class="small text-body-secondary">
               {[
-                day(line.day),
-                line.movedOn && t.movedOn({ day: day(line.movedOn) }),
-                withPeriod(line.text, line.period),
+                formatDay(line.day),
+                line.movedOn && t.movedOn({ day: formatDay(line.movedOn) }),
+                appendPeriod(line.text, line.period),
                 line.note,
               ]
                 .filter(Boolean)
                 .join(" · ")}
             </div>
           </td>
-          <td class="figure-cell">{money(line.amount, currency)}</td>
+          <td class="figure-cell">{formatMoney(line.amount, currency)}</td>
           <td class="figure-cell d-none d-sm-table-cell">
-            {money(line.balance, currency)}
+            {formatMoney(line.balance, currency)}
           </td>
         </tr>
       ))}

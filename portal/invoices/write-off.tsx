@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
-import { minorUnits, money } from "../language/format.ts";
+import { formatMoney, toMinorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { InputError } from "../ui/problem.tsx";
@@ -14,7 +14,7 @@ function rethrowWithLimit(error: unknown): never {
   const [{ amount, currency }] = error.problem.conflicts as [
     { amount: number; currency: string },
   ];
-  throw new InputError(t.writeOffLimit({ sum: money(amount, currency) }));
+  throw new InputError(t.writeOffLimit({ sum: formatMoney(amount, currency) }));
 }
 
 /**
@@ -40,7 +40,7 @@ export function WriteOff(props: {
             body: {
               invoiceId,
               currency,
-              amount: minorUnits(text("amount"), currency),
+              amount: toMinorUnits(text("amount"), currency),
               day: text("day"),
               reason: text("reason"),
             },

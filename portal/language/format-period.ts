@@ -1,4 +1,4 @@
-/** First and last day, such as `2027-03-01`. */
+/** A range of days. `from` is its first day and `to` is its last, both written like `2027-03-01`. */
 export interface Period {
   from: string;
   to: string;
@@ -6,7 +6,7 @@ export interface Period {
 
 const DAY_MS = 86_400_000;
 
-/** Whole months by their names, and anything else by its days. */
+/** Formats a period of whole months with the months' names ("March 2027"), and any other period as a range of dates. */
 export function formatPeriod({ from, to }: Period, locale: string): string {
   const [first, last] = [new Date(from), new Date(to)];
   const isWholeMonths =

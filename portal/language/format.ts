@@ -1,53 +1,80 @@
-/** Dates and money as the reader writes them. */
+/** Formats dates and amounts of money in the user's locale. */
 import { formatPeriod, type Period } from "./format-period.ts";
 import { locale } from "./language.ts";
 
-const write = (at: string, options: Intl.DateTimeFormatOptions, timeZone?: string) =>
-  new Date(at).toLocaleString(locale(), { ...options, ...(timeZone && { timeZone }) });
+const formatDate = (
+  isoDate: string,
+  options: Intl.DateTimeFormatOptions,
+  timeZone?: string,
+) =>
+  new Date(isoDate).toLocaleString(locale(), {
+    ...options,
+    ...(timeZone && { timeZone }),
+  });
 
-/** @param at a day (`2027-03-01`) or an instant */
-export const day = (at: string, timeZone?: string): string =>
-  write(at, { dateStyle: "medium" }, at.includes("T") ? timeZone : "UTC");
+/**
+ * Formats a date without its time.
+ * @param isoDate a day (`2027-03-01`) or a timestamp; `timeZone` applies only to a timestamp
+ */
+export const formatDay = (isoDate: string, timeZone?: string): string =>
+  formatDate(isoDate, { dateStyle: "medium" }, isoDate.includes("T") ? timeZone : "UTC");
 
-/** @param date `2027-03-01` */
-export const nameDay = (date: string, parts: Intl.DateTimeFormatOptions): string =>
-  write(date, parts, "UTC");
+/**
+ * Formats the chosen parts of a day, such as its weekday.
+ * @param date a day such as `2027-03-01`
+ */
+export const formatDayParts = (date: string, parts: Intl.DateTimeFormatOptions): string =>
+  formatDate(date, parts, "UTC");
 
-export const time = (at: string, timeZone?: string): string =>
-  write(at, { timeStyle: "short" }, timeZone);
+export const formatTime = (isoDate: string, timeZone?: string): string =>
+  formatDate(isoDate, { timeStyle: "short" }, timeZone);
 
-export const moment = (at: string, timeZone?: string): string =>
-  write(at, { dateStyle: "medium", timeStyle: "short" }, timeZone);
+export const formatDateTime = (isoDate: string, timeZone?: string): string =>
+  formatDate(isoDate, { dateStyle: "medium", timeStyle: "short" }, timeZone);
 
-/** The invoices of a fee all have the same text, and differ only in their period. */
-export const withPeriod = (
+/**
+ * Appends the billing period to an invoice's text: "Service charge · March 2027". Without it, all invoices of a
+ * recurring fee would look the same.
+ */
+export const appendPeriod = (
   text: string | undefined,
   period: Period | null | undefined,
 ): string => [text, period && formatPeriod(period, locale())].filter(Boolean).join(" · ");
 
-/** "5 minutes ago", "in 3 hours"; the day, if it is more than a week away. */
-export function ago(at: string): string {
-  const minutes = Math.trunc((Date.parse(at) - Date.now()) / 60_000);
-  const relative = new Intl.RelativeTimeFormat(locale(), { numeric: "auto" });
-  if (minutes === 0) return relative.format(0, "second");
-  if (Math.abs(minutes) < 60) return relative.format(minutes, "minute");
+/**
+ * Formats a time relative to now, such as "5 minutes ago" or "in 3 hours". A time that is seven or more days away is
+ * shown as a date.
+ */
+export function formatTimeAgo(isoDate: string): string {
+  const minutes = Math.trunc((Date.parse(isoDate) - Date.now()) / 60_000);
+  const formatter = new Intl.RelativeTimeFormat(locale(), { numeric: "auto" });
+  if (minutes === 0) return formatter.format(0, "second");
+  if (Math.abs(minutes) < 60) return formatter.format(minutes, "minute");
   if (Math.abs(minutes) < 24 * 60)
-    return relative.format(Math.trunc(minutes / 60), "hour");
-  const midnight = (of: Date): number => of.setHours(0, 0, 0, 0);
-  const days = Math.round((midnight(new Date(at)) - midnight(new Date())) / 86_400_000);
-  return Math.abs(days) < 7 ? relative.format(days, "day") : day(at);
+    return formatter.format(Math.trunc(minutes / 60), "hour");
+  const startOfDay = (date: Date): number => date.setHours(0, 0, 0, 0);
+  const days = Math.round(
+    (startOfDay(new Date(isoDate)) - startOfDay(new Date())) / 86_400_000,
+  );
+  return Math.abs(days) < 7 ? formatter.format(days, "day") : formatDay(isoDate);
 }
 
 const currencyFormat = (currency: string): Intl.NumberFormat =>
   new Intl.NumberFormat(locale(), { style: "currency", currency });
 
-export const currencyPlaces = (currency: string): number =>
+export const getCurrencyDecimals = (currency: string): number =>
   currencyFormat(currency).resolvedOptions().maximumFractionDigits ?? 2;
 
-/** @param amount in minor units */
-export const money = (amount: number, currency: string): string =>
-  currencyFormat(currency).format(amount / 10 ** currencyPlaces(currency));
+/**
+ * Formats an amount with its currency.
+ * @param amount the amount in minor units, such as cents
+ */
+export const formatMoney = (amount: number, currency: string): string =>
+  currencyFormat(currency).format(amount / 10 ** getCurrencyDecimals(currency));
 
-/** Minor units of the value of a `CurrencyField`, which has a point in every language. */
-export const minorUnits = (value: string, currency: string): number =>
-  Math.round(Number(`${value}e${currencyPlaces(currency)}`));
+/**
+ * Converts the value of a `CurrencyField` to minor units: "12.5" euros become 1250. The value has a decimal point in
+ * every language.
+ */
+export const toMinorUnits = (value: string, currency: string): number =>
+  Math.round(Number(`${value}e${getCurrencyDecimals(currency)}`));

@@ -1,23 +1,31 @@
-/** The reader's language. */
+/** Keeps track of the language in which the user reads the portal. */
 import { findLanguage, type Language } from "#shared/languages";
 
 export { LANGUAGES, type Language } from "#shared/languages";
 
-const KEY = "residents.locale";
+const STORAGE_KEY = "residents.locale";
 
-let chosen = localStorage.getItem(KEY) ?? navigator.languages.find(findLanguage) ?? "en";
+let chosenLocale =
+  localStorage.getItem(STORAGE_KEY) ?? navigator.languages.find(findLanguage) ?? "en";
 
-export const language = (): Language => findLanguage(chosen) ?? "en";
+export const language = (): Language => findLanguage(chosenLocale) ?? "en";
 
-/** For dates and numbers: the language, with the browser's region if it has one for it. */
+/**
+ * Returns the locale for formatting dates and numbers. It is the user's language, with a region (`de-CH`) if the chosen
+ * locale or the browser names one for that language.
+ */
 export const locale = (): string =>
-  [chosen, ...navigator.languages].find((one) => one.startsWith(`${language()}-`)) ??
-  language();
+  [chosenLocale, ...navigator.languages].find((tag) =>
+    tag.startsWith(`${language()}-`),
+  ) ?? language();
 
-/** The app listens for `languagechange`, and draws everything again. Views call `setLocale`, which loads the texts first. */
-export function applyLocale(next: string): void {
-  if (next === chosen) return;
-  chosen = next;
-  localStorage.setItem(KEY, next);
+/**
+ * Stores the new locale and fires `languagechange`, which makes the app render again. Views should call `setLocale`
+ * instead, which loads the translations first.
+ */
+export function applyLocale(newLocale: string): void {
+  if (newLocale === chosenLocale) return;
+  chosenLocale = newLocale;
+  localStorage.setItem(STORAGE_KEY, newLocale);
   dispatchEvent(new Event("languagechange"));
 }

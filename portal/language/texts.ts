@@ -1,66 +1,76 @@
-/** The texts of `locales/`. A browser loads one language, and of that only the parts that its views use. */
+/**
+ * Loads the translations in `locales/`. The browser downloads only one language, and only those parts of its catalogue
+ * that the opened views use.
+ */
 import type { MessageFormatElement } from "@formatjs/icu-messageformat-parser";
 import { IntlMessageFormat } from "intl-messageformat";
 import { findLanguage } from "#shared/languages";
 import type { Messages } from "../locales/messages.d.ts";
 import { applyLocale, language, locale } from "./language.ts";
 
-/** Set by the build. */
+/** The hash in the file names of the catalogue's parts. The build inserts its value. */
 declare const CATALOG_HASH: string;
 
-/** By section and key. The build has parsed the messages that have placeholders. */
-type Part = Record<string, Record<string, string | MessageFormatElement[]>>;
+/**
+ * One downloaded part of a catalogue: its messages by section and key. The build has already parsed messages with
+ * placeholders.
+ */
+type CatalogPart = Record<string, Record<string, string | MessageFormatElement[]>>;
 
 const sections = new Map<string, Record<string, unknown>>();
-const parts = new Map<string, Promise<Part>>();
+const catalogParts = new Map<string, Promise<CatalogPart>>();
 /** The locale that `setLocale` is changing to. */
-let requested: string | undefined;
+let requestedLocale: string | undefined;
 
-/** Call it at the top of a module. The result is empty until the module's view has been loaded, and follows the language. */
+/**
+ * Returns the translations of one section of the catalogue. Call it at the top of a module. The returned object is
+ * empty until `loadTexts` fills it, and is refilled when the language changes.
+ */
 export function texts<S extends keyof Messages>(section: S): Readonly<Messages[S]> {
   if (!sections.has(section)) sections.set(section, {});
   return sections.get(section) as Messages[S];
 }
 
-/** `import("./view.tsx").then(withTexts)` */
+/** Waits for the translations that a dynamically imported module needs. Usage: `import("./view.tsx").then(withTexts)`. */
 export async function withTexts<T>(module: T): Promise<T> {
   await loadTexts();
   return module;
 }
 
-/** If the new language cannot be loaded, the old one stays. */
-export function setLocale(next: string): void {
-  requested = next;
+/** Loads the translations of another language, and then switches to it. If loading fails, the current language stays. */
+export function setLocale(newLocale: string): void {
+  requestedLocale = newLocale;
   loadTexts().catch(() => {
-    if (requested === next) requested = undefined;
+    if (requestedLocale === newLocale) requestedLocale = undefined;
   });
 }
 
-/** Fills the sections of all modules that have been imported so far. */
+/** Loads the translations for all sections that the modules imported so far have requested with `texts`. */
 export async function loadTexts(): Promise<void> {
-  const next = requested;
-  const code = findLanguage(next ?? language()) ?? "en";
-  const loaded = await Promise.all(
+  const newLocale = requestedLocale;
+  const code = findLanguage(newLocale ?? language()) ?? "en";
+  const loadedParts = await Promise.all(
     [...sections.keys()].map((name) => loadPart(`${code}.${name.split("/")[0]}`)),
   );
-  if (next !== requested || loaded.length < sections.size) return loadTexts();
-  for (const [at, [name, section]] of [...sections].entries())
-    for (const [key, message] of Object.entries(loaded[at]?.[name] ?? {}))
+  if (newLocale !== requestedLocale || loadedParts.length < sections.size)
+    return loadTexts();
+  for (const [index, [name, section]] of [...sections].entries())
+    for (const [key, message] of Object.entries(loadedParts[index]?.[name] ?? {}))
       section[key] = typeof message === "string" ? message : compile(message);
-  if (next) applyLocale(next);
+  if (newLocale) applyLocale(newLocale);
 }
 
 const compile = (message: MessageFormatElement[]) => (values: Record<string, string>) =>
   new IntlMessageFormat(message, locale()).format(values);
 
-function loadPart(name: string): Promise<Part> {
+function loadPart(name: string): Promise<CatalogPart> {
   const part =
-    parts.get(name) ??
+    catalogParts.get(name) ??
     fetch(`/app/assets/texts.${name}.${CATALOG_HASH}.json`).then((response) => {
       if (!response.ok) throw new Error(`The texts ${name} could not be loaded.`);
-      return response.json() as Promise<Part>;
+      return response.json() as Promise<CatalogPart>;
     });
-  parts.set(name, part);
-  part.catch(() => parts.delete(name));
+  catalogParts.set(name, part);
+  part.catch(() => catalogParts.delete(name));
   return part;
 }

@@ -1,8 +1,8 @@
 /** Fields for the hours of work. */
 import type { VNode } from "preact";
-import { time } from "../language/format.ts";
+import { formatTime } from "../language/format.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { instant, wallClock } from "./wall-clock.ts";
 import { terms } from "./words.ts";
@@ -18,7 +18,7 @@ export const QUARTER_MS = 15 * 60_000;
 const quarters = (): Choices =>
   Array.from({ length: 96 }, (_, index) => {
     const at = new Date(index * QUARTER_MS).toISOString();
-    return [at.slice(11, 16), time(at, "UTC")];
+    return [at.slice(11, 16), formatTime(at, "UTC")];
   });
 
 export function HoursFields(props: {
@@ -58,7 +58,10 @@ export function HoursFields(props: {
 }
 
 /** @throws InputError */
-export function hoursOf({ text, optional }: Values, timeZone: string | undefined): Span {
+export function hoursOf(
+  { text, optional }: FormValues,
+  timeZone: string | undefined,
+): Span {
   const from = instant(text("day"), text("from"), timeZone);
   const to = instant(optional("lastDay") ?? text("day"), text("to"), timeZone);
   if (to <= from) throw new InputError(terms.endsFirst);

@@ -1,7 +1,7 @@
 /** Who has done what with a building's order. */
 import type { VNode } from "preact";
 import type { Job, Quote } from "../api/api.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { Card } from "../ui/page.tsx";
 import { usePlace } from "./hooks.ts";
@@ -26,7 +26,7 @@ export function OrderHistory({ of }: { of: Quote | Job }): VNode | null {
                   : actorName === "System"
                     ? terms.automatic
                     : terms.gone,
-                moment(at, timeZone),
+                formatDateTime(at, timeZone),
               )}
             </div>
           </li>

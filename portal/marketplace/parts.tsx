@@ -1,7 +1,7 @@
 import { Star } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider, Quote, Review } from "../api/api.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { Tabs } from "../ui/page.tsx";
@@ -97,7 +97,7 @@ export const ReviewText = (props: {
     <div class="d-flex align-items-center gap-2">
       <Stars of={props.of.stars} />
       <span class="small text-body-secondary">
-        {dotted(props.by, day(props.of.createdAt))}
+        {dotted(props.by, formatDay(props.of.createdAt))}
       </span>
     </div>
     {props.of.text && <div class="prose">{props.of.text}</div>}

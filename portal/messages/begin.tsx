@@ -1,54 +1,55 @@
-/** Whom to write to. */
+/** The view in which the user chooses whom to start a conversation with. */
 
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Member } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { useMembers } from "../people/members.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { explain } from "../posts/words.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page, Row, Rows } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
-const TYPING_MS = 250;
-const AT_ONCE = 20;
+const SEARCH_DEBOUNCE_MS = 250;
+const PAGE_SIZE = 20;
 
 const isStaff = ({ roles }: Member): boolean =>
   roles.includes("manager") || roles.includes("staff");
 
-export default function Begin(): VNode {
+export default function NewConversation(): VNode {
   const { me } = usePerson();
   const buildingId = useBuilding().id;
-  const [typed, setTyped] = useState("");
+  const [searchText, setSearchText] = useState("");
   const [q, setQ] = useState("");
   useEffect(() => {
-    const timer = setTimeout(() => setQ(typed.trim()), TYPING_MS);
+    const timer = setTimeout(() => setQ(searchText.trim()), SEARCH_DEBOUNCE_MS);
     return () => clearTimeout(timer);
-  }, [typed]);
-  const staff = useAll("/members", { query: { buildingId, staff: true } });
+  }, [searchText]);
+  const staff = useAllPages("/members", { query: { buildingId, staff: true } });
   const members = useMembers(buildingId, q || undefined);
-  const [count, setCount] = useState(AT_ONCE);
-  const isOther = ({ userId }: Member): boolean => userId !== me.id;
-  const management = staff.data?.filter(isOther);
+  const [count, setCount] = useState(PAGE_SIZE);
+  const isOtherUser = ({ userId }: Member): boolean => userId !== me.id;
+  const management = staff.data?.filter(isOtherUser);
   const neighbours = members.data?.filter(
-    (one) => isOther(one) && !isStaff(one) && one.roles.includes("resident"),
+    (member) =>
+      isOtherUser(member) && !isStaff(member) && member.roles.includes("resident"),
   );
   const providers = members.data?.filter(
-    (member) => isOther(member) && member.roles.every((role) => role === "provider"),
+    (member) => isOtherUser(member) && member.roles.every((role) => role === "provider"),
   );
-  const more = neighbours?.[count] && (async () => setCount(count + AT_ONCE));
+  const loadMore = neighbours?.[count] && (async () => setCount(count + PAGE_SIZE));
   return (
     <Page title={t.begin} back="/app/conversations">
       {management?.length !== 0 && (
         <>
           <h2 class="h5">{t.management}</h2>
-          <Listed from={{ ...staff, data: management }} empty={t.nobody}>
-            {(all) => <People of={all} />}
-          </Listed>
+          <PagedList from={{ ...staff, data: management }} empty={t.nobody}>
+            {(items) => <RecipientList of={items} />}
+          </PagedList>
         </>
       )}
       <h2 class="h5">{t.neighbours}</h2>
@@ -58,28 +59,28 @@ export default function Begin(): VNode {
         maxLength={80}
         aria-label={t.find}
         placeholder={t.find}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        onInput={({ currentTarget }) => setSearchText(currentTarget.value)}
       />
-      <Listed
-        from={{ ...members, data: neighbours?.slice(0, count), more }}
+      <PagedList
+        from={{ ...members, data: neighbours?.slice(0, count), more: loadMore }}
         empty={t.nobody}
       >
-        {(all) => <People of={all} />}
-      </Listed>
+        {(items) => <RecipientList of={items} />}
+      </PagedList>
       {providers?.[0] && (
         <>
           <h2 class="h5">{t.providers}</h2>
-          <People of={providers} />
+          <RecipientList of={providers} />
         </>
       )}
     </Page>
   );
 }
 
-function People({ of }: { of: (Member & { label?: string })[] }): VNode {
+function RecipientList({ of: members }: { of: (Member & { label?: string })[] }): VNode {
   const { route } = useLocation();
   const buildingId = useBuilding().id;
-  async function open(userId: string): Promise<void> {
+  async function openConversation(userId: string): Promise<void> {
     const { id } = await api.post("/conversations", {
       body: { buildingId, participantIds: [userId] },
     });
@@ -87,7 +88,7 @@ function People({ of }: { of: (Member & { label?: string })[] }): VNode {
   }
   return (
     <Rows>
-      {of.map(({ userId, displayName, label = displayName, roles }) => (
+      {members.map(({ userId, displayName, label = displayName, roles }) => (
         <Row
           key={userId}
           title={label}
@@ -96,7 +97,7 @@ function People({ of }: { of: (Member & { label?: string })[] }): VNode {
             <ActionButton
               label={t.writeTo({ name: label })}
               explain={explain}
-              onClick={() => open(userId)}
+              onClick={() => openConversation(userId)}
             >
               {t.write}
             </ActionButton>

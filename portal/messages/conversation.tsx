@@ -1,75 +1,86 @@
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { api, type Conversation, type Message } from "../api/api.ts";
-import { readAgain, useAll, useApi, useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
-import type { Shown } from "../photos/gallery.tsx";
+import { refetchAll, useAllPages, useApi, useList } from "../api/hooks.ts";
+import { formatTimeAgo } from "../language/format.ts";
+import type { GalleryFile } from "../photos/gallery.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
-import { upload, useFiles } from "../posts/files.ts";
-import { Earlier, Remove, Report, Said } from "../posts/said.tsx";
+import { uploadPhotos, useFiles } from "../posts/files.ts";
+import {
+  ContentBody,
+  LoadEarlierButton,
+  RemoveButton,
+  ReportButton,
+} from "../posts/said.tsx";
 import { explain } from "../posts/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { othersIn, titleOf } from "./title.ts";
+import { getConversationTitle, listOtherParticipants } from "./title.ts";
 import { t } from "./words.ts";
 
 export default function ConversationView({ id }: { id: string }): VNode {
   const conversation = useApi("/conversations/{id}", { path: { id } });
-  return <Loaded from={conversation}>{(found) => <Whole of={found} />}</Loaded>;
+  return (
+    <WhenLoaded from={conversation}>
+      {(data) => <ConversationDetails of={data} />}
+    </WhenLoaded>
+  );
 }
 
-function Whole({ of }: { of: Conversation }): VNode {
+function ConversationDetails({ of: conversation }: { of: Conversation }): VNode {
   const { me } = usePerson();
-  const path = { id: of.id };
+  const path = { id: conversation.id };
   const messages = useList("/conversations/{id}/messages", { path });
-  const filesOf = useFiles(messages.data);
-  const draft = `message/${of.id}`;
+  const getFiles = useFiles(messages.data);
+  const draft = `message/${conversation.id}`;
   const photos = usePhotos(draft);
-  const newest = messages.data?.[0]?.id;
-  useMarkRead(of, newest);
-  const end = useRef<HTMLDivElement>(null);
+  const newestMessageId = messages.data?.[0]?.id;
+  useMarkRead(conversation, newestMessageId);
+  const formRef = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (newest) end.current?.scrollIntoView({ block: "nearest" });
-  }, [newest]);
-  const [other, second] = othersIn(of, me.id);
+    if (newestMessageId) formRef.current?.scrollIntoView({ block: "nearest" });
+  }, [newestMessageId]);
+  const [partner, secondPartner] = listOtherParticipants(conversation, me.id);
 
-  async function send({ text }: Values): Promise<void> {
+  async function send({ text }: FormValues): Promise<void> {
     await api.post("/conversations/{id}/messages", {
       path,
-      body: { body: text("body"), fileIds: await upload(photos) },
+      body: { body: text("body"), fileIds: await uploadPhotos(photos) },
     });
     photos.set([]);
   }
 
   return (
     <Page
-      title={titleOf(of, me.id)}
+      title={getConversationTitle(conversation, me.id)}
       back="/app/conversations"
-      actions={other?.userId && !second && <Block userId={other.userId} />}
+      actions={
+        partner?.userId && !secondPartner && <BlockButton userId={partner.userId} />
+      }
     >
-      <Earlier more={messages.more} />
-      <Loaded from={messages}>
+      <LoadEarlierButton more={messages.more} />
+      <WhenLoaded from={messages}>
         {(items) => (
           <div role="log" class="d-flex flex-column gap-2 mb-3">
-            {items.length === 0 && <Empty>{t.empty}</Empty>}
-            {items.toReversed().map((one) => (
+            {items.length === 0 && <EmptyState>{t.empty}</EmptyState>}
+            {items.toReversed().map((message) => (
               <Bubble
-                key={one.id}
-                of={one}
-                isOwn={one.senderId === me.id}
-                files={filesOf(one)}
+                key={message.id}
+                of={message}
+                isOwn={message.senderId === me.id}
+                files={getFiles(message)}
               />
             ))}
           </div>
         )}
-      </Loaded>
-      <div ref={end}>
+      </WhenLoaded>
+      <div ref={formRef}>
         <Card>
           <Form
             draft={draft}
@@ -87,53 +98,56 @@ function Whole({ of }: { of: Conversation }): VNode {
   );
 }
 
-/** Only up to the message that is shown, and not while the tab is hidden. */
+/**
+ * Marks the conversation as read up to the message `upTo`, which is the newest one on screen. In a hidden tab, it waits
+ * until the tab is visible.
+ */
 function useMarkRead({ id, unread }: Conversation, upTo: string | undefined): void {
   useEffect(() => {
     if (unread === 0 || !upTo) return;
-    function mark(): void {
-      // If this fails, the badge stays until the next visit.
+    function markRead(): void {
+      // A failure is ignored: the unread badge just stays until the next visit.
       if (!document.hidden)
         api
           .post("/conversations/{id}/read", { path: { id }, body: { upTo } })
-          .then(readAgain, () => {});
+          .then(refetchAll, () => {});
     }
-    mark();
-    document.addEventListener("visibilitychange", mark);
-    return () => document.removeEventListener("visibilitychange", mark);
+    markRead();
+    document.addEventListener("visibilitychange", markRead);
+    return () => document.removeEventListener("visibilitychange", markRead);
   }, [id, unread, upTo]);
 }
 
 const Bubble = ({
-  of,
+  of: message,
   isOwn,
   files,
 }: {
   of: Message;
   isOwn: boolean;
-  files: Shown[];
+  files: GalleryFile[];
 }): VNode => (
   <article
     class={`bubble rounded-3 border px-3 pt-2 pb-1 ${isOwn ? "own align-self-end" : "bg-body align-self-start"}`}
   >
-    <Said of={of} files={files} />
+    <ContentBody of={message} files={files} />
     <div class="d-flex flex-wrap align-items-center column-gap-2 small text-body-secondary">
-      {isOwn ? t.you : of.senderName} · {ago(of.createdAt)}
-      {of.status === "visible" &&
+      {isOwn ? t.you : message.senderName} · {formatTimeAgo(message.createdAt)}
+      {message.status === "visible" &&
         (isOwn ? (
-          <Remove kind="messages" id={of.id} />
+          <RemoveButton kind="messages" id={message.id} />
         ) : (
-          <Report kind="messages" id={of.id} />
+          <ReportButton kind="messages" id={message.id} />
         ))}
     </div>
   </article>
 );
 
-function Block({ userId }: { userId: string }): VNode | null {
-  const blocks = useAll("/blocks").data;
+function BlockButton({ userId }: { userId: string }): VNode | null {
+  const blocks = useAllPages("/blocks").data;
   const path = { userId };
   if (!blocks) return null;
-  return blocks.some((one) => one.userId === userId) ? (
+  return blocks.some((block) => block.userId === userId) ? (
     <ActionButton class="btn-sm" onClick={() => api.delete("/blocks/{userId}", { path })}>
       {t.unblock}
     </ActionButton>

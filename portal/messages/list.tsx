@@ -2,22 +2,24 @@ import { Users } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Conversation } from "../api/api.ts";
 import { useApi, useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { Cover } from "../photos/cover.tsx";
 import { usePerson } from "../shell/person.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
-import { othersIn, titleOf } from "./title.ts";
+import { getConversationTitle, listOtherParticipants } from "./title.ts";
 import { t } from "./words.ts";
 
 export default function Conversations(): VNode {
   const { me, buildings } = usePerson();
   const list = useList("/conversations");
-  // The stream does not tell of removed messages, so the menu's badge is read again.
+  // Refetch the unread counts for the menu's badge, because the live stream doesn't report removed messages.
   useApi("/unread");
-  // One without a message was only opened, maybe by the other person.
-  const begun = list.data?.filter(({ lastMessageAt }) => lastMessageAt !== null);
+  // Hide conversations without a message. They were only opened, possibly by the other person.
+  const startedConversations = list.data?.filter(
+    ({ lastMessageAt }) => lastMessageAt !== null,
+  );
   return (
     <Page
       title={t.messages}
@@ -27,29 +29,29 @@ export default function Conversations(): VNode {
         </a>
       }
     >
-      <Listed
-        from={{ ...list, data: begun }}
+      <PagedList
+        from={{ ...list, data: startedConversations }}
         empty={me.memberships.length > 0 ? t.none : t.noneYet}
       >
         {(items) => (
           <Rows>
-            {items.map((one) => (
+            {items.map((conversation) => (
               <Row
-                key={one.id}
-                title={titleOf(one, me.id)}
-                picture={<Picture of={one} />}
-                href={`/app/conversations/${one.id}`}
+                key={conversation.id}
+                title={getConversationTitle(conversation, me.id)}
+                picture={<ConversationAvatar of={conversation} />}
+                href={`/app/conversations/${conversation.id}`}
                 aside={
-                  one.unread > 0 && (
-                    <Badge tone="danger">{t.unread({ all: one.unread })}</Badge>
+                  conversation.unread > 0 && (
+                    <Badge tone="danger">{t.unread({ all: conversation.unread })}</Badge>
                   )
                 }
               >
-                <LastMessage of={one} />
+                <LastMessage of={conversation} />
                 {[
                   buildings.length > 1 &&
-                    buildings.find(({ id }) => id === one.buildingId)?.name,
-                  ago(one.lastMessageAt ?? one.createdAt),
+                    buildings.find(({ id }) => id === conversation.buildingId)?.name,
+                  formatTimeAgo(conversation.lastMessageAt ?? conversation.createdAt),
                 ]
                   .filter(Boolean)
                   .join(" · ")}
@@ -57,7 +59,7 @@ export default function Conversations(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }
@@ -78,9 +80,10 @@ function LastMessage({
   );
 }
 
-function Picture({ of }: { of: Conversation }): VNode {
-  const [other, second] = othersIn(of, usePerson().me.id);
-  if (other && !second) return <Avatar name={other.name} userId={other.userId} />;
+function ConversationAvatar({ of: conversation }: { of: Conversation }): VNode {
+  const [partner, secondPartner] = listOtherParticipants(conversation, usePerson().me.id);
+  if (partner && !secondPartner)
+    return <Avatar name={partner.name} userId={partner.userId} />;
   return (
     <Cover url={null} class="avatar">
       <Users />

@@ -1,12 +1,12 @@
 import type { Conversation } from "../api/api.ts";
 
-export const othersIn = (
+export const listOtherParticipants = (
   { participants }: Conversation,
   myId: string,
 ): Conversation["participants"] => participants.filter(({ userId }) => userId !== myId);
 
-export const titleOf = (conversation: Conversation, myId: string): string =>
+export const getConversationTitle = (conversation: Conversation, myId: string): string =>
   conversation.title ??
-  othersIn(conversation, myId)
+  listOtherParticipants(conversation, myId)
     .map(({ name }) => name)
     .join(", ");

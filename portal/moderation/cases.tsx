@@ -2,29 +2,29 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type ModerationCaseInQueue as Case } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
-import { Gallery, type Shown } from "../photos/gallery.tsx";
+import { Gallery, type GalleryFile } from "../photos/gallery.tsx";
 import { useFiles } from "../posts/files.ts";
 import { reasons } from "../posts/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Card, Page, Tabs } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { Silence, Silenced } from "./silences.tsx";
+import { SilenceButton, SilencedMembers } from "./silences.tsx";
 import { explain, t } from "./words.ts";
 
-const found = texts("moderation/found");
+const detectedReasons = texts("moderation/found");
 
 export default function Cases(): VNode {
   const status = useLocation().query.all ? undefined : "pending";
   const cases = useList("/moderation/cases", {
     query: { buildingId: useBuilding().id, status },
   });
-  const filesOf = useFiles(cases.data?.map(({ content }) => content));
+  const getFiles = useFiles(cases.data?.map(({ content }) => content));
   return (
     <Page title={t.moderation}>
       <Tabs
@@ -34,29 +34,34 @@ export default function Cases(): VNode {
           ["/app/moderation?all=1", common.all],
         ]}
       />
-      <Listed from={cases} empty={t.none}>
+      <PagedList from={cases} empty={t.none}>
         {(items) =>
-          items.map((one) => <Entry key={one.id} of={one} files={filesOf(one.content)} />)
+          items.map((item) => (
+            <CaseCard key={item.id} of={item} files={getFiles(item.content)} />
+          ))
         }
-      </Listed>
-      <Silenced />
+      </PagedList>
+      <SilencedMembers />
     </Page>
   );
 }
 
-function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
-  const { content, contentType, status } = of;
-  const named: Readonly<Record<string, string>> = { ...reasons, ...found };
+function CaseCard({ of: item, files }: { of: Case; files: GalleryFile[] }): VNode {
+  const { content, contentType, status } = item;
+  const reasonLabels: Readonly<Record<string, string>> = {
+    ...reasons,
+    ...detectedReasons,
+  };
   return (
     <Card>
       <h2 class="h6">
         {t[contentType]} · {content.authorName}
       </h2>
       <div class="d-flex flex-wrap align-items-center gap-2 small text-body-secondary mb-2">
-        {t[of.source]} · {ago(of.createdAt)}
-        {[...new Set(of.reasons)].map((reason) => (
+        {t[item.source]} · {formatTimeAgo(item.createdAt)}
+        {[...new Set(item.reasons)].map((reason) => (
           <Badge key={reason} tone="warning">
-            {named[reason] ?? reason}
+            {reasonLabels[reason] ?? reason}
           </Badge>
         ))}
         {status === "pending" ? (
@@ -70,7 +75,7 @@ function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
       {content.body && (
         <blockquote class="border-start border-3 ps-3">
           {content.title && (
-            <a class="fw-semibold" href={`/app/posts/${of.contentId}`}>
+            <a class="fw-semibold" href={`/app/posts/${item.contentId}`}>
               {content.title}
             </a>
           )}
@@ -78,29 +83,30 @@ function Entry({ of, files }: { of: Case; files: Shown[] }): VNode {
           <Gallery of={files} />
         </blockquote>
       )}
-      {of.reporterNotes?.map(({ note }) => (
+      {item.reporterNotes?.map(({ note }) => (
         <p key={note} class="prose bg-body-tertiary rounded p-2">
           <span class="d-block small text-body-secondary">{t.reporterNote}</span>
           {note}
         </p>
       ))}
-      {of.note && (
+      {item.note && (
         <p class="prose small">
-          {t.note}: {of.note}
+          {t.note}: {item.note}
         </p>
       )}
       <div class="d-flex flex-wrap gap-2">
-        {status === "pending" && <Decisions of={of} />}
+        {status === "pending" && <DecisionButtons of={item} />}
         {content.authorId && status !== "approved" && (
-          <Silence userId={content.authorId} name={content.authorName} />
+          <SilenceButton userId={content.authorId} name={content.authorName} />
         )}
       </div>
     </Card>
   );
 }
 
-function Decisions({ of: { id, version } }: { of: Case }): VNode {
-  // With the version, because the author may have changed the text since it was read.
+function DecisionButtons({ of: { id, version } }: { of: Case }): VNode {
+  // Send the case's version, so that the decision is rejected if the author has changed the text since the manager read
+  // it.
   const decide = (
     decision: "approved" | "rejected" | "removed",
     note?: string,
@@ -110,7 +116,7 @@ function Decisions({ of: { id, version } }: { of: Case }): VNode {
       body: { decision, note },
       version,
     });
-  const against = (
+  const renderDecisionDialog = (
     decision: "rejected" | "removed",
     title: string,
     help: string,
@@ -131,8 +137,8 @@ function Decisions({ of: { id, version } }: { of: Case }): VNode {
       <ActionButton kind="primary" explain={explain} onClick={() => decide("approved")}>
         {t.approve}
       </ActionButton>
-      {against("rejected", t.reject, t.rejectHelp)}
-      {against("removed", common.remove, t.removeHelp)}
+      {renderDecisionDialog("rejected", t.reject, t.rejectHelp)}
+      {renderDecisionDialog("removed", common.remove, t.removeHelp)}
     </>
   );
 }

@@ -1,19 +1,21 @@
-/** Members who may not write for a time. */
+/**
+ * Lets a manager silence a member, which forbids the member to write until a given day, and lists the silenced members.
+ */
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { useAllPages } from "../api/hooks.ts";
+import { formatDay } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { explain, t } from "./words.ts";
 
-export function Silence({ userId, name }: { userId: string; name: string }): VNode {
+export function SilenceButton({ userId, name }: { userId: string; name: string }): VNode {
   const path = { id: useBuilding().id, userId };
-  const silence = ({ text }: Values): Promise<unknown> =>
+  const silence = ({ text }: FormValues): Promise<unknown> =>
     api.put("/buildings/{id}/silences/{userId}", {
       path,
       body: {
@@ -36,9 +38,9 @@ export function Silence({ userId, name }: { userId: string; name: string }): VNo
   );
 }
 
-export function Silenced(): VNode | null {
+export function SilencedMembers(): VNode | null {
   const { id, timeZone } = useBuilding();
-  const silences = useAll("/buildings/{id}/silences", { path: { id } }).data;
+  const silences = useAllPages("/buildings/{id}/silences", { path: { id } }).data;
   if (!silences?.length) return null;
   return (
     <>
@@ -60,7 +62,7 @@ export function Silenced(): VNode | null {
               </ActionButton>
             }
           >
-            {t.until({ day: day(until, timeZone) })} · {reason}
+            {t.until({ day: formatDay(until, timeZone) })} · {reason}
           </Row>
         ))}
       </Rows>

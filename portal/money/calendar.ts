@@ -1,19 +1,18 @@
 /** Helpers for days (`2027-03-01`) and charging periods (`2027-03`, `2027-Q1`, `2027`) in the API's notation. */
 import type { ChargePlan } from "../api/api.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { daysLater, firstOfMonth, partsOf } from "../language/period.ts";
+import { addDays, firstOfMonth, splitDay } from "../language/period.ts";
 
-export { daysLater, firstOfMonth };
+export { addDays as daysLater, firstOfMonth };
 
 type Interval = ChargePlan["interval"];
 const MONTHS_PER_INTERVAL = { month: 1, quarter: 3, year: 12 };
 
-export const endOfLastMonth = (today: string): string =>
-  daysLater(firstOfMonth(today), -1);
+export const endOfLastMonth = (today: string): string => addDays(firstOfMonth(today), -1);
 
 function toPeriod(interval: Interval, date: string): string {
-  const [year, month] = partsOf(date);
+  const [year, month] = splitDay(date);
   if (interval === "quarter") return `${year}-Q${Math.ceil(month / 3)}`;
   return interval === "year" ? String(year) : date.slice(0, 7);
 }
@@ -58,7 +57,7 @@ export const findLatestPeriod = (periods: readonly string[]): string | undefined
 
 export function formatPeriodName(period: string): string {
   const [year = "", part, date] = period.split("-");
-  if (date) return day(period);
+  if (date) return formatDay(period);
   if (!part) return year;
   if (part.startsWith("Q")) return `${part} ${year}`;
   return new Date(`${period}-01`).toLocaleDateString(locale(), {

@@ -1,6 +1,6 @@
 /** Provides the names of flats and links to them, because the billing API refers to flats by their ids. */
 import { Fragment, type VNode } from "preact";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
 
 export interface Flat {
@@ -21,7 +21,7 @@ export function useFlats(): {
   find(ids: readonly (string | undefined)[]): Flat[];
 } {
   const { building, isStaff } = usePerson();
-  const { data = [] } = useAll(
+  const { data = [] } = useAllPages(
     "/buildings/{id}/units",
     { path: { id: building?.id ?? "" } },
     { enabled: isStaff },

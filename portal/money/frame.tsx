@@ -6,7 +6,7 @@ import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { installed } from "../shell/services.ts";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { t, tabs } from "./words.ts";
 
@@ -75,7 +75,7 @@ export function MoneyPage({
       />
       {activeAllBuildingsView ?? (
         <div class={wide ? "" : "page"}>
-          <Loaded from={settings}>{children}</Loaded>
+          <WhenLoaded from={settings}>{children}</WhenLoaded>
         </div>
       )}
     </Page>
@@ -83,19 +83,19 @@ export function MoneyPage({
 }
 
 export const SetUpFirst = ({ children }: { children: string }): VNode => (
-  <Empty>
+  <EmptyState>
     <p>{children}</p>
     <a href="/app/money/settings">{t.toSettings}</a>
-  </Empty>
+  </EmptyState>
 );
 
 export const WithCurrency = (props: {
   buildingId: string;
   children: (currency: string) => ComponentChildren;
 }): VNode => (
-  <Loaded from={useSettings(props.buildingId)}>
+  <WhenLoaded from={useSettings(props.buildingId)}>
     {({ currency }) =>
       currency ? props.children(currency) : <SetUpFirst>{t.needsCurrency}</SetUpFirst>
     }
-  </Loaded>
+  </WhenLoaded>
 );

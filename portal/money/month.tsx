@@ -4,11 +4,11 @@ import type { VNode } from "preact";
 import type { BankStatement, BillingSettings, ChargeRun } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
-import { day, money } from "../language/format.ts";
+import { formatDay, formatMoney } from "../language/format.ts";
 import { type Figures, findWaitingSteps, sumOverdue } from "../overview/figures.ts";
 import { t as toDoTexts } from "../overview/words.ts";
 import { useBuilding } from "../shell/person.ts";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
 import { findLatestPeriod, formatPeriodName } from "./calendar.ts";
 import { MoneyPage } from "./frame.tsx";
@@ -73,11 +73,11 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
-      <Loaded from={overview}>
+      <WhenLoaded from={overview}>
         {({ items: [figures] }) => (
-          <Loaded from={runs}>
+          <WhenLoaded from={runs}>
             {(runPage) => (
-              <Loaded from={statements}>
+              <WhenLoaded from={statements}>
                 {(statementPage) =>
                   figures?.money ? (
                     <StepRows
@@ -90,11 +90,11 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
                     <p>{t.unknown}</p>
                   )
                 }
-              </Loaded>
+              </WhenLoaded>
             )}
-          </Loaded>
+          </WhenLoaded>
         )}
-      </Loaded>
+      </WhenLoaded>
     </>
   );
 }
@@ -125,7 +125,7 @@ function describeArrears(
 ): string {
   const sums = currencies
     .filter((totals) => sumOverdue(totals) > 0)
-    .map((totals) => money(sumOverdue(totals), totals.currency));
+    .map((totals) => formatMoney(sumOverdue(totals), totals.currency));
   const text = sums.length > 0 ? t.overdue({ sum: sums.join(", ") }) : t.noneOverdue;
   return reminderDays.length > 0 ? text : `${text} ${t.noReminders}`;
 }
@@ -146,12 +146,15 @@ function StepRows(props: {
     [
       "bank",
       lastStatement
-        ? t.lastRead({ day: day(lastStatement.createdAt, timeZone) })
+        ? t.lastRead({ day: formatDay(lastStatement.createdAt, timeZone) })
         : t.neverRead,
     ],
     ["transfers", openTransfers > 0 ? t.waiting({ count: openTransfers }) : t.noneWaits],
     ["payers", describeArrears(figures, settings)],
-    ["books", closedUntil ? t.closedUntil({ day: day(closedUntil) }) : t.neverClosed],
+    [
+      "books",
+      closedUntil ? t.closedUntil({ day: formatDay(closedUntil) }) : t.neverClosed,
+    ],
   ] as const;
   return (
     <Rows>

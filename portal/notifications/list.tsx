@@ -1,11 +1,11 @@
 import type { VNode } from "preact";
 import { api, type Notification } from "../api/api.ts";
-import { readAgain, useApi, useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
+import { refetchAll, useApi, useList } from "../api/hooks.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
-import { pathOf } from "./subjects.ts";
+import { getSubjectPath } from "./subjects.ts";
 import { t } from "./words.ts";
 
 export default function Notifications(): VNode {
@@ -22,26 +22,26 @@ export default function Notifications(): VNode {
         )
       }
     >
-      <Listed from={list} empty={t.none}>
+      <PagedList from={list} empty={t.none}>
         {(items) => (
           <Rows>
-            {items.map((one) => (
-              <Entry key={one.id} of={one} />
+            {items.map((notification) => (
+              <NotificationRow key={notification.id} of={notification} />
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }
 
-function Entry({
+function NotificationRow({
   of: { id, title, body, subject, readAt, createdAt },
 }: {
   of: Notification;
 }): VNode {
-  const href = subject ? pathOf(subject) : undefined;
-  const read = (): Promise<unknown> =>
+  const href = subject ? getSubjectPath(subject) : undefined;
+  const markRead = (): Promise<unknown> =>
     api.post("/notifications/{id}/read", { path: { id } });
   return (
     <Row
@@ -51,19 +51,19 @@ function Entry({
         </span>
       }
       href={href}
-      // If this fails, it stays unread, which is no reason to keep its subject from opening.
-      onOpen={() => !readAt && read().then(readAgain, () => {})}
+      // A failure to mark the notification as read is ignored, because the link should open anyway.
+      onOpen={() => !readAt && markRead().then(refetchAll, () => {})}
       aside={
         !readAt &&
         !href && (
-          <ActionButton class="btn-sm" onClick={read}>
+          <ActionButton class="btn-sm" onClick={markRead}>
             {t.read}
           </ActionButton>
         )
       }
     >
       <div class="prose">{body}</div>
-      {ago(createdAt)}
+      {formatTimeAgo(createdAt)}
     </Row>
   );
 }

@@ -1,5 +1,8 @@
-/** The same addresses as in the links of e-mails. */
-const FOLDERS: Readonly<Record<string, string>> = {
+/**
+ * The URL segment of the view for each type of record that a notification can be about. Links in emails use the same
+ * URLs.
+ */
+const PATH_SEGMENTS: Readonly<Record<string, string>> = {
   ticket: "tickets",
   incident: "incidents",
   post: "posts",
@@ -17,11 +20,17 @@ const FOLDERS: Readonly<Record<string, string>> = {
   residency: "residencies",
 };
 
-/** undefined: the subject has no view. */
-export function pathOf({ type, id }: { type: string; id: string }): string | undefined {
-  // A flat that is offered is claimed on the start view.
+/** Returns the URL of the record that a notification is about, or undefined if the portal has no view for its type. */
+export function getSubjectPath({
+  type,
+  id,
+}: {
+  type: string;
+  id: string;
+}): string | undefined {
+  // This notification offers a flat to the user, who accepts the offer on the start page.
   if (type === "unit") return "/app/";
   if (type === "payer_account") return "/app/invoices";
-  const folder = FOLDERS[type];
-  return folder && `/app/${folder}/${id}`;
+  const segment = PATH_SEGMENTS[type];
+  return segment && `/app/${segment}/${id}`;
 }

@@ -1,6 +1,6 @@
-/** What has happened in the last weeks: the tickets, and the use of the rooms. */
+/** The overview's charts of the last weeks: tickets, and the use of the bookable rooms. */
 import type { VNode } from "preact";
-import { ago, nameDay } from "../language/format.ts";
+import { formatDayParts, formatTimeAgo } from "../language/format.ts";
 import { formatPeriod, type Period } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { inBuilding } from "../shell/address.ts";
@@ -11,7 +11,7 @@ import { BarChart } from "./bar-chart.tsx";
 import { type Figures, sum } from "./figures.ts";
 import { t } from "./words.ts";
 
-const MOST_OVERDUE = 5;
+const MAX_OVERDUE_TICKETS = 5;
 
 function formatHours(hours: number): string {
   const [value, unit] =
@@ -28,7 +28,10 @@ function formatHours(hours: number): string {
   });
 }
 
-/** A room that is seldom used must not show 0 %. */
+/**
+ * Formats a fraction as a percentage. It rounds to significant digits, so that a rarely used room shows 0.3 % rather
+ * than 0 %.
+ */
 const formatShare = (share: number): string =>
   share.toLocaleString(locale(), {
     style: "percent",
@@ -37,7 +40,7 @@ const formatShare = (share: number): string =>
 
 export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   const nameBuilding = useBuildingNames();
-  const place = (name: string, id: string): string =>
+  const appendBuildingName = (name: string, id: string): string =>
     figures.length > 1 ? `${name}, ${nameBuilding(id)}` : name;
   const weeks = figures[0]?.activity?.weeks ?? [];
   const [from, to] = [weeks[0]?.from, weeks.at(-1)?.to];
@@ -46,12 +49,12 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   const tickets = figures.flatMap(({ activity }) => activity?.tickets ?? []);
   const overdue = figures
     .flatMap(({ activity, buildingId }) =>
-      (activity?.overdue ?? []).map((one) => ({ ...one, buildingId })),
+      (activity?.overdue ?? []).map((ticket) => ({ ...ticket, buildingId })),
     )
     .sort((a, b) => a.dueAt.localeCompare(b.dueAt));
   const rooms = figures.flatMap(({ activity, buildingId }) =>
     (activity?.rooms ?? []).map(({ resourceId, name, bookings, share }) => ({
-      name: place(name, buildingId),
+      name: appendBuildingName(name, buildingId),
       href: inBuilding(buildingId, `/app/bookings?room=${resourceId}&period=${period}`),
       value: share ?? 0,
       text: t.roomUse({ bookings }) + (share ? ` · ${formatShare(share)}` : ""),
@@ -66,7 +69,7 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
         {overdue.length > 0 && (
           <Card title={t.longestOverdue}>
             {overdue
-              .slice(0, MOST_OVERDUE)
+              .slice(0, MAX_OVERDUE_TICKETS)
               .map(({ id, title, unitName, dueAt, buildingId }) => (
                 <a
                   key={id}
@@ -76,18 +79,18 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
                   <span>
                     {title}{" "}
                     <small class="d-block text-body-secondary">
-                      {place(unitName, buildingId)}
+                      {appendBuildingName(unitName, buildingId)}
                     </small>
                   </span>
                   <small class="text-danger-emphasis">
-                    {t.dueAgo({ when: ago(dueAt) })}
+                    {t.dueAgo({ when: formatTimeAgo(dueAt) })}
                   </small>
                 </a>
               ))}
           </Card>
         )}
         {tickets.length === figures.length && (
-          <Tickets all={tickets} weeks={weeks} period={period} />
+          <TicketCharts all={tickets} weeks={weeks} period={period} />
         )}
         <Ranking title={t.roomsUsed} rows={rooms} whole={1} note={t.shareOfHours} />
       </div>
@@ -95,8 +98,8 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
   );
 }
 
-function Tickets({
-  all,
+function TicketCharts({
+  all: ticketStats,
   weeks,
   period,
 }: {
@@ -105,8 +108,8 @@ function Tickets({
   period: string;
 }): VNode {
   const { link } = useScope();
-  const resolved = sum(all, (one) => one.resolved);
-  if (!all.some(({ opened, ended }) => [...opened, ...ended].some(Boolean)))
+  const resolvedCount = sum(ticketStats, (stats) => stats.resolved);
+  if (!ticketStats.some(({ opened, ended }) => [...opened, ...ended].some(Boolean)))
     return (
       <Card title={t.ticketsByWeek}>
         <p class="text-body-secondary">{t.noTickets}</p>
@@ -123,20 +126,20 @@ function Tickets({
           { name: t.opened, color: "--bs-gray-500" },
           { name: t.ended, color: "--accent" },
         ]}
-        groups={weeks.map(({ from, to }, at) => ({
+        groups={weeks.map(({ from, to }, weekIndex) => ({
           name: formatPeriod({ from, to }, locale()),
-          tick: nameDay(from, { day: "numeric", month: "numeric" }),
+          tick: formatDayParts(from, { day: "numeric", month: "numeric" }),
           hrefs: ["created", "ended"].map((filter) =>
             link("/app/desk", { status: "all", [filter]: `${from}/${to}` }),
           ),
           amounts: [
-            sum(all, ({ opened }) => opened[at] ?? 0),
-            sum(all, ({ ended }) => ended[at] ?? 0),
+            sum(ticketStats, ({ opened }) => opened[weekIndex] ?? 0),
+            sum(ticketStats, ({ ended }) => ended[weekIndex] ?? 0),
           ],
         }))}
       />
       <Card title={t.timeToResolve}>
-        {resolved === 0 ? (
+        {resolvedCount === 0 ? (
           <p class="text-body-secondary mb-0">{t.noneResolved}</p>
         ) : (
           <a
@@ -144,9 +147,11 @@ function Tickets({
             href={link("/app/desk", { status: "resolved,closed", ended: period })}
           >
             <span class="d-block fs-2 fw-semibold">
-              {formatHours(sum(all, (one) => one.minutesToResolve) / 60 / resolved)}
+              {formatHours(
+                sum(ticketStats, (stats) => stats.minutesToResolve) / 60 / resolvedCount,
+              )}
             </span>{" "}
-            <span class="text-body-secondary">{t.average({ count: resolved })}</span>
+            <span class="text-body-secondary">{t.average({ count: resolvedCount })}</span>
           </a>
         )}
       </Card>
@@ -157,7 +162,7 @@ function Tickets({
           .map(([category, name]) => ({
             name,
             href: link("/app/desk", { status: "all", category, created: period }),
-            value: sum(all, ({ byCategory }) => byCategory[category] ?? 0),
+            value: sum(ticketStats, ({ byCategory }) => byCategory[category] ?? 0),
           }))
           .filter(({ value }) => value > 0)}
       />
@@ -165,11 +170,11 @@ function Tickets({
   );
 }
 
-/** Bars, the longest first. */
+/** Shows the rows as horizontal bars, sorted by value with the largest first. */
 function Ranking(props: {
   title: string;
   note?: string;
-  /** The value of a full bar. Default: the largest. */
+  /** The value that fills a bar's whole width. The default is the largest value in `rows`. */
   whole?: number;
   rows: { name: string; href: string; value: number; text?: string }[];
 }): VNode | null {

@@ -2,30 +2,39 @@ import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import uPlot from "uplot";
-import { currencyPlaces, money } from "../language/format.ts";
+import { formatMoney, getCurrencyDecimals } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { useIsPrinting } from "../print/print.tsx";
 import { Card } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
 const HEIGHT = 190;
-const COUNT_STEPS = [1, 10, 100, 1_000, 10_000].flatMap((one) => [one, 2 * one, 5 * one]);
+const COUNT_TICK_STEPS = [1, 10, 100, 1_000, 10_000].flatMap((power) => [
+  power,
+  2 * power,
+  5 * power,
+]);
 
 interface Props {
   title: string;
-  /** Names the units of both axes. */
+  /** A caption that names the units of both axes, such as "Tickets per week". */
   unit: string;
-  /** What the groups are, such as months. */
+  /** The heading of the table column that names the groups, such as "Month". */
   heading: string;
-  /** Without it, the amounts are counts. */
+  /** The currency of the amounts. Without it, the amounts are counts. */
   currency?: string;
-  /** One or two. `color` names a CSS variable. */
+  /** One or two data series. `color` is the name of a CSS variable. */
   series: { name: string; color: string }[];
-  /** `amounts` are minor units. Each series has one, and the address of its rows. */
+  /**
+   * The groups of bars along the x axis. `amounts` has one value for each series (in minor units if it is money), and
+   * `hrefs` links to the records behind these values.
+   */
   groups: { name: string; tick: string; hrefs: string[]; amounts: number[] }[];
 }
 
-/** The folded table below the bars has the same figures and links for keyboards and screen readers. */
+/**
+ * A bar chart. A collapsible table below it offers the same numbers and links to users of keyboards and screen readers.
+ */
 export function BarChart(props: Props): VNode {
   const { title, heading, currency, series, groups } = props;
   const { route } = useLocation();
@@ -33,7 +42,7 @@ export function BarChart(props: Props): VNode {
   const isPrinting = useIsPrinting();
   const hasBars = groups.some(({ amounts }) => amounts.some((amount) => amount > 0));
   useEffect(
-    () => (ref.current ? draw(ref.current, props, route) : undefined),
+    () => (ref.current ? drawChart(ref.current, props, route) : undefined),
     [JSON.stringify(props)],
   );
   return (
@@ -77,7 +86,7 @@ export function BarChart(props: Props): VNode {
                 {amounts.map((amount, index) => (
                   <td key={index} class="text-end">
                     {currency ? (
-                      money(amount, currency)
+                      formatMoney(amount, currency)
                     ) : (
                       <a
                         class="d-block"
@@ -98,24 +107,25 @@ export function BarChart(props: Props): VNode {
   );
 }
 
-/** @returns what removes the chart */
-function draw(
-  into: HTMLElement,
+/** Draws the chart into `container` with uPlot, and returns a function that removes the chart. */
+function drawChart(
+  container: HTMLElement,
   { currency, series, groups }: Props,
-  open: (href: string) => void,
+  navigate: (href: string) => void,
 ): () => void {
-  const color = (name: string) => () => getComputedStyle(into).getPropertyValue(name);
-  const font = `12px ${getComputedStyle(into).fontFamily}`;
+  const color = (name: string) => () =>
+    getComputedStyle(container).getPropertyValue(name);
+  const font = `12px ${getComputedStyle(container).fontFamily}`;
   const axis = { font, stroke: color("--bs-body-color"), ticks: { show: false } };
-  const compact = new Intl.NumberFormat(locale(), {
+  const compactFormat = new Intl.NumberFormat(locale(), {
     notation: "compact",
     maximumFractionDigits: 2,
   });
-  const places = groups.map((_, index) => index);
-  const unit = currency ? 10 ** currencyPlaces(currency) : 1;
+  const xPositions = groups.map((_, index) => index);
+  const unit = currency ? 10 ** getCurrencyDecimals(currency) : 1;
   const plot = new uPlot(
     {
-      width: into.clientWidth,
+      width: container.clientWidth,
       height: HEIGHT,
       padding: [10, 0, 0, 0],
       legend: { show: false },
@@ -129,25 +139,25 @@ function draw(
           ...axis,
           size: 30,
           grid: { show: false },
-          splits: () => places,
-          // On a phone, eight dates would run into each other.
+          splits: () => xPositions,
+          // On a narrow screen, leave out every second label, so that the labels don't overlap.
           values: ({ width }) =>
-            groups.map(({ tick }, at) =>
-              at % 2 === 1 && width < 50 * groups.length ? "" : tick,
+            groups.map(({ tick }, groupIndex) =>
+              groupIndex % 2 === 1 && width < 50 * groups.length ? "" : tick,
             ),
         },
         {
           ...axis,
           size: currency ? 60 : 40,
-          ...(!currency && { incrs: COUNT_STEPS }),
+          ...(!currency && { incrs: COUNT_TICK_STEPS }),
           grid: { stroke: color("--bs-border-color"), width: 1 },
-          values: (_plot, all) => all.map(compact.format),
+          values: (_plot, tickValues) => tickValues.map(compactFormat.format),
         },
       ],
       series: [
         {},
-        ...series.map((one, index) => ({
-          fill: color(one.color),
+        ...series.map((entry, index) => ({
+          fill: color(entry.color),
           width: 0,
           points: { show: false },
           paths: uPlot.paths.bars?.({
@@ -158,28 +168,28 @@ function draw(
       ],
     },
     [
-      places,
+      xPositions,
       ...series.map((_, index) =>
         groups.map(({ amounts }) => (amounts[index] ?? 0) / unit),
       ),
     ],
-    into,
+    container,
   );
   plot.over.addEventListener("click", ({ offsetX }) => {
-    const at = plot.posToIdx(offsetX);
-    const [left, right = left] = groups[at]?.hrefs ?? [];
-    const href = plot.posToVal(offsetX, "x") < at ? left : right;
-    if (href) open(href);
+    const groupIndex = plot.posToIdx(offsetX);
+    const [left, right = left] = groups[groupIndex]?.hrefs ?? [];
+    const href = plot.posToVal(offsetX, "x") < groupIndex ? left : right;
+    if (href) navigate(href);
   });
-  const size = new ResizeObserver(() =>
-    plot.setSize({ width: into.clientWidth, height: HEIGHT }),
+  const resizeObserver = new ResizeObserver(() =>
+    plot.setSize({ width: container.clientWidth, height: HEIGHT }),
   );
-  const theme = new MutationObserver(() => plot.redraw());
-  size.observe(into);
-  theme.observe(document.documentElement, { attributeFilter: ["data-bs-theme"] });
+  const themeObserver = new MutationObserver(() => plot.redraw());
+  resizeObserver.observe(container);
+  themeObserver.observe(document.documentElement, { attributeFilter: ["data-bs-theme"] });
   return () => {
-    size.disconnect();
-    theme.disconnect();
+    resizeObserver.disconnect();
+    themeObserver.disconnect();
     plot.destroy();
   };
 }

@@ -6,15 +6,15 @@ import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { common } from "../ui/words.ts";
 import {
+  type CurrencyTotals,
   type Figures,
-  type Sums,
   sumByCurrency,
   sumOpen,
   sumOverdue,
 } from "./figures.ts";
 import { t } from "./words.ts";
 
-const linked = (address: string, column: Column<Figures>): Column<Figures> => ({
+const withLink = (address: string, column: Column<Figures>): Column<Figures> => ({
   ...column,
   cell: (row) =>
     column.value(row) ? (
@@ -27,58 +27,63 @@ const linked = (address: string, column: Column<Figures>): Column<Figures> => ({
 export function BuildingTable({ figures }: { figures: Figures[] }): VNode {
   const { buildings } = usePerson();
   const currencies = sumByCurrency(figures).map(({ currency }) => currency);
-  const amounts = (
+  const buildAmountColumns = (
     age: string,
     header: string,
-    add: (sums: Sums) => number,
+    getAmount: (sums: CurrencyTotals) => number,
   ): Column<Figures>[] =>
     currencies.map((currency) =>
-      linked(`/app/overview/receivables?currency=${currency}&age=${age}`, {
+      withLink(`/app/overview/receivables?currency=${currency}&age=${age}`, {
         id: `${age}${currency}`,
         header: currencies.length > 1 ? `${header} (${currency})` : header,
         currency,
         value: ({ money }) =>
-          money?.currencies.filter((one) => one.currency === currency).map(add)[0],
+          money?.currencies
+            .filter((sums) => sums.currency === currency)
+            .map(getAmount)[0],
       }),
     );
-  const count = {
+  const countOptions = {
     numeric: true,
     ...(installed.billing && { wideOnly: true as const }),
   } as const;
   const moneyColumns = [
-    ...amounts("", t.unpaid, sumOpen).map((column) => ({ ...column, ...count })),
-    ...amounts("overdue", t.overdue, sumOverdue),
-    linked("/app/overview", {
+    ...buildAmountColumns("", t.unpaid, sumOpen).map((column) => ({
+      ...column,
+      ...countOptions,
+    })),
+    ...buildAmountColumns("overdue", t.overdue, sumOverdue),
+    withLink("/app/overview", {
       id: "uncharged",
       header: t.unchargedPeriods,
       value: ({ money }) => money?.uncharged.length,
       numeric: true,
     }),
-    linked("/app/money/transfers", {
+    withLink("/app/money/transfers", {
       id: "transfers",
       header: t.transfers,
       value: ({ money }) => money?.openTransfers,
-      ...count,
+      ...countOptions,
     }),
   ];
   const columns = [
-    linked("/app/overview", {
+    withLink("/app/overview", {
       id: "name",
       header: t.building,
       value: ({ buildingId }) => buildings.find(({ id }) => id === buildingId)?.name,
     }),
     ...(installed.billing ? moneyColumns : []),
-    linked("/app/desk", {
+    withLink("/app/desk", {
       id: "tickets",
       header: t.openTickets,
       value: ({ tickets }) => tickets?.open,
-      ...count,
+      ...countOptions,
     }),
-    linked("/app/desk?overdue=1&sort=due", {
+    withLink("/app/desk?overdue=1&sort=due", {
       id: "late",
       header: t.overdueTickets,
       value: ({ tickets }) => tickets?.overdue,
-      ...count,
+      ...countOptions,
     }),
   ];
   return (

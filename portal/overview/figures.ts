@@ -1,32 +1,32 @@
-/** Adds up the figures of several buildings. Amounts of different currencies are never added. */
-import type { Answer } from "../api/api.ts";
+/** Adds up the overview's figures of several buildings. Each currency is summed separately. */
+import type { ResponseBody } from "../api/api.ts";
 import { endOfLastMonth } from "../money/calendar.ts";
 
-export type Figures = Answer<"get", "/overview">["items"][number];
-export type Sums = NonNullable<Figures["money"]>["currencies"][number];
+export type Figures = ResponseBody<"get", "/overview">["items"][number];
+export type CurrencyTotals = NonNullable<Figures["money"]>["currencies"][number];
 
 export const sum = <T>(items: readonly T[], value: (item: T) => number): number =>
   items.reduce((total, item) => total + value(item), 0);
 
-function group<T, K>(items: readonly T[], key: (item: T) => K): [K, T[]][] {
-  return [...new Set(items.map(key))].map((one) => [
-    one,
-    items.filter((item) => key(item) === one),
+function groupBy<T, K>(items: readonly T[], key: (item: T) => K): [K, T[]][] {
+  return [...new Set(items.map(key))].map((groupKey) => [
+    groupKey,
+    items.filter((item) => key(item) === groupKey),
   ]);
 }
 
-export const sumByCurrency = (figures: readonly Figures[]): Sums[] =>
-  group(
+export const sumByCurrency = (figures: readonly Figures[]): CurrencyTotals[] =>
+  groupBy(
     figures.flatMap(({ money }) => money?.currencies ?? []),
     ({ currency }) => currency,
-  ).map(([currency, all]) => ({
+  ).map(([currency, totals]) => ({
     currency,
-    arrears: group(
-      all.flatMap(({ arrears }) => arrears),
+    arrears: groupBy(
+      totals.flatMap(({ arrears }) => arrears),
       ({ age }) => age,
     ).map(([age, parts]) => ({ age, open: sum(parts, ({ open }) => open) })),
-    months: group(
-      all.flatMap(({ months }) => months),
+    months: groupBy(
+      totals.flatMap(({ months }) => months),
       ({ month }) => month,
     )
       .map(([month, parts]) => ({
@@ -37,17 +37,26 @@ export const sumByCurrency = (figures: readonly Figures[]): Sums[] =>
       .sort((a, b) => a.month.localeCompare(b.month)),
   }));
 
-export const sumOpen = ({ arrears }: Sums): number => sum(arrears, ({ open }) => open);
-export const sumOverdue = ({ arrears }: Sums): number =>
+export const sumOpen = ({ arrears }: CurrencyTotals): number =>
+  sum(arrears, ({ open }) => open);
+export const sumOverdue = ({ arrears }: CurrencyTotals): number =>
   sum(arrears, ({ age, open }) => (age === "not_due" ? 0 : open));
 
-/** The periods of a plan come in their order, and the first is the one to charge next. */
+/**
+ * Returns the period that each fee plan should charge next. The API lists a plan's uncharged periods together and in
+ * order, so this is the first entry of each plan.
+ */
 export const findNextToCharge = ({
   money,
 }: Figures): NonNullable<Figures["money"]>["uncharged"] =>
-  money?.uncharged.filter(({ planId }, at, all) => planId !== all[at - 1]?.planId) ?? [];
+  money?.uncharged.filter(
+    ({ planId }, index, periods) => planId !== periods[index - 1]?.planId,
+  ) ?? [];
 
-/** Which of the month's steps wait. The to-do list and the first tab of Money both go by this. */
+/**
+ * Returns which steps of the monthly accounting routine need the manager's attention. Both the to-do list and the first
+ * tab of the Money section use the result.
+ */
 export function findWaitingSteps(money: NonNullable<Figures["money"]>, today: string) {
   const { uncharged, draftRuns, uploadAgain, openTransfers, currencies, closedUntil } =
     money;

@@ -1,8 +1,11 @@
-/** One request fills this view, because the frame around it needs five. */
+/**
+ * The manager's overview. It gets its data from a single route, because a view may make six API calls, and the app's
+ * frame already makes five.
+ */
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { money } from "../language/format.ts";
+import { formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import { NoDebtors } from "../money/payers/no-debtors.tsx";
@@ -10,14 +13,14 @@ import { useBuilding } from "../shell/person.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
 import { installed } from "../shell/services.ts";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { Activity } from "./activity.tsx";
 import { BarChart } from "./bar-chart.tsx";
 import { BuildingTable } from "./building-table.tsx";
 import {
+  type CurrencyTotals,
   type Figures,
-  type Sums,
   sum,
   sumByCurrency,
   sumOpen,
@@ -26,7 +29,7 @@ import {
 import { ages, t } from "./words.ts";
 
 const BUILDINGS_PER_REQUEST = 50;
-const ROWS = "/app/overview/receivables";
+const RECEIVABLES_PATH = "/app/overview/receivables";
 const TICKET_FILTERS = {
   open: {},
   overdue: { overdue: "1", sort: "due" },
@@ -36,8 +39,8 @@ const TICKET_FILTERS = {
 
 async function loadFigures(ids: string[], timeZone: string): Promise<Figures[]> {
   const figures: Figures[] = [];
-  for (let at = 0; at < ids.length; at += BUILDINGS_PER_REQUEST) {
-    const buildingIds = ids.slice(at, at + BUILDINGS_PER_REQUEST);
+  for (let offset = 0; offset < ids.length; offset += BUILDINGS_PER_REQUEST) {
+    const buildingIds = ids.slice(offset, offset + BUILDINGS_PER_REQUEST);
     figures.push(
       ...(await api.get("/overview", { query: { buildingIds, timeZone } })).items,
     );
@@ -46,9 +49,10 @@ async function loadFigures(ids: string[], timeZone: string): Promise<Figures[]> 
 }
 
 export default function Overview(): VNode {
-  const { shown } = useScope();
-  const ids = shown.map(({ id }) => id);
-  // The desk reads the days of a link in this zone too.
+  const { shown: shownBuildings } = useScope();
+  const ids = shownBuildings.map(({ id }) => id);
+  // Use the current building's time zone, because the ticket desk interprets the dates in this view's links in that
+  // zone too.
   const { timeZone } = useBuilding();
   const figures = useQuery({
     queryKey: ["/overview", ids, timeZone],
@@ -56,15 +60,15 @@ export default function Overview(): VNode {
   });
   return (
     <Page title={t.overview} wide actions={<ScopeSwitch />}>
-      <Loaded from={figures}>{(all) => <Summary figures={all} />}</Loaded>
+      <WhenLoaded from={figures}>{(data) => <Summary figures={data} />}</WhenLoaded>
     </Page>
   );
 }
 
 function Summary({ figures }: { figures: Figures[] }): VNode {
-  const { link, isEverywhere, shown } = useScope();
-  const hasMoney = figures.every((one) => one.money);
-  const hasTickets = figures.every((one) => one.tickets);
+  const { link, isEverywhere, shown: shownBuildings } = useScope();
+  const hasMoney = figures.every((buildingFigures) => buildingFigures.money);
+  const hasTickets = figures.every((buildingFigures) => buildingFigures.tickets);
   const isComplete =
     hasTickets &&
     figures.every(
@@ -80,13 +84,13 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
           <>
             <Tile
               label={t.unpaid}
-              href={link(ROWS, { currency: sums.currency })}
-              value={money(sumOpen(sums), sums.currency)}
+              href={link(RECEIVABLES_PATH, { currency: sums.currency })}
+              value={formatMoney(sumOpen(sums), sums.currency)}
             />
             <Tile
               label={t.overdue}
-              href={link(ROWS, { currency: sums.currency, age: "overdue" })}
-              value={money(sumOverdue(sums), sums.currency)}
+              href={link(RECEIVABLES_PATH, { currency: sums.currency, age: "overdue" })}
+              value={formatMoney(sumOverdue(sums), sums.currency)}
               isPressing={sumOverdue(sums) > 0}
             />
           </>
@@ -118,12 +122,12 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
       <Activity figures={figures} />
       {hasMoney && currencies.length === 0 && (
         <NoDebtors
-          filter={isEverywhere ? {} : { buildingIds: shown.map(({ id }) => id) }}
+          filter={isEverywhere ? {} : { buildingIds: shownBuildings.map(({ id }) => id) }}
         >
-          <Empty>
+          <EmptyState>
             <p>{t.nothingCharged}</p>
             <a href="/app/money/fees">{t.toFees}</a>
-          </Empty>
+          </EmptyState>
         </NoDebtors>
       )}
     </>
@@ -147,7 +151,7 @@ const Tile = (props: {
   </a>
 );
 
-function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
+function Charts({ of: { currency, arrears, months } }: { of: CurrencyTotals }): VNode {
   const { link } = useScope();
   const ticks = {
     not_due: "",
@@ -173,7 +177,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
             month: "short",
             timeZone: "UTC",
           }),
-          hrefs: [link(ROWS, { currency, month })],
+          hrefs: [link(RECEIVABLES_PATH, { currency, month })],
           amounts: [charged, received],
         }))}
       />
@@ -188,7 +192,7 @@ function Charts({ of: { currency, arrears, months } }: { of: Sums }): VNode {
           .map(({ age, open }) => ({
             name: ages[age],
             tick: ticks[age],
-            hrefs: [link(ROWS, { currency, age })],
+            hrefs: [link(RECEIVABLES_PATH, { currency, age })],
             amounts: [open],
           }))}
       />

@@ -1,19 +1,22 @@
-/** The rows behind an amount of the overview. */
+/** Lists the invoices and other debts that make up one of the amounts in the overview. */
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api, type Building } from "../api/api.ts";
+import { api, type Building, type ResponseBody } from "../api/api.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { ages, t } from "./words.ts";
 
-type Row = Answer<"get", "/buildings/{id}/receivables">["items"][number] & {
+type ReceivableRow = ResponseBody<
+  "get",
+  "/buildings/{id}/receivables"
+>["items"][number] & {
   building: Building;
   dueOn: string;
 };
@@ -21,9 +24,9 @@ type Row = Answer<"get", "/buildings/{id}/receivables">["items"][number] & {
 async function loadRows(
   buildings: Building[],
   month: string | undefined,
-): Promise<{ rows: Row[]; isCut: boolean }> {
-  const rows: Row[] = [];
-  let isCut = false;
+): Promise<{ rows: ReceivableRow[]; isCut: boolean }> {
+  const rows: ReceivableRow[] = [];
+  let isTruncated = false;
   for (const building of buildings) {
     const { items, isMore } = await api.get("/buildings/{id}/receivables", {
       path: { id: building.id },
@@ -36,50 +39,50 @@ async function loadRows(
         dueOn: wallClock(item.dueAt, building.timeZone).slice(0, 10),
       })),
     );
-    isCut ||= isMore;
+    isTruncated ||= isMore;
   }
-  return { rows, isCut };
+  return { rows, isCut: isTruncated };
 }
 
 export default function Receivables(): VNode {
   const { month, age, currency } = useLocation().query;
-  const { shown, link } = useScope();
-  const found = useQuery({
-    queryKey: ["receivables", shown, month],
-    queryFn: () => loadRows(shown, month),
+  const { shown: shownBuildings, link } = useScope();
+  const rowsQuery = useQuery({
+    queryKey: ["receivables", shownBuildings, month],
+    queryFn: () => loadRows(shownBuildings, month),
   });
-  const fits = (row: Row): boolean =>
+  const matchesFilter = (row: ReceivableRow): boolean =>
     (!currency || row.currency === currency) &&
     (!age || (age === "overdue" ? row.age !== "not_due" : row.age === age));
   const title = month
     ? t.invoicesFor({ month: formatPeriodName(month) })
-    : [age ? t.overdueAmounts : t.unpaidAmounts, ages[age as Row["age"]]]
+    : [age ? t.overdueAmounts : t.unpaidAmounts, ages[age as ReceivableRow["age"]]]
         .filter(Boolean)
         .join(": ");
   return (
     <Page title={title} back={link("/app/overview")} wide actions={<ScopeSwitch />}>
-      <Loaded from={found}>
-        {({ rows, isCut }) => (
+      <WhenLoaded from={rowsQuery}>
+        {({ rows, isCut: isTruncated }) => (
           <>
-            {isCut && <p class="alert alert-warning">{t.cut}</p>}
+            {isTruncated && <p class="alert alert-warning">{t.cut}</p>}
             <DataTable
               label={title}
-              rows={rows.filter(fits)}
+              rows={rows.filter(matchesFilter)}
               rowId={({ id }) => id}
               initialSort="due"
               columns={listColumns().filter(
-                ({ id }) => id !== "building" || shown.length > 1,
+                ({ id }) => id !== "building" || shownBuildings.length > 1,
               )}
             />
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
 
-function listColumns(): Column<Row>[] {
-  const currency = (row: Row): string => row.currency;
+function listColumns(): Column<ReceivableRow>[] {
+  const currency = (row: ReceivableRow): string => row.currency;
   return [
     {
       id: "payer",
@@ -105,7 +108,7 @@ function listColumns(): Column<Row>[] {
       id: "due",
       header: t.due,
       value: ({ dueOn }) => dueOn,
-      cell: ({ dueOn }) => day(dueOn),
+      cell: ({ dueOn }) => formatDay(dueOn),
       wideOnly: true,
     },
     {

@@ -7,7 +7,7 @@ import { useApi } from "../api/hooks.ts";
 import { ApiError } from "../api/problem.ts";
 import { inCurrentBuilding } from "../shell/router.tsx";
 import { ActionButton } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
 import { usePollingWindow } from "./patience.ts";
 import { accountStatuses, explain, onboarding } from "./words.ts";
@@ -73,7 +73,7 @@ export function ConnectedAccountCard({
           {renderButton(onboarding.openAccount)}
         </>
       ) : (
-        <Loaded from={accountQuery}>
+        <WhenLoaded from={accountQuery}>
           {({ status, missing }) => (
             <>
               <p role="status">
@@ -84,7 +84,7 @@ export function ConnectedAccountCard({
                 renderButton(onboarding.continue)}
             </>
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
     </Card>
   );

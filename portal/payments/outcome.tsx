@@ -1,8 +1,8 @@
 /** Shows the result of a payment: whether it is being processed, has failed or has succeeded, and any refunds. */
 import type { VNode } from "preact";
 import type { Payment } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
-import { moment, money } from "../language/format.ts";
+import { useAllPages } from "../api/hooks.ts";
+import { formatDateTime, formatMoney } from "../language/format.ts";
 import { failures, refunds, t } from "./words.ts";
 
 export const isOpen = ({ status }: Payment): boolean =>
@@ -16,7 +16,7 @@ export function PaymentOutcome({
   zone: string | undefined;
 }): VNode {
   const { id, status, paidAt, failure, returnedAmount, currency } = payment;
-  const refundsQuery = useAll(
+  const refundsQuery = useAllPages(
     "/payments/{id}/refunds",
     { path: { id } },
     { enabled: status === "succeeded" },
@@ -32,11 +32,11 @@ export function PaymentOutcome({
     <>
       {returnedAmount ? (
         <p class="alert alert-warning">
-          {t.returned({ sum: money(returnedAmount, currency) })}
+          {t.returned({ sum: formatMoney(returnedAmount, currency) })}
         </p>
       ) : (
         <p class="alert alert-success">
-          {t.paid({ at: moment(paidAt ?? payment.updatedAt, zone) })}
+          {t.paid({ at: formatDateTime(paidAt ?? payment.updatedAt, zone) })}
         </p>
       )}
       {refundsQuery.data?.map((refund) => (
@@ -44,7 +44,7 @@ export function PaymentOutcome({
           key={refund.id}
           class={`alert alert-${refund.status === "failed" ? "warning" : "info"}`}
         >
-          {refunds[refund.status]({ sum: money(refund.amount, currency) })}
+          {refunds[refund.status]({ sum: formatMoney(refund.amount, currency) })}
         </p>
       ))}
     </>

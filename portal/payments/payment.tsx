@@ -7,14 +7,14 @@ import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type BegunPayment, type Payment } from "../api/api.ts";
-import { readAgain, useApi } from "../api/hooks.ts";
-import { moment, money, withPeriod } from "../language/format.ts";
-import { pathOf } from "../notifications/subjects.ts";
+import { refetchAll, useApi } from "../api/hooks.ts";
+import { appendPeriod, formatDateTime, formatMoney } from "../language/format.ts";
+import { getSubjectPath } from "../notifications/subjects.ts";
 import { span } from "../rooms/parts.tsx";
 import { RefundTerms } from "../rooms/refund-terms.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { isOpen, PaymentOutcome } from "./outcome.tsx";
@@ -45,16 +45,16 @@ export default function PaymentPage({ id }: { id: string }): VNode {
   // live update stream doesn't report that.
   const isFinished = paymentQuery.data !== undefined && !isOpen(paymentQuery.data);
   useEffect(() => {
-    if (isFinished) void readAgain();
+    if (isFinished) void refetchAll();
   }, [paymentQuery.data?.status]);
   const { me, buildings } = usePerson();
-  const backPath = paymentQuery.data && pathOf(paymentQuery.data.subject);
+  const backPath = paymentQuery.data && getSubjectPath(paymentQuery.data.subject);
   const zone = buildings.find(
     (building) => building.id === paymentQuery.data?.buildingId,
   )?.timeZone;
   return (
     <Page title={t.payment} {...(backPath && { back: backPath })}>
-      <Loaded from={paymentQuery}>
+      <WhenLoaded from={paymentQuery}>
         {(payment) => (
           <Card>
             <Purchase payment={payment} zone={zone} />
@@ -67,7 +67,7 @@ export default function PaymentPage({ id }: { id: string }): VNode {
               {!isOpen(payment) && <PaymentOutcome payment={payment} zone={zone} />}
             </div>
             {isOpen(payment) && !isSent && payment.expiresAt && (
-              <p>{t.payUntil({ at: moment(payment.expiresAt, zone) })}</p>
+              <p>{t.payUntil({ at: formatDateTime(payment.expiresAt, zone) })}</p>
             )}
             {isOpen(payment) && !isSent && payment.payerId === me.id ? (
               <PayButton
@@ -88,7 +88,7 @@ export default function PaymentPage({ id }: { id: string }): VNode {
             )}
           </Card>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -111,10 +111,10 @@ function Purchase({
         {(booking && `${booking.resourceName} · ${span(booking, zone)}`) ??
           quote?.title ??
           (invoice &&
-            `${withPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
+            `${appendPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??
           "\u00a0"}
       </p>
-      <p class="fs-1 fw-semibold mb-0">{money(payment.amount, payment.currency)}</p>
+      <p class="fs-1 fw-semibold mb-0">{formatMoney(payment.amount, payment.currency)}</p>
       {booking && isOpen(payment) && <RefundTerms {...booking} timeZone={zone} />}
     </div>
   );

@@ -2,13 +2,13 @@
 
 import type { VNode } from "preact";
 import { api, type Invoice, type Payment } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { AmountField } from "../invoices/fields.tsx";
-import { minorUnits, moment, money } from "../language/format.ts";
+import { formatDateTime, formatMoney, toMinorUnits } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { usePollingWindow } from "./patience.ts";
 
@@ -22,22 +22,22 @@ const explain = texts("payments/refunding/explain");
  */
 function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): VNode {
   return (
-    <Loaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
+    <WhenLoaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay }) => (
         <>
           {promised > 0 && (
             <p class="alert alert-warning">
-              {t.promised({ sum: money(promised, currency) })}
+              {t.promised({ sum: formatMoney(promised, currency) })}
             </p>
           )}
           {underWay > 0 && (
             <p class="alert alert-warning">
-              {t.underWay({ sum: money(underWay, currency) })}
+              {t.underWay({ sum: formatMoney(underWay, currency) })}
             </p>
           )}
         </>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
@@ -56,7 +56,7 @@ export function RefundButton({ payment }: { payment: Payment }): VNode | null {
           path: { id },
           version,
           body: {
-            amount: minorUnits(text("amount"), currency),
+            amount: toMinorUnits(text("amount"), currency),
             reason: text("reason") as keyof typeof reasons,
           },
         })
@@ -105,7 +105,7 @@ function Refunds({ id, invoiceId }: { id: string; invoiceId: string }): VNode {
     <>
       {items.map((refund) => (
         <div key={refund.id}>
-          {statuses[refund.status]({ sum: money(refund.amount, refund.currency) })}
+          {statuses[refund.status]({ sum: formatMoney(refund.amount, refund.currency) })}
         </div>
       ))}
     </>
@@ -120,8 +120,8 @@ export function CardPayments({
   zone: string | undefined;
 }): VNode {
   return (
-    <Loaded
-      from={useAll("/payments", {
+    <WhenLoaded
+      from={useAllPages("/payments", {
         query: { subjectId: invoice.subject.id, status: "succeeded" },
       })}
     >
@@ -135,12 +135,12 @@ export function CardPayments({
                   key={payment.id}
                   title={
                     <a href={`/app/payments/${payment.id}`}>
-                      {money(payment.amount, payment.currency)}
+                      {formatMoney(payment.amount, payment.currency)}
                     </a>
                   }
                   aside={<RefundButton payment={payment} />}
                 >
-                  {moment(payment.paidAt ?? payment.createdAt, zone)}
+                  {formatDateTime(payment.paidAt ?? payment.createdAt, zone)}
                   {payment.refundedAmount > 0 && (
                     <Refunds
                       key={payment.refundedAmount}
@@ -154,6 +154,6 @@ export function CardPayments({
           </>
         )
       }
-    </Loaded>
+    </WhenLoaded>
   );
 }

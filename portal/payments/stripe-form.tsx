@@ -5,7 +5,7 @@
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import type { BegunPayment } from "../api/api.ts";
-import { money } from "../language/format.ts";
+import { formatMoney } from "../language/format.ts";
 import { language } from "../language/language.ts";
 import { Form } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
@@ -82,7 +82,7 @@ export function StripeForm(props: {
       )}
       {typeof state === "object" && (
         <Form
-          submit={t.pay({ sum: money(amount, currency) })}
+          submit={t.pay({ sum: formatMoney(amount, currency) })}
           onSubmit={() => pay(state)}
         />
       )}

@@ -3,15 +3,15 @@ import type { Building } from "../api/api.ts";
 import { Field } from "../ui/fields.tsx";
 import { t } from "./words.ts";
 
-export const BuildingFields = ({ of }: { of?: Building }): VNode => (
+export const BuildingFields = ({ of: building }: { of?: Building }): VNode => (
   <>
-    <Field name="name" label={t.buildingName} initial={of?.name} maxLength={120} />
-    <Field name="address" label={t.address} initial={of?.address} maxLength={300} />
+    <Field name="name" label={t.buildingName} initial={building?.name} maxLength={120} />
+    <Field name="address" label={t.address} initial={building?.address} maxLength={300} />
     <Field
       name="contact"
       label={t.contact}
       help={t.contactHelp}
-      initial={of?.contact ?? ""}
+      initial={building?.contact ?? ""}
       maxLength={200}
       optional
     />

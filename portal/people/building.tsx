@@ -6,10 +6,10 @@ import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { isAdmin, manages, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { CheckField } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { BuildingFields } from "./building-fields.tsx";
 import { CommonAreas } from "./common-areas.tsx";
@@ -18,41 +18,47 @@ import { RemoveBuilding } from "./removal.tsx";
 import { CorrectTimeZone } from "./time-zone.tsx";
 import { t } from "./words.ts";
 
-/** Without `id`, the chosen building. */
-export default function OneBuilding({ id }: { id?: string }): VNode {
+/** Shows the building with this `id`, or the currently selected building if there is no `id`. */
+export default function BuildingView({ id }: { id?: string }): VNode {
   const { route } = useLocation();
-  const { me, building, buildings, choose, isResident } = usePerson();
-  const isTheirs = buildings.some((one) => one.id === id);
-  // The address loses its id, or it would undo every later choice of another building.
+  const { me, building, buildings, choose: selectBuilding, isResident } = usePerson();
+  const isUsersBuilding = buildings.some((candidate) => candidate.id === id);
+  // Select the building and remove its id from the URL. If the id stayed, it would override the user's next choice of a
+  // building.
   useEffect(() => {
-    if (!id || !isTheirs) return;
+    if (!id || !isUsersBuilding) return;
     route("/app/buildings", true);
-    choose(id);
-  }, [id, isTheirs]);
-  const found = useApi("/buildings/{id}", { path: { id: id ?? building?.id ?? "" } });
-  const one = found.data;
-  const mayChange = one && !one.retiredAt && manages(me, one.id);
+    selectBuilding(id);
+  }, [id, isUsersBuilding]);
+  const buildingQuery = useApi("/buildings/{id}", {
+    path: { id: id ?? building?.id ?? "" },
+  });
+  const details = buildingQuery.data;
+  const canEdit = details && !details.retiredAt && manages(me, details.id);
   return (
-    <Page title={one?.name ?? t.building} actions={mayChange && <Change of={one} />}>
-      <Loaded from={found}>
+    <Page
+      title={details?.name ?? t.building}
+      actions={canEdit && <EditBuilding of={details} />}
+    >
+      <WhenLoaded from={buildingQuery}>
         {({ address, contact, findable, timeZone }) => (
           <Card>
-            <Facts
+            <FactList
               of={[
                 [t.address, address],
                 [t.contact, contact ?? t.noContact],
-                [t.timeZone, mayChange && timeZone],
-                [t.searchable, mayChange && (findable ? t.yes : t.no)],
+                [t.timeZone, canEdit && timeZone],
+                [t.searchable, canEdit && (findable ? t.yes : t.no)],
               ]}
             />
           </Card>
         )}
-      </Loaded>
-      {mayChange && <CommonAreas id={one.id} />}
-      {mayChange && (
+      </WhenLoaded>
+      {canEdit && <CommonAreas id={details.id} />}
+      {canEdit && (
         <div class="d-flex flex-wrap gap-2 my-4">
-          <CorrectTimeZone of={one} />
-          {isAdmin(me) && <RemoveBuilding id={one.id} />}
+          <CorrectTimeZone of={details} />
+          {isAdmin(me) && <RemoveBuilding id={details.id} />}
         </div>
       )}
       <OwnFlats />
@@ -61,12 +67,12 @@ export default function OneBuilding({ id }: { id?: string }): VNode {
   );
 }
 
-function Change({ of }: { of: Building }): VNode {
-  const save = ({ text, optional, has }: Values): Promise<unknown> =>
+function EditBuilding({ of: building }: { of: Building }): VNode {
+  const save = ({ text, optional, has }: FormValues): Promise<unknown> =>
     patchChanges("/buildings/{id}", {
-      stored: of,
-      path: { id: of.id },
-      version: of.version,
+      stored: building,
+      path: { id: building.id },
+      version: building.version,
       body: {
         name: text("name"),
         address: text("address"),
@@ -76,8 +82,8 @@ function Change({ of }: { of: Building }): VNode {
     });
   return (
     <DialogButton title={common.edit} submit={common.save} isEditing onSubmit={save}>
-      <BuildingFields of={of} />
-      <Check name="findable" label={t.searchable} initial={of.findable} />
+      <BuildingFields of={building} />
+      <CheckField name="findable" label={t.searchable} initial={building.findable} />
     </DialogButton>
   );
 }

@@ -1,32 +1,37 @@
-/** The ways into a flat without a code: take an offer, or find the building and ask its management. */
+/**
+ * Lets a user claim a flat without a join code: by accepting a flat that is offered to them, or by finding the building
+ * and asking its management.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Input } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page, Row, Rows } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { OwnFlats } from "./own-flats.tsx";
-import { RelationField, relationOf } from "./parts.tsx";
+import { RelationField, readRelation } from "./parts.tsx";
 import { relations, t } from "./words.ts";
 
-type Ask = (body: NonNullable<Input<"post", "/residencies">["body"]>) => Promise<void>;
+type SubmitClaim = (
+  body: NonNullable<Input<"post", "/residencies">["body"]>,
+) => Promise<void>;
 
 export default function Claim(): VNode {
   const { query, route } = useLocation();
   const q = query.q ?? "";
-  const ask: Ask = async (body) => {
+  const submitClaim: SubmitClaim = async (body) => {
     const { id } = await api.post("/residencies", { body });
     route(`/app/residencies/${id}`);
   };
   return (
     <Page title={t.find} back="/app/join">
-      <Offers ask={ask} />
+      <Offers ask={submitClaim} />
       <Card>
         <Form
           submit={t.searchBuilding}
@@ -44,14 +49,14 @@ export default function Claim(): VNode {
           />
         </Form>
       </Card>
-      {q && <Found q={q} ask={ask} />}
+      {q && <BuildingResults q={q} ask={submitClaim} />}
       <OwnFlats />
     </Page>
   );
 }
 
-function Offers({ ask }: { ask: Ask }): VNode | null {
-  const offers = useAll("/residencies/offers").data;
+function Offers({ ask: submitClaim }: { ask: SubmitClaim }): VNode | null {
+  const offers = useAllPages("/residencies/offers").data;
   if (!offers?.length) return null;
   return (
     <>
@@ -65,7 +70,7 @@ function Offers({ ask }: { ask: Ask }): VNode | null {
               <ActionButton
                 kind="primary"
                 explain={explain}
-                onClick={() => ask({ unitId })}
+                onClick={() => submitClaim({ unitId })}
               >
                 {t.take}
               </ActionButton>
@@ -79,11 +84,17 @@ function Offers({ ask }: { ask: Ask }): VNode | null {
   );
 }
 
-const Found = ({ q, ask }: { q: string; ask: Ask }): VNode => (
-  <Loaded from={useApi("/buildings/search", { query: { q } })}>
+const BuildingResults = ({
+  q,
+  ask: submitClaim,
+}: {
+  q: string;
+  ask: SubmitClaim;
+}): VNode => (
+  <WhenLoaded from={useApi("/buildings/search", { query: { q } })}>
     {({ items }) =>
       items.length === 0 ? (
-        <Empty>{t.noBuilding}</Empty>
+        <EmptyState>{t.noBuilding}</EmptyState>
       ) : (
         <Rows>
           {items.map(({ id, name, address, contact }) => (
@@ -98,10 +109,10 @@ const Found = ({ q, ask }: { q: string; ask: Ask }): VNode => (
                   draft={`claim/${id}`}
                   explain={explain}
                   onSubmit={(values) =>
-                    ask({
+                    submitClaim({
                       buildingId: id,
                       unitName: values.text("unitName"),
-                      relation: relationOf(values),
+                      relation: readRelation(values),
                     })
                   }
                 >
@@ -123,5 +134,5 @@ const Found = ({ q, ask }: { q: string; ask: Ask }): VNode => (
         </Rows>
       )
     }
-  </Loaded>
+  </WhenLoaded>
 );

@@ -1,38 +1,41 @@
-/** The places outside the flats for which a problem can be reported. */
+/**
+ * Manages a building's common areas: places outside the flats, such as the staircase, for which residents can report a
+ * problem.
+ */
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { texts } from "../language/texts.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Field } from "../ui/fields.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { CheckField, Field } from "../ui/fields.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { t } from "./words.ts";
 
-const usual = texts("people/usualAreas");
+const defaultAreaNames = texts("people/usualAreas");
 
-/** The last one first, because the API lists the newest first. */
+/** Creates common areas. They are created in reverse order, because the API lists the newest first. */
 export async function addAreas(id: string, names: readonly string[]): Promise<void> {
   for (const name of names.toReversed())
     await api.post("/buildings/{id}/common-areas", { path: { id }, body: { name } });
 }
 
-export const UsualAreas = (): VNode => (
+export const DefaultAreasField = (): VNode => (
   <fieldset class="mb-3">
     <legend class="form-label fs-6 mb-0">{t.commonAreas}</legend>
     <p class="form-text">{t.areasHelp}</p>
-    {Object.values(usual).map((name) => (
-      <Check key={name} name="area" value={name} label={name} initial />
+    {Object.values(defaultAreaNames).map((name) => (
+      <CheckField key={name} name="area" value={name} label={name} initial />
     ))}
   </fieldset>
 );
 
 export function CommonAreas({ id }: { id: string }): VNode {
-  const areas = useAll("/buildings/{id}/common-areas", { path: { id } });
+  const areas = useAllPages("/buildings/{id}/common-areas", { path: { id } });
   const empty = (
     <div>
       <p>{t.noAreas}</p>
@@ -40,9 +43,9 @@ export function CommonAreas({ id }: { id: string }): VNode {
         title={t.addUsualAreas}
         submit={common.save}
         opener="primary"
-        onSubmit={({ all }) => addAreas(id, all("area"))}
+        onSubmit={({ all: getAll }) => addAreas(id, getAll("area"))}
       >
-        <UsualAreas />
+        <DefaultAreasField />
       </DialogButton>
     </div>
   );
@@ -58,20 +61,20 @@ export function CommonAreas({ id }: { id: string }): VNode {
           <Field name="name" label={t.buildingName} help={t.areasHelp} maxLength={120} />
         </DialogButton>
       </Heading>
-      <Listed from={areas} empty={empty}>
-        {(all) => (
+      <PagedList from={areas} empty={empty}>
+        {(items) => (
           <Rows>
-            {all.map((area) => (
-              <Area key={area.id} {...area} />
+            {items.map((area) => (
+              <AreaRow key={area.id} {...area} />
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }
 
-function Area({
+function AreaRow({
   id,
   name,
   retired,
@@ -80,7 +83,7 @@ function Area({
   name: string;
   retired: boolean;
 }): VNode {
-  const change = (body: { name?: string; retired?: boolean }): Promise<void> =>
+  const updateArea = (body: { name?: string; retired?: boolean }): Promise<void> =>
     patchChanges("/common-areas/{id}", { stored: { name, retired }, path: { id }, body });
   const buttons = (
     <>
@@ -93,12 +96,12 @@ function Area({
           submit={common.save}
           isEditing
           explain={explain}
-          onSubmit={({ text }) => change({ name: text("name") })}
+          onSubmit={({ text }) => updateArea({ name: text("name") })}
         >
           <Field name="name" label={t.buildingName} initial={name} maxLength={120} />
         </DialogButton>
       )}
-      <ActionButton class="btn-sm" onClick={() => change({ retired: !retired })}>
+      <ActionButton class="btn-sm" onClick={() => updateArea({ retired: !retired })}>
         {retired ? t.restore : t.dismiss}
       </ActionButton>
     </>

@@ -1,19 +1,19 @@
-/** What a manager can do with a residency in its present state. */
+/** The buttons with which a manager confirms, rejects, edits or ends a residency, depending on its status. */
 
 import type { VNode } from "preact";
 import { api, type Residency } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, TextArea } from "../ui/fields.tsx";
+import { CheckField, TextArea } from "../ui/fields.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
-import { FirstDayField, LastDayField, RelationField, relationOf } from "./parts.tsx";
+import { FirstDayField, LastDayField, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
-export function Decisions({ of }: { of: Residency }): VNode | null {
-  const path = { id: of.id };
-  if (of.status === "rejected") return null;
-  if (of.status === "pending")
+export function ResidencyActions({ of: residency }: { of: Residency }): VNode | null {
+  const path = { id: residency.id };
+  if (residency.status === "rejected") return null;
+  if (residency.status === "pending")
     return (
       <>
         <DialogButton
@@ -30,12 +30,12 @@ export function Decisions({ of }: { of: Residency }): VNode | null {
           <p>{t.confirmHelp}</p>
           <FirstDayField />
         </DialogButton>
-        <Refuse of={of} title={t.reject} step="/residencies/{id}/reject" />
+        <RejectButton of={residency} title={t.reject} step="/residencies/{id}/reject" />
       </>
     );
-  if (of.status === "ended" || of.status === "revoked")
-    // A claim that was withdrawn has no last day.
-    return of.method === null ? null : (
+  if (residency.status === "ended" || residency.status === "revoked")
+    // `method` is null for a claim that was withdrawn before it was verified. Such a claim has no last day to correct.
+    return residency.method === null ? null : (
       <DialogButton
         title={t.correctDay}
         isEditing
@@ -43,18 +43,18 @@ export function Decisions({ of }: { of: Residency }): VNode | null {
         explain={{ ...explain, ILLEGAL_RESIDENCY_STEP: t.pastOnly }}
         onSubmit={({ text }) =>
           patchChanges("/residencies/{id}", {
-            stored: of,
+            stored: residency,
             path,
             body: { to: text("to") },
           })
         }
       >
-        <LastDayField initial={of.to} />
+        <LastDayField initial={residency.to} />
       </DialogButton>
     );
   return (
     <>
-      <MoveOut of={of} />
+      <MoveOut of={residency} />
       <DialogButton
         title={common.edit}
         isEditing
@@ -62,21 +62,21 @@ export function Decisions({ of }: { of: Residency }): VNode | null {
         explain={explain}
         onSubmit={(values) =>
           patchChanges("/residencies/{id}", {
-            stored: of,
+            stored: residency,
             path,
             body: {
-              relation: relationOf(values),
+              relation: readRelation(values),
               from: values.optional("from") ?? null,
               ...(values.has("stays") && { to: null }),
             },
           })
         }
       >
-        <RelationField initial={of.relation} />
-        <FirstDayField initial={of.from} />
-        {of.to && <Check name="stays" label={t.stays} />}
+        <RelationField initial={residency.relation} />
+        <FirstDayField initial={residency.from} />
+        {residency.to && <CheckField name="stays" label={t.stays} />}
       </DialogButton>
-      <Refuse of={of} title={t.revoke} step="/residencies/{id}/revoke" />
+      <RejectButton of={residency} title={t.revoke} step="/residencies/{id}/revoke" />
     </>
   );
 }
@@ -95,7 +95,7 @@ export const MoveOut = ({ of: { id, to } }: { of: Residency }): VNode => (
   </DialogButton>
 );
 
-const Refuse = (props: {
+const RejectButton = (props: {
   of: Residency;
   title: string;
   step: "/residencies/{id}/reject" | "/residencies/{id}/revoke";

@@ -1,29 +1,29 @@
-/** Who stands in for the managers of this building, and when. */
+/** Lists and appoints the building's deputies, who have a manager's rights for a limited time. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { type Answer, api } from "../api/api.ts";
-import { type Loadable, useAll } from "../api/hooks.ts";
+import { api, type ResponseBody } from "../api/api.ts";
+import { type Loadable, useAllPages } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { instant, wallClock } from "../marketplace/wall-clock.ts";
 import { manages, useBuilding, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Listed, Loaded } from "../ui/loaded.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { useMembers } from "./members.ts";
 import { roles, t } from "./words.ts";
 
-type Deputy = Answer<"get", "/deputies/{id}">;
+type Deputy = ResponseBody<"get", "/deputies/{id}">;
 
 const END_OF_DAY = "23:59";
 
 export function useDeputies(): Loadable<Deputy[]> {
   const { id } = useBuilding();
-  const { data, error, refetch } = useAll("/deputies");
+  const { data, error, refetch } = useAllPages("/deputies");
   return {
     data: data?.filter(({ buildingIds }) => buildingIds.includes(id)),
     error,
@@ -34,29 +34,30 @@ export function useDeputies(): Loadable<Deputy[]> {
 export const Deputies = (): VNode => (
   <>
     <Heading text={t.deputies}>
-      <NameDeputy />
+      <AppointDeputy />
     </Heading>
-    <Listed from={useDeputies()} empty={t.noDeputies}>
-      {(all) => (
+    <PagedList from={useDeputies()} empty={t.noDeputies}>
+      {(deputies) => (
         <Rows>
-          {all.map((one) => (
-            <DeputyRow key={one.id} of={one} />
+          {deputies.map((deputy) => (
+            <DeputyRow key={deputy.id} of={deputy} />
           ))}
         </Rows>
       )}
-    </Listed>
+    </PagedList>
   </>
 );
 
-function NameDeputy(): VNode {
+function AppointDeputy(): VNode {
   const { id, timeZone } = useBuilding();
-  const first = getToday(timeZone);
-  const name = ({ text }: Values): Promise<unknown> =>
+  const firstDay = getToday(timeZone);
+  const appoint = ({ text }: FormValues): Promise<unknown> =>
     api.post("/deputies", {
       body: {
         userId: text("person"),
         buildingIds: [id],
-        from: text("from") > first ? instant(text("from"), "00:00", timeZone) : undefined,
+        from:
+          text("from") > firstDay ? instant(text("from"), "00:00", timeZone) : undefined,
         to: instant(text("to"), END_OF_DAY, timeZone),
       },
     });
@@ -65,53 +66,54 @@ function NameDeputy(): VNode {
       title={t.nameDeputy}
       submit={common.save}
       explain={explain}
-      onSubmit={name}
+      onSubmit={appoint}
     >
       <p>{t.deputyHelp}</p>
-      <Candidates />
+      <CandidateFields />
       <Field
         name="from"
         label={t.firstDay}
         type="date"
-        initial={first}
-        min={first}
+        initial={firstDay}
+        min={firstDay}
         max="9999-12-30"
       />
-      <Field name="to" label={t.lastDay} type="date" min={first} max="9999-12-30" />
+      <Field name="to" label={t.lastDay} type="date" min={firstDay} max="9999-12-30" />
     </DialogButton>
   );
 }
 
-function Candidates(): VNode {
+function CandidateFields(): VNode {
   const { id } = useBuilding();
   const { me, buildings } = usePerson();
   const [buildingId, setBuildingId] = useState(id);
-  const own = buildings.filter((one) => manages(me, one.id));
+  const managedBuildings = buildings.filter((building) => manages(me, building.id));
   const members = useMembers(buildingId);
   const choices = (members.data ?? [])
     .filter(
-      (one) =>
-        one.userId !== me.id && !(buildingId === id && one.roles.includes("manager")),
+      (member) =>
+        member.userId !== me.id &&
+        !(buildingId === id && member.roles.includes("manager")),
     )
     .map(
-      (one) =>
+      (member) =>
         [
-          one.userId,
-          `${one.label} (${one.roles.map((role) => roles[role]).join(", ")})`,
+          member.userId,
+          `${member.label} (${member.roles.map((role) => roles[role]).join(", ")})`,
         ] as const,
     );
   return (
     <>
-      {own.length > 1 && (
+      {managedBuildings.length > 1 && (
         <Select
           name="building"
           label={t.livesOrWorksIn}
           initial={id}
-          choices={own.map((one) => [one.id, one.name])}
+          choices={managedBuildings.map((building) => [building.id, building.name])}
           onChange={setBuildingId}
         />
       )}
-      <Loaded from={members}>
+      <WhenLoaded from={members}>
         {() => (
           <Select
             name="person"
@@ -120,7 +122,7 @@ function Candidates(): VNode {
             choices={[["", t.choose], ...choices]}
           />
         )}
-      </Loaded>
+      </WhenLoaded>
     </>
   );
 }
@@ -128,7 +130,7 @@ function Candidates(): VNode {
 function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }): VNode {
   const { timeZone } = useBuilding();
   const path = { id };
-  const move = ({ text }: Values): Promise<unknown> =>
+  const changeLastDay = ({ text }: FormValues): Promise<unknown> =>
     api.patch("/deputies/{id}", {
       path,
       body: { to: instant(text("to"), END_OF_DAY, timeZone) },
@@ -141,7 +143,7 @@ function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }):
         submit={common.save}
         isEditing
         explain={explain}
-        onSubmit={move}
+        onSubmit={changeLastDay}
       >
         <Field
           name="to"
@@ -163,7 +165,7 @@ function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }):
   );
   return (
     <Row title={name} aside={buttons}>
-      {day(from, timeZone)} – {day(to, timeZone)}
+      {formatDay(from, timeZone)} – {formatDay(to, timeZone)}
     </Row>
   );
 }

@@ -1,4 +1,7 @@
-/** Adds and changes flats. An area belongs to billing, and is saved with a request of its own. */
+/**
+ * The forms that add and edit flats. A flat's floor area is stored by the billing service, so it is saved with a
+ * separate request.
+ */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -8,7 +11,7 @@ import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { NumberField } from "../ui/number-field.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
@@ -16,15 +19,19 @@ import { useHouseholds } from "./households.ts";
 import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
 
-/** The API counts areas and fee shares in hundredths. */
+/** Converts a floor area or a fee share from the API, which counts both in hundredths: 5550 becomes 55.5. */
 export const fromHundredths = (value: number | null | undefined): number | undefined =>
   typeof value === "number" ? value / 100 : undefined;
 
-const readNumber = ({ optional }: Values, name: string, scale = 1): number | undefined =>
+const readNumber = (
+  { optional }: FormValues,
+  name: string,
+  scale = 1,
+): number | undefined =>
   optional(name) === undefined ? undefined : Math.round(Number(optional(name)) * scale);
 
 const AreaField = ({
-  of,
+  of: flat,
   ...field
 }: {
   name: string;
@@ -33,7 +40,7 @@ const AreaField = ({
 }): VNode => (
   <NumberField
     {...field}
-    initial={fromHundredths(of?.billing?.area)}
+    initial={fromHundredths(flat?.billing?.area)}
     places={2}
     min={0.01}
     max={1_000_000}
@@ -54,19 +61,20 @@ export const ValidFromField = (
   />
 );
 
-function Fields({ of }: { of?: Household }): VNode {
-  const feeShare = fromHundredths(of?.billing?.feeShare);
-  // An import may have multiplied the shares, so their scale can differ from the manager's list.
+function FlatFields({ of: flat }: { of?: Household }): VNode {
+  const feeShare = fromHundredths(flat?.billing?.feeShare);
+  // The sum of the other flats' shares is shown as a hint of the scale. An import may have multiplied all shares, so
+  // they can differ from the manager's own list.
   const otherShares = useHouseholds(useBuilding().id)
-    .data?.items.filter(({ unitId }) => unitId !== of?.unitId)
+    .data?.items.filter(({ unitId }) => unitId !== flat?.unitId)
     .reduce((sum, { share }) => sum + (share ?? 0), 0);
   return (
     <>
-      <Field name="name" label={t.flatName} initial={of?.unitName} maxLength={120} />
+      <Field name="name" label={t.flatName} initial={flat?.unitName} maxLength={120} />
       <NumberField
         name="floor"
         label={t.floor}
-        initial={of?.floor}
+        initial={flat?.floor}
         min={-20}
         max={300}
         optional
@@ -74,7 +82,7 @@ function Fields({ of }: { of?: Household }): VNode {
       <Field
         name="staircase"
         label={t.staircase}
-        initial={of?.staircase ?? undefined}
+        initial={flat?.staircase ?? undefined}
         maxLength={60}
         optional
       />
@@ -82,7 +90,7 @@ function Fields({ of }: { of?: Household }): VNode {
         name="share"
         label={t.share}
         help={otherShares ? t.shareScale({ sum: otherShares }) : t.shareHelp}
-        initial={of?.share}
+        initial={flat?.share}
         min={1}
         max={100_000_000}
         optional
@@ -97,15 +105,15 @@ function Fields({ of }: { of?: Household }): VNode {
           optional
         />
       )}
-      {installed.billing && <AreaField name="area" label={t.area} of={of} />}
-      {installed.billing && of && <ValidFromField />}
+      {installed.billing && <AreaField name="area" label={t.area} of={flat} />}
+      {installed.billing && flat && <ValidFromField />}
       {installed.billing && (
         <Field
           name="firstDay"
           label={t.feesFrom}
           help={t.feesFromHelp}
           type="date"
-          initial={of?.firstDay ?? undefined}
+          initial={flat?.firstDay ?? undefined}
           optional
         />
       )}
@@ -113,20 +121,20 @@ function Fields({ of }: { of?: Household }): VNode {
   );
 }
 
-async function saveMeasures(
+async function saveAreaAndFeeShare(
   id: string,
   { unitId, billing }: Pick<Household, "unitId" | "billing">,
-  values: Values,
+  values: FormValues,
 ): Promise<void> {
   const area = readNumber(values, "area", 100) ?? null;
   const share = readNumber(values, "feeShare", 100) ?? null;
   const from = values.optional("validFrom");
-  // With a day, a value that was entered before is dated back.
-  const isNew = (value: number | null, stored: number | null = null): boolean =>
+  // If the user has entered a "valid from" day, send an unchanged value too, so that it is backdated to that day.
+  const needsSaving = (value: number | null, stored: number | null = null): boolean =>
     value !== stored || (from !== undefined && value !== null);
   const changes = {
-    ...(isNew(area, billing?.area) && { area }),
-    ...(isNew(share, billing?.feeShare) && { share }),
+    ...(needsSaving(area, billing?.area) && { area }),
+    ...(needsSaving(share, billing?.feeShare) && { share }),
   };
   if (Object.keys(changes).length > 0)
     await api.put("/buildings/{id}/fee-units", {
@@ -138,7 +146,7 @@ async function saveMeasures(
 export function AddFlat(): VNode {
   const { route } = useLocation();
   const { id } = useBuilding();
-  async function add(values: Values): Promise<void> {
+  async function add(values: FormValues): Promise<void> {
     const { id: unitId } = await api.post("/buildings/{id}/units", {
       path: { id },
       body: {
@@ -149,27 +157,27 @@ export function AddFlat(): VNode {
         firstDay: values.optional("firstDay"),
       },
     });
-    await saveMeasures(id, { unitId }, values);
+    await saveAreaAndFeeShare(id, { unitId }, values);
     route(flatHref(id, unitId));
   }
   return (
     <DialogButton title={t.addFlat} draft={`flat/${id}`} onSubmit={add} explain={explain}>
-      <Fields />
+      <FlatFields />
     </DialogButton>
   );
 }
 
 export function EditFlat({
-  of,
+  of: flat,
   buildingId,
 }: {
   of: Household;
   buildingId: string;
 }): VNode {
-  async function save(values: Values): Promise<void> {
+  async function save(values: FormValues): Promise<void> {
     await patchChanges("/units/{id}", {
-      stored: { ...of, name: of.unitName },
-      path: { id: of.unitId },
+      stored: { ...flat, name: flat.unitName },
+      path: { id: flat.unitId },
       body: {
         name: values.text("name"),
         floor: readNumber(values, "floor") ?? null,
@@ -179,7 +187,7 @@ export function EditFlat({
         ...(installed.billing && { firstDay: values.optional("firstDay") ?? null }),
       },
     });
-    await saveMeasures(buildingId, of, values);
+    await saveAreaAndFeeShare(buildingId, flat, values);
   }
   return (
     <DialogButton
@@ -189,14 +197,14 @@ export function EditFlat({
       onSubmit={save}
       explain={explain}
     >
-      <Fields of={of} />
+      <FlatFields of={flat} />
     </DialogButton>
   );
 }
 
 export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
   const { id } = useBuilding();
-  async function save(values: Values): Promise<void> {
+  async function save(values: FormValues): Promise<void> {
     const units = flats.flatMap(({ unitId, billing }) => {
       const area = readNumber(values, unitId, 100) ?? null;
       return area === (billing?.area ?? null) ? [] : { unitId, area };

@@ -1,33 +1,35 @@
-/** What the other parts of the portal hold about a flat. */
+/** Lists a flat's payer accounts, invoices and tickets on the flat's page. */
 import type { VNode } from "preact";
-import { useAll, useList } from "../api/hooks.ts";
+import { useAllPages, useList } from "../api/hooks.ts";
 import { describeBalance, InvoiceRows } from "../invoices/parts.tsx";
 import { installed } from "../shell/services.ts";
 import { TicketRows } from "../tickets/rows.tsx";
-import { Listed, Loaded } from "../ui/loaded.tsx";
+import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../ui/page.tsx";
 import { t } from "./words.ts";
 
-export interface Place {
+export interface FlatIds {
   buildingId: string;
   unitId: string;
 }
 
-export function FlatRecords(place: Place): VNode {
-  const tickets = useList("/tickets", { query: { ...place, limit: 5, covers: "tiny" } });
+export function FlatRecords(flatIds: FlatIds): VNode {
+  const tickets = useList("/tickets", {
+    query: { ...flatIds, limit: 5, covers: "tiny" },
+  });
   return (
     <>
-      {installed.billing && <MoneyRecords {...place} />}
+      {installed.billing && <MoneyRecords {...flatIds} />}
       <Heading text={t.tickets} />
-      <Listed from={tickets} empty={t.noTickets}>
-        {(all) => <TicketRows of={all} />}
-      </Listed>
+      <PagedList from={tickets} empty={t.noTickets}>
+        {(items) => <TicketRows of={items} />}
+      </PagedList>
     </>
   );
 }
 
-function MoneyRecords(place: Place): VNode {
-  const invoices = useList("/invoices", { query: { ...place, limit: 5 } });
+function MoneyRecords(flatIds: FlatIds): VNode {
+  const invoices = useList("/invoices", { query: { ...flatIds, limit: 5 } });
   const noInvoices = (
     <>
       {t.noInvoices} <a href="/app/money/fees">{t.toFees}</a>
@@ -35,45 +37,45 @@ function MoneyRecords(place: Place): VNode {
   );
   return (
     <>
-      <Payers {...place} />
+      <Payers {...flatIds} />
       <Heading text={t.invoices} />
-      <Listed from={invoices} empty={noInvoices}>
-        {(all) => <InvoiceRows invoices={all} />}
-      </Listed>
+      <PagedList from={invoices} empty={noInvoices}>
+        {(items) => <InvoiceRows invoices={items} />}
+      </PagedList>
     </>
   );
 }
 
-function Payers({ buildingId: id, unitId }: Place): VNode {
-  const accounts = useAll("/buildings/{id}/payer-accounts", {
+function Payers({ buildingId: id, unitId }: FlatIds): VNode {
+  const accounts = useAllPages("/buildings/{id}/payer-accounts", {
     path: { id },
     query: { unitId },
   });
   return (
-    <Loaded from={accounts}>
-      {(all) =>
-        all.length > 0 && (
+    <WhenLoaded from={accounts}>
+      {(items) =>
+        items.length > 0 && (
           <>
             <Heading text={t.payers} />
             <Rows>
-              {all.map((one) => (
+              {items.map((account) => (
                 <Row
-                  key={one.id}
-                  title={one.name}
-                  href={`/app/money/payers/${one.id}`}
-                  aside={one.balances
+                  key={account.id}
+                  title={account.name}
+                  href={`/app/money/payers/${account.id}`}
+                  aside={account.balances
                     .map(({ open, credit, currency }) =>
                       describeBalance(open - credit, currency),
                     )
                     .join(", ")}
                 >
-                  {one.unitIds.length > 1 && t.severalFlats}
+                  {account.unitIds.length > 1 && t.severalFlats}
                 </Row>
               ))}
             </Rows>
           </>
         )
       }
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -1,40 +1,40 @@
-/** Everything about one flat. A removed flat keeps its page, for its history. */
+/** The page of one flat. A removed flat keeps its page, so that its history can still be read. */
 
 import type { VNode } from "preact";
 import type { Household } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { describeBalance } from "../invoices/parts.tsx";
 import { t as invoices } from "../invoices/words.ts";
 import { locale } from "../language/language.ts";
 import { installed } from "../shell/services.ts";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Heading, Page, Row, Rows } from "../ui/page.tsx";
-import { refusals } from "../ui/words.ts";
+import { errorMessages } from "../ui/words.ts";
 import { EditFlat, fromHundredths } from "./flat-forms.tsx";
-import { FlatRecords, type Place } from "./flat-records.tsx";
+import { type FlatIds, FlatRecords } from "./flat-records.tsx";
 import { PrintCodes } from "./joining.tsx";
 import { LostPayers } from "./lost-payers.tsx";
-import { StatusBadge, stayOf } from "./parts.tsx";
+import { describeStay, StatusBadge } from "./parts.tsx";
 import { AddPerson, PersonRow } from "./person.tsx";
 import { RemoveFlat, RestoreFlat } from "./removal.tsx";
 import { t } from "./words.ts";
 
-export default function Flat({ buildingId, unitId }: Place): VNode {
-  const [place, path] = [{ buildingId, unitId }, { id: buildingId }];
-  const found = useApi("/buildings/{id}/people", {
+export default function Flat({ buildingId, unitId }: FlatIds): VNode {
+  const [flatIds, path] = [{ buildingId, unitId }, { id: buildingId }];
+  const flatQuery = useApi("/buildings/{id}/people", {
     path,
     query: { unitId, billing: true },
   });
-  const flat = found.data?.items[0];
-  const isMissing = found.data?.items.length === 0;
-  const removed = useAll(
+  const flat = flatQuery.data?.items[0];
+  const isMissing = flatQuery.data?.items.length === 0;
+  const removedUnits = useAllPages(
     "/buildings/{id}/units",
     { path, query: { retired: true } },
     { enabled: isMissing },
   );
-  const gone = removed.data?.find(({ id }) => id === unitId);
-  const name = flat?.unitName ?? gone?.name;
-  const { lastDay } = flat ?? gone ?? {};
+  const removedFlat = removedUnits.data?.find(({ id }) => id === unitId);
+  const name = flat?.unitName ?? removedFlat?.name;
+  const { lastDay } = flat ?? removedFlat ?? {};
   const actions = flat && (
     <>
       <AddPerson unitId={unitId} />
@@ -45,47 +45,57 @@ export default function Flat({ buildingId, unitId }: Place): VNode {
   );
   return (
     <Page title={name ?? t.flat} back="/app/people" actions={actions} wide>
-      <Loaded<unknown> from={isMissing ? removed : found}>
+      <WhenLoaded<unknown> from={isMissing ? removedUnits : flatQuery}>
         {() =>
           name === undefined ? (
-            <Empty>{refusals[404]}</Empty>
+            <EmptyState>{errorMessages[404]}</EmptyState>
           ) : (
             <>
               <LostPayers
-                of={found.data?.lostPayers.filter((one) => one.unitId === unitId) ?? []}
+                of={
+                  flatQuery.data?.lostPayers.filter((payer) => payer.unitId === unitId) ??
+                  []
+                }
                 buildingId={buildingId}
               />
               {(!flat || lastDay) && (
                 <RestoreFlat id={unitId} lastDay={lastDay} isRemoved={!flat} />
               )}
-              {flat && <Figures of={flat} />}
+              {flat && <KeyFigures of={flat} />}
               <div class="row row-cols-1 row-cols-xl-2 gx-4">
                 <div>
                   <Heading text={t.people} />
                   {flat?.people.length ? (
                     <Rows>
-                      {flat.people.map((one) => (
-                        <PersonRow key={one.residencyId ?? one.contactId} of={one} />
+                      {flat.people.map((person) => (
+                        <PersonRow
+                          key={person.residencyId ?? person.contactId}
+                          of={person}
+                        />
                       ))}
                     </Rows>
                   ) : (
-                    <Empty>{t.nobody}</Empty>
+                    <EmptyState>{t.nobody}</EmptyState>
                   )}
-                  <Others {...place} />
+                  <ClaimsAndFormerResidents {...flatIds} />
                 </div>
                 <div>
-                  <FlatRecords {...place} />
+                  <FlatRecords {...flatIds} />
                 </div>
               </div>
             </>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
 
-function Figures({ of: { floor, share, staircase, billing } }: { of: Household }): VNode {
+function KeyFigures({
+  of: { floor, share, staircase, billing },
+}: {
+  of: Household;
+}): VNode {
   const balances = billing?.balances.map(({ balance, currency }) =>
     describeBalance(balance, currency),
   );
@@ -118,25 +128,28 @@ function Figures({ of: { floor, share, staircase, billing } }: { of: Household }
   );
 }
 
-/** Claims, and those who have left: their last day can still be corrected. */
-function Others(query: Place): VNode | null {
-  const others = useApi("/residencies", { query }).data?.items.filter(
+/**
+ * Lists the flat's claims and former residents. Former residents are listed so that a manager can still correct their
+ * last day.
+ */
+function ClaimsAndFormerResidents(query: FlatIds): VNode | null {
+  const residencies = useApi("/residencies", { query }).data?.items.filter(
     ({ status, isContinued }) =>
       !isContinued && status !== "verified" && status !== "upcoming",
   );
-  if (!others?.length) return null;
+  if (!residencies?.length) return null;
   return (
     <>
       <h2 class="h5 mt-4">{t.others}</h2>
       <Rows>
-        {others.map((one) => (
+        {residencies.map((residency) => (
           <Row
-            key={one.id}
-            title={one.claimant?.displayName ?? t.nameless}
-            href={`/app/residencies/${one.id}`}
-            aside={<StatusBadge of={one.status} />}
+            key={residency.id}
+            title={residency.claimant?.displayName ?? t.nameless}
+            href={`/app/residencies/${residency.id}`}
+            aside={<StatusBadge of={residency.status} />}
           >
-            {stayOf(one)}
+            {describeStay(residency)}
           </Row>
         ))}
       </Rows>

@@ -1,4 +1,4 @@
-/** The table of flats. It opens with one page, and loads all flats to sort, filter or export them. */
+/** The table of flats. At first it loads only one page. It loads all flats when the user sorts, filters or exports. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -8,16 +8,22 @@ import { saveCsv } from "../data-table/save-csv.ts";
 import { withQuery } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { AddFlat, EnterAreas, fromHundredths } from "./flat-forms.tsx";
 import { type Households, loadHouseholds, useFlatRows } from "./households.ts";
 import { InviteAll, PrintCodes } from "./joining.tsx";
 import { LostPayers } from "./lost-payers.tsx";
-import { flatHref, nameOf, type Occupant, PeoplePage, StatusBadge } from "./parts.tsx";
+import {
+  flatHref,
+  getOccupantName,
+  type Occupant,
+  PeoplePage,
+  StatusBadge,
+} from "./parts.tsx";
 import { t } from "./words.ts";
 
-/** The pages of one sheet of codes. */
-const MOST_CODES = 500;
+/** The most join codes that one PDF can hold. Each code takes a page. */
+const MAX_CODES_PER_PDF = 500;
 
 const FILTERS = {
   allFlats: () => true,
@@ -33,8 +39,8 @@ const FILTER_NAMES = (Object.keys(FILTERS) as (keyof typeof FILTERS)[]).filter(
 export default function Flats(): VNode {
   const { id } = useBuilding();
   const { q, sort, show } = useLocation().query;
-  const found = useFlatRows(id, !!(q || sort || show));
-  const totals = found.data?.totals;
+  const flatsQuery = useFlatRows(id, !!(q || sort || show));
+  const totals = flatsQuery.data?.totals;
   const actions = (
     <>
       {totals && totals.invited + totals.toInvite > 0 && (
@@ -43,7 +49,11 @@ export default function Flats(): VNode {
       {totals && totals.units > 0 && (
         <PrintCodes
           buildingId={id}
-          help={totals.units > MOST_CODES ? `${t.codesHelp} ${t.mostCodes}` : t.codesHelp}
+          help={
+            totals.units > MAX_CODES_PER_PDF
+              ? `${t.codesHelp} ${t.mostCodes}`
+              : t.codesHelp
+          }
         />
       )}
       <a
@@ -57,18 +67,22 @@ export default function Flats(): VNode {
   );
   return (
     <PeoplePage actions={actions}>
-      <LostPayers of={found.data?.lostPayers ?? []} buildingId={id} />
-      <Loaded from={found}>
-        {(all) =>
-          all.items.length === 0 ? <Empty>{t.noFlats}</Empty> : <Table of={all} />
+      <LostPayers of={flatsQuery.data?.lostPayers ?? []} buildingId={id} />
+      <WhenLoaded from={flatsQuery}>
+        {(households) =>
+          households.items.length === 0 ? (
+            <EmptyState>{t.noFlats}</EmptyState>
+          ) : (
+            <FlatTable of={households} />
+          )
         }
-      </Loaded>
+      </WhenLoaded>
       <a href="/app/people/removed">{t.removedFlats}</a>
     </PeoplePage>
   );
 }
 
-function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode {
+function FlatTable({ of: { items, totals, nextCursor } }: { of: Households }): VNode {
   const { id } = useBuilding();
   const { path, query, route } = useLocation();
   const show = FILTER_NAMES.find((name) => name === query.show) ?? "allFlats";
@@ -81,8 +95,8 @@ function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode
     isPartial: true,
     loadAll: async () => (await loadHouseholds(id, true)).items,
     async exportAll(): Promise<void> {
-      const all = (await loadHouseholds(id, true)).items;
-      saveCsv(t.flats, listColumns(id, all), all);
+      const allFlats = (await loadHouseholds(id, true)).items;
+      saveCsv(t.flats, listColumns(id, allFlats), allFlats);
     },
   };
   const showAll = nextCursor && (
@@ -146,7 +160,7 @@ function Table({ of: { items, totals, nextCursor } }: { of: Households }): VNode
   );
 }
 
-const listPresent = ({ people }: Household): Occupant[] =>
+const listCurrentOccupants = ({ people }: Household): Occupant[] =>
   people.filter(({ status }) => status !== "left");
 
 function listColumns(
@@ -168,8 +182,8 @@ function listColumns(
     {
       id: "people",
       header: t.people,
-      value: (flat) => listPresent(flat).map(nameOf).join(", "),
-      cell: (flat) => <People of={listPresent(flat)} href={href(flat)} />,
+      value: (flat) => listCurrentOccupants(flat).map(getOccupantName).join(", "),
+      cell: (flat) => <OccupantList of={listCurrentOccupants(flat)} href={href(flat)} />,
     },
     {
       id: "floor",
@@ -191,7 +205,9 @@ function listColumns(
 
 function listBillingColumns(flats: readonly Household[]): Column<Household>[] {
   const currencies = new Set(
-    flats.flatMap(({ billing }) => billing?.balances.map((one) => one.currency) ?? []),
+    flats.flatMap(
+      ({ billing }) => billing?.balances.map((entry) => entry.currency) ?? [],
+    ),
   );
   return [
     {
@@ -205,31 +221,41 @@ function listBillingColumns(flats: readonly Household[]): Column<Household>[] {
   ];
 }
 
-/** The currency is unknown while nothing is open. */
+/**
+ * Returns the columns for the overdue amount and the balance in one currency. `currency` is undefined if no flat has a
+ * balance.
+ */
 const listMoneyColumns = (
   currency: string | undefined,
-  at: number,
+  index: number,
 ): Column<Household>[] =>
   (["overdue", "balance"] as const).map((name) => ({
-    id: at === 0 ? name : name + currency,
-    header: at === 0 ? t[name] : `${t[name]} (${currency})`,
+    id: index === 0 ? name : name + currency,
+    header: index === 0 ? t[name] : `${t[name]} (${currency})`,
     value: ({ billing }) =>
-      billing && (billing.balances.find((one) => one.currency === currency)?.[name] ?? 0),
+      billing &&
+      (billing.balances.find((entry) => entry.currency === currency)?.[name] ?? 0),
     currency,
     numeric: true,
     ...(name === "overdue" && { wideOnly: true }),
   }));
 
-const People = ({ of, href }: { of: Occupant[]; href: string }): VNode => (
+const OccupantList = ({
+  of: occupants,
+  href,
+}: {
+  of: Occupant[];
+  href: string;
+}): VNode => (
   <div class="d-flex flex-wrap column-gap-3">
-    {of.length === 0 && <span class="text-body-secondary">{t.nobody}</span>}
-    {of.map((one) => (
-      <span key={one.residencyId ?? one.contactId}>
-        <a href={one.residencyId ? `/app/residencies/${one.residencyId}` : href}>
-          {nameOf(one)}
+    {occupants.length === 0 && <span class="text-body-secondary">{t.nobody}</span>}
+    {occupants.map((person) => (
+      <span key={person.residencyId ?? person.contactId}>
+        <a href={person.residencyId ? `/app/residencies/${person.residencyId}` : href}>
+          {getOccupantName(person)}
         </a>{" "}
         <span class="d-none d-md-inline">
-          <StatusBadge of={one.status} />
+          <StatusBadge of={person.status} />
         </span>
       </span>
     ))}

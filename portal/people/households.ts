@@ -1,8 +1,8 @@
 import { keepPreviousData, useQuery } from "@tanstack/preact-query";
-import { type Answer, api } from "../api/api.ts";
+import { api, type ResponseBody } from "../api/api.ts";
 import type { Loadable } from "../api/hooks.ts";
 
-export type Households = Answer<"get", "/buildings/{id}/people">;
+export type Households = ResponseBody<"get", "/buildings/{id}/people">;
 
 export async function loadHouseholds(
   id: string,
@@ -14,15 +14,18 @@ export async function loadHouseholds(
     query: { limit: 500, billing, cursor },
   });
   if (!page.nextCursor) return page;
-  const rest = await loadHouseholds(id, billing, page.nextCursor);
-  return { ...rest, items: [...page.items, ...rest.items] };
+  const laterPages = await loadHouseholds(id, billing, page.nextCursor);
+  return { ...laterPages, items: [...page.items, ...laterPages.items] };
 }
 
-/** All flats of a building with their people, with one request for every 500. */
+/** Loads all flats of a building with their people. It needs one request for every 500 flats. */
 export const useHouseholds = (id: string): Loadable<Households> =>
   useQuery({ queryKey: ["households", id], queryFn: () => loadHouseholds(id, false) });
 
-/** With their balances. The first page stays in view while all are loading. */
+/**
+ * Loads flats with their people and balances: the first 50, or all if `needsAll` is set. The previous result stays
+ * visible while the next one loads.
+ */
 export const useFlatRows = (id: string, needsAll: boolean): Loadable<Households> =>
   useQuery({
     queryKey: ["flat rows", id, needsAll],

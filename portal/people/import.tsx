@@ -1,24 +1,28 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api, download } from "../api/api.ts";
+import { api, download, type ResponseBody } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Faults } from "../tables/notes.tsx";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
-import { Facts, Page } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import { FactList, Page } from "../ui/page.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { ValidFromField } from "./flat-forms.tsx";
 import { columns, importing } from "./import-words.ts";
 import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
-type Result = Answer<"post", "/buildings/{id}/import">;
+type ImportResult = ResponseBody<"post", "/buildings/{id}/import">;
 
-function Warnings({ of }: { of: NonNullable<Result["warnings"]> }): VNode {
-  const omitted = of.filter(({ code }) => code === "OWNER_OMITTED");
-  const replaced = of.filter(({ code }) => code === "PERSON_REPLACED");
+function Warnings({
+  of: warnings,
+}: {
+  of: NonNullable<ImportResult["warnings"]>;
+}): VNode {
+  const omitted = warnings.filter(({ code }) => code === "OWNER_OMITTED");
+  const replaced = warnings.filter(({ code }) => code === "PERSON_REPLACED");
   return (
     <>
       {omitted[0] && (
@@ -30,7 +34,7 @@ function Warnings({ of }: { of: NonNullable<Result["warnings"]> }): VNode {
           <SamePersonQuestion question={importing.areSame} />
         </>
       )}
-      {of[0] && <p>{importing.checkDetails}</p>}
+      {warnings[0] && <p>{importing.checkDetails}</p>}
     </>
   );
 }
@@ -41,17 +45,17 @@ export default function Import(): VNode {
   const { id, name } = useBuilding();
   const path = { id };
   const [validFrom, setValidFrom] = useState<string>();
-  function done({ units, people }: Result): void {
-    tell(importing.done({ flats: units.added, people: people.added }));
+  function onImported({ units, people }: ImportResult): void {
+    showToast(importing.done({ flats: units.added, people: people.added }));
     route(back);
   }
-  const save = (): Promise<void> =>
+  const exportCsv = (): Promise<void> =>
     download(`${name}.csv`, "get", "/buildings/{id}/people.csv", { path });
   return (
     <Page
       title={t.import}
       back={back}
-      actions={<ActionButton onClick={save}>{importing.export}</ActionButton>}
+      actions={<ActionButton onClick={exportCsv}>{importing.export}</ActionButton>}
     >
       <p>{importing.intro({ building: name })}</p>
       {installed.billing && query.from !== "setup" && (
@@ -74,10 +78,10 @@ export default function Import(): VNode {
         submit={importing.submit}
         canSkip
         ask={({ warnings = [] }) => <Warnings of={warnings} />}
-        onDone={done}
+        onDone={onImported}
       >
         {({ units, people, residenciesChanged, shareFactor, areas }) => (
-          <Facts
+          <FactList
             of={[
               [t.flats, importing.counts(units)],
               [t.people, importing.counts(people)],

@@ -2,23 +2,23 @@ import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
-import type { Kind } from "../ui/button.tsx";
+import type { ButtonKind } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { explain } from "./explain.ts";
 import { LanguageField } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export function InviteStaff({
   as: role,
-  opener,
+  opener: openerKind,
 }: {
   as: "staff" | "manager";
-  opener: Kind;
+  opener: ButtonKind;
 }): VNode {
   const { id } = useBuilding();
-  const invite = ({ text }: Values): Promise<unknown> =>
+  const invite = ({ text }: FormValues): Promise<unknown> =>
     api.post("/buildings/{id}/staff-invitations", {
       path: { id },
       body: { email: text("email"), role, locale: text("language") },
@@ -31,7 +31,7 @@ export function InviteStaff({
     <DialogButton
       title={title}
       submit={t.invite}
-      opener={opener}
+      opener={openerKind}
       draft={`invite/${id}/${role}`}
       explain={explain}
       onSubmit={invite}

@@ -1,19 +1,19 @@
-/** The two ways to bring everybody in. */
+/** The two ways to bring a building's residents into the portal: emailed invitations and printed join codes. */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { type Answer, api, download } from "../api/api.ts";
-import { asOneAction } from "../api/keys.ts";
+import { api, download, type ResponseBody } from "../api/api.ts";
+import { runUserAction } from "../api/keys.ts";
 import type { Language } from "../language/language.ts";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { tell } from "../ui/toast.tsx";
+import { CheckField } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { LanguageField } from "./parts.tsx";
 import { t } from "./words.ts";
 
 interface Props {
   buildingId: string;
-  totals: Answer<"get", "/buildings/{id}/people">["totals"];
+  totals: ResponseBody<"get", "/buildings/{id}/people">["totals"];
 }
 
 const Progress = (props: { text: string; done: number; of: number }): VNode => (
@@ -27,20 +27,21 @@ export function InviteAll({
   buildingId: id,
   totals: { invited, toInvite },
 }: Props): VNode {
-  const [sent, setSent] = useState<{ done: number; of: number }>();
-  async function invite({ text, has }: Values): Promise<void> {
+  const [progress, setProgress] = useState<{ done: number; of: number }>();
+  async function invite({ text, has }: FormValues): Promise<void> {
     const body = { locale: text("language"), again: toInvite === 0 || has("again") };
-    let done = 0;
-    for (let isOver = false; !isOver; ) {
-      // Each portion is a request of its own: with the key of the one before, it would get that one's answer.
-      const portion = await asOneAction(() =>
+    let sentCount = 0;
+    for (let isFinished = false; !isFinished; ) {
+      // Each batch runs as a separate action, so that it gets a new idempotency key. With the same key, the server
+      // would just repeat its response to the previous batch.
+      const batch = await runUserAction(() =>
         api.post("/buildings/{id}/invitations", { path: { id }, body }),
       );
-      done += portion.invited;
-      setSent({ done, of: done + portion.left });
-      isOver = portion.left === 0 || portion.invited === 0;
+      sentCount += batch.invited;
+      setProgress({ done: sentCount, of: sentCount + batch.left });
+      isFinished = batch.left === 0 || batch.invited === 0;
     }
-    tell(done > 0 ? t.sent({ count: done }) : t.noneSent);
+    showToast(sentCount > 0 ? t.sent({ count: sentCount }) : t.noneSent);
   }
   return (
     <DialogButton
@@ -48,12 +49,14 @@ export function InviteAll({
       opener={toInvite > 0 ? "primary" : "secondary"}
       submit={t.sendInvitations}
       onSubmit={invite}
-      onDone={() => setSent(undefined)}
+      onDone={() => setProgress(undefined)}
     >
       <p>{toInvite > 0 ? t.inviteAllHelp({ count: toInvite }) : t.remindHelp}</p>
       <LanguageField />
-      {toInvite > 0 && invited > 0 && <Check name="again" label={t.remindToo} />}
-      {sent && sent.of > 0 && <Progress text={t.sent({ count: sent.done })} {...sent} />}
+      {toInvite > 0 && invited > 0 && <CheckField name="again" label={t.remindToo} />}
+      {progress && progress.of > 0 && (
+        <Progress text={t.sent({ count: progress.done })} {...progress} />
+      )}
     </DialogButton>
   );
 }
@@ -64,7 +67,7 @@ export function PrintCodes(props: {
   help: string;
 }): VNode {
   const { buildingId: id, unitIds } = props;
-  const print = ({ text }: Values): Promise<void> =>
+  const print = ({ text }: FormValues): Promise<void> =>
     download(t.codesFile, "post", "/buildings/{id}/code-sheet", {
       path: { id },
       body: {

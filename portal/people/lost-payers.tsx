@@ -1,7 +1,10 @@
-/** Flats whose owner or tenant an earlier release has removed with their login. */
+/**
+ * Warns about flats that have lost their owner or tenant. An earlier release removed such a person from the flat when
+ * they deleted their user account.
+ */
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
@@ -12,22 +15,22 @@ import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export const LostPayers = ({
-  of,
+  of: payers,
   buildingId,
 }: {
   of: Households["lostPayers"];
   buildingId: string;
 }): VNode | null =>
-  of.length === 0 ? null : (
+  payers.length === 0 ? null : (
     <div class="alert alert-warning">
       <p>{t.lostPayers({ hasFees: installed.billing })}</p>
       <ul class="mb-0">
-        {of.map(({ residencyId, unitId, unitName, relation, deletedAt }) => (
+        {payers.map(({ residencyId, unitId, unitName, relation, deletedAt }) => (
           <li key={residencyId}>
             <a class="alert-link" href={flatHref(buildingId, unitId)}>
               {unitName}
             </a>
-            : {t.lostPayer({ relation, day: day(deletedAt) })}
+            : {t.lostPayer({ relation, day: formatDay(deletedAt) })}
             <div class="d-flex flex-wrap align-items-center gap-3 my-2">
               <EnterName unitId={unitId} residencyId={residencyId} />
               <a class="alert-link" href={`/app/residencies/${residencyId}`}>

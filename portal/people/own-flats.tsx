@@ -1,29 +1,31 @@
 import type { VNode } from "preact";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { Row, Rows } from "../ui/page.tsx";
-import { StatusBadge, stayOf } from "./parts.tsx";
+import { describeStay, StatusBadge } from "./parts.tsx";
 import { t } from "./words.ts";
 
-const CURRENT = ["pending", "upcoming", "verified"];
+const CURRENT_STATUSES = ["pending", "upcoming", "verified"];
 
-/** Where the reader lives, or has asked to. */
+/** Lists the flats in which the user lives or will live, and those that the user has claimed. */
 export function OwnFlats(): VNode | null {
-  const own = useAll("/residencies").data?.filter(({ status }) =>
-    CURRENT.includes(status),
+  const residencies = useAllPages("/residencies").data?.filter(({ status }) =>
+    CURRENT_STATUSES.includes(status),
   );
-  if (!own?.length) return null;
+  if (!residencies?.length) return null;
   return (
     <>
       <h2 class="h5 mt-4">{t.yourFlats}</h2>
       <Rows>
-        {own.map((one) => (
+        {residencies.map((residency) => (
           <Row
-            key={one.id}
-            title={`${one.unitName}, ${one.buildingName}`}
-            href={`/app/residencies/${one.id}`}
-            aside={one.status !== "verified" && <StatusBadge of={one.status} />}
+            key={residency.id}
+            title={`${residency.unitName}, ${residency.buildingName}`}
+            href={`/app/residencies/${residency.id}`}
+            aside={
+              residency.status !== "verified" && <StatusBadge of={residency.status} />
+            }
           >
-            {stayOf(one)}
+            {describeStay(residency)}
           </Row>
         ))}
       </Rows>

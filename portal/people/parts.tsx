@@ -1,14 +1,14 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { Household, Residency } from "../api/api.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Field, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Empty } from "../ui/loaded.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { EmptyState } from "../ui/loaded.tsx";
 import { Badge, Page, Tabs, type Tone } from "../ui/page.tsx";
-import { refusals } from "../ui/words.ts";
+import { errorMessages } from "../ui/words.ts";
 import { relations, statuses, t } from "./words.ts";
 
 export type Occupant = Household["people"][number];
@@ -17,7 +17,8 @@ type Status = Occupant["status"] | Residency["status"];
 export const flatHref = (buildingId: string, unitId: string): string =>
   `/app/people/${buildingId}/${unitId}`;
 
-export const nameOf = ({ name, email }: Occupant): string => name ?? email ?? t.nameless;
+export const getOccupantName = ({ name, email }: Occupant): string =>
+  name ?? email ?? t.nameless;
 
 const TONES: Partial<Record<Status, Tone>> = {
   joined: "success",
@@ -28,20 +29,20 @@ const TONES: Partial<Record<Status, Tone>> = {
   rejected: "danger",
 };
 
-export const StatusBadge = ({ of }: { of: Status }): VNode => (
-  <Badge tone={TONES[of]}>{statuses[of]}</Badge>
+export const StatusBadge = ({ of: status }: { of: Status }): VNode => (
+  <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
-export const stayOf = ({ relation, from, to }: Occupant | Residency): string =>
+export const describeStay = ({ relation, from, to }: Occupant | Residency): string =>
   [
     relations[relation],
-    from && t.since({ day: day(from) }),
-    to && t.until({ day: day(to) }),
+    from && t.since({ day: formatDay(from) }),
+    to && t.until({ day: formatDay(to) }),
   ]
     .filter(Boolean)
     .join(" · ");
 
-/** The frame of the manager's three lists. */
+/** The page layout that the manager's lists of flats, claims and staff share, with a tab for each. */
 export function PeoplePage(props: {
   actions?: ComponentChildren;
   children: ComponentChildren;
@@ -49,7 +50,7 @@ export function PeoplePage(props: {
   if (!usePerson().isManager)
     return (
       <Page title={t.people}>
-        <Empty>{refusals[403]}</Empty>
+        <EmptyState>{errorMessages[403]}</EmptyState>
       </Page>
     );
   return (
@@ -76,7 +77,7 @@ export const RelationField = ({ initial }: { initial?: string | undefined }): VN
   />
 );
 
-export const relationOf = ({ text }: Values): Residency["relation"] =>
+export const readRelation = ({ text }: FormValues): Residency["relation"] =>
   text("relation") as Residency["relation"];
 
 export const LanguageField = (): VNode => (

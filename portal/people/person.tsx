@@ -1,85 +1,100 @@
-/** A person of a flat. Until they have joined, they are an entry of the contact list. */
+/**
+ * Shows and edits a flat's owner or tenant. Until the person has joined with a user account, they exist only as an
+ * entry in the contact list.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { nameKey } from "#shared/text/name-key";
 import { api } from "../api/api.ts";
 import { patchChanges } from "../api/patch-changes.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import { CheckField, Field } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { Row } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import {
+  describeStay,
   FirstDayField,
+  getOccupantName,
   LastDayField,
-  nameOf,
   type Occupant,
   RelationField,
-  relationOf,
+  readRelation,
   StatusBadge,
-  stayOf,
 } from "./parts.tsx";
 import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
-const Fields = ({ of }: { of?: Occupant }): VNode => (
+const PersonFields = ({ of: person }: { of?: Occupant }): VNode => (
   <>
-    <Field name="name" label={t.name} initial={of?.name ?? ""} maxLength={80} optional />
-    <Field name="email" label={t.email} initial={of?.email ?? ""} type="email" optional />
+    <Field
+      name="name"
+      label={t.name}
+      initial={person?.name ?? ""}
+      maxLength={80}
+      optional
+    />
+    <Field
+      name="email"
+      label={t.email}
+      initial={person?.email ?? ""}
+      type="email"
+      optional
+    />
     <Field
       name="phone"
       label={t.phone}
       help={t.phoneHelp}
-      initial={of?.phone ?? ""}
+      initial={person?.phone ?? ""}
       type="tel"
       pattern="\+[0-9 ]+"
       optional
     />
-    <RelationField initial={of?.relation} />
-    <FirstDayField initial={of?.from} />
+    <RelationField initial={person?.relation} />
+    <FirstDayField initial={person?.from} />
   </>
 );
 
-function EditFields({ of }: { of: Occupant }): VNode {
-  const [typed, setTyped] = useState({ name: "", from: "", dropsEmail: false });
-  function readTyped({ target }: Event): void {
+function EditFields({ of: person }: { of: Occupant }): VNode {
+  const [input, setInput] = useState({ name: "", from: "", dropsEmail: false });
+  function readInput({ target }: Event): void {
     const data = new FormData((target as HTMLInputElement).form ?? undefined);
-    setTyped({
+    setInput({
       name: String(data.get("name")),
       from: String(data.get("from")),
-      dropsEmail: data.get("isSamePerson") === "no" && data.get("email") === of.email,
+      dropsEmail: data.get("isSamePerson") === "no" && data.get("email") === person.email,
     });
   }
   return (
-    // The form's own changes of a field send events that don't bubble.
-    <div onInputCapture={readTyped}>
-      <Fields of={of} />
-      {of.name &&
-        nameKey(typed.name) !== nameKey(of.name) &&
-        typed.from > (of.from ?? "") && (
-          <SamePersonQuestion question={t.isSamePerson({ name: of.name })} />
+    // Listen in the capture phase, because the events that the form fires when it sets a field itself don't bubble.
+    <div onInputCapture={readInput}>
+      <PersonFields of={person} />
+      {person.name &&
+        nameKey(input.name) !== nameKey(person.name) &&
+        input.from > (person.from ?? "") && (
+          <SamePersonQuestion question={t.isSamePerson({ name: person.name })} />
         )}
-      {typed.dropsEmail && (
+      {input.dropsEmail && (
         <p class="alert alert-info" role="status">
-          {t.dropsEmail({ name: of.name ?? "" })}
+          {t.dropsEmail({ name: person.name ?? "" })}
         </p>
       )}
     </div>
   );
 }
 
-const personOf = (values: Values) => ({
+const readPerson = (values: FormValues) => ({
   name: values.optional("name") ?? null,
   email: values.optional("email") ?? null,
   phone: values.optional("phone")?.replaceAll(" ", "") ?? null,
-  relation: relationOf(values),
+  relation: readRelation(values),
   from: values.optional("from") ?? null,
 });
 
@@ -93,34 +108,35 @@ export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
     onSubmit={(values) =>
       api.post("/units/{id}/contacts", {
         path: { id },
-        body: { ...personOf(values), invite: values.has("invite") },
+        body: { ...readPerson(values), invite: values.has("invite") },
       })
     }
   >
-    <Fields />
-    <Check name="invite" label={t.inviteNow} initial />
+    <PersonFields />
+    <CheckField name="invite" label={t.inviteNow} initial />
   </DialogButton>
 );
 
-export function PersonRow({ of }: { of: Occupant }): VNode {
-  const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } = of;
+export function PersonRow({ of: person }: { of: Occupant }): VNode {
+  const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } =
+    person;
   return (
     <Row
       title={
         <>
-          {nameOf(of)} <StatusBadge of={status} />
+          {getOccupantName(person)} <StatusBadge of={status} />
         </>
       }
-      picture={<Avatar name={nameOf(of)} userId={of.userId} />}
+      picture={<Avatar name={getOccupantName(person)} userId={person.userId} />}
       href={residencyId ? `/app/residencies/${residencyId}` : undefined}
     >
-      <div>{stayOf(of)}</div>
+      <div>{describeStay(person)}</div>
       <div>
         {[
           email ??
             (status === "listed" &&
               (loginDeletedAt
-                ? t.loginDeleted({ day: day(loginDeletedAt) })
+                ? t.loginDeleted({ day: formatDay(loginDeletedAt) })
                 : t.noEmail)),
           phone,
         ]
@@ -128,36 +144,36 @@ export function PersonRow({ of }: { of: Occupant }): VNode {
           .join(" · ")}
       </div>
       {status === "invited" && invitedAt && (
-        <div>{t.invitedOn({ day: day(invitedAt) })}</div>
+        <div>{t.invitedOn({ day: formatDay(invitedAt) })}</div>
       )}
-      {!residencyId && contactId && <Changes of={of} id={contactId} />}
+      {!residencyId && contactId && <ContactButtons of={person} id={contactId} />}
     </Row>
   );
 }
 
-const AGAIN_AFTER_MS = 24 * 3_600_000;
+const REINVITE_AFTER_MS = 24 * 3_600_000;
 
 const mayBeInvited = ({ email, status, invitedAt }: Occupant): boolean =>
   email !== null &&
   status !== "left" &&
-  (invitedAt === null || Date.parse(invitedAt) + AGAIN_AFTER_MS < Date.now());
+  (invitedAt === null || Date.parse(invitedAt) + REINVITE_AFTER_MS < Date.now());
 
-function Changes({ of, id }: { of: Occupant; id: string }): VNode {
+function ContactButtons({ of: person, id }: { of: Occupant; id: string }): VNode {
   const path = { id };
   async function invite(): Promise<void> {
     await api.post("/contacts/{id}/invite", { path, body: {} });
-    tell(t.sent({ count: 1 }));
+    showToast(t.sent({ count: 1 }));
   }
   return (
     <div class="d-flex flex-wrap gap-2 mt-2 text-body fs-6">
-      {mayBeInvited(of) && (
+      {mayBeInvited(person) && (
         <ActionButton
           class="btn-sm"
-          kind={of.invitedAt ? "secondary" : "primary"}
+          kind={person.invitedAt ? "secondary" : "primary"}
           onClick={invite}
           explain={explain}
         >
-          {of.invitedAt ? t.inviteAgain : t.invite}
+          {person.invitedAt ? t.inviteAgain : t.invite}
         </ActionButton>
       )}
       <DialogButton
@@ -168,14 +184,14 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         explain={explain}
         onSubmit={(values) =>
           patchChanges("/contacts/{id}", {
-            stored: of,
+            stored: person,
             path,
-            body: { ...personOf(values), ...readSamePerson(values) },
+            body: { ...readPerson(values), ...readSamePerson(values) },
           })
         }
       >
         <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
-        <EditFields of={of} />
+        <EditFields of={person} />
       </DialogButton>
       <DialogButton
         class="btn-sm"
@@ -184,10 +200,14 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         submit={common.save}
         explain={explain}
         onSubmit={({ text }) =>
-          patchChanges("/contacts/{id}", { stored: of, path, body: { to: text("to") } })
+          patchChanges("/contacts/{id}", {
+            stored: person,
+            path,
+            body: { to: text("to") },
+          })
         }
       >
-        <LastDayField initial={of.to} />
+        <LastDayField initial={person.to} />
       </DialogButton>
       <DialogButton
         class="btn-sm"
@@ -196,8 +216,8 @@ function Changes({ of, id }: { of: Occupant; id: string }): VNode {
         onSubmit={() => api.delete("/contacts/{id}", { path })}
       >
         <p>
-          {(of.loginDeletedAt && installed.billing ? t.eraseHelp : t.removeHelp)({
-            name: nameOf(of),
+          {(person.loginDeletedAt && installed.billing ? t.eraseHelp : t.removeHelp)({
+            name: getOccupantName(person),
           })}
         </p>
       </DialogButton>

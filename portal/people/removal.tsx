@@ -1,30 +1,33 @@
-/** Removes a flat or a building. The form sends the numbers that it has shown, and the API refuses if they have changed. */
+/**
+ * The dialogs that remove a flat or a building. Each dialog shows how many people and codes are affected, and sends
+ * these counts along. The API rejects the removal if the counts have changed in the meantime.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { inBuilding } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Facts } from "../ui/page.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { FactList } from "../ui/page.tsx";
 import { explain } from "./explain.ts";
 import { t } from "./words.ts";
 
-export const readAffected = ({ text }: Values): Record<string, number> =>
+export const readAffected = ({ text }: FormValues): Record<string, number> =>
   JSON.parse(text("affected") || "{}");
 
-interface Flat {
+interface FlatProps {
   id: string;
   lastDay: string | null | undefined;
 }
 
-export function RemoveFlat({ id, lastDay }: Flat): VNode {
-  const remove = (values: Values): Promise<unknown> =>
+export function RemoveFlat({ id, lastDay }: FlatProps): VNode {
+  const remove = (values: FormValues): Promise<unknown> =>
     api.post("/units/{id}/retire", {
       path: { id },
       body: { affected: readAffected(values), lastDay: values.optional("lastDay") },
@@ -51,7 +54,7 @@ export function RemoveFlat({ id, lastDay }: Flat): VNode {
           />
         </>
       )}
-      <Affected among="units" id={id} />
+      <RemovalPreview among="units" id={id} />
     </DialogButton>
   );
 }
@@ -60,11 +63,11 @@ export const RestoreFlat = ({
   id,
   lastDay,
   isRemoved,
-}: Flat & { isRemoved: boolean }): VNode => (
+}: FlatProps & { isRemoved: boolean }): VNode => (
   <div class="alert alert-warning">
     <p>
       {isRemoved ? t.isRemoved : t.willBeRemoved}{" "}
-      {lastDay && t.hasLastDay({ day: day(lastDay) })}
+      {lastDay && t.hasLastDay({ day: formatDay(lastDay) })}
     </p>
     <DialogButton
       title={isRemoved ? t.restore : t.keepFlat}
@@ -92,13 +95,13 @@ export const RestoreFlat = ({
 
 export function RemoveBuilding({ id }: { id: string }): VNode {
   const { route } = useLocation();
-  const other = usePerson().buildings.find((one) => one.id !== id);
-  async function remove(values: Values): Promise<void> {
+  const otherBuilding = usePerson().buildings.find((building) => building.id !== id);
+  async function remove(values: FormValues): Promise<void> {
     await api.post("/buildings/{id}/retire", {
       path: { id },
       body: { affected: readAffected(values) },
     });
-    route(inBuilding(other?.id, "/app/admin/buildings"));
+    route(inBuilding(otherBuilding?.id, "/app/admin/buildings"));
   }
   return (
     <DialogButton
@@ -108,17 +111,23 @@ export function RemoveBuilding({ id }: { id: string }): VNode {
       onSubmit={remove}
     >
       <p>{t.removeBuildingHelp}</p>
-      <Affected among="buildings" id={id} />
+      <RemovalPreview among="buildings" id={id} />
     </DialogButton>
   );
 }
 
-const Affected = ({ among, id }: { among: "units" | "buildings"; id: string }): VNode => (
-  <Loaded from={useApi(`/${among}/{id}/retirement-preview`, { path: { id } })}>
+const RemovalPreview = ({
+  among: collection,
+  id,
+}: {
+  among: "units" | "buildings";
+  id: string;
+}): VNode => (
+  <WhenLoaded from={useApi(`/${collection}/{id}/retirement-preview`, { path: { id } })}>
     {({ affected, openTickets }) => (
       <div class="mb-3">
         <input type="hidden" name="affected" value={JSON.stringify(affected)} />
-        <Facts
+        <FactList
           of={[
             [t.losingAccess, affected.residents || undefined],
             [t.losingEntry, affected.contacts || undefined],
@@ -129,5 +138,5 @@ const Affected = ({ among, id }: { among: "units" | "buildings"; id: string }): 
         />
       </div>
     )}
-  </Loaded>
+  </WhenLoaded>
 );

@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { useBuilding } from "../shell/person.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page, Row, Rows } from "../ui/page.tsx";
 import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -15,17 +15,18 @@ export default function RemovedFlats(): VNode {
   });
   return (
     <Page title={t.removedFlats} back="/app/people">
-      <Listed from={flats} empty={t.noneRemoved}>
-        {(all) => (
+      <PagedList from={flats} empty={t.noneRemoved}>
+        {(items) => (
           <Rows>
-            {all.map((flat) => (
+            {items.map((flat) => (
               <Row key={flat.id} title={flat.name} href={flatHref(id, flat.id)}>
-                {flat.retiredAt && t.removedOn({ day: day(flat.retiredAt, timeZone) })}
+                {flat.retiredAt &&
+                  t.removedOn({ day: formatDay(flat.retiredAt, timeZone) })}
               </Row>
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

@@ -1,100 +1,117 @@
-/** A claim or a stay in a flat, for the manager who decides it and for the person. */
+/**
+ * The view of one residency, which links a user to a flat. It serves both the resident and the manager who decides on
+ * the resident's claim.
+ */
 
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Residency } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { arriveIn } from "../entrance/arrive.ts";
-import { day } from "../language/format.ts";
+import { waitForBuildingAccess } from "../entrance/arrive.ts";
+import { formatDay } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page, Row, Rows } from "../ui/page.tsx";
-import { Decisions, MoveOut } from "./decisions.tsx";
-import { flatHref, nameOf, StatusBadge, stayOf } from "./parts.tsx";
-import { next, relations, t } from "./words.ts";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page, Row, Rows } from "../ui/page.tsx";
+import { MoveOut, ResidencyActions } from "./decisions.tsx";
+import { describeStay, flatHref, getOccupantName, StatusBadge } from "./parts.tsx";
+import { relations, statusHints, t } from "./words.ts";
 
-export default function OneResidency({ id }: { id: string }): VNode {
+export default function ResidencyView({ id }: { id: string }): VNode {
   const { me, buildings } = usePerson();
-  const found = useApi("/residencies/{id}", { path: { id } });
-  const one = found.data;
-  const decides = one !== undefined && manages(me, one.buildingId);
-  const title = decides ? (one.claimant?.displayName ?? t.nameless) : t.yourFlat;
-  const back = decides
-    ? one.status === "pending"
+  const residencyQuery = useApi("/residencies/{id}", { path: { id } });
+  const data = residencyQuery.data;
+  const isManager = data !== undefined && manages(me, data.buildingId);
+  const title = isManager ? (data.claimant?.displayName ?? t.nameless) : t.yourFlat;
+  const back = isManager
+    ? data.status === "pending"
       ? "/app/people/claims"
-      : flatHref(one.buildingId, one.unitId)
+      : flatHref(data.buildingId, data.unitId)
     : "/app/";
-  const timeZone = buildings.find((place) => place.id === one?.buildingId)?.timeZone;
+  const timeZone = buildings.find(
+    (building) => building.id === data?.buildingId,
+  )?.timeZone;
   const { route } = useLocation();
-  // The person is on the flat's list now.
+  // `isContinued` means that the user account was deleted, and that the person is now on the flat's contact list. So
+  // leave this view.
   useEffect(() => {
-    if (one?.isContinued) route(back, true);
-  }, [one?.isContinued, back, route]);
+    if (data?.isContinued) route(back, true);
+  }, [data?.isContinued, back, route]);
   return (
-    <Page title={one ? title : t.flat} back={back}>
-      <Loaded from={found}>
-        {(of) => (
+    <Page title={data ? title : t.flat} back={back}>
+      <WhenLoaded from={residencyQuery}>
+        {(residency) => (
           <>
             <Card>
               <p role="status">
-                <StatusBadge of={of.status} /> {!decides && next[of.status]}
+                <StatusBadge of={residency.status} />{" "}
+                {!isManager && statusHints[residency.status]}
               </p>
-              <Facts
+              <FactList
                 of={[
-                  [t.flat, <Place key="flat" of={of} isLink={decides} />],
-                  [t.relation, relations[of.relation]],
-                  [t.email, of.claimant?.email],
-                  [t.phone, of.claimant?.phone],
-                  [t.askedOn, of.status === "pending" && day(of.createdAt, timeZone)],
-                  [t.firstDay, of.from && day(of.from)],
-                  [t.lastDay, of.to && day(of.to)],
-                  [t.reason, of.reason],
+                  [t.flat, <FlatLabel key="flat" of={residency} isLink={isManager} />],
+                  [t.relation, relations[residency.relation]],
+                  [t.email, residency.claimant?.email],
+                  [t.phone, residency.claimant?.phone],
+                  [
+                    t.askedOn,
+                    residency.status === "pending" &&
+                      formatDay(residency.createdAt, timeZone),
+                  ],
+                  [t.firstDay, residency.from && formatDay(residency.from)],
+                  [t.lastDay, residency.to && formatDay(residency.to)],
+                  [t.reason, residency.reason],
                 ]}
               />
               <div class="d-flex flex-wrap gap-2 mt-3">
-                {decides ? <Decisions of={of} /> : <Own of={of} />}
+                {isManager ? (
+                  <ResidencyActions of={residency} />
+                ) : (
+                  <ResidentActions of={residency} />
+                )}
               </div>
             </Card>
-            {decides && of.status === "pending" && <Known of={of} />}
+            {isManager && residency.status === "pending" && (
+              <ListedOccupants of={residency} />
+            )}
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
 
-function Place({ of, isLink }: { of: Residency; isLink: boolean }): VNode {
-  const name = `${of.unitName}, ${of.buildingName}`;
+function FlatLabel({ of: residency, isLink }: { of: Residency; isLink: boolean }): VNode {
+  const name = `${residency.unitName}, ${residency.buildingName}`;
   return isLink ? (
-    <a href={flatHref(of.buildingId, of.unitId)}>{name}</a>
+    <a href={flatHref(residency.buildingId, residency.unitId)}>{name}</a>
   ) : (
     <span>{name}</span>
   );
 }
 
-function Own({ of }: { of: Residency }): VNode {
+function ResidentActions({ of: residency }: { of: Residency }): VNode {
   const { route } = useLocation();
-  const { choose } = usePerson();
-  async function enter(): Promise<void> {
-    await arriveIn(of.buildingId);
+  const { choose: selectBuilding } = usePerson();
+  async function openBuilding(): Promise<void> {
+    await waitForBuildingAccess(residency.buildingId);
     route("/app/");
-    choose(of.buildingId);
+    selectBuilding(residency.buildingId);
   }
-  if (of.status === "pending")
+  if (residency.status === "pending")
     return (
       <DialogButton
         title={t.withdraw}
         kind="danger"
         onSubmit={() =>
-          api.post("/residencies/{id}/end", { path: { id: of.id }, body: {} })
+          api.post("/residencies/{id}/end", { path: { id: residency.id }, body: {} })
         }
       />
     );
-  if (of.status === "upcoming") return <MoveOut of={of} />;
-  if (of.status !== "verified")
+  if (residency.status === "upcoming") return <MoveOut of={residency} />;
+  if (residency.status !== "verified")
     return (
       <a class="btn btn-secondary" href="/app/claim">
         {t.find}
@@ -102,31 +119,37 @@ function Own({ of }: { of: Residency }): VNode {
     );
   return (
     <>
-      <ActionButton kind="primary" onClick={enter}>
+      <ActionButton kind="primary" onClick={openBuilding}>
         {t.enter}
       </ActionButton>
-      <MoveOut of={of} />
+      <MoveOut of={residency} />
     </>
   );
 }
 
-/** What the manager compares a claim with. */
-function Known({ of: { buildingId: id, unitId, unitName } }: { of: Residency }): VNode {
-  const found = useApi("/buildings/{id}/people", { path: { id }, query: { unitId } });
+/**
+ * Lists the people who are already recorded for the claimed flat, so that the manager can compare the claim with them.
+ */
+function ListedOccupants({
+  of: { buildingId: id, unitId, unitName },
+}: {
+  of: Residency;
+}): VNode {
+  const flatQuery = useApi("/buildings/{id}/people", { path: { id }, query: { unitId } });
   return (
     <>
       <h2 class="h5 mt-4">{t.known({ flat: unitName })}</h2>
-      <Loaded from={found}>
+      <WhenLoaded from={flatQuery}>
         {({ items: [flat] }) =>
           flat?.people.length ? (
             <Rows>
-              {flat.people.map((one) => (
+              {flat.people.map((person) => (
                 <Row
-                  key={one.residencyId ?? one.contactId}
-                  title={nameOf(one)}
-                  aside={<StatusBadge of={one.status} />}
+                  key={person.residencyId ?? person.contactId}
+                  title={getOccupantName(person)}
+                  aside={<StatusBadge of={person.status} />}
                 >
-                  {[stayOf(one), one.email].filter(Boolean).join(" · ")}
+                  {[describeStay(person), person.email].filter(Boolean).join(" · ")}
                 </Row>
               ))}
             </Rows>
@@ -134,7 +157,7 @@ function Known({ of: { buildingId: id, unitId, unitName } }: { of: Residency }):
             <p class="text-body-secondary">{t.nobody}</p>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </>
   );
 }

@@ -1,44 +1,47 @@
-/** For administrators. A building always names one manager, who leaves only by handing it over. */
+/**
+ * Lets an administrator revoke a user's roles. Every building has one main manager (`managerId`), whose role can be
+ * revoked only by naming a successor.
+ */
 import { useQuery } from "@tanstack/preact-query";
 import type { ComponentChildren, VNode } from "preact";
 import { api, type User } from "../api/api.ts";
-import { loadAll } from "../api/hooks.ts";
+import { loadAllPages } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { roles, t } from "./words.ts";
 
 type Grant = User["roles"][number];
 
-const PAUSE_MS = 250;
-const TRIES = 40;
+const POLL_INTERVAL_MS = 250;
+const MAX_POLLS = 40;
 
 export function RevokeRole(props: { userId: string; name: string; grant: Grant }): VNode {
   const { userId, name, grant } = props;
   return (
-    <Revoke userId={userId} grants={[grant]} title={t.dismiss} class="btn-sm">
+    <RevokeDialog userId={userId} grants={[grant]} title={t.dismiss} class="btn-sm">
       <p>{t.revokeHelp({ name, role: roles[grant.role] ?? grant.role })}</p>
-    </Revoke>
+    </RevokeDialog>
   );
 }
 
-/** For somebody who leaves the firm. */
+/** A button that revokes all of a user's manager and staff roles at once, for somebody who leaves the company. */
 export function RemoveEverywhere({ of: user }: { of: User }): VNode | null {
   const name = user.displayName;
   const grants = user.roles.filter(({ role }) => role === "manager" || role === "staff");
   if (grants.length < 2) return null;
   return (
-    <Revoke userId={user.id} grants={grants} title={t.dismissEverywhere}>
+    <RevokeDialog userId={user.id} grants={grants} title={t.dismissEverywhere}>
       <p>{t.dismissEverywhereHelp({ name })}</p>
       {isAdmin(user) && <p>{t.staysAdmin({ name })}</p>}
-    </Revoke>
+    </RevokeDialog>
   );
 }
 
-function Revoke({
+function RevokeDialog({
   userId,
   grants,
   children,
@@ -51,36 +54,44 @@ function Revoke({
   children: ComponentChildren;
 }): VNode | null {
   const { me, buildings } = usePerson();
-  const isNamed = buildings.some(
+  const needsSuccessor = buildings.some(
     ({ id, managerId }) =>
-      managerId === userId && includes(grants, { role: "manager", buildingId: id }),
+      managerId === userId && includesGrant(grants, { role: "manager", buildingId: id }),
   );
-  if (!isNamed && userId === me.id) return null;
-  // Retired buildings are not listed. If no other needs a successor, they go to the administrator.
-  const submit = ({ text }: Values) =>
-    revoke(userId, grants, isNamed ? text("successor") : me.id);
-  const among =
+  if (!needsSuccessor && userId === me.id) return null;
+  // The user may also be the main manager of removed buildings, which `buildings` doesn't list. If no successor is
+  // asked for, the current administrator takes these over.
+  const submit = ({ text }: FormValues) =>
+    revokeGrants(userId, grants, needsSuccessor ? text("successor") : me.id);
+  const buildingIds =
     grants.length > 1
       ? buildings.map(({ id }) => id)
       : grants.flatMap(({ buildingId }) => buildingId ?? []);
   return (
     <DialogButton {...button} kind="danger" onSubmit={submit}>
       {children}
-      {isNamed && <Successor among={among} leavingId={userId} />}
+      {needsSuccessor && <SuccessorField among={buildingIds} leavingId={userId} />}
     </DialogButton>
   );
 }
 
-const includes = (grants: Grant[], { role, buildingId }: Grant): boolean =>
-  grants.some((one) => one.role === role && one.buildingId === buildingId);
+const includesGrant = (grants: Grant[], { role, buildingId }: Grant): boolean =>
+  grants.some((grant) => grant.role === role && grant.buildingId === buildingId);
 
-/** It reads what is left to do, so after a failure it can simply be repeated. */
-async function revoke(id: string, grants: Grant[], managerId: string): Promise<void> {
-  const loadLeft = async (): Promise<Grant[]> =>
-    (await api.get("/users/{id}", { path: { id } })).roles.filter((one) =>
-      includes(grants, one),
+/**
+ * Revokes the roles, and hands over to `managerId` the buildings whose main manager the user is. It first loads which
+ * roles remain, so it can safely be repeated after a failure.
+ */
+async function revokeGrants(
+  id: string,
+  grants: Grant[],
+  managerId: string,
+): Promise<void> {
+  const loadRemainingGrants = async (): Promise<Grant[]> =>
+    (await api.get("/users/{id}", { path: { id } })).roles.filter((grant) =>
+      includesGrant(grants, grant),
     );
-  for (const { role, buildingId } of await loadLeft()) {
+  for (const { role, buildingId } of await loadRemainingGrants()) {
     const path = { id: buildingId ?? "" };
     const building = role === "manager" && (await api.get("/buildings/{id}", { path }));
     if (building && building.managerId === id)
@@ -91,24 +102,40 @@ async function revoke(id: string, grants: Grant[], managerId: string): Promise<v
         query: { buildingId: buildingId ?? undefined },
       });
   }
-  // After a handover, the roles follow by an event. This waits for them, so that the view shows the result.
-  for (let tries = 0; tries < TRIES && (await loadLeft()).length > 0; tries++)
-    await pause(PAUSE_MS);
+  // After a handover, an event updates the roles asynchronously. Poll until the roles are gone, so that the view shows
+  // the result.
+  for (
+    let polls = 0;
+    polls < MAX_POLLS && (await loadRemainingGrants()).length > 0;
+    polls++
+  )
+    await pause(POLL_INTERVAL_MS);
 }
 
-/** Offers the managers of some buildings. */
-function Successor({ among, leavingId }: { among: string[]; leavingId: string }): VNode {
+/** A select field for the successor. It offers the other managers of the given buildings, and the current user. */
+function SuccessorField({
+  among: buildingIds,
+  leavingId,
+}: {
+  among: string[];
+  leavingId: string;
+}): VNode {
   const { me } = usePerson();
-  const loadStaff = (id: string) => loadAll("/buildings/{id}/staff", { path: { id } });
-  const found = useQuery({
-    queryKey: ["staff", among],
-    queryFn: () => Promise.all(among.map(loadStaff)),
+  const loadStaff = (id: string) =>
+    loadAllPages("/buildings/{id}/staff", { path: { id } });
+  const staffQuery = useQuery({
+    queryKey: ["staff", buildingIds],
+    queryFn: () => Promise.all(buildingIds.map(loadStaff)),
   });
   return (
-    <Loaded from={found}>
+    <WhenLoaded from={staffQuery}>
       {(staff) => {
-        const managers = staff.flat().filter((one) => one.roles.includes("manager"));
-        const choices = new Map(managers.map((one) => [one.userId, one.displayName]));
+        const managers = staff
+          .flat()
+          .filter((member) => member.roles.includes("manager"));
+        const choices = new Map(
+          managers.map((member) => [member.userId, member.displayName]),
+        );
         choices.set(me.id, me.displayName).delete(leavingId);
         return (
           <Select
@@ -119,6 +146,6 @@ function Successor({ among, leavingId }: { among: string[]; leavingId: string })
           />
         );
       }}
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -1,12 +1,12 @@
 import type { VNode } from "preact";
-import { type Answer, api } from "../api/api.ts";
+import { api, type ResponseBody } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { isAdmin, useBuilding, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { Deputies, useDeputies } from "./deputies.tsx";
 import { InviteStaff } from "./invite-staff.tsx";
@@ -14,31 +14,31 @@ import { PeoplePage } from "./parts.tsx";
 import { RevokeRole } from "./revoke-role.tsx";
 import { roles, t } from "./words.ts";
 
-type Member = Answer<"get", "/buildings/{id}/staff">["items"][number];
+type Member = ResponseBody<"get", "/buildings/{id}/staff">["items"][number];
 
 export default function Staff(): VNode {
   const { id } = useBuilding();
-  const appoints = isAdmin(usePerson().me);
+  const canAppoint = isAdmin(usePerson().me);
   const members = useList("/buildings/{id}/staff", { path: { id } });
   const actions = (
     <>
       <InviteStaff as="staff" opener="primary" />
-      {appoints && <InviteStaff as="manager" opener="secondary" />}
+      {canAppoint && <InviteStaff as="manager" opener="secondary" />}
     </>
   );
   return (
     <PeoplePage actions={actions}>
-      <Listed from={members} empty={t.nobody}>
-        {(all) => (
+      <PagedList from={members} empty={t.nobody}>
+        {(items) => (
           <Rows>
-            {all.map((one) => (
-              <MemberRow key={one.userId} of={one} />
+            {items.map((member) => (
+              <MemberRow key={member.userId} of={member} />
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       <p class="text-body-secondary">
-        {appoints ? <a href="/app/admin/users">{t.appoint}</a> : t.appointHelp}
+        {canAppoint ? <a href="/app/admin/users">{t.appoint}</a> : t.appointHelp}
       </p>
       <Invitations id={id} />
       <Deputies />
@@ -47,76 +47,76 @@ export default function Staff(): VNode {
 }
 
 function MemberRow({
-  of: { userId, displayName: name, email, roles: theirs },
+  of: { userId, displayName: name, email, roles: memberRoles },
 }: {
   of: Member;
 }): VNode {
   const { id } = useBuilding();
-  const appoints = isAdmin(usePerson().me);
+  const canAppoint = isAdmin(usePerson().me);
   const isDeputy = useDeputies().data?.some(
-    (one) => one.userId === userId && one.status === "active",
+    (deputy) => deputy.userId === userId && deputy.status === "active",
   );
-  const names = theirs.map((role) =>
+  const roleNames = memberRoles.map((role) =>
     role === "manager" && isDeputy ? t.deputy : roles[role],
   );
   const dismiss = (): Promise<unknown> =>
     api.delete("/buildings/{id}/staff/{userId}", { path: { id, userId } });
-  const remove = theirs.includes("manager")
-    ? appoints && (
+  const removeButton = memberRoles.includes("manager")
+    ? canAppoint && (
         <RevokeRole
           userId={userId}
           name={name}
           grant={{ role: "manager", buildingId: id }}
         />
       )
-    : theirs.includes("staff") && (
+    : memberRoles.includes("staff") && (
         <DialogButton class="btn-sm" title={t.dismiss} kind="danger" onSubmit={dismiss}>
           <p>{t.dismissHelp({ name })}</p>
         </DialogButton>
       );
   return (
     <Row
-      title={appoints ? <a href={`/app/admin/users/${userId}`}>{name}</a> : name}
+      title={canAppoint ? <a href={`/app/admin/users/${userId}`}>{name}</a> : name}
       picture={<Avatar name={name} userId={userId} />}
-      aside={remove}
+      aside={removeButton}
     >
-      {[...names, email].filter(Boolean).join(" · ")}
+      {[...roleNames, email].filter(Boolean).join(" · ")}
     </Row>
   );
 }
 
 function Invitations({ id }: { id: string }): VNode | null {
   const { me } = usePerson();
-  const sent = useList("/buildings/{id}/staff-invitations", { path: { id } });
+  const invitations = useList("/buildings/{id}/staff-invitations", { path: { id } });
   const withdraw = (invitationId: string): Promise<unknown> =>
     api.delete("/buildings/{id}/staff-invitations/{invitationId}", {
       path: { id, invitationId },
     });
-  if (sent.data?.length === 0) return null;
+  if (invitations.data?.length === 0) return null;
   return (
     <>
       <h2 class="h5 mt-4">{t.invited}</h2>
-      <Listed from={sent} empty={t.nobody}>
-        {(all) => (
+      <PagedList from={invitations} empty={t.nobody}>
+        {(items) => (
           <Rows>
-            {all.map((one) => (
+            {items.map((invite) => (
               <Row
-                key={one.id}
-                title={one.email}
+                key={invite.id}
+                title={invite.email}
                 aside={
-                  (one.role !== "manager" || isAdmin(me)) && (
-                    <ActionButton class="btn-sm" onClick={() => withdraw(one.id)}>
+                  (invite.role !== "manager" || isAdmin(me)) && (
+                    <ActionButton class="btn-sm" onClick={() => withdraw(invite.id)}>
                       {t.withdrawInvitation}
                     </ActionButton>
                   )
                 }
               >
-                {roles[one.role]} · {t.invitedOn({ day: day(one.sentAt) })}
+                {roles[invite.role]} · {t.invitedOn({ day: formatDay(invite.sentAt) })}
               </Row>
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }

@@ -4,25 +4,28 @@ import { api, type Building } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { type Choices, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { common } from "../ui/words.ts";
 import { explain } from "./explain.ts";
 import { readAffected } from "./removal.tsx";
 import { t } from "./words.ts";
 
-/** The browser may know the current zone by another name. */
+/**
+ * Returns the options for a time zone field. `current` is always included, because the browser may list that zone under
+ * another name.
+ */
 export const listZones = (current: string): Choices =>
   [...new Set([...Intl.supportedValuesOf("timeZone"), current])].map((zone) => [
     zone,
     zone.replaceAll("_", " "),
   ]);
 
-export function CorrectTimeZone({ of }: { of: Building }): VNode {
-  async function save(values: Values): Promise<void> {
+export function CorrectTimeZone({ of: building }: { of: Building }): VNode {
+  async function save(values: FormValues): Promise<void> {
     const body = { timeZone: values.text("timeZone"), affected: readAffected(values) };
-    if (body.timeZone !== of.timeZone)
-      await api.post("/buildings/{id}/time-zone", { path: { id: of.id }, body });
+    if (body.timeZone !== building.timeZone)
+      await api.post("/buildings/{id}/time-zone", { path: { id: building.id }, body });
   }
   return (
     <DialogButton
@@ -31,17 +34,17 @@ export function CorrectTimeZone({ of }: { of: Building }): VNode {
       explain={explain}
       onSubmit={save}
     >
-      <Fields of={of} />
+      <TimeZoneFields of={building} />
     </DialogButton>
   );
 }
 
-function Fields({ of }: { of: Building }): VNode {
-  const [timeZone, setTimeZone] = useState(of.timeZone);
-  const enabled = timeZone !== of.timeZone;
+function TimeZoneFields({ of: building }: { of: Building }): VNode {
+  const [timeZone, setTimeZone] = useState(building.timeZone);
+  const enabled = timeZone !== building.timeZone;
   const preview = useApi(
     "/buildings/{id}/time-zone-preview",
-    { path: { id: of.id }, query: { timeZone } },
+    { path: { id: building.id }, query: { timeZone } },
     { enabled },
   );
   return (
@@ -49,19 +52,19 @@ function Fields({ of }: { of: Building }): VNode {
       <Select
         name="timeZone"
         label={t.timeZone}
-        initial={of.timeZone}
-        choices={listZones(of.timeZone)}
+        initial={building.timeZone}
+        choices={listZones(building.timeZone)}
         onChange={setTimeZone}
       />
       {enabled && (
-        <Loaded from={preview}>
+        <WhenLoaded from={preview}>
           {({ affected, openTickets: tickets }) => (
             <p>
               <input type="hidden" name="affected" value={JSON.stringify(affected)} />
               {t.zoneEffects({ ...affected, tickets })}
             </p>
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
     </>
   );

@@ -5,5 +5,5 @@ export const relations = texts("people/relations");
 export const roles: Readonly<Record<string, string>> = texts("people/roles");
 export const statuses = texts("people/statuses");
 
-/** What a status means for the person. */
-export const next: Readonly<Record<string, string>> = texts("people/next");
+/** For each status of a residency, a sentence that tells the resident what it means for them. */
+export const statusHints: Readonly<Record<string, string>> = texts("people/next");

@@ -6,8 +6,8 @@ import { Cover } from "./cover.tsx";
 
 const TONES = ["primary", "success", "warning", "danger", "info"] as const;
 
-/** Everybody who appears at the same time is looked up with one request. */
-const links = new DataLoader<string, string | null>(
+/** Batches the lookups of avatar URLs, so that the avatars that are rendered together need only one request. */
+const avatarUrlLoader = new DataLoader<string, string | null>(
   async (userIds) => {
     const { items } = await api.post("/avatar-links", {
       body: { userIds: [...new Set(userIds)] },
@@ -20,25 +20,28 @@ const links = new DataLoader<string, string | null>(
 export const useAvatar = (userId: string | null | undefined): string | null =>
   useQuery({
     queryKey: ["/avatar-links", userId],
-    queryFn: () => links.load(userId ?? ""),
+    queryFn: () => avatarUrlLoader.load(userId ?? ""),
     enabled: Boolean(userId),
     staleTime: 5 * 60_000,
   }).data ?? null;
 
-/** The style sheet draws them, so that they are no part of a copied text. */
+/**
+ * Shows a person's initials. CSS draws the letters from an attribute, so that they aren't included when the user copies
+ * text.
+ */
 export function Initials({ name }: { name: string }): VNode {
-  const [first = "", ...others] = name.match(/(?<!\S)[\p{L}\p{N}]/gu) ?? [];
-  const sum = [...name].reduce((all, letter) => all + letter.charCodeAt(0), 0);
+  const [first = "", ...otherInitials] = name.match(/(?<!\S)[\p{L}\p{N}]/gu) ?? [];
+  const sum = [...name].reduce((total, letter) => total + letter.charCodeAt(0), 0);
   const tone = TONES[sum % TONES.length];
   return (
     <span
       class={`initials text-${tone}-emphasis`}
-      data-letters={first + (others.at(-1) ?? "")}
+      data-letters={first + (otherInitials.at(-1) ?? "")}
     />
   );
 }
 
-/** A person's photo, or else their initials. */
+/** Shows a person's photo, or their initials if they have no photo. */
 export const Avatar = (props: {
   name: string;
   userId?: string | null | undefined;

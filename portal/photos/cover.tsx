@@ -1,33 +1,42 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
 
-/** A link works for 15 minutes, and may have waited in the cache of answers. */
-const KEEP_MS = 5 * 60_000;
-const kept = new Map<string, { url: string; until: number }>();
+/**
+ * How long a picture's signed URL is reused. It is well below the URL's lifetime of 15 minutes, because the URL may
+ * already have spent some time in the query cache.
+ */
+const URL_REUSE_MS = 5 * 60_000;
+const urlsByFile = new Map<string, { url: string; until: number }>();
 
-/** Each answer signs its links anew, and for a new link the browser would load the same picture again. */
-function keepLink(url: string): string {
+/**
+ * Returns the URL that was recently used for the same file, if there is one. Each API response signs its URLs anew, and
+ * a new URL would make the browser download the same picture again.
+ */
+function reuseSignedUrl(url: string): string {
   if (url.startsWith("blob:")) return url;
-  const file = url.split(".", 2).join();
-  const known = kept.get(file);
-  if (known && known.until > Date.now()) return known.url;
-  kept.set(file, { url, until: Date.now() + KEEP_MS });
+  const fileKey = url.split(".", 2).join();
+  const cached = urlsByFile.get(fileKey);
+  if (cached && cached.until > Date.now()) return cached.url;
+  urlsByFile.set(fileKey, { url, until: Date.now() + URL_REUSE_MS });
   return url;
 }
 
-/** A picture in a list. It has its size before it loads, and is decoration: the text beside it names the thing. */
+/**
+ * A small picture in a list. It has a fixed size, so the layout doesn't shift when it loads. Screen readers skip it,
+ * because the text next to it names the item.
+ */
 export function Cover(props: {
   url: string | null | undefined;
   class?: string;
-  /** Shown without a picture, and if it does not load. */
+  /** The fallback to show if there is no picture, or if the picture fails to load. */
   children?: ComponentChildren;
 }): VNode {
-  const [broken, setBroken] = useState<string>();
-  const url = props.url && keepLink(props.url);
+  const [brokenUrl, setBrokenUrl] = useState<string>();
+  const url = props.url && reuseSignedUrl(props.url);
   return (
     <span class={`cover ${props.class ?? ""}`} aria-hidden="true">
-      {url && url !== broken ? (
-        <img src={url} alt="" loading="lazy" onError={() => setBroken(url)} />
+      {url && url !== brokenUrl ? (
+        <img src={url} alt="" loading="lazy" onError={() => setBrokenUrl(url)} />
       ) : (
         props.children
       )}

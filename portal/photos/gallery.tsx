@@ -4,7 +4,7 @@ import { useState } from "preact/hooks";
 import { Picture } from "./picture.tsx";
 import { Viewer } from "./viewer.tsx";
 
-export interface Shown {
+export interface GalleryFile {
   id: string;
   name: string;
   type: string;
@@ -12,37 +12,40 @@ export interface Shown {
   thumbnailUrl: string | null;
 }
 
-const isPicture = ({ type }: Shown): boolean => type.startsWith("image/");
+const isPicture = ({ type }: GalleryFile): boolean => type.startsWith("image/");
 
-/** Pictures as thumbnails that open the viewer. Other files show their names, and open in a tab of their own. */
+/**
+ * Shows attached files. Pictures appear as thumbnails that open the viewer. Other files appear as links that open in a
+ * new tab.
+ */
 export function Gallery({
-  of,
+  of: files,
   size = "thumbnail",
-  below,
+  below: renderCaption,
 }: {
-  of: readonly Shown[];
-  /** The class of a thumbnail. */
+  of: readonly GalleryFile[];
+  /** The CSS class that sets the size of the thumbnails. */
   size?: string;
-  below?: (file: Shown) => ComponentChildren;
+  below?: (file: GalleryFile) => ComponentChildren;
 }): VNode | null {
-  const [viewed, setViewed] = useState<string>();
-  function view(event: MouseEvent, { id }: Shown): void {
-    const isShown = (event.currentTarget as Element).querySelector("img");
-    if (!isShown || event.ctrlKey || event.metaKey || event.shiftKey) return;
+  const [viewedId, setViewedId] = useState<string>();
+  function openViewer(event: MouseEvent, { id }: GalleryFile): void {
+    const hasImage = (event.currentTarget as Element).querySelector("img");
+    if (!hasImage || event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    setViewed(id);
+    setViewedId(id);
   }
-  if (of.length === 0) return null;
+  if (files.length === 0) return null;
   return (
     <div class="d-flex flex-wrap align-items-start gap-2 my-2">
-      {of.map((file) => (
+      {files.map((file) => (
         <div key={file.id} class="d-flex flex-column gap-1">
           <a
             href={file.url}
             target="_blank"
             rel="noreferrer"
             class="icon-link"
-            onClick={(event) => view(event, file)}
+            onClick={(event) => openViewer(event, file)}
           >
             {isPicture(file) ? (
               <Picture
@@ -56,14 +59,14 @@ export function Gallery({
               </>
             )}
           </a>
-          {below?.(file)}
+          {renderCaption?.(file)}
         </div>
       ))}
-      {viewed && (
+      {viewedId && (
         <Viewer
-          photos={of.filter(isPicture)}
-          firstId={viewed}
-          onClose={() => setViewed(undefined)}
+          photos={files.filter(isPicture)}
+          firstId={viewedId}
+          onClose={() => setViewedId(undefined)}
         />
       )}
     </div>

@@ -1,4 +1,4 @@
-/** Photos that are chosen for a form, with their previews and the progress of their upload. */
+/** Lets the user attach photos to a form, and shows their previews and the progress of the upload. */
 
 import { Camera, ImagePlus, type LucideIcon, X } from "lucide-preact";
 import type { VNode } from "preact";
@@ -10,77 +10,105 @@ import {
   useRef,
   useState,
 } from "preact/hooks";
-import { keepFiles, loadFiles } from "../ui/draft-files.ts";
+import { loadDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
 import { InputError } from "../ui/problem.tsx";
 import { Picture } from "./picture.tsx";
-import { shrink } from "./shrink.ts";
+import { shrinkPhoto } from "./shrink.ts";
 import { t } from "./words.ts";
 
-const MOST = 10;
+const MAX_PHOTOS = 10;
 
-export interface Photos {
+export interface PhotoSelection {
   files: readonly File[];
   set(files: readonly File[]): void;
-  /** The number of the photo that is under way, from 1. */
+  /** The position of the photo that is being uploaded, counted from 1. It is undefined while no upload runs. */
   sending: number | undefined;
-  /** Uploads one after the other. When it is tried again, the requests' keys keep those that arrived from doubling. */
+  /**
+   * Uploads the photos one after the other. If the user retries after a failure, idempotency keys prevent duplicates of
+   * the photos that have already arrived.
+   */
   send<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
 }
 
-/** @param draft that of the form, with which the photos are kept and dropped */
-export function usePhotos(draft: string): Photos {
+/**
+ * Holds the photos that the user has chosen for a form.
+ * @param draft the name of the form's draft; the photos are saved and deleted together with that draft
+ */
+export function usePhotos(draft: string): PhotoSelection {
   const [files, setFiles] = useState<readonly File[]>([]);
-  const [sending, setSending] = useState<number>();
+  const [uploadingNumber, setUploadingNumber] = useState<number>();
   useEffect(() => {
-    void loadFiles(draft).then((kept) =>
-      setFiles((chosen) => (chosen.length > 0 ? chosen : kept)),
+    void loadDraftFiles(draft).then((draftFiles) =>
+      setFiles((currentFiles) => (currentFiles.length > 0 ? currentFiles : draftFiles)),
     );
   }, [draft]);
-  function set(next: readonly File[]): void {
-    setFiles(next);
-    void keepFiles(draft, next);
+  function set(newFiles: readonly File[]): void {
+    setFiles(newFiles);
+    void saveDraftFiles(draft, newFiles);
   }
-  async function send<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
-    if (files.length > MOST) throw new InputError(t.tooMany({ most: MOST }));
-    const sent: T[] = [];
+  async function uploadAll<T>(upload: (file: File) => Promise<T>): Promise<T[]> {
+    if (files.length > MAX_PHOTOS) throw new InputError(t.tooMany({ most: MAX_PHOTOS }));
+    const results: T[] = [];
     try {
       for (const file of files) {
-        setSending(sent.length + 1);
-        sent.push(await upload(await shrink(file)));
+        setUploadingNumber(results.length + 1);
+        results.push(await upload(await shrinkPhoto(file)));
       }
     } finally {
-      setSending(undefined);
+      setUploadingNumber(undefined);
     }
-    return sent;
+    return results;
   }
-  return { files, set, sending, send };
+  return { files, set, sending: uploadingNumber, send: uploadAll };
 }
 
-const isSame = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
+const isSameFile = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
 
-const addTo =
-  ({ files, set }: Photos) =>
-  (more: File[]): void =>
-    set([...files, ...more.filter((one) => !files.some((old) => isSame(old, one)))]);
+const createAddHandler =
+  ({ files, set }: PhotoSelection) =>
+  (pickedFiles: File[]): void =>
+    set([
+      ...files,
+      ...pickedFiles.filter(
+        (picked) => !files.some((existing) => isSameFile(existing, picked)),
+      ),
+    ]);
 
-/** One small button. A phone offers its camera among the sources of the photos. */
-export const PhotoButton = ({ of }: { of: Photos }): VNode => (
-  <Source icon={Camera} text={t.choose} onPick={addTo(of)} isIconOnly />
+/**
+ * A compact photo picker with a single icon button. It needs no camera button, because phones offer the camera in their
+ * file dialog.
+ */
+export const PhotoButton = ({ of: photos }: { of: PhotoSelection }): VNode => (
+  <PhotoInput
+    icon={Camera}
+    text={t.choose}
+    onPick={createAddHandler(photos)}
+    isIconOnly
+  />
 );
 
-export const PhotoPicker = ({ of }: { of: Photos }): VNode => (
+export const PhotoPicker = ({ of: photos }: { of: PhotoSelection }): VNode => (
   <div class="mb-3">
-    <ChosenPhotos of={of} />
-    {of.sending === undefined && (
+    <ChosenPhotos of={photos} />
+    {photos.sending === undefined && (
       <div class="d-flex flex-wrap gap-2">
-        <Source icon={Camera} text={t.take} onPick={addTo(of)} isCamera />
-        <Source icon={ImagePlus} text={t.choose} onPick={addTo(of)} />
+        <PhotoInput
+          icon={Camera}
+          text={t.take}
+          onPick={createAddHandler(photos)}
+          isCamera
+        />
+        <PhotoInput icon={ImagePlus} text={t.choose} onPick={createAddHandler(photos)} />
       </div>
     )}
   </div>
 );
 
-export function ChosenPhotos({ of: { files, set, sending } }: { of: Photos }): VNode {
+export function ChosenPhotos({
+  of: { files, set, sending: uploadingNumber },
+}: {
+  of: PhotoSelection;
+}): VNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const form = ref.current?.closest("form");
@@ -96,18 +124,18 @@ export function ChosenPhotos({ of: { files, set, sending } }: { of: Photos }): V
             <Preview
               key={`${file.name} ${file.size}`}
               file={file}
-              onRemove={() => set(files.filter((one) => one !== file))}
+              onRemove={() => set(files.filter((candidate) => candidate !== file))}
             />
           ))}
         </div>
       )}
-      {sending !== undefined && (
+      {uploadingNumber !== undefined && (
         <label class="d-block small" aria-live="polite">
-          {t.sending({ at: sending, all: files.length })}
+          {t.sending({ at: uploadingNumber, all: files.length })}
           <progress
             class="upload d-block w-100"
             max={files.length}
-            value={sending - 0.5}
+            value={uploadingNumber - 0.5}
           />
         </label>
       )}
@@ -115,7 +143,7 @@ export function ChosenPhotos({ of: { files, set, sending } }: { of: Photos }): V
   );
 }
 
-export function Source(props: {
+export function PhotoInput(props: {
   icon: LucideIcon;
   text: string;
   isCamera?: true;
@@ -134,7 +162,7 @@ export function Source(props: {
         {...(props.isCamera ? { capture: "environment" } : { multiple: !props.isSingle })}
         onChange={({ currentTarget }) => {
           props.onPick([...(currentTarget.files ?? [])]);
-          // So that a photo that was removed can be chosen again.
+          // Clear the input, so that the user can pick the same photo again after removing it.
           currentTarget.value = "";
         }}
       />
@@ -146,7 +174,7 @@ export function Source(props: {
   );
 }
 
-/** Empty without a file. */
+/** Returns a temporary URL for showing the file, or an empty string if there is no file. */
 export function useObjectUrl(file: File | null | undefined): string {
   const url = useMemo(() => (file ? URL.createObjectURL(file) : ""), [file]);
   useEffect(() => () => URL.revokeObjectURL(url), [url]);

@@ -1,11 +1,11 @@
-/** The one picture of a person or a room, as a part of their form. */
+/** A form field for the single picture of a person or a room. */
 import { ImagePlus } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { Cover } from "./cover.tsx";
-import { Source, useObjectUrl } from "./picker.tsx";
+import { PhotoInput, useObjectUrl } from "./picker.tsx";
 import { t } from "./words.ts";
 
-/** null: the stored picture is to be removed. undefined: it stays. */
+/** The user's change to the picture: a file replaces it, null removes it, and undefined leaves it as it is. */
 export type PictureChange = File | null | undefined;
 
 export function PictureField(props: {
@@ -13,19 +13,19 @@ export function PictureField(props: {
   change: PictureChange;
   onChange: (change: PictureChange) => void;
   class?: string;
-  /** Shown without a picture. */
+  /** The placeholder to show while there is no picture. */
   children: ComponentChildren;
 }): VNode {
-  const { stored, change, onChange } = props;
-  const chosen = useObjectUrl(change);
-  const url = change === undefined ? stored : chosen;
+  const { stored: storedUrl, change, onChange } = props;
+  const newPictureUrl = useObjectUrl(change);
+  const url = change === undefined ? storedUrl : newPictureUrl;
   return (
     <div class="d-flex align-items-center gap-3 mb-3">
       <Cover url={url} class={`cover-lg ${props.class ?? ""}`}>
         {props.children}
       </Cover>
       <div class="d-flex flex-wrap gap-2">
-        <Source
+        <PhotoInput
           icon={ImagePlus}
           text={t.chooseOne}
           onPick={([file]) => file && onChange(file)}
@@ -35,7 +35,7 @@ export function PictureField(props: {
           <button
             type="button"
             class="btn btn-secondary"
-            onClick={() => onChange(stored ? null : undefined)}
+            onClick={() => onChange(storedUrl ? null : undefined)}
           >
             {t.removeOne}
           </button>

@@ -1,27 +1,33 @@
-/** A camera's photo has many megabytes, which a cellar's reception and the API's limit don't allow. */
-const SMALL_BYTES = 1_500_000;
-const LONGEST_SIDE = 2_400;
+/**
+ * Larger photos are scaled down before the upload. A camera's original is often too big for a weak mobile connection
+ * and for the API's size limit.
+ */
+const MAX_UNSHRUNK_BYTES = 1_500_000;
+const MAX_SIDE_PIXELS = 2_400;
 
-/** @returns the file itself if it is small, or if the browser can't read it */
-export async function shrink(file: File): Promise<File> {
-  // A browser that reads HEIC converts it, because most others cannot.
+/**
+ * Scales a photo down and converts it to JPEG. Returns the original file if it is already small, or if the browser
+ * can't decode it.
+ */
+export async function shrinkPhoto(file: File): Promise<File> {
+  // HEIC files are converted even if they are small, because most browsers can't display them.
   const isHeic = ["image/heic", "image/heif"].includes(file.type);
-  if (file.size <= SMALL_BYTES && !isHeic) return file;
+  if (file.size <= MAX_UNSHRUNK_BYTES && !isHeic) return file;
   const picture = await createImageBitmap(file).catch(() => undefined);
   if (!picture) return file;
-  const scale = Math.min(1, LONGEST_SIDE / Math.max(picture.width, picture.height));
+  const scale = Math.min(1, MAX_SIDE_PIXELS / Math.max(picture.width, picture.height));
   const canvas = document.createElement("canvas");
   canvas.width = Math.ceil(picture.width * scale);
   canvas.height = Math.ceil(picture.height * scale);
   const context = canvas.getContext("2d");
   if (!context) return file;
-  // JPEG would make transparent parts black.
+  // Paint a white background first, because transparent areas would turn black in a JPEG.
   context.fillStyle = "#fff";
   context.fillRect(0, 0, canvas.width, canvas.height);
   context.drawImage(picture, 0, 0, canvas.width, canvas.height);
   picture.close();
-  const blob = await new Promise<Blob | null>((done) =>
-    canvas.toBlob(done, "image/jpeg", 0.85),
+  const blob = await new Promise<Blob | null>((resolve) =>
+    canvas.toBlob(resolve, "image/jpeg", 0.85),
   );
   if (!blob || (blob.size >= file.size && !isHeic)) return file;
   const dot = file.name.lastIndexOf(".");

@@ -6,9 +6,9 @@ import { common } from "../ui/words.ts";
 import { Picture } from "./picture.tsx";
 import { t } from "./words.ts";
 
-const STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
+const STEP_BY_KEY: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** One photo at a time, as large as the screen allows. */
+/** A dialog that shows one photo at a time, as large as the screen allows. */
 export function Viewer(props: {
   photos: readonly { id: string; name: string; url: string }[];
   firstId: string;
@@ -16,21 +16,21 @@ export function Viewer(props: {
 }): VNode | null {
   const { photos, onClose } = props;
   const [id, setId] = useState(props.firstId);
-  // The photo may have been deleted meanwhile.
-  const at = Math.max(
+  // Fall back to the first photo if the current one has been deleted in the meantime.
+  const index = Math.max(
     0,
-    photos.findIndex((one) => one.id === id),
+    photos.findIndex((candidate) => candidate.id === id),
   );
-  const photo = photos[at];
+  const photo = photos[index];
   if (!photo) return null;
   const move = (step = 0): void =>
-    setId((photos.at((at + step) % photos.length) ?? photo).id);
+    setId((photos.at((index + step) % photos.length) ?? photo).id);
   return (
     <Dialog
       title={photo.name}
       class="viewer"
       onClose={onClose}
-      onKeyDown={({ key }) => move(STEPS[key])}
+      onKeyDown={({ key }) => move(STEP_BY_KEY[key])}
     >
       <Picture
         key={photo.id}
@@ -49,7 +49,7 @@ export function Viewer(props: {
             >
               <ChevronLeft aria-hidden="true" />
             </button>
-            <span role="status">{t.position({ at: at + 1, all: photos.length })}</span>
+            <span role="status">{t.position({ at: index + 1, all: photos.length })}</span>
             <button
               type="button"
               class="btn btn-secondary"

@@ -1,17 +1,20 @@
-/** Managers announce in one or several buildings. Caretakers can only raise an emergency. */
+/**
+ * The form for announcements. Managers can publish in one or several buildings. Caretakers can publish only emergency
+ * announcements.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api, type Input } from "../api/api.ts";
+import { api, type Input, type ResponseBody } from "../api/api.ts";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { manages, useBuilding, usePerson, worksIn } from "../shell/person.ts";
-import { Check, Field } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { CheckField, Field } from "../ui/fields.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { ExpectedReach, FlatPicker } from "./audience.tsx";
-import { PostFields, textOf } from "./fields.tsx";
-import { upload } from "./files.ts";
+import { PostFields, readPostText } from "./fields.tsx";
+import { uploadPhotos } from "./files.ts";
 import { explain, t } from "./words.ts";
 
 async function pinAll(posts: readonly { id: string }[]): Promise<void> {
@@ -21,18 +24,28 @@ async function pinAll(posts: readonly { id: string }[]): Promise<void> {
 
 interface Audience {
   buildingIds: string[];
-  /** undefined: all flats. */
+  /** The flats to address, or undefined for all flats. */
   unitIds: string[] | undefined;
   isEmergency: boolean;
 }
 
-/** An emergency is for everybody, and flats can be chosen in the current building only. */
-function readAudience(all: Values["all"], hereId: string, hasChoice: boolean): Audience {
-  const isEmergency = all("emergency").length > 0;
-  const isForSome = all("some").length > 0 && !isEmergency;
+/**
+ * Reads the chosen audience from the form. An emergency always addresses all flats. If single flats are chosen, only
+ * the current building is addressed.
+ */
+function readAudience(
+  getAll: FormValues["all"],
+  currentBuildingId: string,
+  canChooseBuildings: boolean,
+): Audience {
+  const isEmergency = getAll("emergency").length > 0;
+  const isForSelectedFlats = getAll("some").length > 0 && !isEmergency;
   return {
-    buildingIds: hasChoice && !isForSome ? all("building") : [hereId],
-    unitIds: isForSome ? all("flat") : undefined,
+    buildingIds:
+      canChooseBuildings && !isForSelectedFlats
+        ? getAll("building")
+        : [currentBuildingId],
+    unitIds: isForSelectedFlats ? getAll("flat") : undefined,
     isEmergency,
   };
 }
@@ -40,7 +53,7 @@ function readAudience(all: Values["all"], hereId: string, hasChoice: boolean): A
 async function publish(
   { buildingIds, unitIds }: Audience,
   content: Input<"post", "/announcements">["body"],
-): Promise<Answer<"post", "/announcements">> {
+): Promise<ResponseBody<"post", "/announcements">> {
   if (!unitIds) return api.post("/announcements", { body: { ...content, buildingIds } });
   const post = await api.post("/posts", {
     body: { ...content, buildingId: buildingIds[0], audience: { type: "unit", unitIds } },
@@ -49,48 +62,63 @@ async function publish(
 }
 
 export default function Announce(): VNode {
-  const here = useBuilding();
+  const currentBuilding = useBuilding();
   const { me, buildings, isManager } = usePerson();
   const { route } = useLocation();
-  const draft = `announcement/${here.id}`;
+  const draft = `announcement/${currentBuilding.id}`;
   const photos = usePhotos(draft);
-  const [partial, setPartial] = useState<Answer<"post", "/announcements">>();
-  const own = buildings.filter(({ id }) => (isManager ? manages : worksIn)(me, id));
-  const [shown, setShown] = useState(() => readAudience(() => [], here.id, false));
+  const [partialResult, setPartialResult] =
+    useState<ResponseBody<"post", "/announcements">>();
+  const ownBuildings = buildings.filter(({ id }) =>
+    (isManager ? manages : worksIn)(me, id),
+  );
+  const [previewAudience, setPreviewAudience] = useState(() =>
+    readAudience(() => [], currentBuilding.id, false),
+  );
 
-  function follow({ target }: Event): void {
+  function updatePreview({ target }: Event): void {
     const { form, type } = target as HTMLInputElement;
     if (!form || type !== "checkbox") return;
     const data = new FormData(form);
-    setShown(
-      readAudience((name) => data.getAll(name).map(String), here.id, own.length > 1),
+    setPreviewAudience(
+      readAudience(
+        (name) => data.getAll(name).map(String),
+        currentBuilding.id,
+        ownBuildings.length > 1,
+      ),
     );
   }
 
-  async function announce(values: Values): Promise<void> {
-    const audience = readAudience(values.all, here.id, own.length > 1);
+  async function announce(values: FormValues): Promise<void> {
+    const audience = readAudience(
+      values.all,
+      currentBuilding.id,
+      ownBuildings.length > 1,
+    );
     if (audience.buildingIds.length === 0) throw new InputError(t.noBuilding);
     if (audience.unitIds?.length === 0) throw new InputError(t.noFlat);
     const lastDay = values.optional("lastDay");
-    const made = await publish(audience, {
-      ...textOf(values),
+    const result = await publish(audience, {
+      ...readPostText(values),
       kind: isManager && !audience.isEmergency ? "announcement" : "emergency",
       expiresAt: lastDay && new Date(`${lastDay}T23:59`).toISOString(),
-      fileIds: await upload(photos),
+      fileIds: await uploadPhotos(photos),
     });
-    if (values.has("pin")) await pinAll(made.posts);
-    if (made.refused.length > 0) setPartial(made);
-    else route(`/app/posts/${made.posts[0]?.id}`, true);
+    if (values.has("pin")) await pinAll(result.posts);
+    if (result.refused.length > 0) setPartialResult(result);
+    else route(`/app/posts/${result.posts[0]?.id}`, true);
   }
 
-  if (partial) {
-    const missed = own.filter(({ id }) => partial.refused.some((one) => one.id === id));
+  if (partialResult) {
+    const missedBuildings = ownBuildings.filter(({ id }) =>
+      partialResult.refused.some((refusal) => refusal.id === id),
+    );
     return (
       <Page title={t.announce} back="/app/posts">
         <p class="alert alert-warning" role="alert">
-          {t.notReached({ names: missed.map(({ name }) => name).join(", ") })}
+          {t.notReached({ names: missedBuildings.map(({ name }) => name).join(", ") })}
         </p>
-        <a class="btn btn-primary" href={`/app/posts/${partial.posts[0]?.id}`}>
+        <a class="btn btn-primary" href={`/app/posts/${partialResult.posts[0]?.id}`}>
           {t.toPost}
         </a>
       </Page>
@@ -109,25 +137,25 @@ export default function Announce(): VNode {
           {!isManager && <p class="alert alert-warning">{t.isEmergency}</p>}
           <PostFields />
           <PhotoPicker of={photos} />
-          <div onInputCapture={follow}>
+          <div onInputCapture={updatePreview}>
             {isManager && (
-              <div class="mb-3" hidden={shown.isEmergency}>
-                <Check name="some" label={t.someFlats} />
-                <div hidden={!shown.unitIds}>
-                  <FlatPicker id={here.id} />
+              <div class="mb-3" hidden={previewAudience.isEmergency}>
+                <CheckField name="some" label={t.someFlats} />
+                <div hidden={!previewAudience.unitIds}>
+                  <FlatPicker id={currentBuilding.id} />
                 </div>
               </div>
             )}
-            {own.length > 1 && (
-              <fieldset class="mb-3" hidden={!!shown.unitIds}>
+            {ownBuildings.length > 1 && (
+              <fieldset class="mb-3" hidden={!!previewAudience.unitIds}>
                 <legend class="form-label fs-6">{t.buildings}</legend>
-                {own.map(({ id, name }) => (
-                  <Check
+                {ownBuildings.map(({ id, name }) => (
+                  <CheckField
                     key={id}
                     name="building"
                     value={id}
                     label={name}
-                    initial={id === here.id}
+                    initial={id === currentBuilding.id}
                   />
                 ))}
               </fieldset>
@@ -141,15 +169,21 @@ export default function Announce(): VNode {
             />
             {isManager && (
               <div class="mb-3">
-                <Check name="pin" label={t.pinIt} />
-                <Check name="emergency" label={t.isEmergency} />
+                <CheckField name="pin" label={t.pinIt} />
+                <CheckField name="emergency" label={t.isEmergency} />
               </div>
             )}
           </div>
           {isManager &&
-            own
-              .filter(({ id }) => shown.buildingIds.includes(id))
-              .map((one) => <ExpectedReach key={one.id} building={one} {...shown} />)}
+            ownBuildings
+              .filter(({ id }) => previewAudience.buildingIds.includes(id))
+              .map((building) => (
+                <ExpectedReach
+                  key={building.id}
+                  building={building}
+                  {...previewAudience}
+                />
+              ))}
         </Form>
       </Card>
     </Page>

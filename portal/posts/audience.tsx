@@ -1,19 +1,19 @@
-/** Chooses the flats of an announcement, and says beforehand whom it will not reach. */
+/** Lets a manager choose the flats for an announcement, and shows before publishing whom it won't reach. */
 import type { VNode } from "preact";
 import type { Building, Household } from "../api/api.ts";
 import { texts } from "../language/texts.ts";
 import { useHouseholds } from "../people/households.ts";
 import { flatHref } from "../people/parts.tsx";
 import { inBuilding } from "../shell/address.ts";
-import { Check } from "../ui/fields.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { CheckField } from "../ui/fields.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { isReachable, listAddressees } from "./recipients.ts";
 import { findSections } from "./sections.ts";
 
 const t = texts("audience");
 
 export const FlatPicker = ({ id }: { id: string }): VNode => (
-  <Loaded from={useHouseholds(id)}>
+  <WhenLoaded from={useHouseholds(id)}>
     {({ items }) => (
       <fieldset class="mb-3">
         <legend class="form-label fs-6">{t.flats}</legend>
@@ -23,7 +23,7 @@ export const FlatPicker = ({ id }: { id: string }): VNode => (
               key={section}
               type="button"
               class="btn btn-secondary btn-sm"
-              onClick={({ currentTarget }) => toggle(currentTarget.form, flats)}
+              onClick={({ currentTarget }) => toggleFlats(currentTarget.form, flats)}
             >
               {t.section({ section })}
             </button>
@@ -31,16 +31,19 @@ export const FlatPicker = ({ id }: { id: string }): VNode => (
         </div>
         <div class="flat-picker border rounded p-2">
           {items.map(({ unitId, unitName }) => (
-            <Check key={unitId} name="flat" value={unitId} label={unitName} />
+            <CheckField key={unitId} name="flat" value={unitId} label={unitName} />
           ))}
         </div>
       </fieldset>
     )}
-  </Loaded>
+  </WhenLoaded>
 );
 
-/** The boxes belong to the form, which keeps its draft when it hears of an input. */
-function toggle(form: HTMLFormElement | null, flats: readonly Household[]): void {
+/**
+ * Ticks the checkboxes of these flats, or unticks them if all are ticked. It then fires an input event, so that the
+ * form saves its draft.
+ */
+function toggleFlats(form: HTMLFormElement | null, flats: readonly Household[]): void {
   const ids = new Set(flats.map(({ unitId }) => unitId));
   const boxes = [...(form?.querySelectorAll("input") ?? [])].filter(({ value }) =>
     ids.has(value),
@@ -52,7 +55,7 @@ function toggle(form: HTMLFormElement | null, flats: readonly Household[]): void
 
 interface Props {
   building: Building;
-  /** undefined: all flats. */
+  /** The chosen flats, or undefined for all flats. */
   unitIds: readonly string[] | undefined;
   isEmergency: boolean;
 }
@@ -62,18 +65,23 @@ export function ExpectedReach({
   unitIds,
   isEmergency,
 }: Props): VNode | null {
-  const all = listAddressees(useHouseholds(id).data?.items ?? [], unitIds);
-  const missed = all.filter(({ person }) => !isReachable(person, isEmergency));
-  if (all.length === 0) return null;
-  const reach = t.willReach({ building: name, count: all.length - missed.length });
-  if (missed.length === 0) return <p class="alert alert-success">{reach}</p>;
+  const addressees = listAddressees(useHouseholds(id).data?.items ?? [], unitIds);
+  const unreachable = addressees.filter(
+    ({ person }) => !isReachable(person, isEmergency),
+  );
+  if (addressees.length === 0) return null;
+  const reachText = t.willReach({
+    building: name,
+    count: addressees.length - unreachable.length,
+  });
+  if (unreachable.length === 0) return <p class="alert alert-success">{reachText}</p>;
   return (
-    <details class="alert alert-warning" open={missed.length <= 8}>
+    <details class="alert alert-warning" open={unreachable.length <= 8}>
       <summary>
-        {reach} {t.willMiss({ count: missed.length })}
+        {reachText} {t.willMiss({ count: unreachable.length })}
       </summary>
       <ul class="my-2">
-        {missed.map(({ key, flat, person }) => (
+        {unreachable.map(({ key, flat, person }) => (
           <li key={key}>
             <a class="alert-link" href={flatHref(id, flat.unitId)}>
               {flat.unitName}

@@ -3,38 +3,46 @@ import { api, type Post, type PostComment } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { ReportOffer } from "../danger/offer.tsx";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
-import type { Shown } from "../photos/gallery.tsx";
+import type { GalleryFile } from "../photos/gallery.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ThreadSummary } from "../summary/summary.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { useFiles } from "./files.ts";
-import { Earlier, QUIET, Remove, Report, Said } from "./said.tsx";
+import {
+  ContentBody,
+  LoadEarlierButton,
+  RemoveButton,
+  ReportButton,
+  SUBTLE_BUTTON_CLASS,
+} from "./said.tsx";
 import { explain, t } from "./words.ts";
 
-const LONGEST = 3_000;
+const MAX_COMMENT_LENGTH = 3_000;
 
 export function Comments({ post: { id, buildingId, expired } }: { post: Post }): VNode {
   const path = { id };
   const comments = useList("/posts/{id}/comments", { path });
-  const filesOf = useFiles(comments.data);
+  const getFiles = useFiles(comments.data);
   return (
     <Card title={t.comments}>
       <ThreadSummary type="post" id={id} comments={comments.data} />
-      <Earlier more={comments.more} />
-      <Loaded from={comments}>
+      <LoadEarlierButton more={comments.more} />
+      <WhenLoaded from={comments}>
         {(items) =>
           items
             .toReversed()
-            .map((one) => <Comment key={one.id} of={one} files={filesOf(one)} />)
+            .map((comment) => (
+              <Comment key={comment.id} of={comment} files={getFiles(comment)} />
+            ))
         }
-      </Loaded>
+      </WhenLoaded>
       {!expired && (
         <Form
           draft={`post/${id}/comment`}
@@ -46,7 +54,12 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
           }
         >
           <ReportOffer buildingId={buildingId}>
-            <TextArea name="body" label={t.comment} rows={2} maxLength={LONGEST} />
+            <TextArea
+              name="body"
+              label={t.comment}
+              rows={2}
+              maxLength={MAX_COMMENT_LENGTH}
+            />
           </ReportOffer>
         </Form>
       )}
@@ -54,48 +67,62 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
   );
 }
 
-function Comment({ of, files }: { of: PostComment; files: Shown[] }): VNode {
+function Comment({
+  of: comment,
+  files,
+}: {
+  of: PostComment;
+  files: GalleryFile[];
+}): VNode {
   const { me } = usePerson();
-  const { id, body } = of;
-  const [isOwn, isManager] = [of.authorId === me.id, manages(me, of.buildingId)];
+  const { id, body } = comment;
+  const [isOwn, isManager] = [
+    comment.authorId === me.id,
+    manages(me, comment.buildingId),
+  ];
   return (
     <article class="d-flex gap-2 mb-3">
-      <Avatar name={of.authorName} userId={of.authorId} isSmall />
+      <Avatar name={comment.authorName} userId={comment.authorId} isSmall />
       <div class="row-text">
         <div class="small">
-          <strong>{of.authorName}</strong>
+          <strong>{comment.authorName}</strong>
           <span class="text-body-secondary">
             {" "}
-            · {ago(of.createdAt)}
-            {of.editedAt && ` · ${t.edited}`}
+            · {formatTimeAgo(comment.createdAt)}
+            {comment.editedAt && ` · ${t.edited}`}
           </span>
         </div>
-        <Said of={of} files={files} />
-        {body !== null && of.status !== "removed" && (
+        <ContentBody of={comment} files={files} />
+        {body !== null && comment.status !== "removed" && (
           <div class="d-flex flex-wrap gap-2">
             {isOwn && (
               <DialogButton
                 title={common.edit}
                 submit={common.save}
                 isEditing
-                class={QUIET}
+                class={SUBTLE_BUTTON_CLASS}
                 draft={`comment/${id}/edit`}
                 explain={explain}
                 onSubmit={({ text }) =>
                   patchChanges("/comments/{id}", {
-                    stored: of,
+                    stored: comment,
                     path: { id },
                     body: { body: text("body") },
                   })
                 }
               >
-                <TextArea name="body" label={t.text} initial={body} maxLength={LONGEST} />
+                <TextArea
+                  name="body"
+                  label={t.text}
+                  initial={body}
+                  maxLength={MAX_COMMENT_LENGTH}
+                />
               </DialogButton>
             )}
             {isOwn || isManager ? (
-              <Remove kind="comments" id={id} />
+              <RemoveButton kind="comments" id={id} />
             ) : (
-              <Report kind="comments" id={id} />
+              <ReportButton kind="comments" id={id} />
             )}
           </div>
         )}

@@ -2,14 +2,14 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { FeedItem } from "../api/api.ts";
 import { useList } from "../api/hooks.ts";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { Cover } from "../photos/cover.tsx";
 import { useBuilding, usePerson } from "../shell/person.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page, Tabs } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { Marks } from "./marks.tsx";
+import { PostTags } from "./marks.tsx";
 import { t } from "./words.ts";
 
 export default function Feed(): VNode {
@@ -44,21 +44,21 @@ export default function Feed(): VNode {
           ["/app/posts?kind=announcement", t.announcements],
         ]}
       />
-      <Listed from={{ ...feed, data: posts }} empty={t.none}>
-        {(items) => items.map((post) => <Teaser key={post.id} of={post} />)}
-      </Listed>
+      <PagedList from={{ ...feed, data: posts }} empty={t.none}>
+        {(items) => items.map((post) => <PostTeaser key={post.id} of={post} />)}
+      </PagedList>
     </Page>
   );
 }
 
-const Teaser = ({ of }: { of: FeedItem }): VNode => (
+const PostTeaser = ({ of: post }: { of: FeedItem }): VNode => (
   <article
-    class={`card card-body d-block mb-3 ${of.kind === "emergency" ? "border-danger" : ""}`}
+    class={`card card-body d-block mb-3 ${post.kind === "emergency" ? "border-danger" : ""}`}
   >
     <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
-      <Avatar name={of.authorName} userId={of.authorId} isSmall />
+      <Avatar name={post.authorName} userId={post.authorId} isSmall />
       <div class="d-flex flex-wrap align-items-center column-gap-2">
-        {of.authorName} · {ago(of.publishedAt)} <Marks of={of} />
+        {post.authorName} · {formatTimeAgo(post.publishedAt)} <PostTags of={post} />
       </div>
     </div>
     <div class="d-flex gap-3">
@@ -66,19 +66,19 @@ const Teaser = ({ of }: { of: FeedItem }): VNode => (
         <h2 class="h5 mb-1">
           <a
             class="stretched-link text-reset text-decoration-none"
-            href={`/app/posts/${of.id}`}
+            href={`/app/posts/${post.id}`}
           >
-            {of.title}
+            {post.title}
           </a>
         </h2>
-        {of.status === "hidden" && (
+        {post.status === "hidden" && (
           <div class="fst-italic text-body-secondary">{t.hidden}</div>
         )}
-        <div class="prose teaser">{of.body}</div>
+        <div class="prose teaser">{post.body}</div>
       </div>
-      {of.coverUrl && <Cover url={of.coverUrl} class="cover-lg" />}
+      {post.coverUrl && <Cover url={post.coverUrl} class="cover-lg" />}
     </div>
-    <Counts of={of} />
+    <Counts of={post} />
   </article>
 );
 

@@ -1,21 +1,21 @@
 import type { VNode } from "preact";
 import type { Post } from "../api/api.ts";
 import { Field, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
-export const PostTitle = ({ of }: { of?: Post | undefined }): VNode => (
+export const PostTitle = ({ of: post }: { of?: Post | undefined }): VNode => (
   <Field
     name="title"
     label={t.title}
-    initial={of?.title ?? undefined}
+    initial={post?.title ?? undefined}
     maxLength={140}
     autocomplete="off"
   />
 );
 
 export const PostBody = ({
-  of,
+  of: post,
   help,
 }: {
   of?: Post | undefined;
@@ -25,20 +25,20 @@ export const PostBody = ({
     name="body"
     label={t.text}
     help={help}
-    initial={of?.body ?? undefined}
+    initial={post?.body ?? undefined}
     rows={6}
     maxLength={10_000}
   />
 );
 
-export const PostFields = ({ of }: { of?: Post }): VNode => (
+export const PostFields = ({ of: post }: { of?: Post }): VNode => (
   <>
-    <PostTitle of={of} />
-    <PostBody of={of} />
+    <PostTitle of={post} />
+    <PostBody of={post} />
   </>
 );
 
-export const textOf = ({ text }: Values): { title: string; body: string } => ({
+export const readPostText = ({ text }: FormValues): { title: string; body: string } => ({
   title: text("title"),
   body: text("body"),
 });

@@ -1,35 +1,42 @@
-/** The files of posts, comments and messages. */
+/** Uploads the files that are attached to posts, comments and messages, and loads their links. */
 import { keepPreviousData, useQuery } from "@tanstack/preact-query";
 import { api, type Post } from "../api/api.ts";
-import type { Shown } from "../photos/gallery.tsx";
-import type { Photos } from "../photos/picker.tsx";
+import type { GalleryFile } from "../photos/gallery.tsx";
+import type { PhotoSelection } from "../photos/picker.tsx";
 
 type WithFiles = Pick<Post, "files">;
 
-const AT_ONCE = 100;
+const MAX_IDS_PER_REQUEST = 100;
 
-/** @returns the value for `fileIds` */
-export async function upload(photos: Photos): Promise<string[] | undefined> {
+/** Uploads the photos. Returns their ids for a request's `fileIds`, or undefined if there are no photos. */
+export async function uploadPhotos(
+  photos: PhotoSelection,
+): Promise<string[] | undefined> {
   const files = await photos.send((file) => api.post("/files", { file }));
   return files.length > 0 ? files.map(({ id }) => id) : undefined;
 }
 
-async function linksTo(
+async function loadFileLinks(
   ids: string[],
-): Promise<Pick<Shown, "id" | "url" | "thumbnailUrl">[]> {
+): Promise<Pick<GalleryFile, "id" | "url" | "thumbnailUrl">[]> {
   if (ids.length === 0) return [];
   const { items } = await api.post("/file-links", {
-    body: { ids: ids.slice(0, AT_ONCE) },
+    body: { ids: ids.slice(0, MAX_IDS_PER_REQUEST) },
   });
-  return [...items, ...(await linksTo(ids.slice(AT_ONCE)))];
+  return [...items, ...(await loadFileLinks(ids.slice(MAX_IDS_PER_REQUEST)))];
 }
 
-/** Asks for the links of all these texts together. @returns a function that gives the files of one of them */
-export function useFiles(texts: readonly WithFiles[] = []): (text: WithFiles) => Shown[] {
-  const ids = texts.flatMap(({ files }) => files.map(({ id }) => id));
+/**
+ * Loads the links to the files of several posts, comments or messages at once.
+ * @returns a function that returns the files of one of these records, with their links
+ */
+export function useFiles(
+  records: readonly WithFiles[] = [],
+): (record: WithFiles) => GalleryFile[] {
+  const ids = records.flatMap(({ files }) => files.map(({ id }) => id));
   const { data = [] } = useQuery({
     queryKey: ["/file-links", ids],
-    queryFn: () => linksTo(ids),
+    queryFn: () => loadFileLinks(ids),
     placeholderData: keepPreviousData,
   });
   return ({ files }) =>

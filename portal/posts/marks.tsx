@@ -5,7 +5,7 @@ import { Badge } from "../ui/page.tsx";
 
 export const marks = texts("posts/marks");
 
-export const Marks = ({
+export const PostTags = ({
   of: { kind, pinned },
 }: {
   of: Pick<Post, "kind" | "pinned">;

@@ -1,21 +1,21 @@
-/** An announcement on one sheet, for those who read only what hangs in the staircase. */
+/** A one-page printout of an announcement, for residents who read only the notices in the staircase. */
 import type { VNode } from "preact";
 import type { Household, Post } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { useHouseholds } from "../people/households.ts";
 import { PrintButton } from "../print/print.tsx";
 import { usePerson } from "../shell/person.ts";
 import { firm, Logo } from "../ui/firm.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { findSections } from "./sections.ts";
 
 const t = texts("audience");
 
-/** In characters. A longer text is set smaller, so that it stays on one sheet. */
-const [SHORT, LONG] = [500, 1_400];
+/** Limits on the text's length, in characters. A longer text gets a smaller font, so that it fits on one page. */
+const [MAX_LARGE_FONT_LENGTH, MAX_MEDIUM_FONT_LENGTH] = [500, 1_400];
 
 export default function Notice({ id }: { id: string }): VNode {
   const post = useApi("/posts/{id}", { path: { id } });
@@ -26,7 +26,7 @@ export default function Notice({ id }: { id: string }): VNode {
         back={`/app/posts/${id}`}
         actions={<PrintButton kind="primary" />}
       >
-        <Loaded from={post}>{(found) => <Sheet post={found} />}</Loaded>
+        <WhenLoaded from={post}>{(data) => <Sheet post={data} />}</WhenLoaded>
       </Page>
     </div>
   );
@@ -37,7 +37,12 @@ function Sheet({ post }: { post: Post }): VNode {
   const building = usePerson().buildings.find(({ id }) => id === buildingId);
   const zone = building?.timeZone;
   const length = (body ?? "").replaceAll("\n", " ".repeat(40)).length;
-  const size = length <= SHORT ? "large" : length <= LONG ? "medium" : "small";
+  const size =
+    length <= MAX_LARGE_FONT_LENGTH
+      ? "large"
+      : length <= MAX_MEDIUM_FONT_LENGTH
+        ? "medium"
+        : "small";
   return (
     <article class={`notice notice-${size} card card-body`}>
       <div class="d-flex justify-content-between align-items-start gap-3 border-bottom pb-2">
@@ -55,32 +60,39 @@ function Sheet({ post }: { post: Post }): VNode {
       <div class="d-flex flex-wrap justify-content-between column-gap-3 border-top pt-2 mt-auto">
         <span>{building?.contact || firm.name || post.authorName}</span>
         <span>
-          {day(publishedAt, zone)}
-          {expiresAt && ` · ${t.hangsUntil({ day: day(expiresAt, zone) })}`}
+          {formatDay(publishedAt, zone)}
+          {expiresAt && ` · ${t.hangsUntil({ day: formatDay(expiresAt, zone) })}`}
         </span>
       </div>
     </article>
   );
 }
 
-function nameAddressees(flats: readonly Household[], unitIds: readonly string[]): string {
+function formatAddressees(
+  flats: readonly Household[],
+  unitIds: readonly string[],
+): string {
   const isChosen = ({ unitId }: Household): boolean => unitIds.includes(unitId);
-  const whole = findSections(flats).filter(([, own]) => own.every(isChosen));
-  const named = new Set(whole.flatMap(([, own]) => own));
+  const completeSections = findSections(flats).filter(([, sectionFlats]) =>
+    sectionFlats.every(isChosen),
+  );
+  const coveredFlats = new Set(
+    completeSections.flatMap(([, sectionFlats]) => sectionFlats),
+  );
   return [
-    ...whole.map(([section]) => t.everybodyIn({ section })),
+    ...completeSections.map(([section]) => t.everybodyIn({ section })),
     ...flats
-      .filter((flat) => isChosen(flat) && !named.has(flat))
+      .filter((flat) => isChosen(flat) && !coveredFlats.has(flat))
       .map(({ unitName }) => unitName),
   ].join(", ");
 }
 
 const Addressees = (props: { buildingId: string; unitIds: readonly string[] }): VNode => (
-  <Loaded from={useHouseholds(props.buildingId)}>
+  <WhenLoaded from={useHouseholds(props.buildingId)}>
     {({ items }) => (
       <p class="fs-4 mt-3 mb-0">
-        {t.noticeFor({ names: nameAddressees(items, props.unitIds) })}
+        {t.noticeFor({ names: formatAddressees(items, props.unitIds) })}
       </p>
     )}
-  </Loaded>
+  </WhenLoaded>
 );

@@ -1,45 +1,45 @@
-/** Whom an announcement has reached, by today's list of people. */
+/** Shows whom an announcement has reached. The table is based on the people who are listed for the flats today. */
 import type { VNode } from "preact";
-import type { Answer, Post } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import type { Post, ResponseBody } from "../api/api.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { texts } from "../language/texts.ts";
 import { useHouseholds } from "../people/households.ts";
 import { flatHref } from "../people/parts.tsx";
 import { ActionButton } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Page, type Tone } from "../ui/page.tsx";
 import { type Addressee, isReachable, listAddressees } from "./recipients.ts";
 
 const t = texts("audience");
 const channels: Readonly<Record<string, string>> = texts("audience/channels");
 
-type Delivery = Answer<"get", "/buildings/{id}/deliveries">["items"][number];
+type Delivery = ResponseBody<"get", "/buildings/{id}/deliveries">["items"][number];
 type Outcome = [text: string, tone: Tone];
 
 export default function Reach({ id }: { id: string }): VNode {
   const post = useApi("/posts/{id}", { path: { id } });
-  // Every action reads the view again.
-  const refresh = <ActionButton onClick={() => {}}>{t.refresh}</ActionButton>;
+  // The click handler is empty because `ActionButton` refetches the view's data after every click.
+  const refreshButton = <ActionButton onClick={() => {}}>{t.refresh}</ActionButton>;
   return (
-    <Page title={t.reach} back={`/app/posts/${id}`} actions={refresh} wide>
-      <Loaded from={post}>{(found) => <Table post={found} />}</Loaded>
+    <Page title={t.reach} back={`/app/posts/${id}`} actions={refreshButton} wide>
+      <WhenLoaded from={post}>{(data) => <ReachTable post={data} />}</WhenLoaded>
     </Page>
   );
 }
 
-function Table({ post }: { post: Post }): VNode {
+function ReachTable({ post }: { post: Post }): VNode {
   const { id: postId, buildingId: id, audience } = post;
   const flats = useHouseholds(id);
-  const deliveries = useAll("/buildings/{id}/deliveries", {
+  const deliveries = useAllPages("/buildings/{id}/deliveries", {
     path: { id },
     query: { postId },
   });
   return (
-    <Loaded from={flats}>
+    <WhenLoaded from={flats}>
       {({ items }) => (
-        <Loaded from={deliveries}>
-          {(all) => (
+        <WhenLoaded from={deliveries}>
+          {(deliveryItems) => (
             <>
               <p>{post.title}</p>
               <DataTable
@@ -49,14 +49,14 @@ function Table({ post }: { post: Post }): VNode {
                   audience.type === "unit" ? audience.unitIds : undefined,
                 )}
                 rowId={({ key }) => key}
-                columns={listColumns(post, all)}
+                columns={listColumns(post, deliveryItems)}
               />
               <p class="small text-body-secondary">{t.reachHelp}</p>
             </>
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
@@ -71,10 +71,10 @@ function listColumns(post: Post, deliveries: readonly Delivery[]): Column<Addres
           ? [t.byList, "info"]
           : [t.notJoined, "warning"],
       ];
-    const own = deliveries
+    const outcomes = deliveries
       .filter(({ userId }) => userId === person.userId)
       .flatMap(describeDelivery);
-    return own.length > 0 ? own : [[t.noRecord, "secondary"]];
+    return outcomes.length > 0 ? outcomes : [[t.noRecord, "secondary"]];
   }
   return [
     {

@@ -1,27 +1,31 @@
-/** What posts, comments and messages have in common. */
+/** The components that posts, comments and messages share. */
 import type { VNode } from "preact";
 import { api, type Flag, type Post } from "../api/api.ts";
-import { Gallery, type Shown } from "../photos/gallery.tsx";
+import { Gallery, type GalleryFile } from "../photos/gallery.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Select, TextArea } from "../ui/fields.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { explain, reasons, t } from "./words.ts";
 
-type Kind = "posts" | "comments" | "messages";
+type ContentKind = "posts" | "comments" | "messages";
 
-/** The look of a button that few people need. */
-export const QUIET = "btn-sm border-0 bg-transparent text-body-secondary px-1";
+/** The CSS classes for an inconspicuous button that few users need. */
+export const SUBTLE_BUTTON_CLASS =
+  "btn-sm border-0 bg-transparent text-body-secondary px-1";
 
-/** Its author and the managers can still read a hidden text. */
-export const Said = ({
+/**
+ * Shows the text and files of a post, comment or message. If moderation has hidden it, a note says so; its author and
+ * the managers still see the text below that note.
+ */
+export const ContentBody = ({
   of: { body, status },
   files,
   size = "thumbnail",
 }: {
   of: Pick<Post, "body" | "status">;
-  files: Shown[];
-  /** The class of a picture. */
+  files: GalleryFile[];
+  /** The CSS class that sets the size of the pictures. */
   size?: string;
 }): VNode => (
   <>
@@ -33,10 +37,14 @@ export const Said = ({
   </>
 );
 
-export const Remove = (props: { kind: Kind; id: string; onDone?: () => void }): VNode => (
+export const RemoveButton = (props: {
+  kind: ContentKind;
+  id: string;
+  onDone?: () => void;
+}): VNode => (
   <DialogButton
     title={common.remove}
-    class={QUIET}
+    class={SUBTLE_BUTTON_CLASS}
     kind="danger"
     explain={explain}
     onSubmit={async () => {
@@ -48,16 +56,16 @@ export const Remove = (props: { kind: Kind; id: string; onDone?: () => void }): 
   </DialogButton>
 );
 
-export const Report = ({ kind, id }: { kind: Kind; id: string }): VNode => (
+export const ReportButton = ({ kind, id }: { kind: ContentKind; id: string }): VNode => (
   <DialogButton
     title={t.report}
-    class={QUIET}
+    class={SUBTLE_BUTTON_CLASS}
     draft={`flag/${id}`}
     explain={explain}
     onSubmit={async ({ text, optional }) => {
       const body = { reason: text("reason") as Flag["reason"], note: optional("note") };
       await api.post(`/${kind}/{id}/flags`, { path: { id }, body });
-      tell(t.reported);
+      showToast(t.reported);
     }}
   >
     <Select name="reason" label={t.why} choices={Object.entries(reasons)} />
@@ -65,9 +73,17 @@ export const Report = ({ kind, id }: { kind: Kind; id: string }): VNode => (
   </DialogButton>
 );
 
-export const Earlier = ({ more }: { more: (() => unknown) | undefined }): VNode | null =>
-  more ? (
-    <button type="button" class="btn btn-sm btn-secondary mb-3" onClick={() => more()}>
+export const LoadEarlierButton = ({
+  more: loadMore,
+}: {
+  more: (() => unknown) | undefined;
+}): VNode | null =>
+  loadMore ? (
+    <button
+      type="button"
+      class="btn btn-sm btn-secondary mb-3"
+      onClick={() => loadMore()}
+    >
       {t.earlier}
     </button>
   ) : null;

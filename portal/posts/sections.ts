@@ -1,11 +1,14 @@
-/** What comes before the last number: `A` in `A 12`, `Stiege 2` in `Stiege 2/14`. */
+/** Returns the part of a flat's name before its last number: `A` for `A 12`, and `Stiege 2` for `Stiege 2/14`. */
 function findPrefix(name: string): string | undefined {
   const parts = [...name.matchAll(/\p{L}+|\d+/gu)];
-  const before = parts[parts.findLastIndex(([part]) => /\d/.test(part)) - 1];
-  return before && name.slice(0, before.index + before[0].length);
+  const precedingPart = parts[parts.findLastIndex(([part]) => /\d/.test(part)) - 1];
+  return precedingPart && name.slice(0, precedingPart.index + precedingPart[0].length);
 }
 
-/** Groups flats by their staircase. Where none is entered, it shows in their names. */
+/**
+ * Groups flats by staircase. A flat without a staircase is grouped by the prefix of its name. Groups that contain only
+ * one flat, or all flats, are left out.
+ */
 export function findSections<
   Flat extends { unitName: string; staircase?: string | null },
 >(flats: readonly Flat[]): [string, Flat[]][] {

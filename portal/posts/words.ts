@@ -3,5 +3,5 @@ import { texts } from "../language/texts.ts";
 export const t = texts("posts");
 export const reasons = texts("posts/reasons");
 
-/** For posts, comments and messages. */
+/** The messages for API errors that concern posts, comments and messages. */
 export const explain = texts("posts/explain");

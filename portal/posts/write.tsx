@@ -4,20 +4,20 @@ import { api } from "../api/api.ts";
 import { ReportOffer } from "../danger/offer.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { useBuilding } from "../shell/person.ts";
-import { Form, type Values } from "../ui/form.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Card, Page } from "../ui/page.tsx";
-import { PostBody, PostTitle, textOf } from "./fields.tsx";
-import { upload } from "./files.ts";
+import { PostBody, PostTitle, readPostText } from "./fields.tsx";
+import { uploadPhotos } from "./files.ts";
 import { explain, t } from "./words.ts";
 
-export default function Write(): VNode {
+export default function NewPost(): VNode {
   const { id: buildingId, name } = useBuilding();
   const { route } = useLocation();
   const draft = `post/${buildingId}`;
   const photos = usePhotos(draft);
-  async function publish(values: Values): Promise<void> {
+  async function publish(values: FormValues): Promise<void> {
     const { id } = await api.post("/posts", {
-      body: { buildingId, ...textOf(values), fileIds: await upload(photos) },
+      body: { buildingId, ...readPostText(values), fileIds: await uploadPhotos(photos) },
     });
     route(`/app/posts/${id}`, true);
   }

@@ -2,9 +2,9 @@
 import { Printer } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { ActionButton, type Kind } from "../ui/button.tsx";
+import { ActionButton, type ButtonKind } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 
 /** Returns true while the browser prepares the page for printing. */
@@ -30,7 +30,7 @@ export function PrintButton({
   kind = "secondary",
 }: {
   prepare?: () => unknown;
-  kind?: Kind;
+  kind?: ButtonKind;
 }): VNode {
   async function print(): Promise<void> {
     await prepare?.();
@@ -49,7 +49,7 @@ export function PrintButton({
 /** Shows a time as "5 minutes ago" on a screen, and as a date and time in print. */
 export const RelativeTime = ({ at }: { at: string }): VNode => (
   <>
-    <span class="d-print-none">{ago(at)}</span>
+    <span class="d-print-none">{formatTimeAgo(at)}</span>
     <span class="d-none d-print-inline">
       {new Date(at).toLocaleString(locale(), { dateStyle: "short", timeStyle: "short" })}
     </span>

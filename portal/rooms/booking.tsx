@@ -3,15 +3,15 @@ import { useEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { moment, money, time } from "../language/format.ts";
+import { formatDateTime, formatMoney, formatTime } from "../language/format.ts";
 import { useIsPaid } from "../payments/paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { Status, span, useTimeZone, ZoneNote } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
@@ -39,23 +39,23 @@ export default function OneBooking({ id }: { id: string }): VNode {
   const isPaid = useIsPaid(id, found.data?.status === "pending_payment");
   return (
     <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">
-      <Loaded from={found}>
+      <WhenLoaded from={found}>
         {(one) => (
           <Card>
-            <Facts
+            <FactList
               of={[
                 [t.status, <Status key="status" of={one} />],
                 [t.when, span(one, timeZone)],
-                [t.bookedUntil, one.bookedTo && moment(one.bookedTo, timeZone)],
+                [t.bookedUntil, one.bookedTo && formatDateTime(one.bookedTo, timeZone)],
                 [
                   t.who,
                   one.userId !== me.id &&
                     [one.userName, one.unitName].filter(Boolean).join(", "),
                 ],
-                [t.price, one.amount > 0 && money(one.amount, one.currency)],
+                [t.price, one.amount > 0 && formatMoney(one.amount, one.currency)],
                 [
                   t.refund,
-                  one.refundAmount ? money(one.refundAmount, one.currency) : null,
+                  one.refundAmount ? formatMoney(one.refundAmount, one.currency) : null,
                 ],
                 [t.reason, one.reasonText],
               ]}
@@ -64,7 +64,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
             {!isPaid && one.status === "pending_payment" && one.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
                 {(one.userId === me.id ? t.heldUntil : t.lapsesAt)({
-                  at: time(one.holdExpiresAt, timeZone),
+                  at: formatTime(one.holdExpiresAt, timeZone),
                 })}
               </p>
             )}
@@ -72,7 +72,7 @@ export default function OneBooking({ id }: { id: string }): VNode {
             <ZoneNote timeZone={timeZone} />
           </Card>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -186,15 +186,15 @@ function Pay({ bookingId }: { bookingId: string }): VNode {
 }
 
 const Refund = ({ bookingId }: { bookingId: string }): VNode => (
-  <Loaded
+  <WhenLoaded
     from={useApi("/bookings/{id}/cancellation-preview", { path: { id: bookingId } })}
   >
     {({ refundAmount, currency }) => (
       <p>
         {refundAmount > 0
-          ? t.refunded({ sum: money(refundAmount, currency) })
+          ? t.refunded({ sum: formatMoney(refundAmount, currency) })
           : t.notRefunded}
       </p>
     )}
-  </Loaded>
+  </WhenLoaded>
 );

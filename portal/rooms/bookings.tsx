@@ -1,12 +1,12 @@
 import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { useAll, useList } from "../api/hooks.ts";
+import { useAllPages, useList } from "../api/hooks.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { parsePeriod, toInstants } from "../language/period.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows, Tabs } from "../ui/page.tsx";
 import { BookingRows, RoomTabs, span, USING } from "./parts.tsx";
 import { t, waits } from "./words.ts";
@@ -26,7 +26,7 @@ export default function Bookings(): VNode {
         ? { to: now }
         : { upcoming: true };
   const bookings = useList("/bookings", { query: { buildingId, ...filter } });
-  const waiting = useAll("/waiting")
+  const waiting = useAllPages("/waiting")
     .data?.filter(({ status }) => status === "waiting" || status === "offered")
     .sort((a, b) => a.from.localeCompare(b.from));
   const toApprove = usePerson().isManager
@@ -46,9 +46,9 @@ export default function Bookings(): VNode {
           ]}
         />
       </div>
-      <Listed from={bookings} empty={t.noBookings}>
+      <PagedList from={bookings} empty={t.noBookings}>
         {(all) => <BookingRows of={all} />}
-      </Listed>
+      </PagedList>
       <Rows>
         {!period &&
           waiting?.map((one) => (

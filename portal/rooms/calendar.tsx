@@ -4,11 +4,11 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Booking, Resource } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
-import { nameDay } from "../language/format.ts";
-import { daysLater, firstOfMonth, parseDay } from "../language/period.ts";
+import { formatDayParts } from "../language/format.ts";
+import { addDays, firstOfMonth, parseDay } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { formatPeriodName } from "../money/calendar.ts";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import {
   type Day,
   findToday,
@@ -31,12 +31,12 @@ function monthsLater(date: string, months: number): string {
 
 /** The keys of a date picker in the ARIA Authoring Practices. */
 const KEYS: Readonly<Record<string, (date: string) => string>> = {
-  ArrowLeft: (date) => daysLater(date, -1),
-  ArrowRight: (date) => daysLater(date, 1),
-  ArrowUp: (date) => daysLater(date, -7),
-  ArrowDown: (date) => daysLater(date, 7),
+  ArrowLeft: (date) => addDays(date, -1),
+  ArrowRight: (date) => addDays(date, 1),
+  ArrowUp: (date) => addDays(date, -7),
+  ArrowDown: (date) => addDays(date, 7),
   Home: firstOfWeek,
-  End: (date) => daysLater(firstOfWeek(date), 6),
+  End: (date) => addDays(firstOfWeek(date), 6),
   PageUp: (date) => monthsLater(date, -1),
   PageDown: (date) => monthsLater(date, 1),
 };
@@ -68,7 +68,7 @@ function useDays(
 export function Calendar({ room, moving }: { room: Resource; moving?: Booking }): VNode {
   const { path, query, route } = useLocation();
   const today = findToday(room.timeZone);
-  const lastDay = daysLater(today, room.daysAhead);
+  const lastDay = addDays(today, room.daysAhead);
   const clamp = (date: string): string =>
     date < today ? today : date > lastDay ? lastDay : date;
   const asked =
@@ -152,7 +152,9 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
         <Legend />
       </div>
       <div>
-        {(!hasLoaded || loading.error) && <Loaded from={loading}>{() => null}</Loaded>}
+        {(!hasLoaded || loading.error) && (
+          <WhenLoaded from={loading}>{() => null}</WhenLoaded>
+        )}
         {hasLoaded && (
           <>
             <h2 class="h5 mb-3">{nameDayInFull(chosen)}</h2>
@@ -183,7 +185,7 @@ const Month = ({
       <tr>
         {listWeek(from).map((date) => (
           <th key={date} scope="col">
-            {nameDay(date, { weekday: "short" })}
+            {formatDayParts(date, { weekday: "short" })}
           </th>
         ))}
       </tr>

@@ -2,12 +2,12 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Booking, type Resource } from "../api/api.ts";
-import { money } from "../language/format.ts";
+import { formatMoney } from "../language/format.ts";
 import { useMembers } from "../people/members.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Choice } from "../ui/choice.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { ControlledSelect } from "../ui/choice.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { isTaken, type Slot } from "./days.ts";
 import { toNextStep } from "./next-step.ts";
 import { span } from "./parts.tsx";
@@ -57,7 +57,7 @@ export function ConfirmBooking(
         <div class="fw-semibold">{span(times, room.timeZone)}</div>
         {waits
           ? t.taken
-          : room.price > 0 && money(Math.round(room.price * units), room.currency)}
+          : room.price > 0 && formatMoney(Math.round(room.price * units), room.currency)}
         {!waits && room.price > 0 && <RefundTerms {...room} from={times.from} />}
         {!waits && !isOwn && room.price > 0 && (
           <p class="alert alert-warning mt-2 mb-0">{t.mustPay}</p>
@@ -87,9 +87,16 @@ function ForWhom({ room, booker }: { room: Resource; booker: Booker }): VNode {
     .map(({ userId, label }) => [userId, label] as const);
   const choices = [[me.id, t.myself] as const, ...residents];
   return (
-    <Loaded from={members}>
-      {() => <Choice label={t.who} value={chosen} onChange={choose} choices={choices} />}
-    </Loaded>
+    <WhenLoaded from={members}>
+      {() => (
+        <ControlledSelect
+          label={t.who}
+          value={chosen}
+          onChange={choose}
+          choices={choices}
+        />
+      )}
+    </WhenLoaded>
   );
 }
 

@@ -1,6 +1,6 @@
 /** Days (`2027-03-01`) and their slots. Weeks begin on Monday, like those of the weekly limit. */
 import type { Availability, Booking, Resource } from "../api/api.ts";
-import { daysLater, firstOfMonth } from "../language/period.ts";
+import { addDays, firstOfMonth } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 
 export type Day = Availability["days"][number];
@@ -11,16 +11,16 @@ export const findToday = (timeZone: string): string =>
   wallClock(Date.now(), timeZone).slice(0, 10);
 
 export const firstOfWeek = (date: string): string =>
-  daysLater(date, -((new Date(date).getUTCDay() + 6) % 7));
+  addDays(date, -((new Date(date).getUTCDay() + 6) % 7));
 
-export const lastOfMonth = (date: string): string => daysLater(firstOfMonth(date, 1), -1);
+export const lastOfMonth = (date: string): string => addDays(firstOfMonth(date, 1), -1);
 
 export const listWeek = (date: string): string[] =>
-  [0, 1, 2, 3, 4, 5, 6].map((at) => daysLater(firstOfWeek(date), at));
+  [0, 1, 2, 3, 4, 5, 6].map((at) => addDays(firstOfWeek(date), at));
 
 /** The weeks from that of a day to the end of its month. */
 export function listWeeks(from: string): string[][] {
-  const next = daysLater(firstOfWeek(from), 7);
+  const next = addDays(firstOfWeek(from), 7);
   return [listWeek(from), ...(next <= lastOfMonth(from) ? listWeeks(next) : [])];
 }
 
@@ -63,7 +63,7 @@ export function listRun(
     const follows =
       room.unit === "hour" || at === 0
         ? before.to === from
-        : date <= daysLater(before.date, 1);
+        : date <= addDays(before.date, 1);
     return !follows || isExcluded(slot) || ![null, "too_short", "taken"].includes(reason);
   });
   const run = end === -1 ? later : later.slice(0, end);

@@ -3,8 +3,8 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Resource } from "../api/api.ts";
 import { locale } from "../language/language.ts";
-import { Check, Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import { CheckField, Field } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
 type Hours = Resource["openingHours"];
@@ -29,7 +29,7 @@ export function HoursFields({
           <legend class="h6">{t.openingHours}</legend>
           <div class="d-flex flex-wrap column-gap-3">
             {WEEKDAYS.map((day) => (
-              <Check
+              <CheckField
                 key={day}
                 name={`days${row}`}
                 value={String(day)}
@@ -60,7 +60,7 @@ export function HoursFields({
   );
 }
 
-export const hoursOf = ({ all, text }: Values): Hours =>
+export const hoursOf = ({ all, text }: FormValues): Hours =>
   Array.from({ length: MOST_ROWS }, (_, row) => ({
     days: all(`days${row}`).map(Number),
     from: text(`from${row}`),

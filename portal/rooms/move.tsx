@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { Calendar } from "./calendar.tsx";
 import { fixLength } from "./days.ts";
@@ -14,7 +14,7 @@ export default function Move({ id }: { id: string }): VNode {
   const { me } = usePerson();
   return (
     <Page title={t.move} back={`/app/bookings/${id}`}>
-      <Loaded from={useApi("/bookings/{id}", { path: { id } })}>
+      <WhenLoaded from={useApi("/bookings/{id}", { path: { id } })}>
         {(booking) =>
           booking.userId === me.id && booking.paymentId !== null ? (
             <NewTimeIfRefundable booking={booking} />
@@ -22,7 +22,7 @@ export default function Move({ id }: { id: string }): VNode {
             <NewTime booking={booking} />
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -31,7 +31,7 @@ export default function Move({ id }: { id: string }): VNode {
 function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
   const { id, cancellation } = booking;
   return (
-    <Loaded from={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
+    <WhenLoaded from={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
       {({ refundPercent }) =>
         cancellation.some((tier) => tier.refundPercent > refundPercent) ? (
           <p class="alert alert-warning">{t.moveByStaff}</p>
@@ -39,7 +39,7 @@ function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
           <NewTime booking={booking} />
         )
       }
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
@@ -51,17 +51,17 @@ function NewTime({ booking }: { booking: Booking }): VNode {
     { keepsPrevious: true },
   );
   return (
-    <Loaded from={useApi("/resources/{id}", { path: { id } })}>
+    <WhenLoaded from={useApi("/resources/{id}", { path: { id } })}>
       {(room) => (
         <>
           <p>{t.moveHelp({ room: room.name, when: span(booking, room.timeZone) })}</p>
-          <Loaded from={covered}>
+          <WhenLoaded from={covered}>
             {({ days }) => (
               <Calendar room={fixLength(room, booking, days)} moving={booking} />
             )}
-          </Loaded>
+          </WhenLoaded>
         </>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

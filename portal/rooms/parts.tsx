@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Booking, Resource } from "../api/api.ts";
-import { money, nameDay } from "../language/format.ts";
+import { formatDayParts, formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { useIsPaid } from "../payments/paid.ts";
@@ -86,10 +86,10 @@ export const priceOf = ({ price, currency, unit }: Resource): string =>
     ? t.bookedBy({ unit })
     : price === 0
       ? t.free
-      : `${money(price, currency)} ${per[unit]}`;
+      : `${formatMoney(price, currency)} ${per[unit]}`;
 
 export const nameDayInFull = (date: string): string =>
-  nameDay(date, { weekday: "long", day: "numeric", month: "long" });
+  formatDayParts(date, { weekday: "long", day: "numeric", month: "long" });
 
 export const span = (
   { from, to }: { from: string; to: string },

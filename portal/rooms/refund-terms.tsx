@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { t } from "./words.ts";
 
 /** What a cancellation refunds until when, for a booking that begins at `from`. Deadlines that have passed are left out. */
@@ -20,7 +20,7 @@ export function RefundTerms(
         <div key={at}>
           {t.refundUntil({
             percent: String(percent),
-            at: moment(new Date(at).toISOString(), props.timeZone),
+            at: formatDateTime(new Date(at).toISOString(), props.timeZone),
           })}
         </div>
       ))}

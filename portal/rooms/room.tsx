@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import { useApi } from "../api/hooks.ts";
 import { Cover } from "../photos/cover.tsx";
 import { manages, usePerson } from "../shell/person.ts";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { Calendar } from "./calendar.tsx";
@@ -19,7 +19,7 @@ export default function Room({ id }: { id: string }): VNode {
   );
   return (
     <Page title={found.data?.name ?? t.rooms} back="/app/rooms" actions={editing}>
-      <Loaded from={found}>
+      <WhenLoaded from={found}>
         {(room) => (
           <>
             <div class="d-flex align-items-center gap-3 mb-3">
@@ -35,7 +35,7 @@ export default function Room({ id }: { id: string }): VNode {
             <Calendar key={room.id} room={room} />
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

@@ -3,7 +3,7 @@ import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
 import { Cover } from "../photos/cover.tsx";
 import { useBuilding } from "../shell/person.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
 import { AddRoom, priceOf, RoomTabs } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -13,7 +13,7 @@ export default function Rooms(): VNode {
   return (
     <Page title={t.rooms} actions={<AddRoom />}>
       <RoomTabs />
-      <Listed from={rooms} empty={t.noRooms}>
+      <PagedList from={rooms} empty={t.noRooms}>
         {(all) => (
           <Rows>
             {all.map((room) => (
@@ -34,7 +34,7 @@ export default function Rooms(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

@@ -3,7 +3,7 @@ import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { BookingRows } from "./parts.tsx";
 import { t } from "./words.ts";
@@ -24,7 +24,9 @@ export default function Series({ id }: { id: string }): VNode {
   );
   return (
     <Page title={t.series} back="/app/bookings" actions={approving}>
-      <Loaded from={found}>{({ bookings }) => <BookingRows of={bookings} />}</Loaded>
+      <WhenLoaded from={found}>
+        {({ bookings }) => <BookingRows of={bookings} />}
+      </WhenLoaded>
     </Page>
   );
 }

@@ -8,14 +8,14 @@ import { api, type Resource } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { ApiError } from "../api/problem.ts";
-import { minorUnits } from "../language/format.ts";
+import { toMinorUnits } from "../language/format.ts";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
-import { shrink } from "../photos/shrink.ts";
+import { shrinkPhoto } from "../photos/shrink.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
-import { Check, Field, Select, TextArea } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../ui/number-field.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
@@ -39,13 +39,13 @@ export default function SetUp({ id }: { id?: string }): VNode {
       back={`/app/rooms/${id ?? ""}`}
     >
       {id ? (
-        <Loaded from={found}>
+        <WhenLoaded from={found}>
           {(room) => <RoomForm room={room} currency={room.currency} />}
-        </Loaded>
+        </WhenLoaded>
       ) : installed.billing ? (
-        <Loaded from={billing}>
+        <WhenLoaded from={billing}>
           {({ currency }) => <RoomForm currency={currency ?? "EUR"} />}
-        </Loaded>
+        </WhenLoaded>
       ) : (
         <RoomForm currency="EUR" />
       )}
@@ -61,13 +61,13 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
   // If only the picture was refused, the next attempt must not add the room again.
   const [added, setAdded] = useState<Resource>();
 
-  async function save(values: Values): Promise<void> {
+  async function save(values: FormValues): Promise<void> {
     const { text, optional, has } = values;
     const rules = {
       name: text("name"),
       description: optional("description"),
       unit: text("unit") as Resource["unit"],
-      price: installed.billing ? minorUnits(text("price"), currency) : 0,
+      price: installed.billing ? toMinorUnits(text("price"), currency) : 0,
       capacity: Number(text("capacity")),
       quotaPerWeek: Number(text("quota")) || null,
       needsApproval: has("needsApproval"),
@@ -97,7 +97,10 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
     setAdded(saved);
     const path = { id: saved.id };
     if (picture)
-      await api.put("/resources/{id}/picture", { path, file: await shrink(picture) });
+      await api.put("/resources/{id}/picture", {
+        path,
+        file: await shrinkPhoto(picture),
+      });
     if (picture === null) await api.delete("/resources/{id}/picture", { path });
     route(`/app/rooms/${saved.id}`, true);
   }
@@ -154,13 +157,13 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
         </div>
         <HoursFields initial={room?.openingHours} />
         <div class="mb-3">
-          <Check
+          <CheckField
             name="needsApproval"
             label={t.needsApproval}
             initial={room?.needsApproval}
           />
           {room && (
-            <Check
+            <CheckField
               name="closed"
               label={t.closedForNow}
               initial={room.status === "inactive"}

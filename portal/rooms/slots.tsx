@@ -2,14 +2,14 @@
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import type { Booking, Resource } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
-import { nameDay, time } from "../language/format.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
+import { formatDayParts, formatTime } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { daysLater, toInstants } from "../language/period.ts";
+import { addDays, toInstants } from "../language/period.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
 import { usePerson } from "../shell/person.ts";
-import { Choice } from "../ui/choice.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { ControlledSelect } from "../ui/choice.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { type Booker, ConfirmBooking, ConfirmMove } from "./confirm.tsx";
 import { type Day, isTaken, listRun, type Slot } from "./days.ts";
 import { HOLDING } from "./parts.tsx";
@@ -32,16 +32,16 @@ export function Slots(props: Props): VNode {
     path: { id },
     query: {
       from: props.date,
-      to: daysLater(props.date, reach),
+      to: addDays(props.date, reach),
       movedBookingId: props.moving?.id,
     },
   });
   // It is kept here, so that it stays when staff try another day.
   const booker = useState(usePerson().me.id);
   return (
-    <Loaded from={found}>
+    <WhenLoaded from={found}>
       {({ days }) => <Times key={props.date} {...props} days={days} booker={booker} />}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
@@ -57,7 +57,7 @@ function nameTime(at: string, timeZone: string): string {
         timeZoneName: "short",
         timeZone,
       })
-    : time(at, timeZone);
+    : formatTime(at, timeZone);
 }
 
 function Times({
@@ -70,7 +70,7 @@ function Times({
   const { me } = usePerson();
   const day = toInstants({ from: date, to: date }, timeZone);
   const bookings =
-    useAll("/bookings", {
+    useAllPages("/bookings", {
       query: { resourceId, ...day, statuses: HOLDING },
     }).data ?? [];
   const all = days[0]?.slots ?? [];
@@ -124,7 +124,7 @@ function Times({
     const endsOn = wallClock(to, timeZone).slice(0, 10);
     const parts = [
       endsOn > date &&
-        nameDay(endsOn, { weekday: "short", day: "numeric", month: "short" }),
+        formatDayParts(endsOn, { weekday: "short", day: "numeric", month: "short" }),
       nameTime(to, timeZone),
       run.slice(0, at + 1).some(isTaken) && t.taken,
     ];
@@ -147,7 +147,7 @@ function Times({
       {chosen.length > 0 && (
         <div ref={summary} class="d-grid gap-3 border-top mt-3 pt-3">
           {run.length > room.minSlots && (
-            <Choice
+            <ControlledSelect
               label={t.to}
               value={String(chosen.length)}
               onChange={(value) => setLength(Number(value))}

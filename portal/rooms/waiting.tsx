@@ -2,10 +2,10 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Loaded } from "../ui/loaded.tsx";
-import { Card, Facts, Page } from "../ui/page.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
+import { Card, FactList, Page } from "../ui/page.tsx";
 import { toNextStep } from "./next-step.ts";
 import { span, useTimeZone } from "./parts.tsx";
 import { explain, t, waits } from "./words.ts";
@@ -20,10 +20,10 @@ export default function Waiting({ id }: { id: string }): VNode {
   }
   return (
     <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">
-      <Loaded from={found}>
+      <WhenLoaded from={found}>
         {(one) => (
           <Card>
-            <Facts
+            <FactList
               of={[
                 [t.status, waits[one.status]],
                 [t.when, span(one, timeZone)],
@@ -31,7 +31,7 @@ export default function Waiting({ id }: { id: string }): VNode {
                   t.keptUntil,
                   one.status === "offered" &&
                     one.offeredUntil &&
-                    moment(one.offeredUntil, timeZone),
+                    formatDateTime(one.offeredUntil, timeZone),
                 ],
               ]}
             />
@@ -50,7 +50,7 @@ export default function Waiting({ id }: { id: string }): VNode {
             </div>
           </Card>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

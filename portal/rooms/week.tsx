@@ -4,16 +4,16 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import type { Booking, Resource } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
-import { nameDay, time } from "../language/format.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
+import { formatDayParts, formatTime } from "../language/format.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
-import { daysLater, parseDay, toInstants } from "../language/period.ts";
+import { addDays, parseDay, toInstants } from "../language/period.ts";
 import { useIsPaid } from "../payments/paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Dialog } from "../ui/dialog.tsx";
-import { Listed, Loaded } from "../ui/loaded.tsx";
+import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { findToday, firstOfWeek, listWeek, rateDay } from "./days.ts";
@@ -30,22 +30,22 @@ export default function Week(): VNode {
   const today = findToday(timeZone);
   const chosen = parseDay(query.day) ?? today;
   const go = (date: string) => (): void => route(`${path}?day=${date}`, true);
-  const week = { from: firstOfWeek(chosen), to: daysLater(firstOfWeek(chosen), 6) };
-  const rooms = useAll("/buildings/{id}/resources", { path: { id } });
-  const bookings = useAll("/bookings", {
+  const week = { from: firstOfWeek(chosen), to: addDays(firstOfWeek(chosen), 6) };
+  const rooms = useAllPages("/buildings/{id}/resources", { path: { id } });
+  const bookings = useAllPages("/bookings", {
     query: { buildingId: id, ...toInstants(week, timeZone), statuses: HOLDING },
   });
   return (
     <Page title={t.rooms} wide actions={<AddRoom />}>
       <RoomTabs />
-      <Listed from={rooms} empty={t.noRooms}>
+      <PagedList from={rooms} empty={t.noRooms}>
         {(all) => (
           <div class="card card-body mb-3">
             <div class="week-head d-flex flex-wrap gap-2 mb-1">
               <Pager
                 title={formatPeriod(week, locale())}
-                earlier={[t.earlier, go(daysLater(chosen, -7))]}
-                later={[t.later, go(daysLater(chosen, 7))]}
+                earlier={[t.earlier, go(addDays(chosen, -7))]}
+                later={[t.later, go(addDays(chosen, 7))]}
               />
               <button
                 type="button"
@@ -65,12 +65,12 @@ export default function Week(): VNode {
                   aria-current={date === today ? "date" : undefined}
                   onClick={go(date)}
                 >
-                  <small>{nameDay(date, { weekday: "short" })}</small>{" "}
+                  <small>{formatDayParts(date, { weekday: "short" })}</small>{" "}
                   {Number(date.slice(8))}
                 </button>
               ))}
             </div>
-            <Loaded from={bookings}>
+            <WhenLoaded from={bookings}>
               {(held) => (
                 <table class="week table mb-0" aria-label={t.week}>
                   <thead>
@@ -83,7 +83,7 @@ export default function Week(): VNode {
                           class={showOnly(date, chosen)}
                           aria-current={date === today ? "date" : undefined}
                         >
-                          {nameDay(date, {
+                          {formatDayParts(date, {
                             weekday: "short",
                             day: "numeric",
                             month: "short",
@@ -108,11 +108,11 @@ export default function Week(): VNode {
                   </tbody>
                 </table>
               )}
-            </Loaded>
+            </WhenLoaded>
             <ZoneNote timeZone={timeZone} />
           </div>
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }
@@ -151,7 +151,7 @@ function RoomRow({
         const nameHours = (one: Booking): string =>
           one.from <= from && one.to >= to
             ? t.allDay
-            : `${one.from < from ? "…" : time(one.from, timeZone)} – ${one.to > to ? "…" : time(one.to, timeZone)}`;
+            : `${one.from < from ? "…" : formatTime(one.from, timeZone)} – ${one.to > to ? "…" : formatTime(one.to, timeZone)}`;
         const title = `${name}, ${nameDayInFull(date)}`;
         return (
           <td
@@ -218,6 +218,6 @@ function Pending({
   const unpaid =
     status === "pending_payment" &&
     holdExpiresAt &&
-    t.payBy({ at: time(holdExpiresAt, timeZone) });
+    t.payBy({ at: formatTime(holdExpiresAt, timeZone) });
   return <> · {isPaid ? paymentTexts.paidUnconfirmed : unpaid || statuses[status]}</>;
 }

@@ -1,80 +1,97 @@
-/** What staff find by name or number in all their buildings, beside the texts of the search index. */
+/**
+ * Shows the results of the staff's search across all their buildings: flats, payers, tickets and invoices that match by
+ * name or number, and full-text hits.
+ */
 
 import type { ComponentChildren, VNode } from "preact";
-import type { Answer, Ticket } from "../api/api.ts";
-import { money, withPeriod } from "../language/format.ts";
+import type { ResponseBody, Ticket } from "../api/api.ts";
+import { appendPeriod, formatMoney } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { inBuilding, withQuery } from "../shell/address.ts";
 import { usePerson } from "../shell/person.ts";
 import { useBuildingNames } from "../shell/scope.tsx";
 import { statuses, terms } from "../tickets/terms.tsx";
-import { Empty } from "../ui/loaded.tsx";
+import { EmptyState } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
 import { HitRow } from "./hit.tsx";
 import { t } from "./words.ts";
 
-type Found = Answer<"get", "/find">;
+type FindResult = ResponseBody<"get", "/find">;
 
-const join = (...parts: (string | false | null)[]): string =>
+const joinParts = (...parts: (string | false | null)[]): string =>
   parts.filter(Boolean).join(" · ");
 
 const GROUPS = ["households", "payers", "invoices", "tickets", "texts"] as const;
 
-const countHits = (found: Found): number =>
-  GROUPS.reduce((sum, name) => sum + found[name].items.length, 0);
+const countHits = (result: FindResult): number =>
+  GROUPS.reduce((sum, name) => sum + result[name].items.length, 0);
 
-/** The hits whose ids pass. The note that a group has more stays with its last hit. */
-function filterHits(found: Found, passes: (id: string) => boolean): Found {
+/**
+ * Returns only the hits whose id passes `keepsId`. A group keeps its `isMore` flag (there are further hits) only if its
+ * last hit is kept.
+ */
+function filterHits(result: FindResult, keepsId: (id: string) => boolean): FindResult {
   const isKept = (hit: { id: string } | { unitId: string }): boolean =>
-    passes("id" in hit ? hit.id : hit.unitId);
+    keepsId("id" in hit ? hit.id : hit.unitId);
   const groups = GROUPS.map((name) => {
-    const { items, isMore } = found[name];
-    const kept = items.filter(isKept);
-    return [name, { items: kept, isMore: isMore && kept.at(-1) === items.at(-1) }];
+    const { items, isMore } = result[name];
+    const keptItems = items.filter(isKept);
+    return [
+      name,
+      { items: keptItems, isMore: isMore && keptItems.at(-1) === items.at(-1) },
+    ];
   });
-  return { ...found, ...Object.fromEntries(groups) };
+  return { ...result, ...Object.fromEntries(groups) };
 }
 
-/** Where a person, a flat or a number fits, what only resembles it is folded away. */
-export function FoundGroups({ of, q }: { of: Found; q: string }): VNode {
-  const others = of.texts.items.filter(
-    ({ id }) => !of.tickets.items.some((one) => one.id === id),
+/**
+ * Shows the search results. If a person, a flat or a number matches exactly, the approximate hits are collapsed below
+ * the exact ones.
+ */
+export function SearchResults({ of: result, q }: { of: FindResult; q: string }): VNode {
+  const textHits = result.texts.items.filter(
+    ({ id }) => !result.tickets.items.some((ticket) => ticket.id === id),
   );
-  const all = { ...of, texts: { ...of.texts, items: others } };
-  const isAnswer = (id: string): boolean =>
-    of.exact.length === 0 || of.exact.includes(id);
-  const looser = filterHits(all, (id) => !isAnswer(id));
-  const count = countHits(looser);
+  const allHits = { ...result, texts: { ...result.texts, items: textHits } };
+  const isExactMatch = (id: string): boolean =>
+    result.exact.length === 0 || result.exact.includes(id);
+  const approximateHits = filterHits(allHits, (id) => !isExactMatch(id));
+  const count = countHits(approximateHits);
   return (
     <>
-      {of.incomplete && <p class="alert alert-warning">{t.incomplete}</p>}
-      {countHits(all) === 0 && <Empty>{t.nothing}</Empty>}
-      <Groups of={filterHits(all, isAnswer)} q={q} />
+      {result.incomplete && <p class="alert alert-warning">{t.incomplete}</p>}
+      {countHits(allHits) === 0 && <EmptyState>{t.nothing}</EmptyState>}
+      <Groups of={filterHits(allHits, isExactMatch)} q={q} />
       {count > 0 && (
         <details key={q}>
           <summary class="py-2 mb-2 text-body-secondary">{t.looser({ count })}</summary>
-          <Groups of={looser} q={q} />
+          <Groups of={approximateHits} q={q} />
         </details>
       )}
     </>
   );
 }
 
-function Groups({ of, q }: { of: Found; q: string }): VNode {
-  const { households, payers, invoices, tickets, texts } = of;
+function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
+  const { households, payers, invoices, tickets, texts } = result;
   const nameBuilding = useBuildingNames();
-  const hasSeveral = usePerson().buildings.length > 1;
-  const where = ({ buildingId }: { buildingId: string | null }): string | false =>
-    hasSeveral && nameBuilding(buildingId);
+  const hasSeveralBuildings = usePerson().buildings.length > 1;
+  const getBuildingLabel = ({
+    buildingId,
+  }: {
+    buildingId: string | null;
+  }): string | false => hasSeveralBuildings && nameBuilding(buildingId);
   return (
     <>
       <Group title={t.flats} of={households}>
-        {(flat) => <Household key={flat.unitId} of={flat} building={where(flat)} />}
+        {(flat) => (
+          <HouseholdRow key={flat.unitId} of={flat} building={getBuildingLabel(flat)} />
+        )}
       </Group>
       <Group title={t.payers} of={payers}>
         {(payer) => (
           <Row key={payer.id} href={`/app/money/payers/${payer.id}`} title={payer.name}>
-            {join(where(payer), payer.address.replaceAll("\n", ", "))}
+            {joinParts(getBuildingLabel(payer), payer.address.replaceAll("\n", ", "))}
           </Row>
         )}
       </Group>
@@ -89,9 +106,9 @@ function Groups({ of, q }: { of: Found; q: string }): VNode {
       >
         {(ticket) => (
           <Row key={ticket.id} href={`/app/tickets/${ticket.id}`} title={ticket.title}>
-            {join(
+            {joinParts(
               terms.numbered({ number: ticket.number }),
-              where(ticket),
+              getBuildingLabel(ticket),
               ticket.unitName,
               statuses[ticket.status as Ticket["status"]],
               ticket.mergedInto && terms.mergedInto(ticket.mergedInto),
@@ -106,16 +123,16 @@ function Groups({ of, q }: { of: Found; q: string }): VNode {
             href={`/app/invoices/${invoice.id}`}
             title={invoice.number ?? t.draft}
           >
-            {join(
-              where(invoice),
-              withPeriod(invoice.buyer.name, invoice.period),
-              money(invoice.total, invoice.currency),
+            {joinParts(
+              getBuildingLabel(invoice),
+              appendPeriod(invoice.buyer.name, invoice.period),
+              formatMoney(invoice.total, invoice.currency),
             )}
           </Row>
         )}
       </Group>
       <Group title={t.texts} of={texts} all={withQuery("/app/search", { q, texts: "1" })}>
-        {(hit) => <HitRow key={hit.id} of={hit} building={where(hit)} />}
+        {(hit) => <HitRow key={hit.id} of={hit} building={getBuildingLabel(hit)} />}
       </Group>
     </>
   );
@@ -124,7 +141,7 @@ function Groups({ of, q }: { of: Found; q: string }): VNode {
 function Group<T>(props: {
   title: string;
   of: { items: readonly T[]; isMore: boolean };
-  /** The address of the whole list. */
+  /** The URL of the full list, which is linked if the group has more hits than are shown. */
   all?: string;
   children: (item: T) => ComponentChildren;
 }): VNode | null {
@@ -145,18 +162,20 @@ function Group<T>(props: {
   );
 }
 
-function Household({
-  of,
+function HouseholdRow({
+  of: household,
   building,
 }: {
-  of: Found["households"]["items"][number];
+  of: FindResult["households"]["items"][number];
   building: string | false;
 }): VNode {
-  const { buildingId, unitId, unitName, people } = of;
+  const { buildingId, unitId, unitName, people } = household;
   return (
     <Row
       title={
-        <a href={`/app/people/${buildingId}/${unitId}`}>{join(building, unitName)}</a>
+        <a href={`/app/people/${buildingId}/${unitId}`}>
+          {joinParts(building, unitName)}
+        </a>
       }
       aside={
         <a
@@ -167,10 +186,10 @@ function Household({
         </a>
       }
     >
-      {people.map(({ name, email, phone }, at) => (
-        <div key={at} class="d-flex align-items-center gap-2 mt-1 text-body">
+      {people.map(({ name, email, phone }, index) => (
+        <div key={index} class="d-flex align-items-center gap-2 mt-1 text-body">
           <Avatar name={name ?? email ?? ""} isSmall />
-          {join(name ?? email, phone)}
+          {joinParts(name ?? email, phone)}
         </div>
       ))}
     </Row>

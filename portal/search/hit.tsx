@@ -3,7 +3,7 @@ import type { SearchHit } from "../api/api.ts";
 import { Badge, Row } from "../ui/page.tsx";
 import { kinds } from "./words.ts";
 
-const PLACES: Readonly<Record<SearchHit["type"], string>> = {
+const PATH_SEGMENTS: Readonly<Record<SearchHit["type"], string>> = {
   ticket: "tickets",
   post: "posts",
   resource: "rooms",
@@ -11,23 +11,26 @@ const PLACES: Readonly<Record<SearchHit["type"], string>> = {
   listing: "services",
   document: "documents",
 };
-export const hrefOf = ({ type, id }: { type: string; id: string }): string =>
-  `/app/${PLACES[type as SearchHit["type"]]}/${id}`;
+export const getHitHref = ({ type, id }: { type: string; id: string }): string =>
+  `/app/${PATH_SEGMENTS[type as SearchHit["type"]]}/${id}`;
 
 export const HitRow = ({
-  of,
+  of: hit,
   building,
 }: {
   of: SearchHit;
   building?: string | false;
 }): VNode => (
-  <Row href={hrefOf(of)} title={of.title} aside={<Badge>{kinds[of.type]}</Badge>}>
+  <Row href={getHitHref(hit)} title={hit.title} aside={<Badge>{kinds[hit.type]}</Badge>}>
     {building && `${building} · `}
-    <Snippet html={of.snippet} />
+    <Snippet html={hit.snippet} />
   </Row>
 );
 
-/** The API marks the found words in escaped text. Only that text is taken over. */
+/**
+ * Renders a snippet in which the API has wrapped the matched words in `<mark>`. Only the nodes' text is used, so no
+ * HTML from the response reaches the page.
+ */
 function Snippet({ html }: { html: string }): VNode {
   const { childNodes } = new DOMParser().parseFromString(html, "text/html").body;
   return (

@@ -7,10 +7,10 @@ import { useBuilding, usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
-import { Listed, Loaded } from "../ui/loaded.tsx";
+import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page, Rows } from "../ui/page.tsx";
-import { FoundGroups } from "./found.tsx";
-import { HitRow, hrefOf } from "./hit.tsx";
+import { SearchResults } from "./found.tsx";
+import { getHitHref, HitRow } from "./hit.tsx";
 import { t } from "./words.ts";
 
 const isQuestion = (text: string): boolean =>
@@ -21,19 +21,26 @@ export default function Search(): VNode {
   const q = query.q ?? "";
   const buildingId = useBuilding().id;
   const { isManager, isStaff } = usePerson();
-  const findsAll = isStaff && !query.texts;
-  const found = useApi("/find", { query: { q } }, { enabled: q !== "" && findsAll });
+  const isStaffSearch = isStaff && !query.texts;
+  const findQuery = useApi(
+    "/find",
+    { query: { q } },
+    { enabled: q !== "" && isStaffSearch },
+  );
   const hits = useList(
     "/search",
     { query: { q, buildingId: isStaff ? undefined : buildingId } },
-    { enabled: q !== "" && !findsAll },
+    { enabled: q !== "" && !isStaffSearch },
   );
-  const hasHits = Boolean((findsAll ? found.data?.texts.items : hits.data)?.length);
-  // "Mrs Weber, Linden Street 12" has as many words as a question, but is none.
-  const mayBeCaller =
-    findsAll &&
+  const hasHits = Boolean(
+    (isStaffSearch ? findQuery.data?.texts.items : hits.data)?.length,
+  );
+  // Don't ask the AI if the staff may be looking up a person. "Mrs Weber, Linden Street 12" has as many words as a
+  // question, but isn't one.
+  const mayBePersonLookup =
+    isStaffSearch &&
     !q.endsWith("?") &&
-    (found.isPending || Boolean(found.data?.households.items.length));
+    (findQuery.isPending || Boolean(findQuery.data?.households.items.length));
   return (
     <Page title={installed.ai ? t.title : t.search}>
       <Card>
@@ -56,28 +63,30 @@ export default function Search(): VNode {
           />
         </Form>
       </Card>
-      {installed.ai && isQuestion(q) && !mayBeCaller && (
-        <Answer question={q} buildingId={buildingId} hasHits={hasHits} />
+      {installed.ai && isQuestion(q) && !mayBePersonLookup && (
+        <AiAnswer question={q} buildingId={buildingId} hasHits={hasHits} />
       )}
-      {q && findsAll && (
-        <Loaded from={found}>{(all) => <FoundGroups of={all} q={q} />}</Loaded>
+      {q && isStaffSearch && (
+        <WhenLoaded from={findQuery}>
+          {(result) => <SearchResults of={result} q={q} />}
+        </WhenLoaded>
       )}
-      {q && !findsAll && (
-        <Listed from={hits} empty={t.nothing}>
-          {(all) => (
+      {q && !isStaffSearch && (
+        <PagedList from={hits} empty={t.nothing}>
+          {(items) => (
             <Rows>
-              {all.map((hit) => (
+              {items.map((hit) => (
                 <HitRow key={hit.id} of={hit} />
               ))}
             </Rows>
           )}
-        </Listed>
+        </PagedList>
       )}
     </Page>
   );
 }
 
-function Answer({
+function AiAnswer({
   hasHits,
   ...body
 }: {
@@ -85,26 +94,26 @@ function Answer({
   buildingId: string;
   hasHits: boolean;
 }): VNode {
-  // Asked once, because an answer may cost money.
-  const asked = useQuery({
+  // The query is never refetched, because each answer of the AI may cost money.
+  const answerQuery = useQuery({
     queryKey: ["answer", body],
     queryFn: () => api.post("/ai/questions", { body }),
     staleTime: "static",
   });
   return (
     <Card title={t.answer}>
-      <Loaded from={asked}>
+      <WhenLoaded from={answerQuery}>
         {({ found, answer, sources }) => (
           <>
             <p class="prose">{found ? answer : hasHits ? t.seeHits : t.noAnswer}</p>
             {sources.map((source) => (
               <div key={source.id} class="small">
-                {t.source}: <a href={hrefOf(source)}>{source.title}</a>
+                {t.source}: <a href={getHitHref(source)}>{source.title}</a>
               </div>
             ))}
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Card>
   );
 }

@@ -1,19 +1,19 @@
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { api, type NotificationPreferences } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
+import { useAllPages, useApi } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { Field } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { SettingsPage } from "./frame.tsx";
-import { canPush, startPush, stopPush, subscription } from "./push.ts";
+import { canPush, getSubscription, startPush, stopPush } from "./push.ts";
 import { channels, t, topics } from "./words.ts";
 
 type Topic = keyof NotificationPreferences["types"];
@@ -23,19 +23,28 @@ export default function Notifications(): VNode {
   return (
     <SettingsPage>
       <ThisDevice />
-      <Loaded from={useApi("/notifications/preferences")}>
-        {(now) => <Preferences now={now} />}
-      </Loaded>
+      <WhenLoaded from={useApi("/notifications/preferences")}>
+        {(preferences) => <PreferencesForm now={preferences} />}
+      </WhenLoaded>
     </SettingsPage>
   );
 }
 
 function ThisDevice(): VNode | null {
   const key = useApi("/push-subscriptions/key").data?.publicKey;
-  const known = useAll("/push-subscriptions", {}, { enabled: Boolean(key) }).data;
-  const own = useQuery({ queryKey: ["push"], queryFn: subscription }).data;
-  if (!key || !known) return null;
-  const isOn = known.some(({ endpoint }) => endpoint === own?.endpoint);
+  const subscriptions = useAllPages(
+    "/push-subscriptions",
+    {},
+    { enabled: Boolean(key) },
+  ).data;
+  const browserSubscription = useQuery({
+    queryKey: ["push"],
+    queryFn: getSubscription,
+  }).data;
+  if (!key || !subscriptions) return null;
+  const isOn = subscriptions.some(
+    ({ endpoint }) => endpoint === browserSubscription?.endpoint,
+  );
   const start = async (): Promise<void> => {
     if (!(await startPush(key))) throw new InputError(t.pushRefused);
   };
@@ -55,29 +64,30 @@ function ThisDevice(): VNode | null {
   );
 }
 
-function Preferences({ now }: { now: NotificationPreferences }): VNode {
+function PreferencesForm({ now: preferences }: { now: NotificationPreferences }): VNode {
   const { isManager } = usePerson();
-  const applies: Partial<Record<Topic, boolean>> = {
+  const isRelevant: Partial<Record<Topic, boolean>> = {
     moderation: isManager,
     payments: installed.billing,
     marketplace: installed.marketplace,
   };
-  const shown = listTopics().filter((topic) => applies[topic] ?? true);
-  const ways = (["in_app", "email", "push", "sms"] as const).filter(
-    (way) => way !== "sms" || now.addresses.sms,
+  const visibleTopics = listTopics().filter((topic) => isRelevant[topic] ?? true);
+  const channelIds = (["in_app", "email", "push", "sms"] as const).filter(
+    (channel) => channel !== "sms" || preferences.addresses.sms,
   );
 
-  function save({ has, optional }: Values): Promise<unknown> {
-    const types = structuredClone(now.types);
-    for (const topic of shown)
-      for (const way of ways) types[topic][way] = has(`${topic}.${way}`);
+  function save({ has, optional }: FormValues): Promise<unknown> {
+    const types = structuredClone(preferences.types);
+    for (const topic of visibleTopics)
+      for (const channel of channelIds)
+        types[topic][channel] = has(`${topic}.${channel}`);
     const [from, to] = [optional("from"), optional("to")];
     if (!from !== !to) throw new InputError(t.bothTimes);
     return api.put("/notifications/preferences", {
       body: {
         types,
         quietHours: from && to ? { from, to } : null,
-        digestAt: now.digestAt,
+        digestAt: preferences.digestAt,
       },
     });
   }
@@ -88,31 +98,31 @@ function Preferences({ now }: { now: NotificationPreferences }): VNode {
         submit={common.save}
         isEditing
         onSubmit={save}
-        onDone={() => tell(common.saved)}
+        onDone={() => showToast(common.saved)}
       >
         <table class="table align-middle">
           <thead>
             <tr>
               <th>{t.topic}</th>
-              {ways.map((way) => (
-                <th key={way} class="text-center small px-1 px-sm-3">
-                  {channels[way]}
+              {channelIds.map((channel) => (
+                <th key={channel} class="text-center small px-1 px-sm-3">
+                  {channels[channel]}
                 </th>
               ))}
             </tr>
           </thead>
           <tbody>
-            {shown.map((topic) => (
+            {visibleTopics.map((topic) => (
               <tr key={topic}>
                 <th class="fw-normal">{topics[topic]}</th>
-                {ways.map((way) => (
-                  <td key={way} class="text-center px-1">
+                {channelIds.map((channel) => (
+                  <td key={channel} class="text-center px-1">
                     <input
                       class="form-check-input fs-4"
                       type="checkbox"
-                      name={`${topic}.${way}`}
-                      aria-label={`${topics[topic]}: ${channels[way]}`}
-                      defaultChecked={now.types[topic][way]}
+                      name={`${topic}.${channel}`}
+                      aria-label={`${topics[topic]}: ${channels[channel]}`}
+                      defaultChecked={preferences.types[topic][channel]}
                     />
                   </td>
                 ))}
@@ -125,14 +135,14 @@ function Preferences({ now }: { now: NotificationPreferences }): VNode {
             name="from"
             label={t.quietFrom}
             type="time"
-            initial={now.quietHours?.from}
+            initial={preferences.quietHours?.from}
             optional
           />
           <Field
             name="to"
             label={t.quietTo}
             type="time"
-            initial={now.quietHours?.to}
+            initial={preferences.quietHours?.to}
             optional
           />
         </div>

@@ -1,21 +1,21 @@
 import { startRegistration } from "@simplewebauthn/browser";
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
-import { day } from "../language/format.ts";
+import { useAllPages } from "../api/hooks.ts";
+import { formatDay } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Row, Rows } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { Proof, proofOf } from "./proof.tsx";
+import { ReauthenticationFields, readCredentials } from "./proof.tsx";
 import { explain, t } from "./words.ts";
 
-async function add(values: Values): Promise<void> {
+async function addPasskey(values: FormValues): Promise<void> {
   const { options } = await api.post("/users/me/passkeys/options", {
-    body: proofOf(values),
+    body: readCredentials(values),
   });
   const credential = await startRegistration({ optionsJSON: options as never }).catch(
     () => Promise.reject(new InputError(t.noPasskey)),
@@ -29,10 +29,10 @@ export function Passkeys(): VNode {
   return (
     <Card title={t.passkeys}>
       <p>{t.passkeysAbout}</p>
-      <Loaded from={useAll("/users/me/passkeys")}>
-        {(all) => (
+      <WhenLoaded from={useAllPages("/users/me/passkeys")}>
+        {(passkeys) => (
           <Rows>
-            {all.map(({ id, name, createdAt }) => (
+            {passkeys.map(({ id, name, createdAt }) => (
               <Row
                 key={id}
                 title={name}
@@ -48,15 +48,15 @@ export function Passkeys(): VNode {
                   </DialogButton>
                 }
               >
-                {day(createdAt)}
+                {formatDay(createdAt)}
               </Row>
             ))}
           </Rows>
         )}
-      </Loaded>
-      <DialogButton title={t.addPasskey} onSubmit={add} explain={explain}>
+      </WhenLoaded>
+      <DialogButton title={t.addPasskey} onSubmit={addPasskey} explain={explain}>
         <Field name="name" label={t.deviceName} />
-        <Proof />
+        <ReauthenticationFields />
       </DialogButton>
     </Card>
   );

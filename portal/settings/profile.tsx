@@ -6,17 +6,17 @@ import { endSession } from "../api/session.ts";
 import { LANGUAGES, language } from "../language/language.ts";
 import { Initials, useAvatar } from "../photos/avatar.tsx";
 import { type PictureChange, PictureField } from "../photos/picture-field.tsx";
-import { shrink } from "../photos/shrink.ts";
+import { shrinkPhoto } from "../photos/shrink.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
 import { dropAllDrafts } from "../ui/drafts.ts";
 import { Field, Select } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { SettingsPage } from "./frame.tsx";
 import { explain, t } from "./words.ts";
@@ -26,27 +26,27 @@ export default function Profile(): VNode {
   const avatar = useAvatar(me.id);
   const [picture, setPicture] = useState<PictureChange>();
 
-  async function save({ text, optional }: Values): Promise<unknown> {
-    if (picture) await api.put("/users/me/avatar", { file: await shrink(picture) });
+  async function save({ text, optional }: FormValues): Promise<unknown> {
+    if (picture) await api.put("/users/me/avatar", { file: await shrinkPhoto(picture) });
     if (picture === null) await api.delete("/users/me/avatar");
-    const chosen = text("language");
+    const chosenLanguage = text("language");
     return patchChanges("/users/me", {
       stored: me,
       body: {
         displayName: text("displayName"),
         phone: optional("phone")?.replace(/[\s()/-]/g, "") ?? null,
-        // Keeps a region such as de-AT.
-        locale: chosen === language() ? undefined : chosen,
+        // Don't send an unchanged language, so that a stored locale with a region, such as de-AT, is kept.
+        locale: chosenLanguage === language() ? undefined : chosenLanguage,
       },
     });
   }
 
-  async function erase({ text }: Values): Promise<void> {
+  async function deleteAccount({ text }: FormValues): Promise<void> {
     if (text("email").toLowerCase() !== me.email) throw new InputError(t.otherAddress);
     await api.delete("/users/me");
     dropAllDrafts();
     endSession();
-    tell(t.deleted);
+    showToast(t.deleted);
   }
 
   return (
@@ -58,7 +58,7 @@ export default function Profile(): VNode {
           onSubmit={save}
           onDone={() => {
             setPicture(undefined);
-            tell(common.saved);
+            showToast(common.saved);
           }}
         >
           <PictureField
@@ -108,7 +108,7 @@ export default function Profile(): VNode {
           <DialogButton
             title={t.deleteAccount}
             kind="danger"
-            onSubmit={erase}
+            onSubmit={deleteAccount}
             explain={explain}
           >
             <p>{t.deleteWarning({ hasFees: installed.billing })}</p>

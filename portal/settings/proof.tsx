@@ -1,8 +1,11 @@
-/** Changes of the login ask for the password again, and for the second factor if there is one. */
+/**
+ * The fields that confirm a change of the login settings: the current password, and the second factor if the user has
+ * one.
+ */
 import type { VNode } from "preact";
 import { useApi } from "../api/hooks.ts";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
 export const CurrentPassword = (): VNode => (
@@ -14,20 +17,22 @@ export const CurrentPassword = (): VNode => (
   />
 );
 
-export function Proof(): VNode {
-  const hasSecond = useApi("/users/me/second-factor").data?.enabled;
+export function ReauthenticationFields(): VNode {
+  const hasSecondFactor = useApi("/users/me/second-factor").data?.enabled;
   return (
     <>
       <CurrentPassword />
-      {hasSecond && <Field name="code" label={t.code} autocomplete="one-time-code" />}
+      {hasSecondFactor && (
+        <Field name="code" label={t.code} autocomplete="one-time-code" />
+      )}
     </>
   );
 }
 
-export const proofOf = ({
-  exact,
+export const readCredentials = ({
+  exact: rawText,
   optional,
-}: Values): { currentPassword: string; code: string | undefined } => ({
-  currentPassword: exact("currentPassword"),
+}: FormValues): { currentPassword: string; code: string | undefined } => ({
+  currentPassword: rawText("currentPassword"),
   code: optional("code"),
 });

@@ -5,31 +5,33 @@ import { api } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
-import { Proof, proofOf } from "./proof.tsx";
+import { ReauthenticationFields, readCredentials } from "./proof.tsx";
 import { explain, t } from "./words.ts";
 
 export function SecondFactor(): VNode {
   const state = useApi("/users/me/second-factor");
-  const [begun, setBegun] = useState<{ secret: string; uri: string }>();
+  const [pendingSetup, setPendingSetup] = useState<{ secret: string; uri: string }>();
   const [codes, setCodes] = useState<string[]>([]);
 
-  async function confirm({ text }: Values): Promise<void> {
+  async function confirm({ text }: FormValues): Promise<void> {
     const body = { code: text("code") };
     setCodes((await api.post("/users/me/second-factor/confirm", { body })).recoveryCodes);
-    setBegun(undefined);
+    setPendingSetup(undefined);
   }
-  async function begin(values: Values): Promise<void> {
-    setBegun(await api.post("/users/me/second-factor", { body: proofOf(values) }));
+  async function startSetup(values: FormValues): Promise<void> {
+    setPendingSetup(
+      await api.post("/users/me/second-factor", { body: readCredentials(values) }),
+    );
   }
-  async function disable(values: Values): Promise<void> {
-    await api.post("/users/me/second-factor/disable", { body: proofOf(values) });
+  async function disable(values: FormValues): Promise<void> {
+    await api.post("/users/me/second-factor/disable", { body: readCredentials(values) });
     setCodes([]);
   }
 
-  if (begun)
+  if (pendingSetup)
     return (
       <Card title={t.secondFactor}>
         <p>{t.scan}</p>
@@ -38,9 +40,9 @@ export function SecondFactor(): VNode {
           width={200}
           height={200}
           alt={t.qrCode}
-          src={`data:image/svg+xml,${encodeURIComponent(renderSVG(begun.uri, { border: 3 }))}`}
+          src={`data:image/svg+xml,${encodeURIComponent(renderSVG(pendingSetup.uri, { border: 3 }))}`}
         />
-        <p class="font-monospace user-select-all">{begun.secret}</p>
+        <p class="font-monospace user-select-all">{pendingSetup.secret}</p>
         <Form submit={t.turnOn} onSubmit={confirm} explain={explain}>
           <Field
             name="code"
@@ -59,20 +61,20 @@ export function SecondFactor(): VNode {
           <div class="prose font-monospace user-select-all">{codes.join("\n")}</div>
         </div>
       )}
-      <Loaded from={state}>
+      <WhenLoaded from={state}>
         {({ enabled }) => (
           <>
             <p>{enabled ? t.secondIsOn : t.secondIsOff}</p>
             <DialogButton
               title={enabled ? t.turnOff : t.setUp}
-              onSubmit={enabled ? disable : begin}
+              onSubmit={enabled ? disable : startSetup}
               explain={explain}
             >
-              <Proof />
+              <ReauthenticationFields />
             </DialogButton>
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Card>
   );
 }

@@ -1,35 +1,35 @@
 import type { VNode } from "preact";
 import { api } from "../api/api.ts";
 import { endSession } from "../api/session.ts";
-import { NewPassword } from "../entrance/parts.tsx";
+import { NewPasswordField } from "../entrance/parts.tsx";
 import { canUsePasskeys } from "../entrance/passkeys.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { Card } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { SettingsPage } from "./frame.tsx";
 import { Passkeys } from "./passkeys.tsx";
-import { CurrentPassword, Proof, proofOf } from "./proof.tsx";
+import { CurrentPassword, ReauthenticationFields, readCredentials } from "./proof.tsx";
 import { SecondFactor } from "./second-factor.tsx";
 import { explain, t } from "./words.ts";
 
-async function changePassword({ exact }: Values): Promise<void> {
+async function changePassword({ exact: rawText }: FormValues): Promise<void> {
   const body = {
-    currentPassword: exact("currentPassword"),
-    newPassword: exact("password"),
+    currentPassword: rawText("currentPassword"),
+    newPassword: rawText("password"),
   };
   await api.post("/auth/change-password", { body });
   endSession();
-  tell(t.passwordChanged);
+  showToast(t.passwordChanged);
 }
 
-async function changeEmail(values: Values): Promise<void> {
+async function changeEmail(values: FormValues): Promise<void> {
   await api.post("/users/me/email", {
-    body: { email: values.text("email"), ...proofOf(values) },
+    body: { email: values.text("email"), ...readCredentials(values) },
   });
-  tell(t.twoLinks);
+  showToast(t.twoLinks);
 }
 
 async function logOutEverywhere(): Promise<void> {
@@ -49,12 +49,12 @@ export default function Security(): VNode {
             explain={explain}
           >
             <CurrentPassword />
-            <NewPassword />
+            <NewPasswordField />
           </DialogButton>
           <DialogButton title={t.changeEmail} onSubmit={changeEmail} explain={explain}>
             <p>{t.twoLinks}</p>
             <Field name="email" label={t.newEmail} type="email" />
-            <Proof />
+            <ReauthenticationFields />
           </DialogButton>
           <DialogButton title={t.logOutEverywhere} onSubmit={logOutEverywhere} />
         </div>

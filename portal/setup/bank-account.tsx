@@ -1,4 +1,4 @@
-/** The billing settings that a first invoice needs. */
+/** The setup's dialog for the bank account and the other billing settings that are needed before the first invoice. */
 
 import type { VNode } from "preact";
 import type { BillingSettings } from "../api/api.ts";
@@ -12,7 +12,7 @@ import { t as money } from "../money/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field, Select } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { common } from "../ui/words.ts";
 import { guessFromIban } from "./guess-from-iban.ts";
 
@@ -27,13 +27,13 @@ function fillEmptyChoices({ value, form }: HTMLInputElement): void {
   }
 }
 
-export function BankAccount({ of }: { of: BillingSettings }): VNode {
+export function BankAccount({ of: settings }: { of: BillingSettings }): VNode {
   const { id, name } = useBuilding();
-  const save = ({ text }: Values): Promise<void> =>
+  const save = ({ text }: FormValues): Promise<void> =>
     patchChanges("/buildings/{id}/billing", {
-      stored: of,
+      stored: settings,
       path: { id },
-      version: of.version,
+      version: settings.version,
       body: {
         ownerName: text("ownerName"),
         iban: text("iban").replaceAll(" ", ""),
@@ -55,12 +55,12 @@ export function BankAccount({ of }: { of: BillingSettings }): VNode {
         name="ownerName"
         label={labels.ownerName}
         help={labels.ownerHelp}
-        initial={of.ownerName ?? name}
+        initial={settings.ownerName ?? name}
       />
       <Field
         name="iban"
         label={labels.iban}
-        initial={groupInFours(of.iban ?? "")}
+        initial={groupInFours(settings.iban ?? "")}
         autocomplete="off"
         onInput={({ currentTarget }) => fillEmptyChoices(currentTarget)}
       />
@@ -68,20 +68,20 @@ export function BankAccount({ of }: { of: BillingSettings }): VNode {
         name="country"
         label={labels.country}
         choices={[["", money.choose], ...listCountries()]}
-        initial={of.country ?? ""}
+        initial={settings.country ?? ""}
       />
       <Select
         name="currency"
         label={labels.currency}
         help={labels.currencyHelp}
         choices={[["", money.choose], ...listCurrencies()]}
-        initial={of.currency ?? ""}
+        initial={settings.currency ?? ""}
       />
       <Select
         name="language"
         label={labels.language}
         choices={Object.entries(LANGUAGES)}
-        initial={of.currency ? of.language : language()}
+        initial={settings.currency ? settings.language : language()}
       />
     </DialogButton>
   );

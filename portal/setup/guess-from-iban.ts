@@ -12,7 +12,10 @@ const COUNTRIES_BY_CURRENCY = {
   UAH: "UA",
 };
 
-/** The bank's country and its currency, for most of Europe. */
+/**
+ * Guesses the country and its currency from an IBAN's first two letters. It knows most European countries, and returns
+ * undefined for others.
+ */
 export function guessFromIban(
   iban: string,
 ): { country: string; currency: string } | undefined {

@@ -1,4 +1,7 @@
-/** Leads from the start view into the setup. Reading all steps takes five requests, so the browser remembers the result. */
+/**
+ * A banner on the start page that leads to a building's unfinished setup. Checking all setup steps takes five requests,
+ * so the setup view stores its result in `localStorage` for this banner.
+ */
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
@@ -8,10 +11,10 @@ import { texts } from "../language/texts.ts";
 import { isAdmin, usePerson } from "../shell/person.ts";
 
 const t = texts("menu/setup");
-const UNFINISHED = "residents.setup/";
+const STORAGE_KEY_PREFIX = "residents.setup/";
 
 export function rememberSetup(buildingId: string, isUnfinished: boolean): void {
-  localStorage.setItem(UNFINISHED + buildingId, isUnfinished ? "1" : "0");
+  localStorage.setItem(STORAGE_KEY_PREFIX + buildingId, isUnfinished ? "1" : "0");
 }
 
 export function SetupPrompt(): VNode | null {
@@ -22,14 +25,15 @@ export function SetupPrompt(): VNode | null {
   useLayoutEffect(() => {
     if (isFirstRun) route("/app/admin/buildings/new", true);
   }, [isFirstRun]);
-  const remembered = building && localStorage.getItem(UNFINISHED + building.id);
-  // An invited manager has not seen the setup yet.
+  const storedFlag = building && localStorage.getItem(STORAGE_KEY_PREFIX + building.id);
+  // Nothing is stored if the manager hasn't opened the setup yet, for example after being invited. The setup then
+  // counts as unfinished if the building has no flats.
   const flats = useApi(
     "/buildings/{id}/units",
     { path: { id: building?.id ?? "" }, query: { limit: 1 } },
-    { enabled: isManager && remembered === null },
+    { enabled: isManager && storedFlag === null },
   );
-  const isUnfinished = remembered ? remembered === "1" : flats.data?.items.length === 0;
+  const isUnfinished = storedFlag ? storedFlag === "1" : flats.data?.items.length === 0;
   if (!building || !isManager || isHidden || !isUnfinished) return null;
   const hide = (): void => {
     rememberSetup(building.id, false);

@@ -1,4 +1,7 @@
-/** The steps from a new building to invited residents. What is done is read from the data, so anybody can go on anywhere. */
+/**
+ * The checklist that leads from a new building to invited residents. Progress is derived from the building's data, so
+ * any manager can continue on any device.
+ */
 import { Circle, CircleCheck } from "lucide-preact";
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
@@ -6,7 +9,7 @@ import { useLocation } from "preact-iso/router";
 import { texts } from "../language/texts.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { rememberSetup } from "./prompt.tsx";
 import { type Step, useSteps } from "./steps.tsx";
@@ -16,31 +19,38 @@ const t = texts("setup");
 export default function Setup(): VNode {
   return (
     <Page title={t.title({ building: useBuilding().name })}>
-      <Loaded from={useSteps()}>{(steps) => <Steps of={steps} />}</Loaded>
+      <WhenLoaded from={useSteps()}>{(steps) => <Steps of={steps} />}</WhenLoaded>
     </Page>
   );
 }
 
 function Steps({ of: steps }: { of: Step[] }): VNode {
   const { id } = useBuilding();
-  const { step: chosen } = useLocation().query;
-  const open = steps.filter(({ result }) => !result);
-  const from = steps.findIndex(({ name }) => name === chosen);
-  const [current = open[0], next] = open.filter((step) => steps.indexOf(step) >= from);
-  useEffect(() => rememberSetup(id, open.length > 0), [id, open.length]);
+  const { step: requestedStep } = useLocation().query;
+  const openSteps = steps.filter(({ result }) => !result);
+  const startIndex = steps.findIndex(({ name }) => name === requestedStep);
+  const [currentStep = openSteps[0], nextStep] = openSteps.filter(
+    (step) => steps.indexOf(step) >= startIndex,
+  );
+  useEffect(() => rememberSetup(id, openSteps.length > 0), [id, openSteps.length]);
   return (
     <>
-      <p role="status" class={current ? "" : "alert alert-success"}>
-        {current
-          ? t.progress({ done: steps.length - open.length, all: steps.length })
+      <p role="status" class={currentStep ? "" : "alert alert-success"}>
+        {currentStep
+          ? t.progress({ done: steps.length - openSteps.length, all: steps.length })
           : t.finished}
       </p>
       <ol class="list-group mb-3">
         {steps.map((step) => (
-          <StepRow key={step.name} of={step} isCurrent={step === current} next={next} />
+          <StepRow
+            key={step.name}
+            of={step}
+            isCurrent={step === currentStep}
+            next={nextStep}
+          />
         ))}
       </ol>
-      {installed.billing && !current && (
+      {installed.billing && !currentStep && (
         <div class="d-flex flex-wrap gap-2">
           <a class="btn btn-primary" href="/app/money/fees">
             {t.charge}
@@ -55,15 +65,15 @@ function Steps({ of: steps }: { of: Step[] }): VNode {
 }
 
 function StepRow({
-  of,
+  of: step,
   isCurrent,
-  next,
+  next: nextStep,
 }: {
   of: Step;
   isCurrent: boolean;
   next: Step | undefined;
 }): VNode {
-  const { name, result, href, help, actions, followUp } = of;
+  const { name, result, href, help, actions, followUp } = step;
   const Icon = result ? CircleCheck : Circle;
   return (
     <li
@@ -90,8 +100,8 @@ function StepRow({
             <p class="my-2">{help}</p>
             <div class="d-flex flex-wrap align-items-center gap-2">
               {actions}
-              {next && (
-                <a class="btn btn-secondary" href={`/app/setup?step=${next.name}`}>
+              {nextStep && (
+                <a class="btn btn-secondary" href={`/app/setup?step=${nextStep.name}`}>
                   {name === "manager" ? t.myself : t.later}
                 </a>
               )}

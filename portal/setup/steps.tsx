@@ -18,24 +18,24 @@ const t = texts("setup");
 
 export interface Step {
   name: "building" | "manager" | "flats" | "bank" | "fees" | "invitations";
-  /** What has been set up. Empty or false while the step is open. */
+  /** A summary of what has been set up. It is empty or false while the step isn't done. */
   result: string | false;
-  /** The view in which it is changed later. */
+  /** The URL of the view in which these settings can be changed later. */
   href: string;
   help?: string;
   actions?: ComponentChildren;
-  /** What may remain to do when the step counts as done. */
+  /** Buttons for optional work that remains after the step counts as done. */
   followUp?: ComponentChildren;
 }
 
-async function loadMoney(id: string) {
+async function loadBilling(id: string) {
   const [settings, plans] = await Promise.all([
     api.get("/buildings/{id}/billing", { path: { id } }),
     api.get("/buildings/{id}/charge-plans", { path: { id } }),
   ]);
   return { settings, plans: plans.items };
 }
-type Money = Awaited<ReturnType<typeof loadMoney>>;
+type BillingData = Awaited<ReturnType<typeof loadBilling>>;
 
 async function loadProgress(id: string) {
   const [path, query] = [{ id }, { limit: 100 }];
@@ -43,7 +43,7 @@ async function loadProgress(id: string) {
     api.get("/buildings/{id}/staff", { path, query }),
     api.get("/buildings/{id}/staff-invitations", { path, query }),
     api.get("/buildings/{id}/people", { path, query: { limit: 1 } }),
-    installed.billing && loadMoney(id),
+    installed.billing && loadBilling(id),
   ]);
   return {
     managers: staff.items.filter(({ roles }) => roles.includes("manager")),
@@ -72,14 +72,17 @@ export function useSteps(): Loadable<Step[]> {
   return { data: steps, error, refetch };
 }
 
-/** Whoever creates a building manages it, so going on without a colleague completes this step too. */
+/**
+ * Describes the step of inviting a manager. The building's creator is already its manager, so the step also counts as
+ * done if the user moves on without inviting anybody.
+ */
 const describeManager = (
   { managers, invited, totals }: Progress,
-  hasGoneOn: boolean,
+  hasMovedOn: boolean,
 ): Step => ({
   name: "manager",
   result:
-    (managers.length + invited.length > 1 || totals.units > 0 || hasGoneOn) &&
+    (managers.length + invited.length > 1 || totals.units > 0 || hasMovedOn) &&
     [
       ...managers.map(({ displayName }) => displayName),
       ...invited.map(({ email }) => t.isInvited({ email })),
@@ -104,7 +107,7 @@ const describeFlats = ({ totals: { units } }: Progress): Step => ({
   ),
 });
 
-const describeBank = ({ settings }: Money): Step => ({
+const describeBank = ({ settings }: BillingData): Step => ({
   name: "bank",
   result:
     !!settings.ownerName &&
@@ -116,7 +119,7 @@ const describeBank = ({ settings }: Money): Step => ({
   actions: <BankAccount of={settings} />,
 });
 
-const describeFees = ({ plans, settings: { currency } }: Money): Step => ({
+const describeFees = ({ plans, settings: { currency } }: BillingData): Step => ({
   name: "fees",
   result: plans.map(({ name }) => name).join(", "),
   href: "/app/money/fees",

@@ -1,24 +1,33 @@
-/** Staff's addresses name the building: `/app/b/<id>/money/bank`. Views read and write them without it. */
-const BUILDING = /^\/app\/b\/([\w-]+)\/?/;
-/** Joining leads to another building. */
-const VIEW = /^\/app(?:\/(?!assets\/|join\b)|$|(?=[?#]))/;
+/**
+ * Matches the building in a URL. The staff's URLs include the current building, as in `/app/b/<id>/money/bank`, but
+ * views read and write URLs without that part.
+ */
+const BUILDING_PREFIX = /^\/app\/b\/([\w-]+)\/?/;
+/**
+ * Matches the start of a view's URL, where a building can be inserted. Assets are excluded, and so is `/app/join`,
+ * because joining leads to a different building.
+ */
+const VIEW_PREFIX = /^\/app(?:\/(?!assets\/|join\b)|$|(?=[?#]))/;
 
 export const parseBuilding = (address: string): string | undefined =>
-  BUILDING.exec(address)?.[1];
+  BUILDING_PREFIX.exec(address)?.[1];
 
 export const withoutBuilding = (address: string): string =>
-  address.replace(BUILDING, "/app/");
+  address.replace(BUILDING_PREFIX, "/app/");
 
-/** An address that already names a building, or is no view of the portal, stays as it is. */
+/**
+ * Inserts a building into a view's URL: `/app/money` becomes `/app/b/<id>/money`. A URL that already names a building,
+ * or isn't a view of the portal, is returned unchanged.
+ */
 export const inBuilding = (
   buildingId: string | null | undefined,
   address: string,
 ): string =>
-  buildingId && !BUILDING.test(address)
-    ? address.replace(VIEW, `/app/b/${buildingId}/`)
+  buildingId && !BUILDING_PREFIX.test(address)
+    ? address.replace(VIEW_PREFIX, `/app/b/${buildingId}/`)
     : address;
 
-/** Empty values are left out. */
+/** Appends a query string to the path. Parameters with empty values are left out. */
 export function withQuery(
   path: string,
   query: Readonly<Record<string, string | undefined>>,

@@ -2,54 +2,56 @@ import { QueryClientProvider } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { queries } from "../api/hooks.ts";
+import { queryClient } from "../api/hooks.ts";
 import { isLoggedIn } from "../api/session.ts";
 import { entrance, LOGIN } from "../entrance/index.ts";
 import { language } from "../language/language.ts";
 import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
 import { Toasts } from "../ui/toast.tsx";
-import { Inside } from "./inside.tsx";
-import { Lazy } from "./lazy.tsx";
-import { match } from "./match.ts";
+import { LoggedInApp } from "./inside.tsx";
+import { LazyView } from "./lazy.tsx";
+import { matchView } from "./match.ts";
 import { Router } from "./router.tsx";
 import { installed } from "./services.ts";
 import { restoreScroll } from "./way-back.ts";
 import { t } from "./words.ts";
 
-/** Draws again after each of these events of the window. @returns how many have come */
-function useEvents(...names: string[]): number {
-  const [seen, setSeen] = useState(0);
+/** Renders the component again whenever the window fires one of these events. Returns the number of events so far. */
+function useWindowEvents(...names: string[]): number {
+  const [eventCount, setEventCount] = useState(0);
   useLayoutEffect(() => {
-    const hear = (): void => setSeen((before) => before + 1);
-    for (const name of names) addEventListener(name, hear);
+    const onEvent = (): void => setEventCount((count) => count + 1);
+    for (const name of names) addEventListener(name, onEvent);
     return () => {
-      for (const name of names) removeEventListener(name, hear);
+      for (const name of names) removeEventListener(name, onEvent);
     };
   }, names);
-  return seen;
+  return eventCount;
 }
 
 export const App = (): VNode => (
   <Router>
-    <QueryClientProvider client={queries}>
-      <Offline />
-      <Current />
+    <QueryClientProvider client={queryClient}>
+      <OfflineBanner />
+      <CurrentScreen />
       <Toasts />
     </QueryClientProvider>
   </Router>
 );
 
-function Current(): VNode {
+function CurrentScreen(): VNode {
   const { path, url } = useLocation();
-  const sessions = useEvents("sessionchange");
-  useEvents("languagechange");
+  const sessionChanges = useWindowEvents("sessionchange");
+  useWindowEvents("languagechange");
   document.documentElement.lang = language();
   useEffect(() => scrollTo({ top: 0, behavior: "instant" }), [path]);
   useEffect(restoreScroll, [url]);
-  const open = match(entrance.views, path);
-  if (!open && isLoggedIn()) return <Inside key={`${sessions} ${language()}`} />;
-  // The login takes the place of any view, so that a link in an e-mail leads to its target afterwards.
-  const found = open ?? { view: LOGIN, params: {} };
+  const publicMatch = matchView(entrance.views, path);
+  if (!publicMatch && isLoggedIn())
+    return <LoggedInApp key={`${sessionChanges} ${language()}`} />;
+  // Without a session, show the login form but keep the URL, so that a link from an email opens its target after the
+  // login.
+  const viewMatch = publicMatch ?? { view: LOGIN, params: {} };
   return (
     <main class="entrance mx-auto px-3 pt-5">
       <div class="d-flex flex-wrap align-items-center gap-2 fw-semibold mb-3">
@@ -61,14 +63,14 @@ function Current(): VNode {
           </div>
         </div>
       </div>
-      <Lazy key={`${found.view.path} ${language()}`} {...found} />
+      <LazyView key={`${viewMatch.view.path} ${language()}`} {...viewMatch} />
       <FirmFooter />
     </main>
   );
 }
 
-function Offline(): VNode {
-  useEvents("online", "offline");
+function OfflineBanner(): VNode {
+  useWindowEvents("online", "offline");
   return (
     <div role="status" class="sticky-top">
       {!navigator.onLine && (

@@ -1,58 +1,69 @@
-/** Decides which building a tab shows: that of the open record, that of the address, or the one used last. */
+/**
+ * Decides which building a tab shows. In order of preference: the building of the open record, the building in the URL,
+ * or the building that was used last.
+ */
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { Building, User } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import type { Match } from "./match.ts";
 import {
+  buildPerson,
+  getRememberedBuilding,
   type Person,
-  personOf,
   rememberBuilding,
-  rememberedBuilding,
   worksIn,
 } from "./person.ts";
-import { useAddressedBuilding } from "./router.tsx";
+import { useUrlBuilding } from "./router.tsx";
 
-/** The view asks for the same record, so this costs no request. */
-function useRecordBuilding(found: Match | undefined): string | undefined {
-  const record = found?.view.record;
+/**
+ * Returns the id of the building to which the open record belongs. This causes no extra request, because the view runs
+ * the same query.
+ */
+function useRecordBuilding(viewMatch: Match | undefined): string | undefined {
+  const recordRoute = viewMatch?.view.record;
   const { data } = useApi(
-    record ?? "/tickets/{id}",
-    { path: { id: found?.params.id ?? "" } },
-    { enabled: record !== undefined },
+    recordRoute ?? "/tickets/{id}",
+    { path: { id: viewMatch?.params.id ?? "" } },
+    { enabled: recordRoute !== undefined },
   );
-  return (record && data?.buildingId) ?? found?.params.buildingId;
+  return (recordRoute && data?.buildingId) ?? viewMatch?.params.buildingId;
 }
 
 export function useCurrentPerson(
   me: User,
   buildings: Building[],
-  found: Match | undefined,
+  viewMatch: Match | undefined,
 ): Person {
-  const [addressed, setAddressed] = useAddressedBuilding();
-  const [remembered] = useState(rememberedBuilding);
-  const [chosen, setChosen] = useState<string>();
-  const ofRecord = useRecordBuilding(found);
-  const isOwn = (id: unknown): boolean => buildings.some((one) => one.id === id);
-  const isAddressed =
-    addressed !== undefined || buildings.some(({ id }) => worksIn(me, id));
-  const wanted = [isAddressed ? ofRecord : undefined, addressed, chosen, remembered].find(
-    isOwn,
-  );
-  const person = personOf(me, buildings, wanted ?? null, (id) => {
+  const [urlBuildingId, setUrlBuildingId] = useUrlBuilding();
+  const [rememberedId] = useState(getRememberedBuilding);
+  const [chosenId, setChosenId] = useState<string>();
+  const recordBuildingId = useRecordBuilding(viewMatch);
+  const isOwnBuilding = (id: unknown): boolean =>
+    buildings.some((building) => building.id === id);
+  const usesUrlBuilding =
+    urlBuildingId !== undefined || buildings.some(({ id }) => worksIn(me, id));
+  const preferredId = [
+    usesUrlBuilding ? recordBuildingId : undefined,
+    urlBuildingId,
+    chosenId,
+    rememberedId,
+  ].find(isOwnBuilding);
+  const person = buildPerson(me, buildings, preferredId ?? null, (id) => {
     rememberBuilding(id);
-    setChosen(id);
-    if (isAddressed) setAddressed(id);
+    setChosenId(id);
+    if (usesUrlBuilding) setUrlBuildingId(id);
   });
-  const shown = person.building?.id;
-  // No other building takes the place of a foreign one. One that was just chosen may not be listed yet.
-  const keepsAddress =
-    addressed !== undefined &&
-    !isOwn(addressed) &&
-    (found?.view.inBuilding || addressed === chosen);
+  const shownId = person.building?.id;
+  // If the URL names a building that isn't in the user's list, keep the URL in two cases. A view that needs a building
+  // must not silently show a different one. And a building that the user has just chosen may not be listed yet.
+  const keepsUrl =
+    urlBuildingId !== undefined &&
+    !isOwnBuilding(urlBuildingId) &&
+    (viewMatch?.view.inBuilding || urlBuildingId === chosenId);
   useLayoutEffect(() => {
-    if (!isAddressed || keepsAddress) return;
-    if (shown) rememberBuilding(shown);
-    if (shown !== addressed) setAddressed(shown);
-  }, [isAddressed, keepsAddress, shown, addressed]);
+    if (!usesUrlBuilding || keepsUrl) return;
+    if (shownId) rememberBuilding(shownId);
+    if (shownId !== urlBuildingId) setUrlBuildingId(shownId);
+  }, [usesUrlBuilding, keepsUrl, shownId, urlBuildingId]);
   return person;
 }

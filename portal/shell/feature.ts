@@ -1,11 +1,14 @@
-/** What a folder of the portal tells the shell. Its views are loaded when they are opened. */
+/**
+ * The types with which a feature declares its views and menu entries to the app. A view's code is loaded when the view
+ * is opened.
+ */
 import type { LucideIcon } from "lucide-preact";
 import type { ComponentType } from "preact";
-import type { Answer, Path } from "../api/api.ts";
+import type { Path, ResponseBody } from "../api/api.ts";
 import type { Person } from "./person.ts";
 
 type RecordPath = {
-  [P in Path<"get"> & `${string}/{id}`]: Answer<"get", P> extends {
+  [P in Path<"get"> & `${string}/{id}`]: ResponseBody<"get", P> extends {
     buildingId: string | null;
   }
     ? P
@@ -13,27 +16,33 @@ type RecordPath = {
 }[Path<"get"> & `${string}/{id}`];
 
 export interface View {
-  /** Below /app: `/tickets/:id`. The view gets the parameters as props. Fixed paths come before those with parameters. */
+  /**
+   * The URL pattern without `/app`, such as `/tickets/:id`. The view receives the parameters as props. The first match
+   * wins, so list fixed paths before those with parameters.
+   */
   path: string;
   load: () => Promise<{ default: ComponentType<never> }>;
-  /** Needs a building; whoever has none is asked to join one. */
+  /** Whether the view needs a current building. A user without a building is asked to join one instead. */
   inBuilding?: true;
-  /** The route of the record that `:id` names. Staff are taken to its building, as they are to a `:buildingId`. */
+  /**
+   * The API route of the record that `:id` refers to. When staff open the view, the app switches to that record's
+   * building. A `:buildingId` in the path has the same effect.
+   */
   record?: RecordPath;
 }
 
 export interface MenuEntry {
-  /** Below /app. */
+  /** The URL of the entry's view, without `/app`. */
   path: string;
   icon: LucideIcon;
-  /** At most 12 letters for those with `tab`. */
+  /** Returns the entry's label. With `tabOrder`, it must fit the phone's tab bar, so use at most 12 letters. */
   text: () => string;
   group: "top" | "office" | "home" | "provider" | "me";
-  /** Whether it is offered to that person. Default: to everybody. */
+  /** Returns whether this user sees the entry. By default, everybody does. */
   isFor?: (person: Person) => boolean;
-  /** Wants a place in a phone's bar. The four lowest numbers get one. */
+  /** The entry's position in the phone's tab bar. The four visible entries with the lowest numbers appear there. */
   tab?: number;
-  unread?: keyof Answer<"get", "/unread">;
+  unread?: keyof ResponseBody<"get", "/unread">;
 }
 
 export interface Feature {

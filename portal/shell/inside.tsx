@@ -1,4 +1,4 @@
-/** The frame around the views of somebody who is logged in. */
+/** The frame around the views of a logged-in user: the menu, the header and the footer. */
 
 import { Bell, Search } from "lucide-preact";
 import type { VNode } from "preact";
@@ -10,57 +10,59 @@ import { useApi } from "../api/hooks.ts";
 import { followChanges } from "../api/live.ts";
 import { features } from "../features.ts";
 import { HelpLink } from "../help/link.tsx";
-import { moment } from "../language/format.ts";
+import { formatDateTime } from "../language/format.ts";
 import { setLocale } from "../language/texts.ts";
 import { useIsPrinting } from "../print/print.tsx";
 import { renewPush } from "../settings/push.ts";
 import { SetupPrompt } from "../setup/prompt.tsx";
-import { draftsBelongTo } from "../ui/drafts.ts";
+import { setDraftOwner } from "../ui/drafts.ts";
 import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { inBuilding } from "./address.ts";
 import { useCurrentPerson } from "./current-building.ts";
-import { Lazy } from "./lazy.tsx";
-import { match } from "./match.ts";
-import { MenuView, PhoneBar, WholeMenu } from "./menu.tsx";
+import { LazyView } from "./lazy.tsx";
+import { matchView } from "./match.ts";
+import { FullMenu, MenuView, PhoneBar } from "./menu.tsx";
 import { useOwnBuildings } from "./own-buildings.ts";
 import { PersonContext, usePerson } from "./person.ts";
-import { useAddressedBuilding } from "./router.tsx";
+import { useUrlBuilding } from "./router.tsx";
 import { SearchField } from "./search-field.tsx";
 import { t } from "./words.ts";
 
 const VIEWS = features.flatMap(({ views }) => views);
 
-export function Inside(): VNode {
+export function LoggedInApp(): VNode {
   const me = useApi("/users/me");
   const buildings = useOwnBuildings(me.data);
   useEffect(() => {
-    const following = new AbortController();
-    followChanges(following.signal);
-    return () => following.abort();
+    const liveUpdates = new AbortController();
+    followChanges(liveUpdates.signal);
+    return () => liveUpdates.abort();
   }, []);
   return (
-    <Loaded from={me}>
+    <WhenLoaded from={me}>
       {(user) => (
-        <Loaded from={buildings}>{(all) => <Frame me={user} buildings={all} />}</Loaded>
+        <WhenLoaded from={buildings}>
+          {(items) => <Frame me={user} buildings={items} />}
+        </WhenLoaded>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
 function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
-  useState(() => draftsBelongTo(me.id));
+  useState(() => setDraftOwner(me.id));
   useLayoutEffect(() => setLocale(me.locale), [me.locale]);
   useEffect(() => {
     renewPush().then(
-      (works) => works || tell(t.pushEnded),
-      // Without a connection, the next visit tries again.
+      (isPushWorking) => isPushWorking || showToast(t.pushEnded),
+      // A failure, such as a lost connection, is ignored. The next visit tries again.
       () => {},
     );
   }, [me.id]);
-  const person = useCurrentPerson(me, buildings, match(VIEWS, useLocation().path));
+  const person = useCurrentPerson(me, buildings, matchView(VIEWS, useLocation().path));
   return (
     <PersonContext.Provider value={person}>
       <div class="d-flex">
@@ -69,15 +71,15 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
             {t.skip}
           </a>
           <div class="mb-3">
-            <Place />
+            <BuildingSwitcher />
           </div>
           {person.isStaff && <SearchField />}
           <HelpLink />
-          <WholeMenu label={t.menu} />
+          <FullMenu label={t.menu} />
         </aside>
         <div class="beside">
           <header class="d-flex align-items-center justify-content-between gap-2 d-lg-none bg-body border-bottom px-3 py-2">
-            <Place />
+            <BuildingSwitcher />
             <div class="d-flex gap-2">
               {person.isStaff && (
                 <a class="btn btn-secondary p-2" href="/app/search" aria-label={t.find}>
@@ -90,7 +92,7 @@ function Frame({ me, buildings }: { me: User; buildings: Building[] }): VNode {
           </header>
           <main id="content" class="px-3 pt-3 px-lg-4 pt-lg-4">
             <ServerNotice />
-            <PrintHead />
+            <PrintHeader />
             <CurrentView />
             <FirmFooter />
           </main>
@@ -117,15 +119,16 @@ function NotificationBell(): VNode {
   );
 }
 
-function Place(): VNode {
-  const { building, buildings, choose } = usePerson();
+function BuildingSwitcher(): VNode {
+  const { building, buildings, choose: selectBuilding } = usePerson();
   const { path, route } = useLocation();
-  const [addressed] = useAddressedBuilding();
+  const [urlBuildingId] = useUrlBuilding();
   function switchTo(id: string): void {
-    // A record, and what the query names, belong to the building that is left.
-    const isRecord = match(VIEWS, path)?.view.path.includes(":");
-    if (addressed) route(inBuilding(id, isRecord ? "/app/" : path));
-    else choose(id);
+    // A record's id and the URL's query belong to the old building. So drop the query, and go from a record's view to
+    // the start page.
+    const isRecord = matchView(VIEWS, path)?.view.path.includes(":");
+    if (urlBuildingId) route(inBuilding(id, isRecord ? "/app/" : path));
+    else selectBuilding(id);
   }
   return (
     <div class="d-flex align-items-center gap-2 fw-semibold">
@@ -152,8 +155,8 @@ function Place(): VNode {
   );
 }
 
-/** On paper, in place of the menu: which building, and of when. */
-function PrintHead(): VNode | null {
+/** A header that appears only in printouts. It names the building and the time of printing. */
+function PrintHeader(): VNode | null {
   const { building } = usePerson();
   const { everywhere } = useLocation().query;
   if (!useIsPrinting()) return null;
@@ -162,7 +165,7 @@ function PrintHead(): VNode | null {
       <span>
         {building && !everywhere ? `${building.name}, ${building.address}` : SITE_NAME}
       </span>
-      <span>{moment(new Date().toISOString())}</span>
+      <span>{formatDateTime(new Date().toISOString())}</span>
     </div>
   );
 }
@@ -170,18 +173,21 @@ function PrintHead(): VNode | null {
 function CurrentView(): VNode {
   const { path } = useLocation();
   const { building } = usePerson();
-  const [addressed = building?.id] = useAddressedBuilding();
-  const found = match(VIEWS, path);
+  const [urlBuildingId = building?.id] = useUrlBuilding();
+  const viewMatch = matchView(VIEWS, path);
   if (path === "/app/menu") return <MenuView />;
-  if (!found || (found.view.inBuilding && building && building.id !== addressed))
+  if (
+    !viewMatch ||
+    (viewMatch.view.inBuilding && building && building.id !== urlBuildingId)
+  )
     return (
       <Page title={t.notFound}>
-        {found && <p>{t.foreignBuilding}</p>}
+        {viewMatch && <p>{t.foreignBuilding}</p>}
         <a href={inBuilding(building?.id, "/app/")}>{t.toStart}</a>
       </Page>
     );
-  if (found.view.inBuilding && !building) return <NoBuilding />;
-  return <Lazy key={`${path} ${building?.id}`} {...found} />;
+  if (viewMatch.view.inBuilding && !building) return <NoBuilding />;
+  return <LazyView key={`${path} ${building?.id}`} {...viewMatch} />;
 }
 
 const NoBuilding = (): VNode => (

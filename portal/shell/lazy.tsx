@@ -8,31 +8,34 @@ import { common } from "../ui/words.ts";
 import type { View } from "./feature.ts";
 import { t } from "./words.ts";
 
-const loaded = new Map<View, ComponentType<object>>();
+const loadedComponents = new Map<View, ComponentType<object>>();
 
-/** Loads a view's code. That fails without a connection and after an upgrade; a reload mends both. */
-export function Lazy({ view, params }: { view: View; params: object }): VNode {
-  const [thrown] = useErrorBoundary((error) => console.error(error));
+/**
+ * Loads a view's code on demand, and renders the view. Loading fails without a connection or after a server upgrade. A
+ * reload fixes both, so the error page offers one.
+ */
+export function LazyView({ view, params }: { view: View; params: object }): VNode {
+  const [renderError] = useErrorBoundary((error) => console.error(error));
   const [state, setState] = useState<"loading" | "loaded" | "failed">("loading");
   useEffect(() => {
-    if (loaded.has(view)) return setState("loaded");
-    const shown = new AbortController();
+    if (loadedComponents.has(view)) return setState("loaded");
+    const mounted = new AbortController();
     view
       .load()
       .then(withTexts)
       .then(
         (module) => {
-          loaded.set(view, module.default as ComponentType<object>);
+          loadedComponents.set(view, module.default as ComponentType<object>);
           setState("loaded");
         },
         () => {
           setState("failed");
-          void reloadWhenReachable(shown.signal);
+          void reloadWhenReachable(mounted.signal);
         },
       );
-    return () => shown.abort();
+    return () => mounted.abort();
   }, [view]);
-  if (thrown || state === "failed")
+  if (renderError || state === "failed")
     return (
       <Page title={t.broken}>
         <button type="button" class="btn btn-primary" onClick={() => location.reload()}>
@@ -40,6 +43,6 @@ export function Lazy({ view, params }: { view: View; params: object }): VNode {
         </button>
       </Page>
     );
-  const Component = loaded.get(view);
+  const Component = loadedComponents.get(view);
   return Component ? <Component {...params} /> : <Loading />;
 }

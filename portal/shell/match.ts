@@ -6,11 +6,11 @@ export interface Match {
   params: Readonly<Record<string, string>>;
 }
 
-/** The first view whose pattern fits the address. */
-export function match(views: readonly View[], path: string): Match | undefined {
+/** Returns the first view whose URL pattern matches the path, with the path's parameters. */
+export function matchView(views: readonly View[], path: string): Match | undefined {
   for (const view of views) {
-    const found = exec(path, `/app${view.path}`);
-    if (found) return { view, params: found.params };
+    const result = exec(path, `/app${view.path}`);
+    if (result) return { view, params: result.params };
   }
   return undefined;
 }

@@ -1,4 +1,4 @@
-/** A desk has the menu at its side. A phone has a bar, and the whole menu as a view. */
+/** The main menu. Large screens show it as a sidebar. Phones show a tab bar, and the full menu as a separate view. */
 
 import { LogOut, Menu } from "lucide-preact";
 import type { VNode } from "preact";
@@ -15,37 +15,48 @@ import type { MenuEntry } from "./feature.ts";
 import { usePerson } from "./person.ts";
 import { t } from "./words.ts";
 
-const MORE: MenuEntry = { path: "/menu", icon: Menu, text: () => t.more, group: "me" };
+const MORE_ENTRY: MenuEntry = {
+  path: "/menu",
+  icon: Menu,
+  text: () => t.more,
+  group: "me",
+};
 const GROUPS = ["top", "office", "home", "provider", "me"] as const;
-const TABS = 4;
+const MAX_TABS = 4;
 
 function useEntries(): MenuEntry[] {
   const person = usePerson();
   return features
     .flatMap(({ menu = [] }) => menu)
-    .filter(({ isFor }) => isFor?.(person) ?? true);
+    .filter(({ isFor: isVisible }) => isVisible?.(person) ?? true);
 }
 
-function Entry({ of, among }: { of: MenuEntry; among: readonly MenuEntry[] }): VNode {
-  const here = `${useLocation().path}/`;
+function MenuLink({
+  of: entry,
+  among: entries,
+}: {
+  of: MenuEntry;
+  among: readonly MenuEntry[];
+}): VNode {
+  const currentPath = `${useLocation().path}/`;
   const unread = useApi("/unread").data;
-  const [current] = among
+  const [activeEntry] = entries
     .filter(({ path }) =>
-      path === "/" ? here === "/app/" : here.startsWith(`/app${path}/`),
+      path === "/" ? currentPath === "/app/" : currentPath.startsWith(`/app${path}/`),
     )
     .sort((a, b) => b.path.length - a.path.length);
-  const waiting = (of.unread && unread?.[of.unread]) ?? 0;
+  const unreadCount = (entry.unread && unread?.[entry.unread]) ?? 0;
   return (
     <a
-      href={`/app${of.path}`}
-      class={`nav-link ${of === current ? "active" : ""}`}
-      aria-current={of === current ? "page" : undefined}
+      href={`/app${entry.path}`}
+      class={`nav-link ${entry === activeEntry ? "active" : ""}`}
+      aria-current={entry === activeEntry ? "page" : undefined}
     >
-      <of.icon aria-hidden="true" />
-      {of.text()}
-      {waiting > 0 && (
+      <entry.icon aria-hidden="true" />
+      {entry.text()}
+      {unreadCount > 0 && (
         <span class="badge rounded-pill text-bg-danger ms-auto">
-          {waiting}
+          {unreadCount}
           <span class="visually-hidden"> {t.unread}</span>
         </span>
       )}
@@ -53,7 +64,7 @@ function Entry({ of, among }: { of: MenuEntry; among: readonly MenuEntry[] }): V
   );
 }
 
-export function WholeMenu({ label }: { label: string }): VNode {
+export function FullMenu({ label }: { label: string }): VNode {
   const entries = useEntries();
   const groups = GROUPS.filter((name) => entries.some(({ group }) => group === name));
   return (
@@ -66,7 +77,7 @@ export function WholeMenu({ label }: { label: string }): VNode {
           {entries
             .filter(({ group }) => group === name)
             .map((entry) => (
-              <Entry key={entry.path} of={entry} among={entries} />
+              <MenuLink key={entry.path} of={entry} among={entries} />
             ))}
         </>
       ))}
@@ -78,7 +89,7 @@ export function WholeMenu({ label }: { label: string }): VNode {
 }
 
 async function logOut(): Promise<void> {
-  // The next person at this device must not get these messages.
+  // Turn push off, so that the next user of this device doesn't get this user's notifications.
   await stopPush().catch(() => {});
   await api.post("/auth/logout");
   dropAllDrafts();
@@ -88,10 +99,10 @@ async function logOut(): Promise<void> {
 }
 
 export function PhoneBar(): VNode {
-  const wanted = useEntries().filter(({ tab }) => tab !== undefined);
+  const tabEntries = useEntries().filter(({ tab: tabOrder }) => tabOrder !== undefined);
   const tabs = [
-    ...wanted.sort((a, b) => Number(a.tab) - Number(b.tab)).slice(0, TABS),
-    MORE,
+    ...tabEntries.sort((a, b) => Number(a.tab) - Number(b.tab)).slice(0, MAX_TABS),
+    MORE_ENTRY,
   ];
   return (
     <nav
@@ -99,7 +110,7 @@ export function PhoneBar(): VNode {
       aria-label={t.home}
     >
       {tabs.map((entry) => (
-        <Entry key={entry.path} of={entry} among={tabs} />
+        <MenuLink key={entry.path} of={entry} among={tabs} />
       ))}
     </nav>
   );
@@ -108,7 +119,7 @@ export function PhoneBar(): VNode {
 export const MenuView = (): VNode => (
   <Page title={t.menu}>
     <div class="card card-body">
-      <WholeMenu label={t.more} />
+      <FullMenu label={t.more} />
     </div>
   </Page>
 );

@@ -1,32 +1,40 @@
-/** Keeps the list of somebody's buildings in step with their account. */
+/** Keeps the list of the user's buildings up to date when the user's memberships or roles change. */
 import { useEffect } from "preact/hooks";
 import type { Building, User } from "../api/api.ts";
-import { type Loadable, readAgain, useAll } from "../api/hooks.ts";
+import { type Loadable, refetchAll, useAllPages } from "../api/hooks.ts";
 
-/** For a second after an account has changed, a server may still answer by its old rights. */
-const OLD_RIGHTS_MS = 1_500;
+/**
+ * The delay before a second refetch. For a second after an account has changed, a server may still use the account's
+ * cached old rights.
+ */
+const RIGHTS_CACHE_DELAY_MS = 1_500;
 
-/** The stream has no word for a new or lost home or role, but the account names them. */
+/**
+ * Loads the user's buildings, and refetches them if they don't match the account's memberships and roles. The live
+ * stream doesn't report changes of this list.
+ */
 export function useOwnBuildings(me: User | undefined): Loadable<Building[]> {
-  const buildings = useAll("/buildings");
+  const buildings = useAllPages("/buildings");
   const { data, refetch } = buildings;
-  // Once for each version, because a retired building stays away.
-  const behindAt = me && data && disagree(me, data) ? me.version : undefined;
+  // Refetch only once for each version of the account. A removed building never appears in the list, so the mismatch
+  // can be permanent.
+  const outdatedAtVersion =
+    me && data && isListOutdated(me, data) ? me.version : undefined;
   useEffect(() => {
-    if (behindAt === undefined) return;
+    if (outdatedAtVersion === undefined) return;
     refetch();
-    const timer = setTimeout(readAgain, OLD_RIGHTS_MS);
+    const timer = setTimeout(refetchAll, RIGHTS_CACHE_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [behindAt, refetch]);
+  }, [outdatedAtVersion, refetch]);
   return buildings;
 }
 
-function disagree({ memberships, roles }: User, buildings: Building[]): boolean {
-  const own = [...memberships, ...roles].flatMap(({ buildingId }) => buildingId ?? []);
-  const listed = buildings.map(({ id }) => id);
+function isListOutdated({ memberships, roles }: User, buildings: Building[]): boolean {
+  const ownIds = [...memberships, ...roles].flatMap(({ buildingId }) => buildingId ?? []);
+  const listedIds = buildings.map(({ id }) => id);
   const seesAll = roles.some(({ role }) => role === "admin");
   return (
-    own.some((id) => !listed.includes(id)) ||
-    (!seesAll && listed.some((id) => !own.includes(id)))
+    ownIds.some((id) => !listedIds.includes(id)) ||
+    (!seesAll && listedIds.some((id) => !ownIds.includes(id)))
   );
 }

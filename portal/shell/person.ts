@@ -1,53 +1,56 @@
-/** Who is logged in, and the building that they look at. */
+/** The logged-in user and the building that they have selected, as a context for all views. */
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
 import type { Building, User } from "../api/api.ts";
 
 export interface Person {
   me: User;
-  /** Those in which they live or work. */
+  /** The buildings in which the user lives or works. */
   buildings: readonly Building[];
-  /** The chosen one. undefined: they have none. */
+  /** The selected building. It is undefined if the user has no building. */
   building: Building | undefined;
   choose(buildingId: string): void;
-  /** In the chosen building. */
+  /** Whether the user lives in the selected building. */
   isResident: boolean;
-  /** A caretaker or manager of the chosen building. */
+  /** Whether the user is a caretaker or manager of the selected building. */
   isStaff: boolean;
   isManager: boolean;
   isProvider: boolean;
 }
 
-const CHOSEN = "residents.building";
+const STORAGE_KEY = "residents.building";
 
-export const rememberedBuilding = (): string | null => localStorage.getItem(CHOSEN);
-export const rememberBuilding = (id: string): void => localStorage.setItem(CHOSEN, id);
+export const getRememberedBuilding = (): string | null =>
+  localStorage.getItem(STORAGE_KEY);
+export const rememberBuilding = (id: string): void =>
+  localStorage.setItem(STORAGE_KEY, id);
 
 export const isAdmin = ({ roles }: User): boolean =>
   roles.some(({ role }) => role === "admin");
 
 export const manages = ({ roles }: User, buildingId: string | undefined): boolean =>
   roles.some(
-    (one) =>
-      one.role === "admin" || (one.role === "manager" && one.buildingId === buildingId),
+    (grant) =>
+      grant.role === "admin" ||
+      (grant.role === "manager" && grant.buildingId === buildingId),
   );
 
 export const worksIn = (me: User, buildingId: string | undefined): boolean =>
   manages(me, buildingId) ||
-  me.roles.some((one) => one.role === "staff" && one.buildingId === buildingId);
+  me.roles.some((grant) => grant.role === "staff" && grant.buildingId === buildingId);
 
-export function personOf(
+export function buildPerson(
   me: User,
   buildings: readonly Building[],
-  chosen: string | null,
-  choose: Person["choose"],
+  chosenId: string | null,
+  selectBuilding: Person["choose"],
 ): Person {
-  const building = buildings.find(({ id }) => id === chosen) ?? buildings[0];
+  const building = buildings.find(({ id }) => id === chosenId) ?? buildings[0];
   return {
     me,
     buildings,
     building,
-    choose,
+    choose: selectBuilding,
     isResident: me.memberships.some(({ buildingId }) => buildingId === building?.id),
     isStaff: building !== undefined && worksIn(me, building.id),
     isManager: building !== undefined && manages(me, building.id),
@@ -59,5 +62,8 @@ export const PersonContext = createContext<Person | undefined>(undefined);
 
 export const usePerson = (): Person => useContext(PersonContext) as Person;
 
-/** For views that are declared with `inBuilding`. */
+/**
+ * Returns the selected building. Use it only in views that are declared with `needsBuilding`, where a building is
+ * guaranteed.
+ */
 export const useBuilding = (): Building => usePerson().building as Building;

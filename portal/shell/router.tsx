@@ -1,4 +1,7 @@
-/** Hides the address's building from the views, and adds it to all their links, so that none can forget it. */
+/**
+ * The router. It hides the URL's building prefix (`/app/b/<id>`) from the views and adds it to all their links, so that
+ * no view can forget it.
+ */
 import { type ComponentChildren, createContext, options, type VNode } from "preact";
 import { useContext, useMemo } from "preact/hooks";
 import { LocationProvider, useLocation } from "preact-iso/router";
@@ -7,7 +10,8 @@ import { inBuilding, parseBuilding, withoutBuilding } from "./address.ts";
 export const inCurrentBuilding = (address: string): string =>
   inBuilding(parseBuilding(location.pathname), address);
 
-// The link itself has the building, because it may be copied or opened in another tab.
+// Add the building to each link's `href` while rendering, not on a click, because the link may be copied or opened in
+// another tab.
 const nextHook = options.vnode;
 options.vnode = (vnode) => {
   const props = vnode.props as { href?: string };
@@ -15,14 +19,14 @@ options.vnode = (vnode) => {
   nextHook?.(vnode);
 };
 
-type AddressedBuilding = readonly [
+type UrlBuilding = readonly [
   id: string | undefined,
   replace: (id: string | undefined) => void,
 ];
 
-const BuildingContext = createContext<AddressedBuilding>([undefined, () => {}]);
+const BuildingContext = createContext<UrlBuilding>([undefined, () => {}]);
 
-export const useAddressedBuilding = (): AddressedBuilding => useContext(BuildingContext);
+export const useUrlBuilding = (): UrlBuilding => useContext(BuildingContext);
 
 export const Router = ({ children }: { children: ComponentChildren }): VNode => (
   <LocationProvider scope="/app">
@@ -31,24 +35,24 @@ export const Router = ({ children }: { children: ComponentChildren }): VNode => 
 );
 
 function SplitLocation({ children }: { children: ComponentChildren }): VNode {
-  const whole = useLocation();
-  const forViews = useMemo(
+  const fullLocation = useLocation();
+  const viewLocation = useMemo(
     () => ({
-      ...whole,
-      url: withoutBuilding(whole.url),
-      path: withoutBuilding(whole.path).replace(/\/$/, ""),
+      ...fullLocation,
+      url: withoutBuilding(fullLocation.url),
+      path: withoutBuilding(fullLocation.path).replace(/\/$/, ""),
       route: (address: string, replace?: boolean) =>
-        whole.route(inCurrentBuilding(address), replace),
+        fullLocation.route(inCurrentBuilding(address), replace),
     }),
-    [whole],
+    [fullLocation],
   );
   function replaceBuilding(id: string | undefined): void {
     const { pathname, search, hash } = location;
-    whole.route(inBuilding(id, withoutBuilding(pathname + search + hash)), true);
+    fullLocation.route(inBuilding(id, withoutBuilding(pathname + search + hash)), true);
   }
   return (
-    <BuildingContext.Provider value={[parseBuilding(whole.path), replaceBuilding]}>
-      <LocationProvider.ctx.Provider value={forViews}>
+    <BuildingContext.Provider value={[parseBuilding(fullLocation.path), replaceBuilding]}>
+      <LocationProvider.ctx.Provider value={viewLocation}>
         {children}
       </LocationProvider.ctx.Provider>
     </BuildingContext.Provider>

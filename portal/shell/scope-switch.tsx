@@ -1,4 +1,7 @@
-/** Chooses between the current building and all. It stands beside the title of every view that can show both. */
+/**
+ * A switch between the current building and all buildings. It appears next to the title of each view that can show
+ * both.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { common } from "../ui/words.ts";
@@ -6,23 +9,30 @@ import { withQuery } from "./address.ts";
 import { manages, usePerson } from "./person.ts";
 
 interface Props {
-  /** Which buildings count. Default: those that the person manages. */
+  /** Decides which of the user's buildings count. The default is those that the user manages. */
   belongs?: typeof manages;
-  /** For a view that can show only one building: the view that shows all instead. */
+  /** The path of another view that shows all buildings. Set it if the current view can show only one building. */
   otherPath?: string | undefined;
 }
 
-export function ScopeSwitch({ belongs = manages, otherPath }: Props): VNode | null {
+export function ScopeSwitch({
+  belongs: isIncluded = manages,
+  otherPath: allBuildingsPath,
+}: Props): VNode | null {
   const { path, query } = useLocation();
   const { me, building, buildings } = usePerson();
-  if (!building || buildings.filter(({ id }) => belongs(me, id)).length < 2) return null;
-  const isAll = Boolean(query.everywhere) && !otherPath;
-  // Filters stay, except those that name something of one building.
+  if (!building || buildings.filter(({ id }) => isIncluded(me, id)).length < 2)
+    return null;
+  const isAll = Boolean(query.everywhere) && !allBuildingsPath;
+  // Keep the URL's filters, except those that refer to something in a single building.
   const { cursor, unit, transfer, everywhere, ...filters } = query;
   const choices = [
     [withQuery(path, filters), building.name, !isAll],
     [
-      withQuery(otherPath ?? path, { ...(!otherPath && filters), everywhere: "1" }),
+      withQuery(allBuildingsPath ?? path, {
+        ...(!allBuildingsPath && filters),
+        everywhere: "1",
+      }),
       common.everywhere,
       isAll,
     ],

@@ -1,42 +1,48 @@
-/** A manager's view shows the current building, or with `?everywhere` all that they manage. */
+/**
+ * The buildings that a manager's view covers: the current building, or all managed buildings if the URL has
+ * `?everywhere`.
+ */
 import type { ComponentChildren, VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Building } from "../api/api.ts";
 import { withQuery } from "./address.ts";
-import { manages, PersonContext, personOf, useBuilding, usePerson } from "./person.ts";
+import { buildPerson, manages, PersonContext, useBuilding, usePerson } from "./person.ts";
 
 interface Scope {
   managed: Building[];
   isEverywhere: boolean;
   shown: Building[];
-  /** An address for the same buildings. */
+  /** Builds the URL of another view that covers the same buildings. */
   link(path: string, query?: Record<string, string | undefined>): string;
 }
 
 export function useScope(): Scope {
   const { everywhere } = useLocation().query;
   const { me, buildings } = usePerson();
-  const current = useBuilding();
-  const managed = buildings.filter(({ id }) => manages(me, id));
-  const isEverywhere = Boolean(everywhere) && managed.length > 0;
+  const currentBuilding = useBuilding();
+  const managedBuildings = buildings.filter(({ id }) => manages(me, id));
+  const isEverywhere = Boolean(everywhere) && managedBuildings.length > 0;
   return {
-    managed,
+    managed: managedBuildings,
     isEverywhere,
-    shown: isEverywhere ? managed : [current],
+    shown: isEverywhere ? managedBuildings : [currentBuilding],
     link: (path, query) => withQuery(path, { everywhere, ...query }),
   };
 }
 
 export function useBuildingNames(): (id: string | null) => string {
   const { buildings } = usePerson();
-  return (id) => buildings.find((one) => one.id === id)?.name ?? "";
+  return (id) => buildings.find((building) => building.id === id)?.name ?? "";
 }
 
-/** Lets a part of a view of all buildings work in one of them. */
+/**
+ * Makes `id` the current building for the children. A view of all buildings uses it for parts that concern a single
+ * building.
+ */
 export function InBuilding(props: { id: string; children: ComponentChildren }): VNode {
-  const { me, buildings, choose } = usePerson();
+  const { me, buildings, choose: selectBuilding } = usePerson();
   return (
-    <PersonContext.Provider value={personOf(me, buildings, props.id, choose)}>
+    <PersonContext.Provider value={buildPerson(me, buildings, props.id, selectBuilding)}>
       {props.children}
     </PersonContext.Provider>
   );

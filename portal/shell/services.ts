@@ -1,11 +1,11 @@
-/** Which optional services the installation has. The gateway writes the others into the page. */
-const omitted =
+/** The optional services that are not installed. The gateway lists them in a meta tag of the page. */
+const omittedServices =
   document
     .querySelector<HTMLMetaElement>("meta[name=omitted-services]")
     ?.content.split(",") ?? [];
 
 export const installed = {
-  ai: !omitted.includes("ai"),
-  billing: !omitted.includes("billing"),
-  marketplace: !omitted.includes("marketplace"),
+  ai: !omittedServices.includes("ai"),
+  billing: !omittedServices.includes("billing"),
+  marketplace: !omittedServices.includes("marketplace"),
 } as const;

@@ -1,19 +1,24 @@
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
-import { day, moment, money, withPeriod } from "../language/format.ts";
-import { pathOf } from "../notifications/subjects.ts";
+import {
+  appendPeriod,
+  formatDateTime,
+  formatDay,
+  formatMoney,
+} from "../language/format.ts";
+import { getSubjectPath } from "../notifications/subjects.ts";
 import { usePerson } from "../shell/person.ts";
 import { Badge, Row } from "../ui/page.tsx";
 import { t, toDo } from "./words.ts";
 
-/** The rows of what the person has to pay, answer or accept. */
-export function Awaiting({ of }: { of: Start["awaiting"] }): VNode {
+/** Lists what the user has to pay, answer or accept, as rows of a to-do list. */
+export function AwaitingRows({ of: items }: { of: Start["awaiting"] }): VNode {
   const zone = usePerson().building?.timeZone;
-  // The kinds come in the order of their urgency. Within each, the next deadline is first.
-  const kinds = of.map(({ type }) => type);
-  const sorted = of.toSorted(
+  // Keep the API's order of types, which is by urgency. Within a type, sort by deadline (`until`).
+  const typeOrder = items.map(({ type }) => type);
+  const sorted = items.toSorted(
     (a, b) =>
-      kinds.indexOf(a.type) - kinds.indexOf(b.type) ||
+      typeOrder.indexOf(a.type) - typeOrder.indexOf(b.type) ||
       (a.until ?? "").localeCompare(b.until ?? ""),
   );
   return (
@@ -22,21 +27,21 @@ export function Awaiting({ of }: { of: Start["awaiting"] }): VNode {
         <Row
           key={id}
           title={isPaid ? toDo.paid : toDo[status === "delivered" ? status : type]}
-          href={pathOf({ type, id })}
+          href={getSubjectPath({ type, id })}
           aside={
             toPay &&
             !isPaid && (
               <>
                 {status === "overdue" && <Badge tone="danger">{t.overdue}</Badge>}
-                <strong>{money(toPay.amount, toPay.currency)}</strong>
+                <strong>{formatMoney(toPay.amount, toPay.currency)}</strong>
               </>
             )
           }
         >
-          {withPeriod(title, period)}
+          {appendPeriod(title, period)}
           {until &&
             !isPaid &&
-            ` · ${t.until({ when: (type === "invoice" ? day : moment)(until, zone) })}`}
+            ` · ${t.until({ when: (type === "invoice" ? formatDay : formatDateTime)(until, zone) })}`}
         </Row>
       ))}
     </>

@@ -6,10 +6,10 @@ import { Row, Rows } from "../ui/page.tsx";
 import { Section } from "./section.tsx";
 import { t } from "./words.ts";
 
-export const Dangers = ({ of }: { of: Start["dangers"] }): VNode => (
+export const Dangers = ({ of: tickets }: { of: Start["dangers"] }): VNode => (
   <Section title={t.dangers}>
     <Rows>
-      {of.map(({ id, title, buildingId, buildingName, unitName, danger }) => (
+      {tickets.map(({ id, title, buildingId, buildingName, unitName, danger }) => (
         <Row key={id} title={title} href={inBuilding(buildingId, `/app/tickets/${id}`)}>
           <DangerMark of={danger} />
           {unitName}, {buildingName}

@@ -1,8 +1,8 @@
-/** The ways into a building. */
+/** The start page's sections that lead a user into a building: offered flats, pending claims and the link for joining. */
 import type { VNode } from "preact";
 import { api, type Start } from "../api/api.ts";
-import { arriveIn } from "../entrance/arrive.ts";
-import { day } from "../language/format.ts";
+import { waitForBuildingAccess } from "../entrance/arrive.ts";
+import { formatDay } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -11,12 +11,12 @@ import { Section } from "./section.tsx";
 import { t } from "./words.ts";
 
 export function Homes({ of: { offers, claims } }: { of: Start }): VNode | null {
-  const { choose } = usePerson();
+  const { choose: selectBuilding } = usePerson();
   async function claim(unitId: string): Promise<void> {
     const { buildingId, status } = await api.post("/residencies", { body: { unitId } });
     if (status !== "verified") return;
-    await arriveIn(buildingId);
-    choose(buildingId);
+    await waitForBuildingAccess(buildingId);
+    selectBuilding(buildingId);
   }
   if (offers.length + claims.length === 0) return null;
   return (
@@ -37,7 +37,9 @@ export function Homes({ of: { offers, claims } }: { of: Start }): VNode | null {
         ))}
         {claims.map(({ id, unitName, buildingName, status, from }) => (
           <Row key={id} title={`${unitName}, ${buildingName}`}>
-            {status === "upcoming" && from ? t.upcoming({ day: day(from) }) : t.pending}
+            {status === "upcoming" && from
+              ? t.upcoming({ day: formatDay(from) })
+              : t.pending}
           </Row>
         ))}
       </Rows>

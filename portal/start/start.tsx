@@ -1,4 +1,7 @@
-/** One request fills a resident's view, because the frame around it needs five. */
+/**
+ * The start page. For a resident it makes only one request, because a view may make six API calls, and the app's frame
+ * already makes five.
+ */
 
 import { useQuery } from "@tanstack/preact-query";
 import { CalendarDays, Megaphone, MessageSquareText, Phone, Wrench } from "lucide-preact";
@@ -6,24 +9,27 @@ import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { EventLink } from "../demo/demo.tsx";
-import { ago, moment } from "../language/format.ts";
+import { formatDateTime, formatTimeAgo } from "../language/format.ts";
 import { withTexts } from "../language/texts.ts";
 import { Cover } from "../photos/cover.tsx";
-import { Marks } from "../posts/marks.tsx";
+import { PostTags } from "../posts/marks.tsx";
 import { Status, span, useTimeZone } from "../rooms/parts.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { terms } from "../tickets/terms.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Page, Row, Rows } from "../ui/page.tsx";
-import { Awaiting } from "./awaiting.tsx";
+import { AwaitingRows } from "./awaiting.tsx";
 import { FirstSteps, Homes } from "./homes.tsx";
 import { findPhoneNumber } from "./phone-number.ts";
 import { Section } from "./section.tsx";
 import { t } from "./words.ts";
 
-/** Residents need not load the lists of staff and providers with their first view. */
+/**
+ * Imports the components for staff and providers on demand, so that residents don't download them with their first
+ * view.
+ */
 function useWorkLists() {
   const { me, buildings, isProvider } = usePerson();
   const hasWork = isProvider || buildings.some(({ id }) => worksIn(me, id));
@@ -44,7 +50,7 @@ export default function StartView(): VNode {
       {Dangers && start.data?.dangers?.[0] && <Dangers of={start.data.dangers} />}
       <SetupPrompt />
       {isResident && <Shortcuts />}
-      <Loaded from={start}>{(found) => <Summary of={found} />}</Loaded>
+      <WhenLoaded from={start}>{(data) => <Summary of={data} />}</WhenLoaded>
     </Page>
   );
 }
@@ -70,62 +76,74 @@ function Shortcuts(): VNode {
   );
 }
 
-function Incident({ of }: { of: NonNullable<Start["incidents"]>[number] }): VNode {
-  const zone = useTimeZone(of.buildingId);
+function IncidentBanner({
+  of: incident,
+}: {
+  of: NonNullable<Start["incidents"]>[number];
+}): VNode {
+  const zone = useTimeZone(incident.buildingId);
   return (
     <div class="alert alert-warning position-relative py-2 mt-3 mb-0">
       <a
         class="stretched-link fw-semibold text-reset text-decoration-none"
-        href={`/app/incidents/${of.id}`}
+        href={`/app/incidents/${incident.id}`}
       >
-        {t.incident({ title: of.title })}
+        {t.incident({ title: incident.title })}
       </a>
-      <div class="teaser small">{of.text}</div>
-      {of.expectedEndAt && (
-        <div class="small">{t.expectedEnd({ when: moment(of.expectedEndAt, zone) })}</div>
+      <div class="teaser small">{incident.text}</div>
+      {incident.expectedEndAt && (
+        <div class="small">
+          {t.expectedEnd({ when: formatDateTime(incident.expectedEndAt, zone) })}
+        </div>
       )}
     </div>
   );
 }
 
-/** A visit stays at the top for four hours after its time, because the staff may be late. */
-const awaitsVisit = ({ visitAt }: Start["tickets"][number]): boolean =>
+/**
+ * Returns whether the ticket has a staff visit coming up. A visit counts until four hours after its scheduled time,
+ * because the staff may be late.
+ */
+const hasUpcomingVisit = ({ visitAt }: Start["tickets"][number]): boolean =>
   Date.parse(visitAt ?? "") > Date.now() - 4 * 3_600_000;
 
-function Summary({ of }: { of: Start }): VNode {
+function Summary({ of: start }: { of: Start }): VNode {
   const { building, isManager, isProvider, isResident, isStaff } = usePerson();
   const { hasWork, Work, Assigned } = useWorkLists();
-  const own = isResident || !isStaff ? of.tickets : [];
+  const ownTickets = isResident || !isStaff ? start.tickets : [];
   return (
     <>
-      {of.incomplete && (
+      {start.incomplete && (
         <p class="alert alert-warning mt-3" role="status">
           {t.incomplete}
         </p>
       )}
-      {of.incidents?.map((incident) => (
-        <Incident key={incident.id} of={incident} />
+      {start.incidents?.map((incident) => (
+        <IncidentBanner key={incident.id} of={incident} />
       ))}
-      <Homes of={of} />
+      <Homes of={start} />
       <div class={isStaff ? "two-columns" : ""}>
         <div>
-          <Tickets title={t.visits} of={own.filter(awaitsVisit)} />
+          <Tickets title={t.visits} of={ownTickets.filter(hasUpcomingVisit)} />
           {isStaff && !isManager && Assigned && <Assigned />}
-          {Work && <Work of={of} />}
+          {Work && <Work of={start} />}
           {isManager && Assigned && <Assigned />}
-          {!hasWork && of.awaiting[0] && (
+          {!hasWork && start.awaiting[0] && (
             <Section title={t.awaiting}>
               <Rows>
-                <Awaiting of={of.awaiting} />
+                <AwaitingRows of={start.awaiting} />
               </Rows>
             </Section>
           )}
-          {of.nextBooking && <NextBooking of={of.nextBooking} />}
+          {start.nextBooking && <NextBooking of={start.nextBooking} />}
           {isStaff && <EventLink />}
         </div>
         <div>
-          <Tickets title={terms.own} of={own.filter((ticket) => !awaitsVisit(ticket))} />
-          {(isResident || isStaff || of.posts.length > 0) && <News of={of.posts} />}
+          <Tickets
+            title={terms.own}
+            of={ownTickets.filter((ticket) => !hasUpcomingVisit(ticket))}
+          />
+          {(isResident || isStaff || start.posts.length > 0) && <News of={start.posts} />}
         </div>
       </div>
       {!building && !isProvider && <FirstSteps />}
@@ -133,34 +151,44 @@ function Summary({ of }: { of: Start }): VNode {
   );
 }
 
-const Tickets = ({ title, of }: { title: string; of: Start["tickets"] }): VNode | null =>
-  of.length === 0 ? null : (
+const Tickets = ({
+  title,
+  of: tickets,
+}: {
+  title: string;
+  of: Start["tickets"];
+}): VNode | null =>
+  tickets.length === 0 ? null : (
     <Section title={title}>
-      <TicketRows of={of} />
+      <TicketRows of={tickets} />
     </Section>
   );
 
-const NextBooking = ({ of }: { of: NonNullable<Start["nextBooking"]> }): VNode => (
+const NextBooking = ({
+  of: booking,
+}: {
+  of: NonNullable<Start["nextBooking"]>;
+}): VNode => (
   <Section title={t.nextBooking}>
     <Rows>
       <Row
-        title={of.resourceName}
-        href={`/app/bookings/${of.id}`}
-        aside={of.status !== "confirmed" && <Status of={of} />}
+        title={booking.resourceName}
+        href={`/app/bookings/${booking.id}`}
+        aside={booking.status !== "confirmed" && <Status of={booking} />}
       >
-        {span(of, useTimeZone(of.buildingId))}
+        {span(booking, useTimeZone(booking.buildingId))}
       </Row>
     </Rows>
   </Section>
 );
 
-const News = ({ of }: { of: Start["posts"] }): VNode => (
+const News = ({ of: posts }: { of: Start["posts"] }): VNode => (
   <Section title={t.news}>
-    {of.length === 0 ? (
-      <Empty>{t.noNews}</Empty>
+    {posts.length === 0 ? (
+      <EmptyState>{t.noNews}</EmptyState>
     ) : (
       <Rows>
-        {of.map((post) => (
+        {posts.map((post) => (
           <Row
             key={post.id}
             title={post.title}
@@ -172,7 +200,7 @@ const News = ({ of }: { of: Start["posts"] }): VNode => (
             }
           >
             <span class="d-flex flex-wrap align-items-center column-gap-2">
-              <Marks of={post} /> {post.authorName} · {ago(post.publishedAt)}
+              <PostTags of={post} /> {post.authorName} · {formatTimeAgo(post.publishedAt)}
             </span>
           </Row>
         ))}

@@ -1,4 +1,4 @@
-/** What needs action by staff, managers and providers. */
+/** The start page's to-do lists for staff, managers and providers. */
 
 import type { VNode } from "preact";
 import type { Start } from "../api/api.ts";
@@ -10,17 +10,17 @@ import { t as overview } from "../overview/words.ts";
 import { inBuilding } from "../shell/address.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
-import { Empty } from "../ui/loaded.tsx";
+import { EmptyState } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
-import { Awaiting } from "./awaiting.tsx";
+import { AwaitingRows } from "./awaiting.tsx";
 import { Section } from "./section.tsx";
 import { kinds, t } from "./words.ts";
 
 export { Dangers } from "./dangers.tsx";
 
-type Entry = Start["work"][number];
+type WorkEntry = Start["work"][number];
 
-const PATHS: Readonly<Record<Entry["kind"], string>> = {
+const PATHS: Readonly<Record<WorkEntry["kind"], string>> = {
   urgent_tickets: "/desk?everywhere=1&priority=urgent",
   overdue_tickets: "/desk?everywhere=1&overdue=1&sort=due",
   unassigned_tickets: "/desk?everywhere=1&assignee=none",
@@ -31,30 +31,33 @@ const PATHS: Readonly<Record<Entry["kind"], string>> = {
   requests: "/quotes",
   jobs: "/jobs",
 };
-const MOST_BUILDINGS = 12;
-const MOST_ASSIGNED = 8;
-const PRESSING: readonly Entry["kind"][] = ["urgent_tickets", "overdue_tickets"];
-/** A provider's two lists are offered even if they are empty. */
-const OF_PROVIDER = ["requests", "jobs"] as const;
+const MAX_BUILDINGS = 12;
+const MAX_ASSIGNED_TICKETS = 8;
+const URGENT_KINDS: readonly WorkEntry["kind"][] = ["urgent_tickets", "overdue_tickets"];
+/** A provider's lists of requests and jobs. They are linked even when they are empty. */
+const PROVIDER_KINDS = ["requests", "jobs"] as const;
 
 interface Task {
   title: string;
-  /** Below /app. */
+  /** The URL of the task's view, without the prefix `/app`. */
   path: string;
   buildingId: string | null;
   count?: string;
   isPressing?: boolean;
 }
 
-const toTask = ({ kind, buildingId, count, isMore }: Entry): Task => ({
+const toTask = ({ kind, buildingId, count, isMore }: WorkEntry): Task => ({
   title: kinds[kind],
   path: PATHS[kind],
   buildingId,
   count: `${count}${isMore ? "+" : ""}`,
-  isPressing: PRESSING.includes(kind),
+  isPressing: URGENT_KINDS.includes(kind),
 });
 
-/** The steps of the month that wait in one building. Transfers are among the entries of `/start`. */
+/**
+ * Returns the tasks of the monthly accounting routine that are due in one building. Unmatched bank transfers are left
+ * out, because `/start` already reports them.
+ */
 function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] {
   const { money, buildingId } = figures;
   if (!money) return [];
@@ -62,7 +65,7 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
     title: t.charge({ name, period: formatPeriodName(period) }),
     path: `/money/plans/${planId}?period=${period}`,
   }));
-  const waiting = findWaitingSteps(money, getToday(timeZone));
+  const waitingSteps = findWaitingSteps(money, getToday(timeZone));
   const steps = [
     ["fees", fees.length === 0 && overview.draftsWait],
     ["bank", overview.uploadAgain],
@@ -70,13 +73,16 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
     ["payers", overview.payersLate],
     ["books", overview.closeDue],
   ] as const;
-  const others = steps.flatMap(([step, title]) =>
-    waiting[step] && title ? { title, path: `/money/${step}` } : [],
+  const otherTasks = steps.flatMap(([step, title]) =>
+    waitingSteps[step] && title ? { title, path: `/money/${step}` } : [],
   );
-  return [...fees, ...others].map((task) => ({ ...task, buildingId }));
+  return [...fees, ...otherTasks].map((task) => ({ ...task, buildingId }));
 }
 
-/** The one to-do list, which also holds what the person has to pay or answer privately. */
+/**
+ * The to-do list of a user who works in a building or as a provider. It also includes what the user has to pay or
+ * answer privately.
+ */
 export function Work({
   of: { work, awaiting, incomplete },
 }: {
@@ -85,35 +91,39 @@ export function Work({
   const { me, building, buildings, isManager, isProvider } = usePerson();
   const findBuilding = (id: string | null) =>
     buildings.find((candidate) => candidate.id === id);
-  const managed = buildings.filter(({ id }) => manages(me, id));
-  // An administrator may have hundreds.
+  const managedBuildings = buildings.filter(({ id }) => manages(me, id));
+  // An administrator may manage hundreds of buildings. With too many, load the figures of the current building only.
   const buildingIds =
-    managed.length <= MOST_BUILDINGS ? managed.map(({ id }) => id) : [building?.id ?? ""];
+    managedBuildings.length <= MAX_BUILDINGS
+      ? managedBuildings.map(({ id }) => id)
+      : [building?.id ?? ""];
   const figures = useApi("/overview", { query: { buildingIds } }, { enabled: isManager })
     .data?.items;
-  const replies = useApi(
+  const replyCount = useApi(
     "/tickets/totals",
     { query: { awaitsReply: true } },
     { enabled: buildings.some(({ id }) => worksIn(me, id)) },
   ).data?.total;
-  const idle =
+  const emptyProviderKinds =
     isProvider && !incomplete
-      ? OF_PROVIDER.filter((kind) => !work.some((one) => one.kind === kind))
+      ? PROVIDER_KINDS.filter((kind) => !work.some((entry) => entry.kind === kind))
       : [];
   const tasks: Task[] = [
-    ...work.filter(({ kind }) => PRESSING.includes(kind)).map(toTask),
-    ...(replies
+    ...work.filter(({ kind }) => URGENT_KINDS.includes(kind)).map(toTask),
+    ...(replyCount
       ? [
           {
             title: t.replies,
             path: "/desk?everywhere=1&replied=1",
             buildingId: null,
-            count: `${replies}`,
+            count: `${replyCount}`,
           },
         ]
       : []),
-    ...work.filter(({ kind }) => !PRESSING.includes(kind)).map(toTask),
-    ...idle.map((kind) => toTask({ kind, buildingId: null, count: 0, isMore: false })),
+    ...work.filter(({ kind }) => !URGENT_KINDS.includes(kind)).map(toTask),
+    ...emptyProviderKinds.map((kind) =>
+      toTask({ kind, buildingId: null, count: 0, isMore: false }),
+    ),
     ...(figures ?? []).flatMap((item) =>
       listMoneyTasks(item, findBuilding(item.buildingId)?.timeZone),
     ),
@@ -123,10 +133,10 @@ export function Work({
   return (
     <Section title={t.work}>
       {isEmpty ? (
-        <Empty>{t.noWork}</Empty>
+        <EmptyState>{t.noWork}</EmptyState>
       ) : (
         <Rows>
-          {tasks.map(({ title, path, buildingId, count, isPressing }) => (
+          {tasks.map(({ title, path, buildingId, count, isPressing: isUrgent }) => (
             <Row
               key={`${path} ${buildingId}`}
               title={title}
@@ -134,7 +144,7 @@ export function Work({
               aside={
                 count && (
                   <span class="fs-5">
-                    <Badge tone={isPressing ? "danger" : undefined}>{count}</Badge>
+                    <Badge tone={isUrgent ? "danger" : undefined}>{count}</Badge>
                   </span>
                 )
               }
@@ -142,14 +152,17 @@ export function Work({
               {buildings.length > 1 && findBuilding(buildingId)?.name}
             </Row>
           ))}
-          <Awaiting of={awaiting} />
+          <AwaitingRows of={awaiting} />
         </Rows>
       )}
     </Section>
   );
 }
 
-/** The staff's own tickets in all their buildings, the next deadline first. A manager without any sees no empty list. */
+/**
+ * Lists the tickets that are assigned to the user in all their buildings, with the earliest deadline first. For a
+ * manager, an empty list is hidden.
+ */
 export function Assigned(): VNode | null {
   const { me, buildings, isManager } = usePerson();
   const { data } = useApi("/tickets", {
@@ -158,7 +171,7 @@ export function Assigned(): VNode | null {
       status: ["open", "in_progress"],
       sort: "due",
       covers: "tiny",
-      limit: MOST_ASSIGNED,
+      limit: MAX_ASSIGNED_TICKETS,
     },
   });
   if (!data || (isManager && data.items.length === 0)) return null;
@@ -172,7 +185,7 @@ export function Assigned(): VNode | null {
           }
         />
       ) : (
-        <Empty>{t.noneAssigned}</Empty>
+        <EmptyState>{t.noneAssigned}</EmptyState>
       )}
       {data.nextCursor && (
         <a href={`/app/desk?everywhere=1&assignee=${me.id}&sort=due`}>{t.allAssigned}</a>

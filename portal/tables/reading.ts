@@ -1,8 +1,8 @@
 /** What the imports of spreadsheets have in common (docs/developers/spreadsheets.md). */
-import type { Answer } from "../api/api.ts";
+import type { ResponseBody } from "../api/api.ts";
 import { ApiError } from "../api/problem.ts";
 
-export type Table = NonNullable<Answer<"post", "/buildings/{id}/import">["table"]>;
+export type Table = NonNullable<ResponseBody<"post", "/buildings/{id}/import">["table"]>;
 
 export interface Coded {
   code?: string | undefined;

@@ -1,5 +1,5 @@
 import type { FindingCode } from "#shared/tables/finding-codes";
-import { day } from "../language/format.ts";
+import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import type { Coded } from "./reading.ts";
 import { t } from "./words.ts";
@@ -13,7 +13,7 @@ const reasons: Partial<Record<string, Text>> = texts("tables/reasons") satisfies
 /** @returns undefined for an error without a code, such as one of a parameter */
 export function translateReason({ code = "", values }: Coded): string | undefined {
   if (code === "UNIT_UNKNOWN" && values?.lastDay)
-    return t.unitEnded({ day: day(String(values.lastDay)) });
+    return t.unitEnded({ day: formatDay(String(values.lastDay)) });
   const text = reasons[code];
   return typeof text === "function" ? text(values as never) : text;
 }

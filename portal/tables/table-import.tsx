@@ -1,11 +1,11 @@
 /** The import of a spreadsheet: choose a file, see how it is read, correct that, and import it. */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
-import { Check, Field } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { CheckField, Field } from "../ui/fields.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
-import { type Explanations, Problem } from "../ui/problem.tsx";
+import { ErrorAlert, type Explanations } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
 import { HowRead } from "./how-read.tsx";
 import { Faults, LeftOut } from "./notes.tsx";
@@ -21,7 +21,7 @@ import { t } from "./words.ts";
 
 interface Props<R extends Told> {
   /** @param values the answers to `ask`; absent in a dry run */
-  request: (file: File, query: TableQuery, values?: Values) => Promise<R>;
+  request: (file: File, query: TableQuery, values?: FormValues) => Promise<R>;
   columns: ColumnNames;
   /** Those that several columns of the file may be read as. */
   several?: readonly string[];
@@ -95,7 +95,10 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
     setAsked({ file, answers: {} });
   }
 
-  async function commit({ file, answers }: ImportParams, values: Values): Promise<void> {
+  async function commit(
+    { file, answers }: ImportParams,
+    values: FormValues,
+  ): Promise<void> {
     const partial = values.has("partial");
     const query = { ...answers, dryRun: false, ...(partial && { partial }) };
     const result = await request(file, query, values);
@@ -139,7 +142,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
           {faults.length > 0 && !isExplained ? (
             <Faults of={faults} columns={columns} />
           ) : (
-            <Problem
+            <ErrorAlert
               error={tried.error}
               explain={{ MALFORMED_BODY: t.unreadable, ...explain }}
             />
@@ -178,7 +181,7 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
               onSubmit={(values) => commit(tried, values)}
             >
               {props.ask?.(tried.preview)}
-              {faults.length > 0 && <Check name="partial" label={t.skip} required />}
+              {faults.length > 0 && <CheckField name="partial" label={t.skip} required />}
             </Form>
           )}
         </Card>

@@ -1,38 +1,55 @@
-/** The field below a ticket's timeline, in which everybody replies. */
+/** The reply form below a ticket's timeline, which both the residents and the staff use. */
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { api, type Input, type Ticket } from "../api/api.ts";
-import { type ApiError, isPassing } from "../api/problem.ts";
-import { Advice } from "../danger/advice.tsx";
-import { isTyping, useDangerCheck, useTyped } from "../danger/hooks.ts";
-import { chooseAdvice, isAlarmPromised, readAnswer } from "../danger/question.tsx";
+import { type ApiError, isTransientError } from "../api/problem.ts";
+import { SafetyAdvice } from "../danger/advice.tsx";
+import { isTyping, useDangerCheck, useTypedValues } from "../danger/hooks.ts";
+import {
+  chooseAdvice,
+  isAlarmPromised,
+  readEmergencyAnswer,
+} from "../danger/question.tsx";
 import { t as danger } from "../danger/words.ts";
 import { ChosenPhotos, PhotoButton, usePhotos } from "../photos/picker.tsx";
 import { usePerson } from "../shell/person.ts";
-import { Check } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
+import { CheckField } from "../ui/fields.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { MAX_REASON_LENGTH, takeStep, useWork } from "./step.tsx";
+import { MAX_REASON_LENGTH, transitionTicket, useWorkActions } from "./step.tsx";
 import { explain, t } from "./words.ts";
 
-/** Leads the reporter of a resolved ticket to the field, with the answer that the problem is back. */
+/**
+ * Helps the reporter reopen a resolved ticket: it selects the answer that the problem is back, and focuses the reply
+ * field.
+ */
 export function startReopening(): void {
   document.querySelector<HTMLElement>(".composer [value=back]")?.click();
   document.querySelector<HTMLElement>(".composer textarea")?.focus();
 }
 
-/** Whether the text reopens the ticket. An emergency always does. */
-const reopens = ({ text }: Values): boolean =>
+/**
+ * Returns whether a reply reopens a resolved ticket. It does if the user says that the problem is back, or declares an
+ * emergency.
+ */
+const reopensTicket = ({ text }: FormValues): boolean =>
   text("outcome") === "back" || text("urgency") === "yes";
 
-/** @throws InputError */
-function checkReply(values: Values, hasPhotos: boolean, asksOutcome: boolean): void {
+/**
+ * Checks a reply before it is sent.
+ * @throws InputError if required text is missing, the text is too long, or an internal note has photos
+ */
+function validateReply(
+  values: FormValues,
+  hasPhotos: boolean,
+  asksOutcome: boolean,
+): void {
   const { text, has } = values;
-  const isReopening = asksOutcome && reopens(values);
+  const isReopening = asksOutcome && reopensTicket(values);
   const isBlank = !text("body") && text("urgency") !== "yes";
   const isTooLong = text("body").length > MAX_REASON_LENGTH;
-  const [fault] = [
+  const [errorText] = [
     isBlank && has("resolves") && t.sayWhatWasDone,
     isBlank && isReopening && t.sayWhatIsWrong,
     isBlank && !hasPhotos && t.textOrPhoto,
@@ -41,14 +58,21 @@ function checkReply(values: Values, hasPhotos: boolean, asksOutcome: boolean): v
       isTooLong &&
       t.tooLong({ most: MAX_REASON_LENGTH }),
   ].filter(Boolean);
-  if (fault) throw new InputError(fault);
+  if (errorText) throw new InputError(errorText);
 }
 
-/** The rules raise each kind of danger only once, so an alarm that the form has announced is sent as an emergency. */
-const readEmergency = async (values: Values): Promise<boolean | undefined> =>
-  readAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
+/**
+ * Returns the reply's `isEmergency` flag. If the form has told the user that the staff will be alerted, the flag is
+ * set, because the server's own detection alerts only once for each kind of danger on a ticket.
+ */
+const readEmergency = async (values: FormValues): Promise<boolean | undefined> =>
+  readEmergencyAnswer(values) ?? ((await isAlarmPromised(values)) || undefined);
 
-/** Sends an emergency with `keepMerged`, and again without it if a node of 1.6.0 rejects that field during an upgrade. */
+/**
+ * Posts a comment. An emergency is sent with `keepMerged`, which keeps a duplicate merged if its main ticket already
+ * has the same danger. During an upgrade, a node of 1.6.0 may reject that field, so the comment is then sent again
+ * without it.
+ */
 function postComment(
   { id }: Ticket,
   comment: NonNullable<Input<"post", "/tickets/{id}/comments">["body"]>,
@@ -73,13 +97,14 @@ export function Composer({
   const draft = `ticket/${ticket.id}/comment`;
   const photos = usePhotos(draft);
   const isReporter = usePerson().me.id === ticket.reporterId && !isStaff;
-  // A second attempt must repeat the request of the first, which may have raised or reopened the ticket.
-  const [attempted, setAttempted] = useState<Ticket>();
-  const known = attempted ?? ticket;
-  const { resolve } = useWork(known);
-  const asksOutcome = isReporter && known.status === "resolved";
+  // A retry must send the same request as the first attempt. That attempt may already have reopened the ticket or
+  // raised an alarm, so a retry uses the ticket as it was before.
+  const [ticketAtFirstAttempt, setTicketAtFirstAttempt] = useState<Ticket>();
+  const baseTicket = ticketAtFirstAttempt ?? ticket;
+  const { resolve } = useWorkActions(baseTicket);
+  const asksOutcome = isReporter && baseTicket.status === "resolved";
 
-  // A sent comment may turn out to be a danger, whose advice is at the top of the page.
+  // If the server detects a danger in the sent comment, scroll to the top of the page, where the safety advice appears.
   const hasSent = useRef(false);
   const showsAdvice = useRef(false);
   useEffect(() => {
@@ -87,35 +112,36 @@ export function Composer({
     if (showsAdvice.current) scrollTo(0, 0);
   }, [ticket.danger?.reportedAt]);
 
-  async function sendText(values: Values): Promise<unknown> {
-    setAttempted(known);
+  async function sendText(values: FormValues): Promise<unknown> {
+    setTicketAtFirstAttempt(baseTicket);
     hasSent.current = !isStaff;
-    const isFixed = asksOutcome && !reopens(values);
+    const isFixed = asksOutcome && !reopensTicket(values);
     const isEmergency = isFixed ? false : await readEmergency(values);
     const body = values.optional("body") ?? (isEmergency && danger.yes);
     if (!body) return;
     if (values.has("resolves")) return resolve(body);
     if (asksOutcome && !isFixed)
-      return takeStep(ticket, { to: "open", reason: body, isEmergency });
+      return transitionTicket(ticket, { to: "open", reason: body, isEmergency });
     const visibility = values.has("internal") ? "internal" : "public";
     return postComment(ticket, { body, visibility, isEmergency });
   }
 
-  async function send(values: Values): Promise<void> {
-    checkReply(values, photos.files.length > 0, asksOutcome);
+  async function send(values: FormValues): Promise<void> {
+    validateReply(values, photos.files.length > 0, asksOutcome);
     const isAlarming = values.has("isAlarming");
-    const sendOrForget = () =>
+    const trySendText = () =>
       sendText(values).catch((error: Error) => {
-        if (!isPassing(error)) setAttempted(undefined);
+        if (!isTransientError(error)) setTicketAtFirstAttempt(undefined);
         throw error;
       });
-    // Photos go first, because the comment tells the other side to look. Only an alarm can't wait for them.
-    if (isAlarming) await sendOrForget();
+    // Upload the photos first, because the comment notifies the recipients, who should then find the photos. Only a
+    // comment that raises an alarm is sent before the photos.
+    if (isAlarming) await trySendText();
     await photos.send((file) => api.post("/tickets/{id}/attachments", { path, file }));
-    if (!isAlarming) await sendOrForget();
+    if (!isAlarming) await trySendText();
     showsAdvice.current = isAlarming;
     photos.set([]);
-    setAttempted(undefined);
+    setTicketAtFirstAttempt(undefined);
   }
 
   const reachesAll = Boolean(ticket.duplicates?.length) || (!isStaff && !isReporter);
@@ -134,7 +160,7 @@ export function Composer({
       clears
       beside={
         <>
-          {isStaff && known.status !== "resolved" && (
+          {isStaff && baseTicket.status !== "resolved" && (
             <button type="submit" name="resolves" class="btn btn-secondary">
               {t.sendAndResolve}
             </button>
@@ -142,19 +168,19 @@ export function Composer({
           <div class="composer-tools d-flex align-items-center gap-2 me-auto">
             <PhotoButton of={photos} />
             {isStaff ? (
-              <Check name="internal" label={t.internal} />
+              <CheckField name="internal" label={t.internal} />
             ) : (
-              <Check name="urgency" value="yes" label={danger.yes} />
+              <CheckField name="urgency" value="yes" label={danger.yes} />
             )}
           </div>
         </>
       }
     >
       {!isStaff && (
-        <Questions
+        <ReplyQuestions
           asksOutcome={asksOutcome}
           hasPhotos={photos.files.length > 0}
-          hasDanger={known.danger !== null}
+          hasDanger={baseTicket.danger !== null}
         />
       )}
       <ChosenPhotos of={photos} />
@@ -172,49 +198,60 @@ export function Composer({
   );
 }
 
-/** The two answers about a danger exclude each other, and a denial ends when its text changes. */
-function keepOneAnswer(event: Event): void {
+/**
+ * Keeps the checkboxes "emergency" and "nobody is in danger" mutually exclusive. Editing the text also clears "nobody
+ * is in danger", because that answer referred to the old text.
+ */
+function uncheckOtherAnswer(event: Event): void {
   const { form, name, value, checked } = event.target as HTMLInputElement;
   const isAnswer = name === "urgency" && checked;
   if (!isAnswer && !isTyping(event)) return;
-  const other = isAnswer && value === "no" ? "yes" : "no";
-  const box = form?.querySelector<HTMLInputElement>(`[name=urgency][value=${other}]`);
+  const otherValue = isAnswer && value === "no" ? "yes" : "no";
+  const box = form?.querySelector<HTMLInputElement>(
+    `[name=urgency][value=${otherValue}]`,
+  );
   if (box) box.checked = false;
 }
 
-/** What a text makes necessary: the advice on a danger, and on a resolved ticket the question whether the problem is back. */
-function Questions(props: {
+/**
+ * The parts of the reply form that depend on the user's input: safety advice if the text describes a danger, and on a
+ * resolved ticket the question of whether the problem is back.
+ */
+function ReplyQuestions(props: {
   asksOutcome: boolean;
   hasPhotos: boolean;
   hasDanger: boolean;
 }): VNode {
   const { asksOutcome } = props;
   const ref = useRef<HTMLDivElement>(null);
-  const { body = "", urgency, outcome } = useTyped(ref, keepOneAnswer);
+  const { body = "", urgency, outcome } = useTypedValues(ref, uncheckOtherAnswer);
   const isFixed = asksOutcome && outcome === "fixed" && urgency !== "yes";
-  const { danger: found, judged } = useDangerCheck(isFixed ? "" : body.trim());
-  const advice = chooseAdvice(found, urgency);
+  const { danger: detectedDanger, judged: checkedText } = useDangerCheck(
+    isFixed ? "" : body.trim(),
+  );
+  const advice = chooseAdvice(detectedDanger, urgency);
   const isUndecided = asksOutcome && !outcome && urgency !== "yes";
-  const hasBegun = [body, outcome, props.hasPhotos].some(Boolean);
-  // People go on talking about a known danger, so no alarm is promised unless they choose it.
+  const hasInput = [body, outcome, props.hasPhotos].some(Boolean);
+  // If the ticket already has a danger, further comments will probably mention it again. So promise a new alarm only if
+  // the user declares an emergency.
   const promisesAlarm = urgency === "yes" || (!urgency && !props.hasDanger);
   const notice = urgency === "no" ? danger.noAlarm : danger.alarmIfChosen;
   return (
     <div ref={ref}>
-      <Advice of={advice}>
+      <SafetyAdvice of={advice}>
         {!isUndecided && (
           <div class="small mt-2">{promisesAlarm ? danger.alarm : notice}</div>
         )}
         {urgency !== "no" && <input type="hidden" name="isAlarming" />}
-      </Advice>
+      </SafetyAdvice>
       {promisesAlarm && (
-        <AlarmPromise judged={advice && judged} isBack={outcome === "back"} />
+        <AlarmPromiseField judged={advice && checkedText} isBack={outcome === "back"} />
       )}
-      {/* Hidden fields still exist, so that a draft can restore them. */}
-      <div hidden={urgency !== "no" && (!found || isUndecided)}>
-        <Check name="urgency" value="no" label={danger.no} />
+      {/* The checkbox is hidden but still rendered, so that a draft can restore it. */}
+      <div hidden={urgency !== "no" && (!detectedDanger || isUndecided)}>
+        <CheckField name="urgency" value="no" label={danger.no} />
       </div>
-      {asksOutcome && <OutcomeQuestion isShown={hasBegun} isRequired={isUndecided} />}
+      {asksOutcome && <OutcomeQuestion isShown={hasInput} isRequired={isUndecided} />}
     </div>
   );
 }
@@ -222,28 +259,29 @@ function Questions(props: {
 const OutcomeQuestion = (props: { isShown: boolean; isRequired: boolean }): VNode => (
   <fieldset hidden={!props.isShown}>
     <legend class="fs-6 fw-semibold mb-1">{t.outcome}</legend>
-    <Check
+    <CheckField
       type="radio"
       name="outcome"
       value="fixed"
       label={t.fixed}
       required={props.isShown && props.isRequired}
     />
-    <Check type="radio" name="outcome" value="back" label={t.back} />
+    <CheckField type="radio" name="outcome" value="back" label={t.back} />
   </fieldset>
 );
 
 /**
- * Tells `isAlarmPromised` for which text the advice was shown. A text that reopens the ticket gets a last check even
- * without advice, because the rules skip a danger that they already know.
+ * A hidden field with the text for which the form has promised an alarm. When the reply is sent, `isAlarmPromised` uses
+ * it for a final danger check. A reply that reopens the ticket gets that check even if no advice was shown, because the
+ * server doesn't alert again for a danger that it already knows.
  */
-const AlarmPromise = ({
-  judged,
-  isBack,
+const AlarmPromiseField = ({
+  judged: checkedText,
+  isBack: isProblemBack,
 }: {
   judged: string | null;
   isBack: boolean;
 }): VNode | null =>
-  judged !== null || isBack ? (
-    <input type="hidden" name="promise" value={judged ?? ""} />
+  checkedText !== null || isProblemBack ? (
+    <input type="hidden" name="promise" value={checkedText ?? ""} />
   ) : null;

@@ -28,7 +28,7 @@ const ICONS: Readonly<Record<Ticket["category"], LucideIcon>> = {
   other: Wrench,
 };
 
-/** The ticket's first photo, or else a sign for its category. */
+/** Shows the ticket's first photo, or an icon for its category if it has no photo. */
 export function TicketCover(props: {
   of: Partial<Pick<Ticket, "category" | "coverUrl">>;
   class?: string;

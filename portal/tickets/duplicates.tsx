@@ -1,11 +1,14 @@
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { Denial } from "../danger/advice.tsx";
+import { DeniedDangerNote } from "../danger/advice.tsx";
 import { Card, Row, Rows } from "../ui/page.tsx";
-import { describeDuplicate, Status, terms } from "./terms.tsx";
+import { describeDuplicate, StatusBadge, terms } from "./terms.tsx";
 import { t } from "./words.ts";
 
-/** What was merged into a ticket. For staff it is also the way to these duplicates, which the desk hides, and back. */
+/**
+ * Lists the duplicates that were merged into a ticket. The staff get links to the duplicates, because the desk hides
+ * them, and on a duplicate they get a link to the main ticket.
+ */
 export function Duplicates({
   ticket,
   isStaff,
@@ -26,18 +29,18 @@ export function Duplicates({
         </p>
       ) : (
         <Rows>
-          {items.map((one) => (
+          {items.map((duplicate) => (
             <Row
-              key={one.id}
-              title={one.title}
-              href={isStaff ? `/app/tickets/${one.id}` : undefined}
-              aside={one.status !== status && <Status of={one.status} />}
+              key={duplicate.id}
+              title={duplicate.title}
+              href={isStaff ? `/app/tickets/${duplicate.id}` : undefined}
+              aside={duplicate.status !== status && <StatusBadge of={duplicate.status} />}
             >
-              {describeDuplicate(one)}
-              {one.description !== one.title && (
-                <div class="prose">{one.description}</div>
+              {describeDuplicate(duplicate)}
+              {duplicate.description !== duplicate.title && (
+                <div class="prose">{duplicate.description}</div>
               )}
-              <Denial of={one} />
+              <DeniedDangerNote of={duplicate} />
             </Row>
           ))}
         </Rows>

@@ -1,8 +1,8 @@
 /** Merges a ticket's report, comments, photos and history into one timeline. */
-import type { Answer, Ticket, TicketComment } from "../api/api.ts";
+import type { ResponseBody, Ticket, TicketComment } from "../api/api.ts";
 
-type Photo = Answer<"get", "/tickets/{id}/attachments">["items"][number];
-type HistoryEntry = Answer<"get", "/tickets/{id}/history">["items"][number];
+type Photo = ResponseBody<"get", "/tickets/{id}/attachments">["items"][number];
+type HistoryEntry = ResponseBody<"get", "/tickets/{id}/history">["items"][number];
 export type Change = HistoryEntry["changes"][number];
 
 export interface Entry
@@ -11,18 +11,21 @@ export interface Entry
   at: string;
   ticketId: string;
   authorId: string | null;
-  /** Empty: the system. */
+  /** The author's name. It is empty if the system made the change. */
   authorName: string;
   body: string;
   photos: Photo[];
   changes: Change[];
-  /** It is shown as a short line, and not as a message. */
+  /** Whether the entry is shown as a short line rather than as a message bubble. */
   isEvent?: boolean;
 }
 
-/** A photo belongs to its sender's nearest message within this time. */
-const PHOTO_GAP_MS = 120_000;
-/** The changes that concern the reporter. How staff sort and prioritise a ticket does not. */
+/** A photo is shown in the uploader's message that is closest in time, if the two are at most this far apart. */
+const MAX_PHOTO_GAP_MS = 120_000;
+/**
+ * The fields whose changes the reporter sees. Changes of other fields, such as the category and priority, are shown
+ * only to the staff.
+ */
 const PUBLIC_FIELDS = [
   "status",
   "assignee",
@@ -34,20 +37,22 @@ const PUBLIC_FIELDS = [
 
 function toEntries(entry: HistoryEntry, ticketId: string, isStaff: boolean): Entry[] {
   const { id, at, actorId: authorId, actorName, reason, reasonText } = entry;
-  const find = (name: string) => entry.changes.find(({ field }) => field === name);
-  const [status, isMerge] = [find("status")?.to, find("mergedInto")?.to];
+  const findChange = (name: string) => entry.changes.find(({ field }) => field === name);
+  const [status, isMerge] = [findChange("status")?.to, findChange("mergedInto")?.to];
   const changes = entry.changes.filter(
     ({ field, to }) =>
       (isStaff || PUBLIC_FIELDS.includes(field)) &&
-      // These fields change with the status, whose line says enough.
+      // Leave out the resolution, and fields that a status change has cleared, because the line about the status covers
+      // them.
       field !== "resolution" &&
       !(status && to === null && field !== "mergedInto"),
   );
   const explanation = (isStaff || status) && !isMerge ? (reasonText ?? reason) : null;
-  const body = (status === "resolved" && find("resolution")?.to) || explanation || "";
+  const body =
+    (status === "resolved" && findChange("resolution")?.to) || explanation || "";
   if (changes.length === 0 && !body) return [];
   const authorName = authorId === null && actorName === "System" ? "" : actorName;
-  // A person's reason for a change of status is written for the reporter, so it is a message.
+  // If a person has given a reason for a status change, show it as a message, because it was written for the reporter.
   const isEvent = !(status && body && authorName);
   return [{ id, at, ticketId, authorId, authorName, body, changes, photos: [], isEvent }];
 }
@@ -66,7 +71,7 @@ function addPhoto(entries: Entry[], photo: Photo): void {
     .filter((entry) => entry.authorId === authorId && entry.ticketId === ticketId)
     .filter((entry) => !entry.isEvent && entry.visibility !== "internal")
     .sort((a, b) => measureGap(a) - measureGap(b));
-  if (nearest && measureGap(nearest) <= PHOTO_GAP_MS) nearest.photos.push(photo);
+  if (nearest && measureGap(nearest) <= MAX_PHOTO_GAP_MS) nearest.photos.push(photo);
   else
     entries.push({
       id,
@@ -80,7 +85,10 @@ function addPhoto(entries: Entry[], photo: Photo): void {
     });
 }
 
-/** The lists come from the API, newest first. The result begins with the report. */
+/**
+ * Builds the timeline in chronological order, starting with the original report. The input lists must be sorted newest
+ * first, as the API returns them.
+ */
 export function listEntries(
   ticket: Ticket,
   {

@@ -1,4 +1,4 @@
-/** What staff do with a ticket. */
+/** The buttons with which the staff work on a ticket. */
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { instant, wallClock } from "../marketplace/wall-clock.ts";
@@ -6,10 +6,15 @@ import { manages, usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
 import { DialogButton } from "../ui/dialog.tsx";
-import { Check, Field, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import { CheckField, Field, TextArea } from "../ui/fields.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { common } from "../ui/words.ts";
-import { MAX_REASON_LENGTH, StepWithReason, takeStep, useWork } from "./step.tsx";
+import {
+  MAX_REASON_LENGTH,
+  TransitionButton,
+  transitionTicket,
+  useWorkActions,
+} from "./step.tsx";
 import { explain, t } from "./words.ts";
 
 interface Props {
@@ -17,20 +22,20 @@ interface Props {
   zone: string | undefined;
 }
 
-/** The usual next steps. */
-export function NextSteps({ ticket, zone }: Props): VNode {
+/** The buttons for the staff's usual next steps, which depend on the ticket's status. */
+export function MainActions({ ticket, zone }: Props): VNode {
   const { id, status } = ticket;
-  const { begin, resolve } = useWork(ticket);
+  const { begin, resolve } = useWorkActions(ticket);
   if (status === "resolved")
     return (
       <>
         <ActionButton
-          onClick={() => takeStep(ticket, { to: "closed" })}
+          onClick={() => transitionTicket(ticket, { to: "closed" })}
           explain={explain}
         >
           {t.close}
         </ActionButton>
-        <StepWithReason
+        <TransitionButton
           ticket={ticket}
           to="open"
           title={t.openAgain}
@@ -43,7 +48,9 @@ export function NextSteps({ ticket, zone }: Props): VNode {
       {status !== "in_progress" && (
         <ActionButton
           kind="primary"
-          onClick={status === "open" ? begin : () => takeStep(ticket, { to: "open" })}
+          onClick={
+            status === "open" ? begin : () => transitionTicket(ticket, { to: "open" })
+          }
           explain={explain}
         >
           {status === "open" ? t.begin : t.openAgain}
@@ -65,13 +72,13 @@ export function NextSteps({ ticket, zone }: Props): VNode {
         />
       </DialogButton>
       <VisitButton ticket={ticket} zone={zone} />
-      {ticket.danger && <FalseAlarm ticket={ticket} />}
+      {ticket.danger && <FalseAlarmButton ticket={ticket} />}
     </>
   );
 }
 
 function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
-  function save({ text, has }: Values): Promise<unknown> {
+  function save({ text, has }: FormValues): Promise<unknown> {
     const [day = "", time = ""] = text("visitAt").split("T");
     const body = { visitAt: has("removes") || !day ? null : instant(day, time, zone) };
     return api.patch("/tickets/{id}", { path: { id }, body });
@@ -91,20 +98,24 @@ function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
         max="9999-12-31T23:59"
         initial={visitAt ? wallClock(visitAt, zone) : undefined}
       />
-      {visitAt && <Check name="removes" label={t.removeVisit} />}
+      {visitAt && <CheckField name="removes" label={t.removeVisit} />}
     </DialogButton>
   );
 }
 
-/** Ends a danger by lowering the priority, and tells the reporter. The problem behind the alarm may still need work. */
-function FalseAlarm({ ticket }: { ticket: Ticket }): VNode {
+/**
+ * Lets the staff declare a false alarm. It sends the reporter a message, and ends the danger by lowering the priority.
+ * Resolving is optional, because the problem behind the alarm may still need work.
+ */
+function FalseAlarmButton({ ticket }: { ticket: Ticket }): VNode {
   const path = { id: ticket.id };
-  const { resolve } = useWork(ticket);
-  async function send({ text, has }: Values): Promise<void> {
+  const { resolve } = useWorkActions(ticket);
+  async function send({ text, has }: FormValues): Promise<void> {
     if (has("resolves")) await resolve(text("answer"));
     else
       await api.post("/tickets/{id}/comments", { path, body: { body: text("answer") } });
-    // The priority changes last, because the end of the danger removes this dialog and any error in it.
+    // Lower the priority last. That ends the danger and so removes this dialog, which could then not show an error of a
+    // later request.
     await api.patch("/tickets/{id}", { path, body: { priority: "normal" } });
   }
   return (
@@ -119,14 +130,14 @@ function FalseAlarm({ ticket }: { ticket: Ticket }): VNode {
         maxLength={MAX_REASON_LENGTH}
       />
       <div class="mb-3">
-        <Check name="resolves" label={t.alsoResolve} />
+        <CheckField name="resolves" label={t.alsoResolve} />
       </div>
     </DialogButton>
   );
 }
 
-/** The steps that staff need less often. */
-export function OtherSteps({ ticket }: { ticket: Ticket }): VNode {
+/** The buttons for the steps that the staff need less often: handing over to a provider, deferring and cancelling. */
+export function OtherActions({ ticket }: { ticket: Ticket }): VNode {
   const { me } = usePerson();
   const { id, status, jobId } = ticket;
   const isResolved = status === "resolved";
@@ -148,7 +159,7 @@ export function OtherSteps({ ticket }: { ticket: Ticket }): VNode {
           draft={`ticket/${id}/deferred`}
           explain={explain}
           onSubmit={({ text, optional }) =>
-            takeStep(ticket, {
+            transitionTicket(ticket, {
               to: "deferred",
               deferUntil: new Date(`${text("until")}T08:00`).toISOString(),
               reason: optional("reason"),
@@ -167,7 +178,7 @@ export function OtherSteps({ ticket }: { ticket: Ticket }): VNode {
         </DialogButton>
       )}
       {!isResolved && (
-        <StepWithReason
+        <TransitionButton
           ticket={ticket}
           to="cancelled"
           title={t.cancel}

@@ -1,11 +1,14 @@
-/** The names in a ticket, as links for those who may follow them. */
+/** Shows a ticket's place and reporter. They are links for users who may open the linked views. */
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
+import { useAllPages } from "../api/hooks.ts";
 import { inBuilding, withQuery } from "../shell/address.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 
-/** Only a flat has a page, and only for managers. Otherwise it leads to the place's tickets. */
+/**
+ * Shows the ticket's place. For a manager, a flat links to the flat's page. For caretakers and for common areas, the
+ * link leads to the place's tickets. Other users see plain text.
+ */
 export function PlaceLink({
   of: { buildingId, unitId, unitName },
 }: {
@@ -13,7 +16,7 @@ export function PlaceLink({
 }): VNode {
   const { me } = usePerson();
   const enabled = manages(me, buildingId);
-  const areas = useAll(
+  const areas = useAllPages(
     "/buildings/{id}/common-areas",
     { path: { id: buildingId } },
     { enabled },
@@ -26,11 +29,11 @@ export function PlaceLink({
   return <a href={inBuilding(buildingId, href)}>{unitName}</a>;
 }
 
-export function ReporterLink({ of }: { of: Ticket }): VNode {
-  const { buildingId, caller, reporterId, reporterName, reporterLeft } = of;
+export function ReporterLink({ of: ticket }: { of: Ticket }): VNode {
+  const { buildingId, caller, reporterId, reporterName, reporterLeft } = ticket;
   const { me } = usePerson();
   const enabled = manages(me, buildingId);
-  const staff = useAll(
+  const staff = useAllPages(
     "/members",
     { query: { buildingId, staff: true } },
     { enabled },

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import { useList } from "../api/hooks.ts";
-import { Listed } from "../ui/loaded.tsx";
+import { PagedList } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { TicketRows } from "./rows.tsx";
 import { terms } from "./terms.tsx";
@@ -17,9 +17,9 @@ export default function OwnTickets(): VNode {
         </a>
       }
     >
-      <Listed from={tickets} empty={t.none}>
+      <PagedList from={tickets} empty={t.none}>
         {(items) => <TicketRows of={items} />}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
-import { type Loadable, useAll } from "../api/hooks.ts";
+import { type Loadable, useAllPages } from "../api/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { type Choices, Select } from "../ui/fields.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { common } from "../ui/words.ts";
 import { explain, t } from "./words.ts";
 
@@ -17,10 +17,10 @@ const sortByName = (places: readonly { id: string; name: string }[]): Choices =>
     .toSorted((a, b) => a.name.localeCompare(b.name, undefined, { numeric: true }))
     .map(({ id, name }) => [id, name]);
 
-/** Where a ticket of this building can be. */
+/** Loads the places that a ticket in this building can refer to: the common areas and the flats. */
 export function usePlaces(id: string): Loadable<Places> {
-  const units = useAll("/buildings/{id}/units", { path: { id } });
-  const areas = useAll("/buildings/{id}/common-areas", { path: { id } });
+  const units = useAllPages("/buildings/{id}/units", { path: { id } });
+  const areas = useAllPages("/buildings/{id}/common-areas", { path: { id } });
   return {
     data: units.data &&
       areas.data && {
@@ -49,7 +49,7 @@ export const CorrectPlace = ({ ticket }: { ticket: Ticket }): VNode => (
 );
 
 const PlaceField = ({ ticket }: { ticket: Ticket }): VNode => (
-  <Loaded from={usePlaces(ticket.buildingId)}>
+  <WhenLoaded from={usePlaces(ticket.buildingId)}>
     {({ areas, units }) => (
       <Select
         name="unitId"
@@ -58,5 +58,5 @@ const PlaceField = ({ ticket }: { ticket: Ticket }): VNode => (
         choices={[...areas, ...units]}
       />
     )}
-  </Loaded>
+  </WhenLoaded>
 );

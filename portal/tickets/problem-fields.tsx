@@ -1,13 +1,16 @@
-/** What residents and staff say about a new problem. */
+/** The fields that describe a new problem. The residents' and the staff's ticket forms share them. */
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { DangerQuestion } from "../danger/question.tsx";
 import { Field, TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
+import type { FormValues } from "../ui/form.tsx";
 import { categories } from "./terms.tsx";
 import { t } from "./words.ts";
 
-/** The categories come first, so that the advice on a danger never takes their place while the person aims at one. */
+/**
+ * The category, title and description of a new ticket. The category buttons come first, so that safety advice can't
+ * appear above them and shift them while the user is about to tap one.
+ */
 export const ProblemFields = (): VNode => (
   <>
     <fieldset class="mb-3">
@@ -47,7 +50,7 @@ export const ProblemFields = (): VNode => (
   </>
 );
 
-export const problemOf = ({ text, optional }: Values) => ({
+export const readProblem = ({ text, optional }: FormValues) => ({
   title: text("title"),
   description: optional("description") ?? text("title"),
   category: (optional("category") ?? "other") as Ticket["category"],

@@ -1,19 +1,19 @@
-/** Where a ticket stands, and what happens next. */
+/** Shows a ticket's current status, and what happens next. */
 import { CalendarClock, Check } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { DangerMark } from "../danger/mark.tsx";
 import { t as danger } from "../danger/words.ts";
-import { day, moment, time } from "../language/format.ts";
+import { formatDateTime, formatDay, formatTime } from "../language/format.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { Badge } from "../ui/page.tsx";
 import {
   formatVisit,
   isOverdue,
   isRunning,
-  Priority,
-  Status,
+  PriorityBadge,
+  StatusBadge,
   statuses,
   terms,
 } from "./terms.tsx";
@@ -33,7 +33,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
   return (
     <div class="d-grid gap-2" aria-live="polite">
       {isStaff || status === "cancelled" ? (
-        <Marks ticket={ticket} zone={zone} isStaff={isStaff} />
+        <StatusSummary ticket={ticket} zone={zone} isStaff={isStaff} />
       ) : (
         <Stages of={ticket} />
       )}
@@ -48,7 +48,9 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
       {isActive && (ticket.jobId || mergedInto) && (
         <ProviderVisit id={ticket.id} zone={zone} />
       )}
-      {deferUntil && <strong>{t.deferredUntil({ day: day(deferUntil, zone) })}</strong>}
+      {deferUntil && (
+        <strong>{t.deferredUntil({ day: formatDay(deferUntil, zone) })}</strong>
+      )}
       {outcome && (
         <div>
           <div class="small text-body-secondary">
@@ -66,20 +68,20 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
   );
 }
 
-const Marks = ({ ticket, zone, isStaff }: Props): VNode => (
+const StatusSummary = ({ ticket, zone, isStaff }: Props): VNode => (
   <div class="d-flex flex-wrap align-items-center gap-2">
     {isStaff && ticket.danger && (
       <div class="w-100">
         <DangerMark of={ticket.danger} />
       </div>
     )}
-    <Status of={ticket.status} />
-    {isStaff && <Priority of={ticket.priority} />}
+    <StatusBadge of={ticket.status} />
+    {isStaff && <PriorityBadge of={ticket.priority} />}
     {isOverdue(ticket) && <Badge tone="danger">{t.overdue}</Badge>}
     {isRunning(ticket) && (
       <span class="small text-body-secondary">
-        {/* Deadlines count service hours, but a danger does not wait for Monday. */}
-        {t.due}: {ticket.danger ? danger.atOnce : moment(ticket.dueAt, zone)}
+        {/* A danger is shown as due immediately, because `dueAt` counts only service hours and could be after the weekend. */}
+        {t.due}: {ticket.danger ? danger.atOnce : formatDateTime(ticket.dueAt, zone)}
       </span>
     )}
   </div>
@@ -87,17 +89,19 @@ const Marks = ({ ticket, zone, isStaff }: Props): VNode => (
 
 function Stages({ of: { status } }: { of: Ticket }): VNode {
   const isDone = status === "resolved" || status === "closed";
-  const reached = isDone ? 2 : Number(status === "in_progress");
+  const currentStage = isDone ? 2 : Number(status === "in_progress");
   return (
     <ol class="stages">
       {[t.received, statuses.in_progress, t.done].map((name, index) => (
         <li
           key={name}
-          class={index <= reached ? "is-reached" : ""}
-          aria-current={index === reached ? "step" : undefined}
+          class={index <= currentStage ? "is-reached" : ""}
+          aria-current={index === currentStage ? "step" : undefined}
         >
           <span class="stage-dot">
-            {(index < reached || index === 0 || isDone) && <Check aria-hidden="true" />}
+            {(index < currentStage || index === 0 || isDone) && (
+              <Check aria-hidden="true" />
+            )}
           </span>
           {name}
         </li>
@@ -122,7 +126,8 @@ function ProviderVisit({
   const visit = useApi("/tickets/{id}/visit", { path: { id } }).data?.visit;
   if (!visit) return null;
   const { name, startsAt, endsAt } = visit;
-  const end = day(startsAt, zone) === day(endsAt, zone) ? time : formatVisit;
-  const when = `${formatVisit(startsAt, zone)} – ${end(endsAt, zone)}`;
+  const formatEnd =
+    formatDay(startsAt, zone) === formatDay(endsAt, zone) ? formatTime : formatVisit;
+  const when = `${formatVisit(startsAt, zone)} – ${formatEnd(endsAt, zone)}`;
   return <VisitLine text={t.comes({ name: name ?? t.provider, when })} />;
 }

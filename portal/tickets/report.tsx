@@ -2,28 +2,28 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Ticket } from "../api/api.ts";
-import { useAll, useApi } from "../api/hooks.ts";
-import { Advice } from "../danger/advice.tsx";
-import { readAnswer, readPriority } from "../danger/question.tsx";
+import { useAllPages, useApi } from "../api/hooks.ts";
+import { SafetyAdvice } from "../danger/advice.tsx";
+import { readEmergencyAnswer, readPriority } from "../danger/question.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
 import { withoutBuilding } from "../shell/address.ts";
 import { useBuilding } from "../shell/person.ts";
-import { dropFiles, keepFiles } from "../ui/draft-files.ts";
+import { dropDraftFiles, saveDraftFiles } from "../ui/draft-files.ts";
 import { dropDraft } from "../ui/drafts.ts";
 import { type Choices, Select } from "../ui/fields.tsx";
-import { Form, type Values } from "../ui/form.tsx";
-import { Empty, Loaded } from "../ui/loaded.tsx";
+import { Form, type FormValues } from "../ui/form.tsx";
+import { EmptyState, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
-import { tell } from "../ui/toast.tsx";
-import { ProblemFields, problemOf } from "./problem-fields.tsx";
+import { showToast } from "../ui/toast.tsx";
+import { ProblemFields, readProblem } from "./problem-fields.tsx";
 import { terms } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
-export default function Report(): VNode {
+export default function ReportProblem(): VNode {
   const { id } = useBuilding();
   const draft = `${useLocation().query.fromPost ? "from-post" : "report"}/${id}`;
-  const homes = useAll("/residencies", { query: { status: "verified" } });
-  const areas = useAll("/buildings/{id}/common-areas", { path: { id } });
+  const homes = useAllPages("/residencies", { query: { status: "verified" } });
+  const areas = useAllPages("/buildings/{id}/common-areas", { path: { id } });
   const incidents = useApi("/buildings/{id}/incidents", {
     path: { id },
     query: { status: "open" },
@@ -46,48 +46,52 @@ export default function Report(): VNode {
           <div class="prose">{incident.text}</div>
         </div>
       ))}
-      <Loaded from={homes}>
+      <WhenLoaded from={homes}>
         {() => (
-          <Loaded from={areas}>
+          <WhenLoaded from={areas}>
             {() =>
               places.length > 0 ? (
                 <ReportForm draft={draft} places={places} />
               ) : (
-                <Empty>{t.noPlace}</Empty>
+                <EmptyState>{t.noPlace}</EmptyState>
               )
             }
-          </Loaded>
+          </WhenLoaded>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
 
-/** The report goes first, so that neither staff nor the advice on a danger wait for the photos. */
+/**
+ * The form in which a resident reports a problem. It creates the ticket before it uploads the photos, so that a slow
+ * upload delays neither the staff nor the safety advice.
+ */
 function ReportForm({ draft, places }: { draft: string; places: Choices }): VNode {
   const { path, route } = useLocation();
   const photos = usePhotos(draft);
-  const [arrived, setArrived] = useState<Ticket>();
+  const [createdTicket, setCreatedTicket] = useState<Ticket>();
 
-  async function send(values: Values): Promise<void> {
+  async function send(values: FormValues): Promise<void> {
     const body = {
-      ...problemOf(values),
+      ...readProblem(values),
       priority: readPriority(values),
-      isEmergency: readAnswer(values),
+      isEmergency: readEmergencyAnswer(values),
     };
-    const ticket = arrived ?? (await api.post("/tickets", { body }));
-    setArrived(ticket);
+    const ticket = createdTicket ?? (await api.post("/tickets", { body }));
+    setCreatedTicket(ticket);
     dropDraft(draft);
-    // After a reload, photos that have not arrived wait on the page of the ticket.
-    const waiting = `ticket/${ticket.id}/comment`;
-    await keepFiles(waiting, photos.files);
+    // Save the photos in the draft of the ticket's reply form, so that the user finds them there if a reload interrupts
+    // the upload.
+    const replyDraft = `ticket/${ticket.id}/comment`;
+    await saveDraftFiles(replyDraft, photos.files);
     scrollTo(0, 0);
     await photos.send((file) =>
       api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
     );
-    dropFiles(waiting);
-    tell(t.arrived({ number: ticket.number }));
-    // Photos take long enough for the person to have gone elsewhere.
+    dropDraftFiles(replyDraft);
+    showToast(t.arrived({ number: ticket.number }));
+    // Open the ticket only if the user hasn't left this view during the upload.
     if (withoutBuilding(location.pathname) === path)
       route(`/app/tickets/${ticket.id}`, true);
   }
@@ -96,22 +100,22 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     <Card>
       <Form
         draft={draft}
-        submit={arrived ? t.sendPhotos : t.send}
+        submit={createdTicket ? t.sendPhotos : t.send}
         onSubmit={send}
         explain={explain}
         beside={
-          arrived &&
+          createdTicket &&
           !photos.sending && (
-            <a class="btn btn-secondary" href={`/app/tickets/${arrived.id}`}>
+            <a class="btn btn-secondary" href={`/app/tickets/${createdTicket.id}`}>
               {t.withoutPhotos}
             </a>
           )
         }
       >
-        {arrived ? (
+        {createdTicket ? (
           <>
-            <Advice of={arrived.danger} />
-            <p role="status">{t.arrived({ number: arrived.number })}</p>
+            <SafetyAdvice of={createdTicket.danger} />
+            <p role="status">{t.arrived({ number: createdTicket.number })}</p>
           </>
         ) : (
           <>

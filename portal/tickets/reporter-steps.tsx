@@ -1,17 +1,20 @@
-/** What the reporter can do now: withdraw, accept or reopen, and rate. */
+/** The actions of a ticket's reporter: withdrawing the ticket, accepting the resolution, reopening and rating. */
 import { Star } from "lucide-preact";
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
 import { useAction } from "../api/hooks.ts";
 import { t as danger } from "../danger/words.ts";
 import { ActionButton } from "../ui/button.tsx";
-import { Problem } from "../ui/problem.tsx";
-import { tell } from "../ui/toast.tsx";
+import { ErrorAlert } from "../ui/problem.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { startReopening } from "./composer.tsx";
-import { StepWithReason, takeStep } from "./step.tsx";
+import { TransitionButton, transitionTicket } from "./step.tsx";
 import { explain, t } from "./words.ts";
 
-/** Staff close and reopen tickets with their own buttons. */
+/**
+ * Shows the reporter's buttons for the ticket's status. A reporter who is on the staff only gets the rating, because
+ * the staff have their own buttons for the other steps.
+ */
 export function ReporterSteps({
   ticket,
   isStaff,
@@ -23,7 +26,7 @@ export function ReporterSteps({
   return (
     <>
       {status === "open" && !isStaff && (
-        <StepWithReason
+        <TransitionButton
           ticket={ticket}
           to="cancelled"
           title={t.withdraw}
@@ -36,7 +39,7 @@ export function ReporterSteps({
           <ActionButton
             kind="primary"
             explain={explain}
-            onClick={() => takeStep(ticket, { to: "closed" })}
+            onClick={() => transitionTicket(ticket, { to: "closed" })}
           >
             {t.accept}
           </ActionButton>
@@ -46,17 +49,17 @@ export function ReporterSteps({
         </div>
       )}
       {(status === "resolved" || status === "closed") && rating === null && (
-        <Rate id={ticket.id} />
+        <RatingButtons id={ticket.id} />
       )}
     </>
   );
 }
 
-function Rate({ id }: { id: string }): VNode {
+function RatingButtons({ id }: { id: string }): VNode {
   const { run, error } = useAction();
   async function rate(rating: number): Promise<void> {
     await api.post("/tickets/{id}/rating", { path: { id }, body: { rating } });
-    tell(t.thanks);
+    showToast(t.thanks);
   }
   return (
     <fieldset class="mt-3 d-print-none">
@@ -74,7 +77,7 @@ function Rate({ id }: { id: string }): VNode {
           </button>
         ))}
       </div>
-      <Problem error={error} />
+      <ErrorAlert error={error} />
     </fieldset>
   );
 }

@@ -1,27 +1,30 @@
 import { CalendarClock } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
-import { ago } from "../language/format.ts";
+import { formatTimeAgo } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { Row, Rows } from "../ui/page.tsx";
 import { TicketCover } from "./cover.tsx";
-import { formatVisit, ReplyMark, Status, terms } from "./terms.tsx";
+import { formatVisit, ReplyMark, StatusBadge, terms } from "./terms.tsx";
 
-type Listed = Pick<Ticket, "id" | "number" | "title" | "status" | "updatedAt"> &
+type TicketSummary = Pick<Ticket, "id" | "number" | "title" | "status" | "updatedAt"> &
   Partial<
     Pick<Ticket, "category" | "coverUrl" | "buildingId" | "visitAt" | "awaitsReply">
   >;
 
-/** @param describe what a row says after the ticket's number */
-export const TicketRows = <T extends Listed>({
-  of,
-  describe = ({ updatedAt }) => ago(updatedAt),
+/**
+ * Shows tickets as a list of links.
+ * @param describe returns the text after a ticket's number; the default is the time of the last update
+ */
+export const TicketRows = <T extends TicketSummary>({
+  of: tickets,
+  describe = ({ updatedAt }) => formatTimeAgo(updatedAt),
 }: {
   of: readonly T[];
   describe?: (ticket: T) => string;
 }): VNode => (
   <Rows>
-    {of.map((ticket) => (
+    {tickets.map((ticket) => (
       <Row
         key={ticket.id}
         title={ticket.title}
@@ -29,7 +32,7 @@ export const TicketRows = <T extends Listed>({
         picture={<TicketCover of={ticket} />}
       >
         <span class="d-flex flex-wrap align-items-center column-gap-2 row-gap-1">
-          <Status of={ticket.status} /> {ticket.awaitsReply && <ReplyMark />}
+          <StatusBadge of={ticket.status} /> {ticket.awaitsReply && <ReplyMark />}
           {terms.numbered({ number: ticket.number })} · {describe(ticket)}
         </span>
         <VisitMark of={ticket} />
@@ -38,7 +41,11 @@ export const TicketRows = <T extends Listed>({
   </Rows>
 );
 
-export function VisitMark({ of: { visitAt, buildingId } }: { of: Listed }): VNode | null {
+export function VisitMark({
+  of: { visitAt, buildingId },
+}: {
+  of: TicketSummary;
+}): VNode | null {
   const zone = usePerson().buildings.find(({ id }) => id === buildingId)?.timeZone;
   return visitAt ? (
     <strong class="visit d-inline-flex align-items-center gap-1 rounded px-2 mt-1">

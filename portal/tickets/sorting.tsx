@@ -1,51 +1,52 @@
-/** A ticket's assignee, priority and category. */
+/** The select fields with which the staff set a ticket's assignee, priority and category. */
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { api, type Ticket } from "../api/api.ts";
-import { useAction, useAll } from "../api/hooks.ts";
-import { Choice } from "../ui/choice.tsx";
+import { useAction, useAllPages } from "../api/hooks.ts";
+import { ControlledSelect } from "../ui/choice.tsx";
 import type { Choices } from "../ui/fields.tsx";
-import { Problem } from "../ui/problem.tsx";
-import { tell } from "../ui/toast.tsx";
+import { ErrorAlert } from "../ui/problem.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { common } from "../ui/words.ts";
 import { categories, priorities } from "./terms.tsx";
 import { explain, t } from "./words.ts";
 
-export function Sorting({ ticket }: { ticket: Ticket }): VNode {
+export function TriageFields({ ticket }: { ticket: Ticket }): VNode {
   const { assigneeId, assigneeName, buildingId } = ticket;
   const path = { id: ticket.id };
-  const staff = useAll("/members", { query: { buildingId, staff: true } }).data ?? [];
+  const staff =
+    useAllPages("/members", { query: { buildingId, staff: true } }).data ?? [];
   const people = new Map(staff.map(({ userId, displayName }) => [userId, displayName]));
   if (assigneeId && assigneeName) people.set(assigneeId, assigneeName);
   return (
     <div class="sorting">
-      <Saved
+      <AutoSaveSelect
         label={t.assignee}
         value={assigneeId ?? ""}
         choices={[["", t.nobody], ...people]}
-        save={(to) =>
-          api.post("/tickets/{id}/assign", { path, body: { assigneeId: to || null } })
+        save={(value) =>
+          api.post("/tickets/{id}/assign", { path, body: { assigneeId: value || null } })
         }
       />
-      <Saved
+      <AutoSaveSelect
         label={t.priority}
         value={ticket.priority}
         choices={Object.entries(priorities)}
-        save={(to) =>
+        save={(value) =>
           api.patch("/tickets/{id}", {
             path,
-            body: { priority: to as Ticket["priority"] },
+            body: { priority: value as Ticket["priority"] },
           })
         }
       />
-      <Saved
+      <AutoSaveSelect
         label={t.category}
         value={ticket.category}
         choices={Object.entries(categories)}
-        save={(to) =>
+        save={(value) =>
           api.patch("/tickets/{id}", {
             path,
-            body: { category: to as Ticket["category"] },
+            body: { category: value as Ticket["category"] },
           })
         }
       />
@@ -53,32 +54,35 @@ export function Sorting({ ticket }: { ticket: Ticket }): VNode {
   );
 }
 
-/** Saves at once. Arrow keys choose faster than that, so the last choice is saved after the one under way. */
-function Saved(props: {
+/**
+ * A select field that saves each choice immediately. With arrow keys, the user can choose again while a save is
+ * running. The latest choice is then saved afterwards.
+ */
+function AutoSaveSelect(props: {
   label: string;
   value: string;
   choices: Choices;
   save: (value: string) => Promise<unknown>;
 }): VNode {
   const { run, isBusy, error } = useAction();
-  const wanted = useRef(props.value);
-  const [shown, setShown] = useState(props.value);
+  const latestChoice = useRef(props.value);
+  const [pendingValue, setPendingValue] = useState(props.value);
   async function choose(value: string): Promise<void> {
-    wanted.current = value;
-    setShown(value);
+    latestChoice.current = value;
+    setPendingValue(value);
     if (!(await run(() => props.save(value)))) return;
-    if (wanted.current === value) tell(common.saved);
-    else await choose(wanted.current);
+    if (latestChoice.current === value) showToast(common.saved);
+    else await choose(latestChoice.current);
   }
   return (
     <div>
-      <Choice
+      <ControlledSelect
         label={props.label}
         choices={props.choices}
-        value={isBusy ? shown : props.value}
+        value={isBusy ? pendingValue : props.value}
         onChange={choose}
       />
-      <Problem error={error} explain={explain} />
+      <ErrorAlert error={error} explain={explain} />
     </div>
   );
 }

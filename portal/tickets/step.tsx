@@ -4,18 +4,21 @@ import { t as danger } from "../danger/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
-import type { Values } from "../ui/form.tsx";
-import { tell } from "../ui/toast.tsx";
+import type { FormValues } from "../ui/form.tsx";
+import { showToast } from "../ui/toast.tsx";
 import { explain, t } from "./words.ts";
 
-type Step = NonNullable<Input<"post", "/tickets/{id}/transitions">["body"]>;
+type Transition = NonNullable<Input<"post", "/tickets/{id}/transitions">["body"]>;
 
 export const MAX_REASON_LENGTH = 1_000;
 
-export const takeStep = ({ id }: Ticket, body: Step): Promise<Ticket> =>
+export const transitionTicket = ({ id }: Ticket, body: Transition): Promise<Ticket> =>
   api.post("/tickets/{id}/transitions", { path: { id }, body });
 
-/** Returns undefined if `skipStart` is not needed, because a node of 1.6.0 rejects the field during an upgrade. */
+/**
+ * Returns the value for `skipStart`, which allows resolving a ticket that was never started. It is undefined instead of
+ * false when not needed, because during an upgrade a node of 1.6.0 would reject the field.
+ */
 export const needsSkipStart = (
   tickets: Ticket[],
   to: Ticket["status"],
@@ -24,27 +27,30 @@ export const needsSkipStart = (
     tickets.some(({ status }) => status === "open" || status === "deferred")) ||
   undefined;
 
-/** The steps with which a member of staff also takes a ticket that has no assignee. */
-export function useWork(ticket: Ticket) {
+/**
+ * Returns functions that start and resolve the ticket. If the ticket has no assignee, they first assign it to the
+ * current user.
+ */
+export function useWorkActions(ticket: Ticket) {
   const { me } = usePerson();
   const { id, assigneeId, buildingId } = ticket;
-  // An administrator may work on any ticket, but can't be its assignee.
-  const isHired = me.roles.some(
+  // An administrator may work on any ticket, but only the building's own staff and managers can be assignees.
+  const canBeAssignee = me.roles.some(
     (grant) =>
       grant.buildingId === buildingId && ["staff", "manager"].includes(grant.role),
   );
-  async function takeOver(step: Step): Promise<void> {
-    if (!assigneeId && isHired)
+  async function assignAndTransition(transition: Transition): Promise<void> {
+    if (!assigneeId && canBeAssignee)
       await api.post("/tickets/{id}/assign", {
         path: { id },
         body: { assigneeId: me.id },
       });
-    await takeStep(ticket, step);
+    await transitionTicket(ticket, transition);
   }
   return {
-    begin: () => takeOver({ to: "in_progress" }),
+    begin: () => assignAndTransition({ to: "in_progress" }),
     resolve: (resolution: string) =>
-      takeOver({
+      assignAndTransition({
         to: "resolved",
         resolution,
         skipStart: needsSkipStart([ticket], "resolved"),
@@ -52,8 +58,8 @@ export function useWork(ticket: Ticket) {
   };
 }
 
-/** A change of status that needs a reason. */
-export function StepWithReason(props: {
+/** A button that asks for a reason, and then changes the ticket's status to `to`. */
+export function TransitionButton(props: {
   ticket: Ticket;
   to: Ticket["status"];
   title: string;
@@ -61,13 +67,14 @@ export function StepWithReason(props: {
   class?: string;
 }): VNode {
   const { ticket, to } = props;
-  async function send(values: Values): Promise<void> {
-    const step = {
+  async function send(values: FormValues): Promise<void> {
+    const transition = {
       to,
       reason: values.text("reason"),
       ...(to === "cancelled" && ticket.danger && { keepDangerOpen: true }),
     };
-    if ((await takeStep(ticket, step)).status !== to) tell(danger.staysOpen);
+    if ((await transitionTicket(ticket, transition)).status !== to)
+      showToast(danger.staysOpen);
   }
   return (
     <DialogButton

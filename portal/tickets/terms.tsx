@@ -1,4 +1,4 @@
-/** What tickets are called wherever they are listed. */
+/** The labels, badges and helpers that all views of tickets share. */
 import { MessageCircle } from "lucide-preact";
 import type { VNode } from "preact";
 import type { Ticket } from "../api/api.ts";
@@ -19,12 +19,12 @@ const TONES: Partial<Record<Ticket["status"] | Ticket["priority"], Tone>> = {
   urgent: "danger",
 };
 
-export const Status = ({ of }: { of: Ticket["status"] }): VNode => (
-  <Badge tone={TONES[of]}>{statuses[of]}</Badge>
+export const StatusBadge = ({ of: status }: { of: Ticket["status"] }): VNode => (
+  <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
-export const Priority = ({ of }: { of: Ticket["priority"] }): VNode => (
-  <Badge tone={TONES[of]}>{priorities[of]}</Badge>
+export const PriorityBadge = ({ of: priority }: { of: Ticket["priority"] }): VNode => (
+  <Badge tone={TONES[priority]}>{priorities[priority]}</Badge>
 );
 
 export const hasEnded = ({ status }: Ticket): boolean =>
@@ -36,9 +36,9 @@ export const isRunning = ({ status }: Ticket): boolean =>
 export const isOverdue = (ticket: Ticket): boolean =>
   isRunning(ticket) && Date.parse(ticket.dueAt) < Date.now();
 
-/** "Tue, 2 Mar, 09:00" */
-export const formatVisit = (at: string, timeZone: string | undefined): string =>
-  new Date(at).toLocaleString(locale(), {
+/** Formats the time of a visit, such as "Tue, 2 Mar, 09:00". */
+export const formatVisit = (isoDate: string, timeZone: string | undefined): string =>
+  new Date(isoDate).toLocaleString(locale(), {
     weekday: "short",
     day: "numeric",
     month: "short",
@@ -53,15 +53,15 @@ export const ReplyMark = (): VNode => (
   </Badge>
 );
 
-/** Where it was reported, and by whom. */
+/** Describes a duplicate in one line: its number, its place, and who reported it. */
 export const describeDuplicate = (
-  one: NonNullable<Ticket["duplicates"]>[number],
+  ticket: NonNullable<Ticket["duplicates"]>[number],
 ): string =>
   [
-    terms.numbered({ number: one.number }),
-    one.unitName,
-    one.caller?.name ?? one.reporterName,
-    one.caller?.phone,
+    terms.numbered({ number: ticket.number }),
+    ticket.unitName,
+    ticket.caller?.name ?? ticket.reporterName,
+    ticket.caller?.phone,
   ]
     .filter(Boolean)
     .join(" · ");

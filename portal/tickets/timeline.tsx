@@ -1,18 +1,18 @@
-/** Everything that has happened on a ticket, as a conversation. */
+/** Shows everything that has happened on a ticket, in the form of a conversation. */
 import { Fragment, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Ticket } from "../api/api.ts";
-import { useAll } from "../api/hooks.ts";
-import { Denial } from "../danger/advice.tsx";
+import { useAllPages } from "../api/hooks.ts";
+import { DeniedDangerNote } from "../danger/advice.tsx";
 import { t as danger } from "../danger/words.ts";
-import { day, time } from "../language/format.ts";
+import { formatDay, formatTime } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { Avatar } from "../photos/avatar.tsx";
 import { Gallery } from "../photos/gallery.tsx";
 import { useIsPrinting } from "../print/print.tsx";
 import { usePerson } from "../shell/person.ts";
 import { ThreadSummary } from "../summary/summary.tsx";
-import { Loaded } from "../ui/loaded.tsx";
+import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge } from "../ui/page.tsx";
 import { type Change, type Entry, listEntries } from "./entries.ts";
 import { categories, formatVisit, priorities, terms } from "./terms.tsx";
@@ -20,8 +20,8 @@ import { t } from "./words.ts";
 
 const changeTexts = texts("tickets/changes");
 
-/** A long timeline shows the report and this many of the newest entries. */
-const NEWEST = 10;
+/** A long timeline is collapsed to the original report and this many of the newest entries. */
+const VISIBLE_ENTRY_COUNT = 10;
 
 interface Props {
   ticket: Ticket;
@@ -31,11 +31,11 @@ interface Props {
 
 export function Timeline({ ticket, zone, isStaff }: Props): VNode {
   const input = { path: { id: ticket.id } };
-  const comments = useAll("/tickets/{id}/comments", input);
-  const photos = useAll("/tickets/{id}/attachments", input);
-  const history = useAll("/tickets/{id}/history", input);
+  const comments = useAllPages("/tickets/{id}/comments", input);
+  const photos = useAllPages("/tickets/{id}/attachments", input);
+  const history = useAllPages("/tickets/{id}/history", input);
   const lists = [comments, photos, history];
-  const loaded = {
+  const entriesQuery = {
     data:
       comments.data &&
       photos.data &&
@@ -48,36 +48,38 @@ export function Timeline({ ticket, zone, isStaff }: Props): VNode {
     error: lists.find(({ error }) => error)?.error ?? null,
     refetch: () => Promise.all(lists.map((list) => list.refetch())),
   };
-  const [isUnfolded, setUnfolded] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   const isPrinting = useIsPrinting();
-  const earlier = (loaded.data?.length ?? 0) - NEWEST - 1;
-  const folded = isUnfolded || isPrinting || earlier < 3 ? 0 : earlier;
-  // A summary covers one ticket, because its reporter may read it. It would miss what was said on the merged ones.
-  const isSpread =
+  const olderCount = (entriesQuery.data?.length ?? 0) - VISIBLE_ENTRY_COUNT - 1;
+  const hiddenCount = isExpanded || isPrinting || olderCount < 3 ? 0 : olderCount;
+  // Offer no summary if the conversation spans merged tickets. A summary covers only one ticket, because its reporter
+  // may read it, so it would miss the other tickets' comments.
+  const spansSeveralTickets =
     (isStaff && ticket.mergedInto) ||
     comments.data?.some(({ ticketId }) => ticketId !== ticket.id);
   return (
     <div class="timeline">
-      {!isSpread && (
+      {!spansSeveralTickets && (
         <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
       )}
-      <Loaded from={loaded}>
+      <WhenLoaded from={entriesQuery}>
         {(entries) => (
           <div role="log" aria-label={t.history}>
-            {entries.toSpliced(1, folded).map((entry, index, shown) => (
+            {entries.toSpliced(1, hiddenCount).map((entry, index, visible) => (
               <Fragment key={entry.id}>
-                {index === 1 && folded > 0 && (
+                {index === 1 && hiddenCount > 0 && (
                   <button
                     type="button"
                     class="btn btn-sm btn-secondary w-100 mb-2"
-                    onClick={() => setUnfolded(true)}
+                    onClick={() => setExpanded(true)}
                   >
-                    {t.earlier({ count: folded })}
+                    {t.earlier({ count: hiddenCount })}
                   </button>
                 )}
                 {(index === 0 ||
-                  day(shown[index - 1]?.at ?? "", zone) !== day(entry.at, zone)) && (
-                  <div class="timeline-day">{day(entry.at, zone)}</div>
+                  formatDay(visible[index - 1]?.at ?? "", zone) !==
+                    formatDay(entry.at, zone)) && (
+                  <div class="timeline-day">{formatDay(entry.at, zone)}</div>
                 )}
                 <TimelineEntry
                   entry={entry}
@@ -89,7 +91,7 @@ export function Timeline({ ticket, zone, isStaff }: Props): VNode {
             ))}
           </div>
         )}
-      </Loaded>
+      </WhenLoaded>
       <div class="timeline-end" />
     </div>
   );
@@ -102,7 +104,7 @@ function describeChange({ field, from, to }: Change, zone: string | undefined): 
     });
   const formats: Record<string, (value: string) => string | undefined> = {
     visitAt: (value) => formatVisit(value, zone),
-    deferUntil: (value) => day(value, zone),
+    deferUntil: (value) => formatDay(value, zone),
     priority: (value) => priorities[value as Ticket["priority"]],
     category: (value) => categories[value as Ticket["category"]],
   };
@@ -119,15 +121,15 @@ function TimelineEntry({
 }: Props & { entry: Entry }): VNode {
   const { authorId, authorName, at, body, changes } = entry;
   const isOwn = authorId === usePerson().me.id;
-  const changed = changes.map((change) => describeChange(change, zone)).join(" · ");
+  const changeSummary = changes.map((change) => describeChange(change, zone)).join(" · ");
   const isInternal = entry.visibility === "internal";
   if (entry.isEvent)
     return (
       <p class="timeline-event">
-        <strong>{changed}</strong> {body}{" "}
+        <strong>{changeSummary}</strong> {body}{" "}
         <span class="text-nowrap">
           · {authorName && `${t.by({ name: authorName })}, `}
-          {time(at, zone)}
+          {formatTime(at, zone)}
         </span>
       </p>
     );
@@ -141,8 +143,8 @@ function TimelineEntry({
       <div class={`timeline-bubble ${isInternal ? "is-internal" : ""}`}>
         <div class="d-flex flex-wrap align-items-center column-gap-2 small">
           <strong class={isOwn ? "visually-hidden" : ""}>{authorName}</strong>
-          {changed && (
-            <Badge tone={isResolution ? "success" : "warning"}>{changed}</Badge>
+          {changeSummary && (
+            <Badge tone={isResolution ? "success" : "warning"}>{changeSummary}</Badge>
           )}
           {isInternal && <Badge tone="warning">{t.internal}</Badge>}
           {entry.isWithdrawal && <Badge tone="info">{danger.asksToWithdraw}</Badge>}
@@ -154,8 +156,8 @@ function TimelineEntry({
         </div>
         <div class="prose">{body}</div>
         <Gallery of={entry.photos} />
-        {isStaff && <Denial of={entry} />}
-        <time dateTime={at}>{time(at, zone)}</time>
+        {isStaff && <DeniedDangerNote of={entry} />}
+        <time dateTime={at}>{formatTime(at, zone)}</time>
       </div>
     </article>
   );

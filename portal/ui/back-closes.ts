@@ -1,45 +1,49 @@
 /**
- * Back closes a dialog, which has an entry in the history for that. When a dialog is closed in another way, its entry
- * stays, because `history.back()` is asynchronous and would undo a navigation that follows. The next view replaces that
- * entry, and Back skips it.
+ * Makes the browser's Back button close an open dialog. For this, opening a dialog adds a history entry with this
+ * state.
+ * If the dialog is closed in another way, the entry stays, because `history.back()` is asynchronous and could undo a
+ * navigation that follows. The next navigation replaces the leftover entry, and Back skips it.
  */
-const ENTRY = "dialog";
+const DIALOG_STATE = "dialog";
 
-/** What closes each open dialog; the topmost comes last. */
-const closers = new Set<() => void>();
-const push = history.pushState.bind(history);
+/** The functions that close the open dialogs. The topmost dialog comes last. */
+const closeCallbacks = new Set<() => void>();
+const nativePushState = history.pushState.bind(history);
 
-const readEntry = (): string | undefined =>
-  history.state === ENTRY ? location.href : undefined;
-/** The address at which the current entry was made for a dialog, if it was. */
-let openedAt = readEntry();
+const getDialogEntryUrl = (): string | undefined =>
+  history.state === DIALOG_STATE ? location.href : undefined;
+/** The URL of the current history entry if that entry was added for a dialog, and undefined otherwise. */
+let dialogEntryUrl = getDialogEntryUrl();
 
-function addEntry(): void {
-  if (history.state !== ENTRY) push(ENTRY, "");
-  openedAt = location.href;
+function addDialogEntry(): void {
+  if (history.state !== DIALOG_STATE) nativePushState(DIALOG_STATE, "");
+  dialogEntryUrl = location.href;
 }
 
-/** @returns what to call when the dialog is gone */
+/**
+ * Registers an open dialog, so that the Back button calls `close`.
+ * @returns a function to call when the dialog has closed
+ */
 export function closeOnBack(close: () => void): () => void {
-  closers.add(close);
-  addEntry();
-  return () => void closers.delete(close);
+  closeCallbacks.add(close);
+  addDialogEntry();
+  return () => void closeCallbacks.delete(close);
 }
 
 export function watchHistory(): void {
-  // The router has no hook before it follows a link.
+  // Wrap `pushState`, so that a navigation replaces a dialog's history entry. The router offers no hook for this.
   history.pushState = (...entry) => {
-    if (history.state === ENTRY) history.replaceState(...entry);
-    else push(...entry);
-    openedAt = undefined;
+    if (history.state === DIALOG_STATE) history.replaceState(...entry);
+    else nativePushState(...entry);
+    dialogEntryUrl = undefined;
   };
   addEventListener("popstate", ({ isTrusted }) => {
-    const hasLeftEntry = isTrusted && openedAt === location.href;
-    openedAt = readEntry();
-    if (!hasLeftEntry || openedAt) return;
-    const [close, below] = [...closers].reverse();
-    if (below) addEntry();
-    if (close) close();
+    const hasLeftEntry = isTrusted && dialogEntryUrl === location.href;
+    dialogEntryUrl = getDialogEntryUrl();
+    if (!hasLeftEntry || dialogEntryUrl) return;
+    const [closeTopDialog, closeNextDialog] = [...closeCallbacks].reverse();
+    if (closeNextDialog) addDialogEntry();
+    if (closeTopDialog) closeTopDialog();
     else history.back();
   });
 }

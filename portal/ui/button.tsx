@@ -1,8 +1,8 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useAction } from "../api/hooks.ts";
-import { type Explanations, Problem } from "./problem.tsx";
+import { ErrorAlert, type Explanations } from "./problem.tsx";
 
-export type Kind = "primary" | "secondary" | "danger";
+export type ButtonKind = "primary" | "secondary" | "danger";
 
 export const Spinner = (): VNode => (
   <span class="spinner-border spinner-border-sm" aria-hidden="true" />
@@ -10,19 +10,25 @@ export const Spinner = (): VNode => (
 
 interface Props {
   onClick: () => unknown;
-  kind?: Kind;
+  kind?: ButtonKind;
   class?: string;
-  /** For a button that shows only an icon, or whose text needs its row. */
+  /**
+   * The label for screen readers. Set it if the button shows only an icon, or if its text is unclear without the
+   * surrounding row.
+   */
   label?: string;
   explain?: Explanations;
   children: ComponentChildren;
 }
 
-/** On a phone, a refusal below the last button would lie behind the tab bar. */
-const reveal = (element: HTMLElement | null): void =>
+/** Scrolls an error message into view. On a phone, the tab bar could otherwise hide a message below the last button. */
+const scrollIntoView = (element: HTMLElement | null): void =>
   element?.scrollIntoView({ block: "nearest" });
 
-/** A button that sends requests: it shows that it is busy, ignores a second click, and shows a refusal below itself. */
+/**
+ * A button that sends requests. While they run, it shows a spinner and ignores further clicks. An error is shown below
+ * the button.
+ */
 export function ActionButton(props: Props): VNode {
   const { run, isBusy, error } = useAction();
   return (
@@ -38,8 +44,8 @@ export function ActionButton(props: Props): VNode {
         {props.children}
       </button>
       {error ? (
-        <div class="w-100 mt-2" ref={reveal}>
-          <Problem error={error} explain={props.explain} />
+        <div class="w-100 mt-2" ref={scrollIntoView}>
+          <ErrorAlert error={error} explain={props.explain} />
         </div>
       ) : null}
     </>

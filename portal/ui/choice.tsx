@@ -2,8 +2,8 @@ import type { VNode } from "preact";
 import { useId } from "preact/hooks";
 import type { Choices } from "./fields.tsx";
 
-/** A select outside of a form. It shows a value that lives elsewhere, such as in the address. */
-export function Choice(props: {
+/** A select field for use outside a form. The caller keeps its value, for example in the URL. */
+export function ControlledSelect(props: {
   label: string;
   value: string;
   choices: Choices;

@@ -1,11 +1,11 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
 import { closeOnBack } from "./back-closes.ts";
-import type { Kind } from "./button.tsx";
+import type { ButtonKind } from "./button.tsx";
 import { Form, type FormProps } from "./form.tsx";
 import { common } from "./words.ts";
 
-/** The browser's modal dialog, open for as long as it is drawn. */
+/** A native modal dialog, which is open for as long as the component is mounted. */
 export function Dialog(props: {
   title: string;
   class?: string;
@@ -18,9 +18,9 @@ export function Dialog(props: {
   useLayoutEffect(() => {
     const [dialog, opener] = [ref.current, document.activeElement as HTMLElement | null];
     dialog?.showModal();
-    const release = closeOnBack(() => dialog?.close());
+    const unregister = closeOnBack(() => dialog?.close());
     return () => {
-      release();
+      unregister();
       dialog?.close();
       opener?.focus();
     };
@@ -44,22 +44,22 @@ export function Dialog(props: {
 }
 
 interface Props extends Omit<FormProps, "submit"> {
-  /** The text of the button that opens the dialog, and its title. */
+  /** The text of the button that opens the dialog. It is also the dialog's title. */
   title: string;
-  /** The text of the dialog's button, if it differs. */
+  /** The text of the submit button. The default is `title`. */
   submit?: string;
-  /** The text of the button that leaves it, where "Close" could be misread. */
+  /** The text of the button that closes the dialog. Set it where the default, "Close", could be misunderstood. */
   dismiss?: string;
-  /** The look of the button that opens it. */
-  opener?: Kind;
+  /** The style of the button that opens the dialog. */
+  opener?: ButtonKind;
 }
 
-/** A button that asks before it acts: for a confirmation, a reason, or a few fields. */
+/** A button that opens a dialog with a form, to ask for a confirmation, a reason or a few fields before it acts. */
 export function DialogButton({
   title,
-  dismiss = common.close,
-  opener = "secondary",
-  class: more = "",
+  dismiss: dismissText = common.close,
+  opener: openerKind = "secondary",
+  class: extraClass = "",
   ...form
 }: Props): VNode {
   const [isOpen, setOpen] = useState(false);
@@ -68,7 +68,7 @@ export function DialogButton({
     <>
       <button
         type="button"
-        class={`btn btn-${opener} ${more}`}
+        class={`btn btn-${openerKind} ${extraClass}`}
         onClick={() => setOpen(true)}
       >
         {title}
@@ -84,7 +84,7 @@ export function DialogButton({
             }}
             beside={
               <button type="button" class="btn btn-secondary" onClick={close}>
-                {dismiss}
+                {dismissText}
               </button>
             }
           />

@@ -1,12 +1,18 @@
-/** The files of a draft. They lie in IndexedDB, which all tabs share, under a key that only this tab knows. */
+/**
+ * Stores the files that are attached to a form's draft. They are kept in IndexedDB. All tabs share that database, so
+ * each tab uses random keys, which it keeps in `sessionStorage`.
+ */
 import { clear, del, delMany, get, keys, set } from "idb-keyval";
 
 const PREFIX = "residents.files.";
-/** Nobody tells us when a tab is closed for good, so its files expire. */
-const KEPT_MS = 7 * 86_400_000;
+/** Stored files are deleted after this time, because the browser doesn't tell us when their tab is closed for good. */
+const RETENTION_MS = 7 * 86_400_000;
 
-/** A private window or a full disk may refuse. The form still has its files until a reload. */
-async function ifPossible<T>(work: () => Promise<T>): Promise<T | undefined> {
+/**
+ * Runs an IndexedDB operation and ignores its failure, which can happen in a private window or on a full disk. The form
+ * then keeps its files only until a reload.
+ */
+async function ignoreErrors<T>(work: () => Promise<T>): Promise<T | undefined> {
   try {
     return await work();
   } catch {
@@ -14,28 +20,31 @@ async function ifPossible<T>(work: () => Promise<T>): Promise<T | undefined> {
   }
 }
 
-export async function keepFiles(draft: string, files: readonly File[]): Promise<void> {
-  if (files.length === 0) return dropFiles(draft);
+export async function saveDraftFiles(
+  draft: string,
+  files: readonly File[],
+): Promise<void> {
+  if (files.length === 0) return dropDraftFiles(draft);
   const key = sessionStorage.getItem(PREFIX + draft) ?? `${Date.now()} ${Math.random()}`;
   sessionStorage.setItem(PREFIX + draft, key);
-  await ifPossible(() => set(key, files));
+  await ignoreErrors(() => set(key, files));
 }
 
-export async function loadFiles(draft: string): Promise<File[]> {
+export async function loadDraftFiles(draft: string): Promise<File[]> {
   const key = sessionStorage.getItem(PREFIX + draft);
-  return (key && (await ifPossible(() => get<File[]>(key)))) || [];
+  return (key && (await ignoreErrors(() => get<File[]>(key)))) || [];
 }
 
-export function dropFiles(draft: string): void {
+export function dropDraftFiles(draft: string): void {
   const key = sessionStorage.getItem(PREFIX + draft);
   sessionStorage.removeItem(PREFIX + draft);
-  if (key) void ifPossible(() => del(key));
+  if (key) void ignoreErrors(() => del(key));
 }
 
-export const dropAllFiles = (): void => void ifPossible(clear);
+export const dropAllFiles = (): void => void ignoreErrors(clear);
 
 export function dropExpiredFiles(): void {
   const isExpired = (key: string): boolean =>
-    Number.parseInt(key, 10) < Date.now() - KEPT_MS;
-  void ifPossible(async () => delMany((await keys<string>()).filter(isExpired)));
+    Number.parseInt(key, 10) < Date.now() - RETENTION_MS;
+  void ignoreErrors(async () => delMany((await keys<string>()).filter(isExpired)));
 }

@@ -1,32 +1,41 @@
-/** What people have typed but not sent. It stays in this tab through a reload, a lost connection and a new login. */
-import { dropAllFiles, dropExpiredFiles, dropFiles } from "./draft-files.ts";
+/**
+ * Stores drafts: what the user has typed into a form but not sent. A draft stays in its tab through a reload, a lost
+ * connection and a new login.
+ */
+import { dropAllFiles, dropDraftFiles, dropExpiredFiles } from "./draft-files.ts";
 import type { Edits } from "./edits.ts";
 
 const PREFIX = "residents.draft.";
-/** Before the key of a field, it names the value that the person has replaced. */
-const BASE = "~";
+/**
+ * A draft stores two values for a field: the user's input under the field's key, and the value before the edit under
+ * this prefix plus the key.
+ */
+const BASE_PREFIX = "~";
 
-export function keepDraft(name: string, edits: Edits): void {
+export function saveDraft(name: string, edits: Edits): void {
   const pairs = [...edits].flatMap(([key, { value, base }]) => [
     [key, value],
-    [BASE + key, base],
+    [BASE_PREFIX + key, base],
   ]);
   if (pairs.length === 0) sessionStorage.removeItem(PREFIX + name);
   else sessionStorage.setItem(PREFIX + name, String(new URLSearchParams(pairs)));
 }
 
 export function loadDraft(name: string): Edits {
-  const kept = new URLSearchParams(sessionStorage.getItem(PREFIX + name) ?? "");
+  const storedFields = new URLSearchParams(sessionStorage.getItem(PREFIX + name) ?? "");
   return new Map(
-    [...kept]
-      .filter(([key]) => !key.startsWith(BASE))
-      .map(([key, value]) => [key, { value, base: kept.get(BASE + key) ?? "" }]),
+    [...storedFields]
+      .filter(([key]) => !key.startsWith(BASE_PREFIX))
+      .map(([key, value]) => [
+        key,
+        { value, base: storedFields.get(BASE_PREFIX + key) ?? "" },
+      ]),
   );
 }
 
 export function dropDraft(name: string): void {
   sessionStorage.removeItem(PREFIX + name);
-  dropFiles(name);
+  dropDraftFiles(name);
 }
 
 export function dropAllDrafts(): void {
@@ -34,8 +43,11 @@ export function dropAllDrafts(): void {
   dropAllFiles();
 }
 
-/** Another person in this tab must not see the drafts of the one before. */
-export function draftsBelongTo(userId: string): void {
+/**
+ * Records which user owns this tab's drafts. If they belonged to another user, they are deleted, so that the new user
+ * can't see them.
+ */
+export function setDraftOwner(userId: string): void {
   const owner = sessionStorage.getItem(PREFIX);
   if (owner !== null && owner !== userId) dropAllDrafts();
   dropExpiredFiles();

@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import type { FormEdits } from "./use-edits.ts";
 import { editing as t } from "./words.ts";
 
-const BUTTON = "btn btn-secondary btn-sm";
+const BUTTON_CLASS = "btn btn-secondary btn-sm";
 
 export const RestoredNotice = ({ edits }: { edits: FormEdits }): VNode => (
   <div
@@ -10,7 +10,7 @@ export const RestoredNotice = ({ edits }: { edits: FormEdits }): VNode => (
     role="status"
   >
     {t.restored}
-    <button type="button" class={BUTTON} onClick={edits.discard}>
+    <button type="button" class={BUTTON_CLASS} onClick={edits.discard}>
       {t.discard}
     </button>
   </div>
@@ -20,21 +20,21 @@ export const ConflictNotice = ({ edits }: { edits: FormEdits }): VNode => (
   <div class="alert alert-warning" role="alert">
     {t.conflict}
     <ul class="my-2 text-break">
-      {edits.conflicts.map(({ key, label, theirs }) => (
+      {edits.conflicts.map(({ key, label, theirs: theirValue }) => (
         <li key={key}>
-          {label}: <strong>{theirs || t.empty}</strong>
+          {label}: <strong>{theirValue || t.empty}</strong>
         </li>
       ))}
     </ul>
     <div class="d-flex flex-wrap gap-2">
-      {(["theirs", "mine"] as const).map((keep) => (
+      {(["theirs", "mine"] as const).map((choice) => (
         <button
-          key={keep}
+          key={choice}
           type="button"
-          class={BUTTON}
-          onClick={() => edits.resolve(keep)}
+          class={BUTTON_CLASS}
+          onClick={() => edits.resolve(choice)}
         >
-          {t[keep]}
+          {t[choice]}
         </button>
       ))}
     </div>

@@ -1,36 +1,42 @@
-/** Compares the fields of a form with their default values, which are what the server has. */
+/**
+ * Finds the user's edits in a form by comparing each field with its default value, which is the value that the server
+ * has stored.
+ */
 
 export interface Edit {
   value: string;
-  /** The default value at the time when the person changed the field. */
+  /** The field's default value at the time when the user changed the field. */
   base: string;
 }
-/** The fields that the person has changed, by their keys. */
+/** The edits of all fields that the user has changed, by field key. */
 export type Edits = ReadonlyMap<string, Edit>;
 
-/** A field that both the person and somebody else have changed. */
+/** A field that the user has edited while somebody else saved a different value for it. */
 export interface Conflict {
   key: string;
   label: string;
-  /** The other person's value, as the field would show it. */
+  /** The value that the other person saved, as the field would display it. */
   theirs: string;
 }
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
 
-const NOT_KEPT = ["password", "file", "hidden", "submit", "button"];
+const IGNORED_INPUT_TYPES = ["password", "file", "hidden", "submit", "button"];
 
-const isTickable = (
+const isCheckable = (
   control: Control,
 ): control is HTMLInputElement & { type: "checkbox" | "radio" } =>
   ["checkbox", "radio"].includes(control.type);
 
-/** Fields can share a name: boxes are told apart by their values, others by their order. */
+/**
+ * Returns the form's fields, each with a unique key. Fields can share a name, so the key of a checkbox or radio button
+ * includes its value, and other duplicates get an apostrophe appended.
+ */
 function listControls(form: HTMLFormElement): [string, Control][] {
   const byKey = new Map<string, Control>();
   for (const control of [...form.elements] as Control[]) {
-    if (!control.name || NOT_KEPT.includes(control.type)) continue;
-    let key = isTickable(control) ? `${control.name}=${control.value}` : control.name;
+    if (!control.name || IGNORED_INPUT_TYPES.includes(control.type)) continue;
+    let key = isCheckable(control) ? `${control.name}=${control.value}` : control.name;
     while (byKey.has(key)) key += "'";
     byKey.set(key, control);
   }
@@ -43,45 +49,54 @@ const findDefaultOption = ({
   [...options].find(({ defaultSelected }) => defaultSelected) ?? options[0];
 
 const readValue = (control: Control): string =>
-  isTickable(control) ? String(control.checked) : control.value;
+  isCheckable(control) ? String(control.checked) : control.value;
 
 function readDefault(control: Control): string {
   if (control instanceof HTMLSelectElement)
     return findDefaultOption(control)?.value ?? "";
-  return isTickable(control)
+  return isCheckable(control)
     ? String(control.defaultChecked)
     : control.defaultValue.replaceAll("\r\n", "\n");
 }
 
-/** @returns whether the field has changed */
+/** Sets a field's value, and returns whether the value has changed. */
 function writeValue(control: Control, value: string): boolean {
-  const before = readValue(control);
-  if (before === value) return false;
-  if (isTickable(control)) control.checked = value === "true";
+  const previousValue = readValue(control);
+  if (previousValue === value) return false;
+  if (isCheckable(control)) control.checked = value === "true";
   else control.value = value;
-  // The choice of a draft may be gone.
+  // Keep the previous value if the option that a draft refers to doesn't exist any more.
   if (control instanceof HTMLSelectElement && control.selectedIndex < 0)
-    control.value = before;
-  return readValue(control) !== before;
+    control.value = previousValue;
+  return readValue(control) !== previousValue;
 }
 
-/** @param known earlier edits, whose bases are kept */
-export const readEdits = (form: HTMLFormElement, known: Edits = new Map()): Edits =>
+/**
+ * Returns the fields whose values differ from their defaults.
+ * @param earlierEdits the edits that were read before; a field that is among them keeps its `base`
+ */
+export const readEdits = (
+  form: HTMLFormElement,
+  earlierEdits: Edits = new Map(),
+): Edits =>
   new Map(
     listControls(form).flatMap(([key, control]) => {
-      const [value, stored] = [readValue(control), readDefault(control)];
-      return value === stored
+      const [value, storedValue] = [readValue(control), readDefault(control)];
+      return value === storedValue
         ? []
-        : [[key, { value, base: known.get(key)?.base ?? stored }]];
+        : [[key, { value, base: earlierEdits.get(key)?.base ?? storedValue }]];
     }),
   );
 
-/** Shows the edits, and the default value in every other field. Views hear of it as if the person had typed. */
+/**
+ * Writes the edits into the form, and resets all other fields to their defaults. Changed fields fire `input` and
+ * `change` events, so that views react as if the user had typed.
+ */
 export function showEdits(form: HTMLFormElement, edits: Edits): void {
-  const changed = listControls(form).filter(([key, control]) =>
+  const changedControls = listControls(form).filter(([key, control]) =>
     writeValue(control, edits.get(key)?.value ?? readDefault(control)),
   );
-  for (const [, control] of changed) {
+  for (const [, control] of changedControls) {
     if (control.matches("[type=radio]:not(:checked)")) continue;
     for (const type of ["input", "change"]) control.dispatchEvent(new Event(type));
   }
@@ -89,11 +104,11 @@ export function showEdits(form: HTMLFormElement, edits: Edits): void {
 
 export const findConflicts = (form: HTMLFormElement, edits: Edits): Conflict[] =>
   listControls(form).flatMap(([key, control]) => {
-    const [edit, stored] = [edits.get(key), readDefault(control)];
-    if (!edit || isTickable(control) || [edit.base, edit.value].includes(stored))
+    const [edit, storedValue] = [edits.get(key), readDefault(control)];
+    if (!edit || isCheckable(control) || [edit.base, edit.value].includes(storedValue))
       return [];
     const option =
       control instanceof HTMLSelectElement ? findDefaultOption(control) : undefined;
     const label = control.labels?.[0]?.firstChild?.textContent ?? control.name;
-    return [{ key, label, theirs: option?.text ?? stored }];
+    return [{ key, label, theirs: option?.text ?? storedValue }];
   });

@@ -1,9 +1,11 @@
-/** The browser's own controls, with a label. A field is required unless it is `optional`; `initial` is its first value. */
+/**
+ * Native form controls with a label. A field is required unless `optional` is set, and `initial` is its default value.
+ */
 import type { ComponentChildren, InputHTMLAttributes, VNode } from "preact";
 import { useId } from "preact/hooks";
 import { common } from "./words.ts";
 
-export interface Labelled {
+export interface FieldProps {
   name: string;
   label: string;
   help?: string | undefined;
@@ -22,7 +24,7 @@ export function WithLabel({
   of: { name, label, help, optional = false },
   children,
 }: {
-  of: Omit<Labelled, "initial">;
+  of: Omit<FieldProps, "initial">;
   children: (control: ControlProps) => ComponentChildren;
 }): VNode {
   const id = useId();
@@ -45,9 +47,9 @@ export function WithLabel({
 
 type InputProps = Omit<
   InputHTMLAttributes<HTMLInputElement>,
-  keyof Labelled | "role" | "type"
+  keyof FieldProps | "role" | "type"
 > & {
-  /** Numbers have `NumberField`. */
+  /** The type "number" is missing on purpose: use `NumberField` for numbers. */
   type?:
     | "text"
     | "email"
@@ -62,7 +64,7 @@ type InputProps = Omit<
     | "datetime-local";
 };
 
-export function Field(props: Labelled & InputProps): VNode {
+export function Field(props: FieldProps & InputProps): VNode {
   const { label: _l, help: _h, optional: _o, initial, ...input } = props;
   return (
     <WithLabel of={props}>
@@ -78,7 +80,9 @@ export function Field(props: Labelled & InputProps): VNode {
   );
 }
 
-export function TextArea(props: Labelled & { rows?: number; maxLength?: number }): VNode {
+export function TextArea(
+  props: FieldProps & { rows?: number; maxLength?: number },
+): VNode {
   const { initial, rows = 4, maxLength } = props;
   return (
     <WithLabel of={props}>
@@ -95,11 +99,11 @@ export function TextArea(props: Labelled & { rows?: number; maxLength?: number }
   );
 }
 
-/** Pairs of value and text. */
+/** The options of a select field, as pairs of value and label. */
 export type Choices = readonly (readonly [string, string])[];
 
 export function Select(
-  props: Labelled & { choices: Choices; onChange?: (value: string) => void },
+  props: FieldProps & { choices: Choices; onChange?: (value: string) => void },
 ): VNode {
   return (
     <WithLabel of={props}>
@@ -110,7 +114,8 @@ export function Select(
           {...control}
         >
           {props.choices.map(([value, text]) => (
-            // As an attribute, so that the person's choice stays when the form is drawn again.
+            // Set `defaultSelected` rather than the select's value, so that a new render doesn't overwrite the user's
+            // choice.
             <option
               key={value}
               value={value}
@@ -125,7 +130,7 @@ export function Select(
   );
 }
 
-export function Check(props: {
+export function CheckField(props: {
   name: string;
   label: string;
   value?: string;

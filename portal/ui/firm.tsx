@@ -1,4 +1,7 @@
-/** The firm that runs this installation. The gateway writes it into the page. */
+/**
+ * Shows the name, logo and legal links of the company that runs this installation. The gateway puts them into a meta
+ * tag of the page.
+ */
 import type { VNode } from "preact";
 import { texts } from "../language/texts.ts";
 
@@ -30,7 +33,7 @@ export const Logo = ({ height }: { height: number }): VNode =>
     />
   );
 
-/** Opens another tab, so that a form keeps what was typed. */
+/** A link that opens in a new tab, so that the user doesn't lose what they have typed into a form. */
 const LegalLink = ({ url, text }: { url: string; text: string }): VNode => (
   <a href={url} target="_blank" rel="noreferrer">
     {text}
@@ -46,7 +49,7 @@ export const FirmFooter = (): VNode | null =>
     </footer>
   ) : null;
 
-/** For every form that makes an account. */
+/** A link to the privacy policy, for every form that creates an account. */
 export const PrivacyHint = (): VNode | null =>
   firm.privacyUrl ? (
     <p class="small">

@@ -1,35 +1,35 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useRef } from "preact/hooks";
-import { readAgain, useAction } from "../api/hooks.ts";
+import { refetchAll, useAction } from "../api/hooks.ts";
 import { pause } from "../api/pause.ts";
-import { type Kind, Spinner } from "./button.tsx";
+import { type ButtonKind, Spinner } from "./button.tsx";
 import { dropDraft } from "./drafts.ts";
 import { ConflictNotice, RestoredNotice } from "./edit-notices.tsx";
 import { type Edits, findConflicts } from "./edits.ts";
 import { readFormData } from "./number-field.tsx";
-import { type Explanations, Problem } from "./problem.tsx";
+import { ErrorAlert, type Explanations } from "./problem.tsx";
 import { useEdits } from "./use-edits.ts";
 
-/** What a form holds, by the names of its fields. */
-export interface Values {
-  /** Trimmed; empty if the field is missing. */
+/** Reads the values of a submitted form by field name. */
+export interface FormValues {
+  /** Returns the trimmed value, or an empty string if the field is missing. */
   text(name: string): string;
-  /** undefined if it is empty. */
+  /** Returns the trimmed value, or undefined if the field is empty. */
   optional(name: string): string | undefined;
-  /** As typed, for passwords. */
+  /** Returns the value without trimming it. Use it for passwords. */
   exact(name: string): string;
-  /** The values of the ticked boxes of that name. */
+  /** Returns the values of all fields with this name, such as the ticked checkboxes of a group. */
   all(name: string): string[];
   has(name: string): boolean;
   files(name: string): File[];
 }
 
-function valuesOf(data: FormData): Values {
-  const exact = (name: string): string => String(data.get(name) ?? "");
+function toFormValues(data: FormData): FormValues {
+  const rawText = (name: string): string => String(data.get(name) ?? "");
   return {
-    exact,
-    text: (name) => exact(name).trim(),
-    optional: (name) => exact(name).trim() || undefined,
+    exact: rawText,
+    text: (name) => rawText(name).trim(),
+    optional: (name) => rawText(name).trim() || undefined,
     all: (name) => data.getAll(name).map(String),
     has: (name) => data.has(name),
     files: (name) => (data.getAll(name) as File[]).filter((file) => file.name),
@@ -37,24 +37,24 @@ function valuesOf(data: FormData): Values {
 }
 
 export interface FormProps {
-  /** Keeps what is typed under this name until it is sent: `comment/${id}`. */
+  /** If set, the user's input is saved as a draft under this name until the form is sent. Example: `comment/${id}`. */
   draft?: string;
   /**
-   * The fields' first values are a stored record. Fields that the person has not changed follow it, and the form asks
-   * before it overwrites somebody else's change. Save with `patchChanges`.
+   * Set it if the form edits a stored record. Fields that the user hasn't changed are then updated when the record
+   * changes, and the form asks before it overwrites somebody else's change. Save the form with `patchChanges`.
    */
   isEditing?: boolean;
-  /** The text of the button. */
+  /** The text of the submit button. */
   submit: string;
-  kind?: Kind | undefined;
-  /** Everything that is shown is read again afterwards. */
-  onSubmit: (values: Values) => unknown;
-  /** After the success, when the view shows its result. */
+  kind?: ButtonKind | undefined;
+  /** Sends the values. All displayed data is refetched afterwards. */
+  onSubmit: (values: FormValues) => unknown;
+  /** Called after a successful submit, once the displayed data has been refetched. */
   onDone?: () => void;
-  /** Empties the form after its success. */
+  /** Whether the form is reset after a successful submit. */
   clears?: boolean;
   explain?: Explanations | undefined;
-  /** Further buttons. */
+  /** Buttons to show next to the submit button. */
   beside?: ComponentChildren;
   class?: string;
   children?: ComponentChildren;
@@ -65,32 +65,34 @@ export function Form(props: FormProps): VNode {
   const { run, isBusy, error } = useAction();
   const ref = useRef<HTMLFormElement>(null);
   const edits = useEdits(ref, props);
-  const latest = useRef(props);
-  latest.current = props;
+  const latestProps = useRef(props);
+  latestProps.current = props;
 
-  /** Reads the record again. @returns whether the form can still be sent */
-  async function catchUp(form: HTMLFormElement): Promise<boolean> {
-    await readAgain();
-    // Views are told of new answers by a timer.
+  /** Refetches the edited record, and returns whether the form is still valid and free of conflicts. */
+  async function refreshAndValidate(form: HTMLFormElement): Promise<boolean> {
+    await refetchAll();
+    // Wait one tick, because TanStack Query passes new data to the components in a timer.
     await pause(0);
     return findConflicts(form, edits.record()).length === 0 && form.reportValidity();
   }
 
   async function submit(event: SubmitEvent): Promise<void> {
     event.preventDefault();
-    // A dialog's form can be inside another one.
+    // A dialog's form can be nested in another form, which must not be submitted too.
     event.stopPropagation();
     const form = event.currentTarget as HTMLFormElement;
-    let sent: Edits | undefined;
-    const isDone = await run(async () => {
-      if (props.isEditing && !(await catchUp(form))) return;
-      sent = edits.record();
-      await latest.current.onSubmit(valuesOf(readFormData(form, event.submitter)));
+    let submittedEdits: Edits | undefined;
+    const hasSucceeded = await run(async () => {
+      if (props.isEditing && !(await refreshAndValidate(form))) return;
+      submittedEdits = edits.record();
+      await latestProps.current.onSubmit(
+        toFormValues(readFormData(form, event.submitter)),
+      );
       if (draft) dropDraft(draft);
       if (props.clears) form.reset();
     });
-    if (!isDone || !sent) return;
-    edits.markSaved(sent);
+    if (!hasSucceeded || !submittedEdits) return;
+    edits.markSaved(submittedEdits);
     props.onDone?.();
   }
 
@@ -99,7 +101,7 @@ export function Form(props: FormProps): VNode {
       {edits.isRestored && <RestoredNotice edits={edits} />}
       {props.children}
       {edits.conflicts.length > 0 && !isBusy && <ConflictNotice edits={edits} />}
-      <Problem error={error} explain={props.explain} />
+      <ErrorAlert error={error} explain={props.explain} />
       <div class="d-flex flex-wrap gap-2">
         <button
           type="submit"

@@ -1,9 +1,9 @@
-/** The loading, empty and error state of whatever is read. */
+/** Components that show the loading, empty and error states of a query. */
 import type { ComponentChildren, VNode } from "preact";
 import type { Loadable, Paged } from "../api/hooks.ts";
-import { isPassing } from "../api/problem.ts";
+import { isTransientError } from "../api/problem.ts";
 import { Spinner } from "./button.tsx";
-import { type Explanations, Problem } from "./problem.tsx";
+import { ErrorAlert, type Explanations } from "./problem.tsx";
 import { common } from "./words.ts";
 
 export const Loading = (): VNode => (
@@ -12,11 +12,11 @@ export const Loading = (): VNode => (
   </p>
 );
 
-export const Empty = ({ children }: { children: ComponentChildren }): VNode => (
+export const EmptyState = ({ children }: { children: ComponentChildren }): VNode => (
   <div class="card card-body text-body-secondary text-center py-4 mb-3">{children}</div>
 );
 
-export function Loaded<T>({
+export function WhenLoaded<T>({
   from: { data, error, refetch },
   explain,
   children,
@@ -25,12 +25,14 @@ export function Loaded<T>({
   explain?: Explanations;
   children: (data: T) => ComponentChildren;
 }): VNode {
-  // What was read stays through an outage, with whatever is being typed into it.
-  if (data !== undefined && (!error || isPassing(error))) return <>{children(data)}</>;
+  // Keep showing loaded data during a temporary error, so that the user doesn't lose what they are typing into the
+  // view.
+  if (data !== undefined && (!error || isTransientError(error)))
+    return <>{children(data)}</>;
   if (!error) return <Loading />;
   return (
     <div class="mb-3">
-      <Problem error={error} explain={explain} />
+      <ErrorAlert error={error} explain={explain} />
       <button type="button" class="btn btn-secondary" onClick={() => refetch()}>
         {common.again}
       </button>
@@ -38,9 +40,9 @@ export function Loaded<T>({
   );
 }
 
-/** A list with its states and its next page. */
-export function Listed<T>({
-  from,
+/** Shows a list, or its loading, error or empty state. If there is another page, a button loads it. */
+export function PagedList<T>({
+  from: query,
   empty,
   children,
 }: {
@@ -49,22 +51,26 @@ export function Listed<T>({
   children: (items: T[]) => ComponentChildren;
 }): VNode {
   return (
-    <Loaded from={from}>
+    <WhenLoaded from={query}>
       {(items) => (
         <>
-          {items.length === 0 && !from.more ? <Empty>{empty}</Empty> : children(items)}
-          {from.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
-          {from.more && (
+          {items.length === 0 && !query.more ? (
+            <EmptyState>{empty}</EmptyState>
+          ) : (
+            children(items)
+          )}
+          {query.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
+          {query.more && (
             <button
               type="button"
               class="btn btn-secondary w-100 mb-3"
-              onClick={() => from.more?.()}
+              onClick={() => query.more?.()}
             >
               {common.more}
             </button>
           )}
         </>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -1,55 +1,59 @@
 /**
- * The field for every number. The browser's own drops the marks that it does not expect, so that `55,50` becomes 5550.
- * A form's values hold the number with a decimal point, however it was typed.
+ * The input field for all numbers. The browser's own number field drops separators that it doesn't expect, so that
+ * `55,50` becomes 5550. This field accepts all common notations, and the form's values always contain the number with a
+ * decimal point.
  */
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { currencyPlaces } from "../language/format.ts";
+import { getCurrencyDecimals } from "../language/format.ts";
 import { LANGUAGES, locale } from "../language/language.ts";
 import { type ParsedNumber, parseNumber } from "../language/parse-number.ts";
-import { type Labelled, WithLabel } from "./fields.tsx";
+import { type FieldProps, WithLabel } from "./fields.tsx";
 import { numbers as t } from "./words.ts";
 
-interface NumberProps extends Omit<Labelled, "initial"> {
+interface NumberProps extends Omit<FieldProps, "initial"> {
   initial?: number | null | undefined;
-  /** How many decimal places it may have; none by default. */
+  /** The maximum number of decimal places. The default is 0. */
   places?: number;
-  /** 0 by default. */
+  /** The smallest allowed value. The default is 0. */
   min?: number;
   max?: number | undefined;
-  /** `%`, or the code of a currency. */
+  /** Either `%` or a currency code such as `EUR`. */
   unit?: string;
 }
 
 export function NumberField(props: NumberProps): VNode {
   const { initial, places = 0, min = 0, unit } = props;
   const ref = useRef<HTMLInputElement>(null);
-  const [typed, setTyped] = useState("");
+  const [inputText, setInputText] = useState("");
   const [isTyping, setTyping] = useState(false);
-  const mark = (0.5).toLocaleString(locale()).includes(",") ? "," : ".";
-  const units = useMemo(() => listSpellings(unit), [unit]);
-  const parsed = parseNumber(typed, { places, mark, units });
-  const problem = findProblem(parsed, props);
+  const decimalMark = (0.5).toLocaleString(locale()).includes(",") ? "," : ".";
+  const units = useMemo(() => listUnitSpellings(unit), [unit]);
+  const parsed = parseNumber(inputText, { places, mark: decimalMark, units });
+  const validationMessage = getValidationMessage(parsed, props);
   const value = parsed.kind === "number" ? parsed.value : "";
   const toText = (number: number): string =>
-    (isCurrency(unit) ? number.toFixed(places) : String(number)).replace(".", mark);
+    (isCurrency(unit) ? number.toFixed(places) : String(number)).replace(
+      ".",
+      decimalMark,
+    );
 
-  // An untouched field follows `initial`, which fires no event.
+  // Read the input after every render, because a new `initial` changes an untouched field without firing an event.
   useLayoutEffect(() => {
-    setTyped(ref.current?.value ?? "");
-    ref.current?.setCustomValidity(problem);
+    setInputText(ref.current?.value ?? "");
+    ref.current?.setCustomValidity(validationMessage);
   });
 
-  function choose(meant: string): void {
+  function choose(candidate: string): void {
     if (!ref.current) return;
-    ref.current.value = toText(Number(meant));
+    ref.current.value = toText(Number(candidate));
     ref.current.dispatchEvent(new Event("input", { bubbles: true }));
     ref.current.focus();
   }
 
-  const isRefused = typed !== "" && problem !== "" && !isTyping;
-  const isEchoed = value !== "" && (places > 0 || value !== typed);
-  // The number pads of phones have no minus.
+  const showsError = inputText !== "" && validationMessage !== "" && !isTyping;
+  const showsParsedValue = value !== "" && (places > 0 || value !== inputText);
+  // Use the full keyboard if negative numbers are allowed, because the number pads of phones have no minus key.
   const inputMode = min < 0 ? "text" : places > 0 ? "decimal" : "numeric";
   return (
     <WithLabel of={props}>
@@ -58,13 +62,13 @@ export function NumberField(props: NumberProps): VNode {
           <input
             {...control}
             ref={ref}
-            class={`form-control ${isRefused ? "is-invalid" : ""}`}
+            class={`form-control ${showsError ? "is-invalid" : ""}`}
             inputMode={inputMode}
             autocomplete="off"
             defaultValue={typeof initial === "number" ? toText(initial) : ""}
             data-number={value}
             aria-describedby={`${control.id}-read ${control["aria-describedby"] ?? ""}`}
-            onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+            onInput={({ currentTarget }) => setInputText(currentTarget.value)}
             onFocus={() => setTyping(true)}
             onBlur={() => setTyping(false)}
           />
@@ -73,18 +77,19 @@ export function NumberField(props: NumberProps): VNode {
             class={`form-text ${places > 0 ? "number-read" : ""}`}
             aria-live="polite"
           >
-            {typed &&
-              (problem || (isEchoed && t.readAs({ count: formatNumber(value, props) })))}
+            {inputText &&
+              (validationMessage ||
+                (showsParsedValue && t.readAs({ count: formatNumber(value, props) })))}
             {parsed.kind === "ambiguous" && (
               <div class="d-flex flex-wrap gap-2 mt-1">
-                {parsed.values.map((meant) => (
+                {parsed.values.map((candidate) => (
                   <button
-                    key={meant}
+                    key={candidate}
                     type="button"
                     class="btn btn-secondary btn-sm"
-                    onClick={() => choose(meant)}
+                    onClick={() => choose(candidate)}
                   >
-                    {formatNumber(meant, props)}
+                    {formatNumber(candidate, props)}
                   </button>
                 ))}
               </div>
@@ -96,7 +101,10 @@ export function NumberField(props: NumberProps): VNode {
   );
 }
 
-/** Its limits and its first value are minor units, and `min` is 1 by default. Read it with `minorUnits`. */
+/**
+ * A field for an amount of money. `initial`, `min` and `max` are in minor units, such as cents, and `min` defaults to
+ * 1. Convert the submitted value with `toMinorUnits`.
+ */
 export function CurrencyField({
   currency,
   initial,
@@ -104,7 +112,7 @@ export function CurrencyField({
   max,
   ...field
 }: Omit<NumberProps, "places" | "unit"> & { currency: string }): VNode {
-  const places = currencyPlaces(currency);
+  const places = getCurrencyDecimals(currency);
   const scale = 10 ** places;
   return (
     <NumberField
@@ -122,13 +130,17 @@ export function CurrencyField({
 const isCurrency = (unit: string | undefined): unit is string =>
   unit !== undefined && unit !== "%";
 
-/** The unit as any of the portal's languages prints it. */
-function listSpellings(unit: string | undefined): string[] {
+/** Returns the ways to write the unit in the portal's languages, such as "EUR", "€" and "euros". */
+function listUnitSpellings(unit: string | undefined): string[] {
   if (!isCurrency(unit)) return unit ? [unit] : [];
   const displays = ["code", "symbol", "narrowSymbol", "name"] as const;
-  return [locale(), ...Object.keys(LANGUAGES)].flatMap((one) =>
+  return [locale(), ...Object.keys(LANGUAGES)].flatMap((localeTag) =>
     displays.flatMap((currencyDisplay) =>
-      new Intl.NumberFormat(one, { style: "currency", currency: unit, currencyDisplay })
+      new Intl.NumberFormat(localeTag, {
+        style: "currency",
+        currency: unit,
+        currencyDisplay,
+      })
         .formatToParts(2)
         .flatMap(({ type, value }) => (type === "currency" ? [value] : [])),
     ),
@@ -148,8 +160,8 @@ function formatNumber(value: string | number, { places = 0, unit }: NumberProps)
   );
 }
 
-/** @returns an empty text if the form may be sent */
-function findProblem(parsed: ParsedNumber, props: NumberProps): string {
+/** Returns the error message for the input, or an empty string if the input is valid. */
+function getValidationMessage(parsed: ParsedNumber, props: NumberProps): string {
   const { places = 0, min = 0, max = Number.POSITIVE_INFINITY } = props;
   switch (parsed.kind) {
     case "empty":
@@ -168,7 +180,7 @@ function findProblem(parsed: ParsedNumber, props: NumberProps): string {
   }
 }
 
-/** What the form holds, with each number as its field has read it. */
+/** Returns the form's data, with the text of each number field replaced by the parsed number. */
 export function readFormData(
   form: HTMLFormElement,
   submitter?: HTMLElement | null,

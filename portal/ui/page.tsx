@@ -1,23 +1,23 @@
-/** The parts of a view. */
+/** The layout components from which views are built: pages, cards, lists and tabs. */
 import { ChevronLeft } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { findWayBack } from "../shell/way-back.ts";
+import { getBackUrl } from "../shell/way-back.ts";
 import { SITE_NAME } from "./firm.tsx";
 import { common } from "./words.ts";
 
 interface PageProps {
   title: string;
-  /** Replaces the title on paper, which has no tabs. */
+  /** Replaces the title in a printout, where the tabs that show the current section are hidden. */
   printTitle?: string | undefined;
-  /** The address of the view above. */
+  /** The URL of the parent view, for the Back link. */
   back?: string;
   /** A line below the title. */
   subtitle?: ComponentChildren;
   /** Buttons beside the title. */
   actions?: ComponentChildren;
-  /** For tables. */
+  /** Uses the wide layout, which is meant for tables. */
   wide?: boolean;
   children?: ComponentChildren;
 }
@@ -35,7 +35,7 @@ export function Page({
   useEffect(() => {
     document.title = `${title} · ${SITE_NAME}`;
   }, [title]);
-  // Screen readers announce the new view, and Tab goes on from its start.
+  // Focus the heading, so that screen readers announce the new view and the Tab key continues from the top of the view.
   useEffect(() => {
     if (!document.activeElement?.closest("main"))
       heading.current?.focus({ preventScroll: true });
@@ -45,7 +45,7 @@ export function Page({
       {back && (
         <a
           class="icon-link text-decoration-none mb-1 py-1 d-print-none"
-          href={findWayBack(back)}
+          href={getBackUrl(back)}
           data-back
         >
           <ChevronLeft /> {common.back}
@@ -86,17 +86,17 @@ export const Rows = ({ children }: { children: ComponentChildren }): VNode => (
   <ul class="list-group mb-3">{children}</ul>
 );
 
-/** An entry of `Rows`. With `href`, all of it is a link. */
+/** One item of a `Rows` list. If `href` is set, the whole row is a link. */
 export function Row(props: {
   title: ComponentChildren;
   href?: string | undefined;
-  /** When the link is followed. */
+  /** Called when the user clicks the link. */
   onOpen?: () => void;
-  /** At the left: a `Cover` or an `Avatar`. */
+  /** Shown at the left of the row, usually a `Cover` or an `Avatar`. */
   picture?: ComponentChildren;
-  /** At the right: a status, an amount, buttons. */
+  /** Shown at the right of the row, such as a status, an amount or buttons. */
   aside?: ComponentChildren;
-  /** Smaller, below the title. */
+  /** Shown in smaller text below the title. */
   children?: ComponentChildren;
 }): VNode {
   const { title, href, aside, children } = props;
@@ -140,14 +140,14 @@ export const Badge = (props: {
   );
 };
 
-/** Pairs of name and value; those without a value are left out. */
-export const Facts = ({
-  of,
+/** Shows pairs of label and value as a definition list. Pairs without a value are left out. */
+export const FactList = ({
+  of: facts,
 }: {
   of: readonly (readonly [string, ComponentChildren])[];
 }): VNode => (
   <dl class="facts mb-0">
-    {of
+    {facts
       .filter(([, value]) => value || value === 0)
       .map(([name, value]) => (
         <div key={name} class="d-flex gap-3 py-1">
@@ -158,27 +158,30 @@ export const Facts = ({
   </dl>
 );
 
-/** Links between the parts of a view, as pairs of address and text. The longest address that fits is the current one. */
+/**
+ * Shows tabs that link to the sections of a view. Each tab is a pair of URL and label. The active tab is the one with
+ * the longest URL that is a prefix of the current URL.
+ */
 export function Tabs({
   label,
-  of,
+  of: tabs,
 }: {
   label: string;
   of: readonly (readonly [string, string])[];
 }): VNode {
   const { url } = useLocation();
-  const [current] = of
+  const [currentHref] = tabs
     .map(([href]) => href)
     .filter((href) => url.startsWith(href))
     .sort((a, b) => b.length - a.length);
   return (
     <nav class="nav nav-pills mb-3" aria-label={label}>
-      {of.map(([href, text]) => (
+      {tabs.map(([href, text]) => (
         <a
           key={href}
           href={href}
-          class={`nav-link ${href === current ? "active" : ""}`}
-          aria-current={href === current ? "page" : undefined}
+          class={`nav-link ${href === currentHref ? "active" : ""}`}
+          aria-current={href === currentHref ? "page" : undefined}
         >
           {text}
         </a>

@@ -1,18 +1,21 @@
 import type { VNode } from "preact";
 import { ApiError } from "../api/problem.ts";
 import { language } from "../language/language.ts";
-import { refusals } from "./words.ts";
+import { errorMessages } from "./words.ts";
 
-/** Texts by error code, for refusals that a view expects. Placeholders are fields of the refusal. */
+/**
+ * Translated messages for the API errors that a view expects, by error code. Placeholders are filled from the fields of
+ * the error response.
+ */
 export type Explanations = Readonly<Record<string, string | ((values: never) => string)>>;
 
-/** A refusal by the view itself, with a text in the reader's language. */
+/** An error that a view raises itself. Its message is already translated, and is shown as it is. */
 export class InputError extends Error {}
 
-/** Statuses whose own text says all. */
-const PLAIN = [0, 401, 404, 412, 429, 500];
+/** For these HTTP statuses, only the portal's own message is shown, without the API's details. */
+const SELF_EXPLANATORY_STATUSES = [0, 401, 404, 412, 429, 500];
 
-export function Problem({
+export function ErrorAlert({
   error,
   explain,
 }: {
@@ -20,7 +23,7 @@ export function Problem({
   explain?: Explanations | undefined;
 }): VNode | null {
   if (!error) return null;
-  const [text, details] = textsOf(error, explain);
+  const [text, details] = describeError(error, explain);
   return (
     <div class="alert alert-danger" role="alert">
       {text}
@@ -33,18 +36,27 @@ export function Problem({
   );
 }
 
-/** The API explains in English only, so other readers get a general sentence first. */
-function textsOf(error: unknown, explain?: Explanations): [string | undefined, string[]] {
+/**
+ * Returns the main message and the detail lines for an error. The API's messages are in English, so users of other
+ * languages get a general translated sentence, with the English message as a detail.
+ */
+function describeError(
+  error: unknown,
+  explain?: Explanations,
+): [string | undefined, string[]] {
   if (error instanceof InputError) return [error.message, []];
-  if (!(error instanceof ApiError)) return [refusals[500], [String(error)]];
-  const known = explain?.[error.code] ?? refusals[error.code];
-  if (known)
-    return [typeof known === "string" ? known : known(error.problem as never), []];
-  const status = error.status in refusals ? error.status : 500;
-  if (PLAIN.includes(status)) return [refusals[status], []];
+  if (!(error instanceof ApiError)) return [errorMessages[500], [String(error)]];
+  const translation = explain?.[error.code] ?? errorMessages[error.code];
+  if (translation)
+    return [
+      typeof translation === "string" ? translation : translation(error.problem as never),
+      [],
+    ];
+  const status = error.status in errorMessages ? error.status : 500;
+  if (SELF_EXPLANATORY_STATUSES.includes(status)) return [errorMessages[status], []];
   const fields = error.errors
     .filter(({ message }) => !error.message.includes(message))
     .map(({ path, message }) => `${path.replace("/", "")} ${message}`);
   if (language() === "en") return [error.message, fields];
-  return [refusals[status], [error.message, ...fields]];
+  return [errorMessages[status], [error.message, ...fields]];
 }

@@ -1,10 +1,10 @@
-/** A short confirmation of what has no visible result. */
+/** Toasts: short messages that confirm an action which has no other visible result. */
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 
-const SHOWN_MS = 4_000;
+const TOAST_DURATION_MS = 4_000;
 
-export const tell = (text: string): void =>
+export const showToast = (text: string): void =>
   void dispatchEvent(new CustomEvent("toast", { detail: text }));
 
 export function Toasts(): VNode {
@@ -14,7 +14,7 @@ export function Toasts(): VNode {
     const show = (event: Event): void => {
       setText((event as CustomEvent<string>).detail);
       clearTimeout(timer);
-      timer = setTimeout(() => setText(""), SHOWN_MS);
+      timer = setTimeout(() => setText(""), TOAST_DURATION_MS);
     };
     addEventListener("toast", show);
     return () => removeEventListener("toast", show);

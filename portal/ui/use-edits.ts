@@ -1,7 +1,10 @@
-/** What a person has changed in a form: kept as a draft, and laid over a record that others may change meanwhile. */
+/**
+ * Tracks the user's edits in a form. It saves them as a draft, and preserves them when somebody else changes the edited
+ * record.
+ */
 import type { RefObject } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { keepDraft, loadDraft } from "./drafts.ts";
+import { loadDraft, saveDraft } from "./drafts.ts";
 import {
   type Conflict,
   type Edits,
@@ -13,12 +16,15 @@ import {
 export interface FormEdits {
   isRestored: boolean;
   conflicts: Conflict[];
-  /** Notes what the fields hold. */
+  /** Reads the current edits from the form's fields, saves them as the draft, and returns them. */
   record(): Edits;
   discard(): void;
-  resolve(keep: "mine" | "theirs"): void;
-  /** Lets the fields show what the server has made of these. What was typed since stays. */
-  markSaved(sent: Edits): void;
+  resolve(choice: "mine" | "theirs"): void;
+  /**
+   * Call it after a successful submit. In a form that edits a record, the submitted fields then show the server's
+   * values, unless the user has changed them again since.
+   */
+  markSaved(submittedEdits: Edits): void;
 }
 
 export function useEdits(
@@ -32,22 +38,24 @@ export function useEdits(
   function record(): Edits {
     if (!ref.current) return edits.current;
     edits.current = readEdits(ref.current, edits.current);
-    if (draft) keepDraft(draft, edits.current);
+    if (draft) saveDraft(draft, edits.current);
     if (conflicts.length > 0) checkConflicts(ref.current);
     return edits.current;
   }
 
   function checkConflicts(form: HTMLFormElement): void {
-    const found = isEditing ? findConflicts(form, edits.current) : [];
-    setConflicts((known) =>
-      JSON.stringify(known) === JSON.stringify(found) ? known : found,
+    const newConflicts = isEditing ? findConflicts(form, edits.current) : [];
+    setConflicts((oldConflicts) =>
+      JSON.stringify(oldConflicts) === JSON.stringify(newConflicts)
+        ? oldConflicts
+        : newConflicts,
     );
   }
 
-  function show(next: Edits): void {
+  function show(newEdits: Edits): void {
     if (!ref.current) return;
-    showEdits(ref.current, next);
-    edits.current = readEdits(ref.current, next);
+    showEdits(ref.current, newEdits);
+    edits.current = readEdits(ref.current, newEdits);
     checkConflicts(ref.current);
   }
 
@@ -71,16 +79,18 @@ export function useEdits(
     record,
     discard() {
       keepOnly(() => false);
-      // For what a form holds beside its fields.
+      // Notify components that keep their own part of the draft, such as attached photos.
       ref.current?.dispatchEvent(new Event("discard"));
     },
-    resolve(keep) {
-      if (keep === "mine" && ref.current) edits.current = readEdits(ref.current);
-      keepOnly((key) => keep === "mine" || !conflicts.some((one) => one.key === key));
+    resolve(choice) {
+      if (choice === "mine" && ref.current) edits.current = readEdits(ref.current);
+      keepOnly(
+        (key) => choice === "mine" || !conflicts.some((conflict) => conflict.key === key),
+      );
     },
-    markSaved(sent) {
+    markSaved(submittedEdits) {
       setRestored(false);
-      if (isEditing) keepOnly((key, value) => sent.get(key)?.value !== value);
+      if (isEditing) keepOnly((key, value) => submittedEdits.get(key)?.value !== value);
     },
   };
 }

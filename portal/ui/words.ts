@@ -1,9 +1,9 @@
 import { texts } from "../language/texts.ts";
 
-/** Words that many views need. */
+/** Translations that many views share. */
 export const common = texts("ui/common");
 export const editing = texts("ui/editing");
 export const numbers = texts("ui/numbers");
 
-/** By error code, otherwise by status. */
-export const refusals: Readonly<Record<string, string>> = texts("ui/refusals");
+/** The translated messages for API errors, by error code or by HTTP status. */
+export const errorMessages: Readonly<Record<string, string>> = texts("ui/refusals");

@@ -1,12 +1,16 @@
-/** Shows push messages, and keeps the portal's own files, so that it opens without a connection. Answers of the API are never stored. */
+/**
+ * The service worker. It shows push notifications, and caches the portal's own files so that the portal opens offline.
+ * API responses are never cached.
+ */
 declare const self: ServiceWorkerGlobalScope;
 
-const CACHE = "portal";
-const START = "/app/";
+const CACHE_NAME = "portal";
+const START_URL = "/app/";
 
 self.addEventListener("install", (event) => {
-  // The first visit has loaded the page without this worker. Its other files are in the browser's cache.
-  event.waitUntil(fetchOrKept(new Request(START), START));
+  // Cache the start page now, because the first visit loaded it without this worker. The page's other files are already
+  // in the browser's HTTP cache.
+  event.waitUntil(fetchWithCacheFallback(new Request(START_URL), START_URL));
   void self.skipWaiting();
 });
 
@@ -14,9 +18,10 @@ self.addEventListener("fetch", (event) => {
   const { request } = event;
   const { origin, pathname } = new URL(request.url);
   if (origin !== self.location.origin) return;
-  if (request.mode === "navigate") event.respondWith(fetchOrKept(request, START));
+  if (request.mode === "navigate")
+    event.respondWith(fetchWithCacheFallback(request, START_URL));
   else if (pathname.startsWith("/app/assets/"))
-    event.respondWith(fetchOrKept(request, pathname));
+    event.respondWith(fetchWithCacheFallback(request, pathname));
 });
 
 self.addEventListener("push", (event) => {
@@ -26,7 +31,7 @@ self.addEventListener("push", (event) => {
       body,
       tag: id,
       icon: "/app/assets/icon-192.png",
-      data: link ?? START,
+      data: link ?? START_URL,
     }),
   );
 });
@@ -36,14 +41,18 @@ self.addEventListener("notificationclick", (event) => {
   event.waitUntil(self.clients.openWindow(event.notification.data));
 });
 
-async function fetchOrKept(request: Request, key: string): Promise<Response> {
-  const cache = await caches.open(CACHE);
-  const kept = await cache.match(key);
+async function fetchWithCacheFallback(request: Request, key: string): Promise<Response> {
+  const cache = await caches.open(CACHE_NAME);
+  const cachedResponse = await cache.match(key);
   const response = await fetch(request).catch(() => undefined);
-  if (!response?.ok) return kept ?? response ?? Response.error();
-  // Another start page means another build, which needs none of the kept files.
-  if (key === START && kept && (await kept.text()) !== (await response.clone().text()))
-    await Promise.all((await cache.keys()).map((old) => cache.delete(old)));
+  if (!response?.ok) return cachedResponse ?? response ?? Response.error();
+  // If the start page has changed, a new build was deployed, so the cached files of the old build are deleted.
+  if (
+    key === START_URL &&
+    cachedResponse &&
+    (await cachedResponse.text()) !== (await response.clone().text())
+  )
+    await Promise.all((await cache.keys()).map((oldRequest) => cache.delete(oldRequest)));
   await cache.put(key, response.clone());
   return response;
 }

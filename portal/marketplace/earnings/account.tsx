@@ -4,8 +4,8 @@ import { api } from "../../api/api.ts";
 import { ApiError } from "../../api/problem.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { explain, t } from "./words.ts";
 
@@ -23,11 +23,11 @@ export function PayoutAccount(): VNode {
   const found = useQuery({ queryKey: ["/payout-account"], queryFn: findAccount });
   return (
     <Card title={t.account}>
-      <Loaded from={found}>
+      <WhenLoaded from={found}>
         {(one) => (
           <>
             {one ? (
-              <Facts
+              <FactList
                 of={[
                   [t.holder, one.holder],
                   ["IBAN", inFours(one.iban)],
@@ -65,7 +65,7 @@ export function PayoutAccount(): VNode {
             </DialogButton>
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Card>
   );
 }

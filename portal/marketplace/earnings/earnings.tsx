@@ -1,12 +1,12 @@
 import type { VNode } from "preact";
-import { type Answer, download } from "../../api/api.ts";
-import { useAll, useList } from "../../api/hooks.ts";
-import { day, money } from "../../language/format.ts";
+import { download, type ResponseBody } from "../../api/api.ts";
+import { useAllPages, useList } from "../../api/hooks.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { language } from "../../language/language.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
-import { Listed, Loaded } from "../../ui/loaded.tsx";
+import type { FormValues } from "../../ui/form.tsx";
+import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { Badge, Page, Row, Rows, type Tone } from "../../ui/page.tsx";
 import { dotted } from "../parts.tsx";
 import { terms } from "../words.ts";
@@ -14,7 +14,7 @@ import { PayoutAccount } from "./account.tsx";
 import { Transfers } from "./transfers.tsx";
 import { statuses, t } from "./words.ts";
 
-type Earning = Answer<"get", "/earnings">["items"][number];
+type Earning = ResponseBody<"get", "/earnings">["items"][number];
 
 const TONES: Partial<Record<Earning["status"], Tone>> = {
   payable: "info",
@@ -32,7 +32,7 @@ export default function Earnings(): VNode {
       </div>
       <PayoutAccount />
       <Transfers />
-      <Listed from={earnings} empty={t.none}>
+      <PagedList from={earnings} empty={t.none}>
         {(all) => (
           <Rows>
             {all.map((one) => (
@@ -40,7 +40,7 @@ export default function Earnings(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       <p class="form-text">{t.onAccount}</p>
     </Page>
   );
@@ -50,16 +50,18 @@ function sums(earnings: readonly Earning[]): string {
   const totals = new Map<string, number>();
   for (const { currency, net } of earnings)
     totals.set(currency, (totals.get(currency) ?? 0) + net);
-  return dotted(...[...totals].map(([currency, net]) => money(net, currency))) || "–";
+  return (
+    dotted(...[...totals].map(([currency, net]) => formatMoney(net, currency))) || "–"
+  );
 }
 
 const Sum = ({ status }: { status: Earning["status"] }): VNode => (
   <div class="col-6 d-flex">
     <div class="card card-body mb-3">
       <div class="small text-body-secondary">{statuses[status]}</div>
-      <Loaded from={useAll("/earnings", { query: { status } })}>
+      <WhenLoaded from={useAllPages("/earnings", { query: { status } })}>
         {(all) => <div class="fs-4 fw-semibold">{sums(all)}</div>}
-      </Loaded>
+      </WhenLoaded>
     </div>
   </div>
 );
@@ -70,25 +72,25 @@ const EarningRow = ({ of }: { of: Earning }): VNode => (
     title={of.title}
     aside={
       <>
-        <span class="fw-semibold">{money(of.net, of.currency)}</span>
+        <span class="fw-semibold">{formatMoney(of.net, of.currency)}</span>
         <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
       </>
     }
   >
     {dotted(
-      day(of.createdAt),
+      formatDay(of.createdAt),
       of.commission > 0 &&
         t.less({
-          price: money(of.amount, of.currency),
-          commission: money(of.commission, of.currency),
+          price: formatMoney(of.amount, of.currency),
+          commission: formatMoney(of.commission, of.currency),
         }),
-      of.status === "payable" && of.dueAt && t.due({ day: day(of.dueAt) }),
+      of.status === "payable" && of.dueAt && t.due({ day: formatDay(of.dueAt) }),
     )}
   </Row>
 );
 
 function Statement(): VNode {
-  function save({ text, optional }: Values): Promise<void> {
+  function save({ text, optional }: FormValues): Promise<void> {
     const at = (name: string, time: string) =>
       optional(name) && new Date(`${text(name)}T${time}`).toISOString();
     const period = { from: at("from", "00:00"), to: at("to", "24:00") };

@@ -2,12 +2,12 @@
 
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
-import { day, money, time } from "../../language/format.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
+import { formatDay, formatMoney, formatTime } from "../../language/format.ts";
 import { t as paymentTexts } from "../../payments/words.ts";
 import { installed } from "../../shell/services.ts";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
 import { type Party, toParty, usePlace } from "../hooks.ts";
 import { dotted, ProviderLink, span } from "../parts.tsx";
@@ -27,7 +27,7 @@ export default function OneJob({ id }: { id: string }): VNode {
   );
   return (
     <Page title={found.data?.title || terms.jobs} back="/app/jobs">
-      <Loaded from={found}>{(one) => <Details of={one} />}</Loaded>
+      <WhenLoaded from={found}>{(one) => <Details of={one} />}</WhenLoaded>
     </Page>
   );
 }
@@ -42,11 +42,11 @@ function hintOf(
   if (status === "disputed") return canDecide ? hints.decide : hints.disputed;
   if (status === "payment_pending")
     return isCustomer
-      ? hints.pay({ time: time(payBefore ?? from, timeZone) })
+      ? hints.pay({ time: formatTime(payBefore ?? from, timeZone) })
       : hints.unpaid;
   if (status === "delivered" && nextStepAt)
     return (isCustomer ? hints.confirm : hints.unconfirmed)({
-      day: day(nextStepAt, timeZone),
+      day: formatDay(nextStepAt, timeZone),
     });
   return undefined;
 }
@@ -62,7 +62,7 @@ function Details({ of }: { of: Job }): VNode {
   return (
     <>
       <Card>
-        <Facts
+        <FactList
           of={[
             [terms.status, <JobStatus key="status" of={of} />],
             [terms.reason, of.reasonText && <span class="prose">{of.reasonText}</span>],
@@ -76,18 +76,18 @@ function Details({ of }: { of: Job }): VNode {
             ],
             [
               terms.price,
-              dotted(money(of.amount, of.currency), of.onAccount && t.onAccount),
+              dotted(formatMoney(of.amount, of.currency), of.onAccount && t.onAccount),
             ],
             [
               t.commission,
               isProvider &&
                 of.commission > 0 &&
                 refund === 0 &&
-                money(of.commission, of.currency),
+                formatMoney(of.commission, of.currency),
             ],
             [
               of.onAccount ? t.notOwed : t.refund,
-              refund > 0 && money(refund, of.currency),
+              refund > 0 && formatMoney(refund, of.currency),
             ],
           ]}
         />
@@ -122,7 +122,7 @@ const Contact = ({
 /** Where the job comes from, and its invoices. */
 function Papers({ of, party }: { of: Job; party: Party }): VNode {
   const hasEnded = of.status === "completed" || of.status === "cancelled";
-  const invoices = useAll(
+  const invoices = useAllPages(
     "/invoices",
     { query: { subjectId: of.quoteId } },
     { enabled: installed.billing && hasEnded },

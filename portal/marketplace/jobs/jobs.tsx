@@ -1,8 +1,8 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { useAll, useList } from "../../api/hooks.ts";
+import { useAllPages, useList } from "../../api/hooks.ts";
 import { usePerson } from "../../shell/person.ts";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Page, Tabs } from "../../ui/page.tsx";
 import { MarketTabs } from "../parts.tsx";
 import { terms } from "../words.ts";
@@ -15,7 +15,7 @@ export default function Jobs(): VNode {
   const buildingId = isManager && query.of === "building" ? building?.id : undefined;
   const isOpen = query.when !== "past" && !buildingId;
   // All open ones, because the next one must be on top.
-  const open = useAll("/jobs", { query: { open: true } }, { enabled: isOpen });
+  const open = useAllPages("/jobs", { query: { open: true } }, { enabled: isOpen });
   const others = useList(
     "/jobs",
     { query: buildingId ? { buildingId } : { open: false } },
@@ -34,13 +34,13 @@ export default function Jobs(): VNode {
           ]}
         />
       </div>
-      <Listed from={isOpen ? open : others} empty={isOpen ? t.noneOpen : t.none}>
+      <PagedList from={isOpen ? open : others} empty={isOpen ? t.noneOpen : t.none}>
         {(all) => (
           <JobRows
             of={isOpen ? [...all].sort((a, b) => a.from.localeCompare(b.from)) : all}
           />
         )}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

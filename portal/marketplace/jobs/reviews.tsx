@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
 import { api, type Job } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
-import { Check, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { useAllPages } from "../../api/hooks.ts";
+import { CheckField, TextArea } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import type { Party } from "../hooks.ts";
@@ -18,11 +18,11 @@ export function JobReviews({
   of: Job;
   party: Party;
 }): VNode | null {
-  const reviews = useAll("/jobs/{id}/reviews", { path: { id } });
+  const reviews = useAllPages("/jobs/{id}/reviews", { path: { id } });
   if (party === "manager" && !reviews.data?.length) return null;
   return (
     <Card title={terms.reviews}>
-      <Loaded from={reviews}>
+      <WhenLoaded from={reviews}>
         {(all) => (
           <div class="vstack gap-3">
             {all.map((one) => (
@@ -49,13 +49,13 @@ export function JobReviews({
             )}
           </div>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Card>
   );
 }
 
 function Write({ jobId: id }: { jobId: string }): VNode {
-  function send({ has, text, optional }: Values): Promise<unknown> {
+  function send({ has, text, optional }: FormValues): Promise<unknown> {
     if (!has("stars")) throw new InputError(t.noGrade);
     return api.post("/jobs/{id}/reviews", {
       path: { id },
@@ -69,7 +69,7 @@ function Write({ jobId: id }: { jobId: string }): VNode {
         {Object.entries(grades)
           .reverse()
           .map(([stars, text]) => (
-            <Check
+            <CheckField
               key={stars}
               type="radio"
               name="stars"

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { useIsPaid } from "../../payments/paid.ts";
 import { t as paymentTexts } from "../../payments/words.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
@@ -38,7 +38,7 @@ function JobRow({ of }: { of: Job }): VNode {
       <div>{span(of, place?.timeZone)}</div>
       {dotted(
         party === "provider" ? place?.name : of.providerName,
-        money(of.amount, of.currency),
+        formatMoney(of.amount, of.currency),
       )}
     </Row>
   );

@@ -3,12 +3,12 @@
 import type { ComponentChildren, VNode } from "preact";
 import { api, type Job } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { moment, money } from "../../language/format.ts";
+import { formatDateTime, formatMoney } from "../../language/format.ts";
 import { usePerson } from "../../shell/person.ts";
-import { ActionButton, type Kind, Spinner } from "../../ui/button.tsx";
+import { ActionButton, type ButtonKind, Spinner } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { type Party, usePlace } from "../hooks.ts";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
@@ -130,8 +130,8 @@ interface StepProps {
   of: Job;
   to: Status;
   title: string;
-  kind?: Kind;
-  opener?: Kind;
+  kind?: ButtonKind;
+  opener?: ButtonKind;
   /** The label of the field, if the step needs a reason. */
   reason?: string;
   children?: ComponentChildren;
@@ -163,18 +163,18 @@ const Pay = ({ paymentId }: Pick<Job, "paymentId">): VNode =>
 function Refund({ of: { id, buildingId, amount, onAccount } }: { of: Job }): VNode {
   const timeZone = usePlace(buildingId)?.timeZone;
   return (
-    <Loaded from={useApi("/jobs/{id}/cancellation-preview", { path: { id } })}>
+    <WhenLoaded from={useApi("/jobs/{id}/cancellation-preview", { path: { id } })}>
       {({ refundAmount, currency, until }) => (
         <p>
           {onAccount
-            ? hints.owed({ sum: money(amount - refundAmount, currency) })
+            ? hints.owed({ sum: formatMoney(amount - refundAmount, currency) })
             : hints.refunded({
-                part: money(refundAmount, currency),
-                whole: money(amount, currency),
+                part: formatMoney(refundAmount, currency),
+                whole: formatMoney(amount, currency),
               })}{" "}
-          {until && hints.holdsUntil({ time: moment(until, timeZone) })}
+          {until && hints.holdsUntil({ time: formatDateTime(until, timeZone) })}
         </p>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

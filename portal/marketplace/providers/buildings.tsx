@@ -6,8 +6,8 @@ import { api, type Building } from "../../api/api.ts";
 import { useAction } from "../../api/hooks.ts";
 import { usePerson } from "../../shell/person.ts";
 import { Spinner } from "../../ui/button.tsx";
-import { Check } from "../../ui/fields.tsx";
-import { InputError, Problem } from "../../ui/problem.tsx";
+import { CheckField } from "../../ui/fields.tsx";
+import { ErrorAlert, InputError } from "../../ui/problem.tsx";
 import { dotted } from "../parts.tsx";
 import { t } from "./words.ts";
 
@@ -83,10 +83,10 @@ export function BuildingChoice({ chosen }: { chosen: readonly string[] }): VNode
           {t.search}
         </button>
       </div>
-      <Problem error={error} />
+      <ErrorAlert error={error} />
       <div aria-live="polite">
         {[...all.values()].map(({ id, name, address }) => (
-          <Check
+          <CheckField
             key={id}
             name="buildingIds"
             value={id}

@@ -1,13 +1,13 @@
 /** What a provider shows to the managers, such as a trade licence. */
 import type { VNode } from "preact";
 import { api, download, type ProviderDocument } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
-import { day } from "../../language/format.ts";
+import { useAllPages } from "../../api/hooks.ts";
+import { formatDay } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import type { FormValues } from "../../ui/form.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { dotted } from "../parts.tsx";
@@ -21,8 +21,8 @@ export function Documents({
   providerId: string;
   isOwn: boolean;
 }): VNode {
-  const documents = useAll("/providers/{id}/documents", { path: { id } });
-  function upload({ text, optional, files }: Values): Promise<unknown> {
+  const documents = useAllPages("/providers/{id}/documents", { path: { id } });
+  function upload({ text, optional, files }: FormValues): Promise<unknown> {
     const file = files("file")[0] as File;
     const lastDay = optional("lastDay");
     return api.post("/providers/{id}/documents", {
@@ -64,7 +64,7 @@ export function Documents({
           </DialogButton>
         )}
       </div>
-      <Listed from={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
+      <PagedList from={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
         {(all) => (
           <Rows>
             {all.map((one) => (
@@ -72,7 +72,7 @@ export function Documents({
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </section>
   );
 }
@@ -105,7 +105,10 @@ function DocumentRow({ of, isOwn }: { of: ProviderDocument; isOwn: boolean }): V
         </>
       }
     >
-      {dotted(of.name, of.expiresAt && `${t.validUntil} ${day(of.expiresAt, "UTC")}`)}
+      {dotted(
+        of.name,
+        of.expiresAt && `${t.validUntil} ${formatDay(of.expiresAt, "UTC")}`,
+      )}
     </Row>
   );
 }

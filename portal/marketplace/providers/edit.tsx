@@ -4,9 +4,9 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Provider } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
-import { Check, Field, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { CheckField, Field, TextArea } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
@@ -20,13 +20,13 @@ export default function EditProfile(): VNode {
   const own = useOwnProvider();
   return (
     <Page title={own.data === null ? t.create : t.edit} back="/app/provider">
-      <Loaded from={own}>{(one) => <ProfileForm of={one ?? undefined} />}</Loaded>
+      <WhenLoaded from={own}>{(one) => <ProfileForm of={one ?? undefined} />}</WhenLoaded>
     </Page>
   );
 }
 
 /** @throws InputError */
-function profileOf({ text, optional, all }: Values) {
+function profileOf({ text, optional, all }: FormValues) {
   if (all("categories").length === 0) throw new InputError(t.noTrade);
   if (all("buildingIds").length === 0) throw new InputError(t.noBuilding);
   const phone = [...text("phone")].filter((sign) => !" -/()".includes(sign)).join("");
@@ -48,7 +48,7 @@ function profileOf({ text, optional, all }: Values) {
 
 function ProfileForm({ of }: { of: Provider | undefined }): VNode {
   const { route } = useLocation();
-  function save(values: Values): Promise<unknown> {
+  function save(values: FormValues): Promise<unknown> {
     const body = profileOf(values);
     return of
       ? patchChanges("/providers/{id}", { stored: of, path: { id: of.id }, body })
@@ -84,7 +84,7 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
           <div class="row row-cols-2 row-cols-md-3 gx-2">
             {Object.entries(categories).map(([value, label]) => (
               <div key={value}>
-                <Check
+                <CheckField
                   name="categories"
                   value={value}
                   label={label}

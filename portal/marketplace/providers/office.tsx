@@ -2,9 +2,9 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider } from "../../api/api.ts";
-import { type Loadable, useAll } from "../../api/hooks.ts";
+import { type Loadable, useAllPages } from "../../api/hooks.ts";
 import { useBuilding, usePerson } from "../../shell/person.ts";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Page, Row, Rows } from "../../ui/page.tsx";
 import { JobRows } from "../jobs/rows.tsx";
 import { Rating } from "../parts.tsx";
@@ -18,17 +18,17 @@ import { t } from "./words.ts";
 export default function Office(): VNode {
   const { id: buildingId } = useBuilding();
   const { isManager: enabled } = usePerson();
-  const disputes = useAll(
+  const disputes = useAllPages(
     "/jobs",
     { query: { buildingId, status: "disputed" } },
     { enabled },
   );
-  const hidden = useAll(
+  const hidden = useAllPages(
     "/listings",
     { query: { buildingId, hidden: true } },
     { enabled },
   );
-  const found = useAll("/providers", { query: { buildingId } });
+  const found = useAllPages("/providers", { query: { buildingId } });
   const waits = (one: Provider): number =>
     Number(["pending_review", "applied"].includes(standingIn(one, buildingId)));
   const providers = found.data
@@ -60,7 +60,7 @@ export default function Office(): VNode {
         {(all) => <ServiceCards of={all} />}
       </Waiting>
       <h2 class="h5">{t.inBuilding}</h2>
-      <Listed from={{ ...found, data: providers }} empty={t.noProviders}>
+      <PagedList from={{ ...found, data: providers }} empty={t.noProviders}>
         {(all) => (
           <Rows>
             {all.map((one) => (
@@ -78,7 +78,7 @@ export default function Office(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       {enabled && <Invitations buildingId={buildingId} joined={joined} />}
     </Page>
   );
@@ -97,9 +97,9 @@ function Waiting<T>({
   return (
     <section>
       <h2 class="h5">{title}</h2>
-      <Listed from={from} empty={null}>
+      <PagedList from={from} empty={null}>
         {children}
-      </Listed>
+      </PagedList>
     </section>
   );
 }

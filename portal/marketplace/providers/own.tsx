@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { useOwnProvider } from "../hooks.ts";
 import { Profile } from "./profile.tsx";
@@ -9,7 +9,7 @@ export default function Own(): VNode {
   const own = useOwnProvider();
   return (
     <Page title={own.data?.name ?? t.offerServices}>
-      <Loaded from={own}>
+      <WhenLoaded from={own}>
         {(one) =>
           one ? (
             <Profile of={one} />
@@ -26,7 +26,7 @@ export default function Own(): VNode {
             </Card>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

@@ -1,12 +1,12 @@
 /** A provider as customers see them. They themselves and the managers who decide see more. */
 import type { VNode } from "preact";
 import { api, type Provider } from "../../api/api.ts";
-import { useAll, useList } from "../../api/hooks.ts";
+import { useAllPages, useList } from "../../api/hooks.ts";
 import { manages, usePerson } from "../../shell/person.ts";
 import { installed } from "../../shell/services.ts";
 import { ActionButton } from "../../ui/button.tsx";
-import { Listed } from "../../ui/loaded.tsx";
-import { Card, Facts } from "../../ui/page.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
+import { Card, FactList } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { dotted, Rating, ReviewText } from "../parts.tsx";
 import { explain } from "../refusals.ts";
@@ -54,7 +54,7 @@ function About({
   return (
     <Card>
       {of.description && <p class="prose">{of.description}</p>}
-      <Facts
+      <FactList
         of={[
           [terms.status, (isOwn || decides) && <ProviderStatus of={of.status} />],
           [terms.reason, of.objections.length === 0 && of.reason],
@@ -111,7 +111,7 @@ function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
 }
 
 function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
-  const listings = useAll("/listings", { query: { providerId: of.id } });
+  const listings = useAllPages("/listings", { query: { providerId: of.id } });
   return (
     <section>
       <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-2">
@@ -122,7 +122,7 @@ function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
           </a>
         )}
       </div>
-      <Listed
+      <PagedList
         from={{
           ...listings,
           data: listings.data?.filter(({ status }) => status !== "closed"),
@@ -130,7 +130,7 @@ function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
         empty={isOwn ? t.noOwnServices : t.noServices}
       >
         {(all) => <ServiceCards of={all} />}
-      </Listed>
+      </PagedList>
     </section>
   );
 }
@@ -138,18 +138,18 @@ function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
 const Reviews = ({ id }: { id: string }): VNode => (
   <Card title={terms.reviews}>
     <div class="vstack gap-3">
-      <Listed
+      <PagedList
         from={useList("/providers/{id}/reviews", { path: { id } })}
         empty={terms.noReviews}
       >
         {(all) => all.map((one) => <ReviewText key={one.id} of={one} />)}
-      </Listed>
+      </PagedList>
     </div>
   </Card>
 );
 
 function HiddenReviews({ id }: { id: string }): VNode | null {
-  const hidden = useAll("/providers/{id}/reviews", {
+  const hidden = useAllPages("/providers/{id}/reviews", {
     path: { id },
     query: { hidden: true },
   }).data;

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useApi } from "../../api/hooks.ts";
 import { usePerson } from "../../shell/person.ts";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Page } from "../../ui/page.tsx";
 import { terms } from "../words.ts";
 import { Profile } from "./profile.tsx";
@@ -15,7 +15,7 @@ export default function OneProvider({ id }: { id: string }): VNode {
       title={found.data?.name || terms.provider}
       {...(found.data?.userId !== me.id && { back: list })}
     >
-      <Loaded from={found}>{(one) => <Profile of={one} />}</Loaded>
+      <WhenLoaded from={found}>{(one) => <Profile of={one} />}</WhenLoaded>
     </Page>
   );
 }

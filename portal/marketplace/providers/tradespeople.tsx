@@ -1,7 +1,7 @@
 /** The firm's own tradespeople: invited by e-mail, and asked without a listing. */
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
-import { type Loadable, useAll } from "../../api/hooks.ts";
+import { type Loadable, useAllPages } from "../../api/hooks.ts";
 import { texts } from "../../language/texts.ts";
 import { explain } from "../../people/explain.ts";
 import { LanguageField } from "../../people/parts.tsx";
@@ -23,12 +23,12 @@ export interface Tradesperson {
 /** Everybody with the role of a provider in the building. Empty for all but its managers. */
 export function useTradespeople(buildingId: string): Loadable<Tradesperson[]> {
   const enabled = manages(usePerson().me, buildingId);
-  const staff = useAll(
+  const staff = useAllPages(
     "/buildings/{id}/staff",
     { path: { id: buildingId } },
     { enabled },
   );
-  const providers = useAll("/providers", { query: { buildingId } }, { enabled });
+  const providers = useAllPages("/providers", { query: { buildingId } }, { enabled });
   const found = staff.data
     ?.filter(({ roles }) => roles.includes("provider"))
     .map(({ userId, displayName }) => {
@@ -51,7 +51,7 @@ export function Invitations({
   joined?: Tradesperson[] | undefined;
 }): VNode {
   const sent =
-    useAll("/buildings/{id}/staff-invitations", { path: { id } }).data?.filter(
+    useAllPages("/buildings/{id}/staff-invitations", { path: { id } }).data?.filter(
       ({ role }) => role === "provider",
     ) ?? [];
   return (

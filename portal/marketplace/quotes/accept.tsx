@@ -2,12 +2,12 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Quote } from "../../api/api.ts";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { manages, usePerson } from "../../shell/person.ts";
 import { installed } from "../../shell/services.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Check, type Choices, Select } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
+import { CheckField, type Choices, Select } from "../../ui/fields.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { QUARTER_MS } from "../fields.tsx";
 import { usePlace } from "../hooks.ts";
 import { dotted, span } from "../parts.tsx";
@@ -20,7 +20,7 @@ export function Accept({ of, offer }: { of: Quote; offer: Offer }): VNode {
   const { route } = useLocation();
   const { me } = usePerson();
   if (!installed.billing && !manages(me, of.buildingId)) return <p>{t.noPayments}</p>;
-  async function accept({ text, optional }: Values): Promise<void> {
+  async function accept({ text, optional }: FormValues): Promise<void> {
     const { jobId } = await api.post("/quotes/{id}/accept", {
       path: { id: of.id },
       body: {
@@ -55,7 +55,7 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
       <input type="hidden" name="version" value={offer.version} />
       <p class="fw-semibold">
         {dotted(
-          money(offer.amount, offer.currency),
+          formatMoney(offer.amount, offer.currency),
           !offer.minutes && span(offer, timeZone),
         )}
       </p>
@@ -69,7 +69,7 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
       {manages(me, buildingId) ? (
         <fieldset class="mb-3">
           <legend class="fs-6">{t.whoPays}</legend>
-          <Check
+          <CheckField
             type="radio"
             name="payer"
             value="building"
@@ -77,7 +77,7 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
             initial={forBuilding || !installed.billing}
           />
           {installed.billing && (
-            <Check
+            <CheckField
               type="radio"
               name="payer"
               value="me"

@@ -3,12 +3,12 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type CatalogueListing, type Quote } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import { Gallery } from "../../photos/gallery.tsx";
 import { manages, useBuilding, usePerson } from "../../shell/person.ts";
-import { Check, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Listed, Loaded } from "../../ui/loaded.tsx";
+import { CheckField, TextArea } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { dotted } from "../parts.tsx";
@@ -36,7 +36,7 @@ export default function Ask(): VNode {
 function ForService({ id }: { id: string }): VNode {
   const { id: here } = useBuilding();
   return (
-    <Loaded from={useApi("/listings/{id}", { path: { id } })}>
+    <WhenLoaded from={useApi("/listings/{id}", { path: { id } })}>
       {(one) => (
         <Request
           buildingId={
@@ -45,13 +45,13 @@ function ForService({ id }: { id: string }): VNode {
           chosen={one}
         />
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
 function ForTicket({ id }: { id: string }): VNode {
   const ticket = useApi("/tickets/{id}", { path: { id } });
-  const all = useAll("/quotes", { query: { ticketId: id } }).data ?? [];
+  const all = useAllPages("/quotes", { query: { ticketId: id } }).data ?? [];
   const requestId = all.find(isOpen)?.requestId;
   const asked = all.filter((one) => one.requestId === requestId);
   return (
@@ -62,7 +62,7 @@ function ForTicket({ id }: { id: string }): VNode {
           <QuoteRows of={asked} />
         </>
       )}
-      <Loaded from={ticket}>
+      <WhenLoaded from={ticket}>
         {({ buildingId, title, description, category }) => (
           <Request
             buildingId={buildingId}
@@ -78,7 +78,7 @@ function ForTicket({ id }: { id: string }): VNode {
             askedIds={asked.map(({ providerId }) => providerId)}
           />
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -103,7 +103,7 @@ function Request({
 }: Props): VNode {
   const { route } = useLocation();
   const { me } = usePerson();
-  const listings = useAll("/listings", {
+  const listings = useAllPages("/listings", {
     query: { buildingId, category: chosen?.category },
   });
   const fits = (one: CatalogueListing): number =>
@@ -134,7 +134,7 @@ function Request({
       ({ userId, providerId = "" }) => userId !== me.id && !askedIds.includes(providerId),
     );
 
-  async function send({ text, all, has }: Values): Promise<void> {
+  async function send({ text, all, has }: FormValues): Promise<void> {
     const ticked = offered?.filter(({ id }) => all("ids").includes(id)) ?? [];
     const providers = new Set(ticked.map(({ userId }) => userId)).size;
     const most = MOST_PROVIDERS - askedIds.length;
@@ -170,7 +170,10 @@ function Request({
 
   return (
     <>
-      <Listed from={{ ...(own.error ? own : listings), data: offered }} empty={t.nobody}>
+      <PagedList
+        from={{ ...(own.error ? own : listings), data: offered }}
+        empty={t.nobody}
+      >
         {(all) => (
           <Card>
             <Form
@@ -191,7 +194,7 @@ function Request({
               <fieldset class="mb-3">
                 <legend class="fs-6">{t.whom}</legend>
                 {all.map((one) => (
-                  <Check
+                  <CheckField
                     key={one.id}
                     name="ids"
                     value={one.id}
@@ -201,7 +204,7 @@ function Request({
                 ))}
               </fieldset>
               {!ticket && manages(me, buildingId) && all.some((one) => one.isListing) && (
-                <Check
+                <CheckField
                   name="forBuilding"
                   label={t.forBuilding}
                   initial={!me.memberships.some((home) => home.buildingId === buildingId)}
@@ -210,14 +213,14 @@ function Request({
             </Form>
           </Card>
         )}
-      </Listed>
+      </PagedList>
       {!chosen && manages(me, buildingId) && <Invitations buildingId={buildingId} />}
     </>
   );
 }
 
 function TicketPhotos({ id }: { id: string }): VNode | null {
-  const files = useAll("/tickets/{id}/attachments", { path: { id } }).data ?? [];
+  const files = useAllPages("/tickets/{id}/attachments", { path: { id } }).data ?? [];
   const photos = files.filter(({ type }) => type.startsWith("image/"));
   if (photos.length === 0) return null;
   return (

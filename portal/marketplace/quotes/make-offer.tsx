@@ -5,11 +5,11 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Quote } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { locale } from "../../language/language.ts";
 import { Field, Select, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
@@ -27,7 +27,7 @@ const MINUTES = [30, 60, 90, 120, 180, 240, 360, 480];
 export default function MakeOffer({ id }: { id: string }): VNode {
   return (
     <Page title={t.makeOffer} back={`/app/quotes/${id}`}>
-      <Loaded from={useApi("/quotes/{id}", { path: { id } })}>
+      <WhenLoaded from={useApi("/quotes/{id}", { path: { id } })}>
         {(one) => (
           <>
             <Card title={one.title}>
@@ -37,7 +37,7 @@ export default function MakeOffer({ id }: { id: string }): VNode {
             <OfferForm of={one} />
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -58,7 +58,7 @@ function OfferForm({ of }: { of: Quote }): VNode {
   const numbers = Array.from({ length }, (_, index) => index + 1);
   const durations = new Set([...MINUTES, ...(before?.minutes ? [before.minutes] : [])]);
 
-  async function send(values: Values): Promise<void> {
+  async function send(values: FormValues): Promise<void> {
     const hours = hoursOf(values, timeZone);
     const minutes = Number(values.text("minutes")) || undefined;
     if (minutes && minutes * 60_000 > Date.parse(hours.to) - Date.parse(hours.from))
@@ -162,14 +162,14 @@ const Line = ({
 );
 
 /** An empty line is left out. @throws InputError */
-function lineOf(values: Values, number: number, currency: string): Offer["lines"] {
+function lineOf(values: FormValues, number: number, currency: string): Offer["lines"] {
   const [text, price] = [values.text(`text${number}`), values.text(`price${number}`)];
   if (!text && !price) return [];
   if (!text || !price) throw new InputError(t.halfLine({ count: number }));
   return [
     {
       text,
-      amount: minorUnits(price, currency),
+      amount: toMinorUnits(price, currency),
       taxRate: Math.round(Number(values.text(`tax${number}`)) * 100),
     },
   ];

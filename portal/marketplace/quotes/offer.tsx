@@ -1,9 +1,9 @@
 /** What the two sides have proposed. */
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
-import { moment, money } from "../../language/format.ts";
+import { formatDateTime, formatMoney } from "../../language/format.ts";
 import { locale } from "../../language/language.ts";
-import { Facts } from "../../ui/page.tsx";
+import { FactList } from "../../ui/page.tsx";
 import { usePlace } from "../hooks.ts";
 import { dotted, policyText, span, unmasked } from "../parts.tsx";
 import { terms } from "../words.ts";
@@ -36,7 +36,9 @@ export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
                   </div>
                 )}
               </th>
-              <td class="text-end text-nowrap pe-0">{money(amount, offer.currency)}</td>
+              <td class="text-end text-nowrap pe-0">
+                {formatMoney(amount, offer.currency)}
+              </td>
             </tr>
           ))}
           <tr class="fw-bold">
@@ -44,16 +46,16 @@ export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
               {t.total}
             </th>
             <td class="text-end text-nowrap pe-0">
-              {money(offer.amount, offer.currency)}
+              {formatMoney(offer.amount, offer.currency)}
             </td>
           </tr>
         </tbody>
       </table>
-      <Facts
+      <FactList
         of={[
           [terms.when, span(offer, timeZone)],
           [t.duration, offer.minutes && t.within({ hours: duration(offer.minutes) })],
-          [t.validUntil, isOpen && moment(offer.expiresAt, timeZone)],
+          [t.validUntil, isOpen && formatDateTime(offer.expiresAt, timeZone)],
           [terms.policy, policyText(of.cancellation)],
         ]}
       />
@@ -75,8 +77,10 @@ export function Counters({ of, version }: { of: Quote; version: number }): VNode
               <div class="fw-semibold">
                 {dotted(
                   t.counter,
-                  amount && money(amount, of.currency),
-                  from && to ? span({ from, to }, timeZone) : at && moment(at, timeZone),
+                  amount && formatMoney(amount, of.currency),
+                  from && to
+                    ? span({ from, to }, timeZone)
+                    : at && formatDateTime(at, timeZone),
                 )}
               </div>
               {message && <div class="prose">{unmasked(message)}</div>}
@@ -96,7 +100,11 @@ export function History({ of }: { of: Quote }): VNode | null {
       {of.offers.slice(0, -1).map((offer) => (
         <div key={offer.version} class="mt-3">
           <div class="fw-semibold">
-            {dotted(t.offer, money(offer.amount, offer.currency), span(offer, timeZone))}
+            {dotted(
+              t.offer,
+              formatMoney(offer.amount, offer.currency),
+              span(offer, timeZone),
+            )}
           </div>
           {offer.message && <div class="prose">{unmasked(offer.message)}</div>}
           <Counters of={of} version={offer.version} />

@@ -2,11 +2,11 @@
 
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
-import { moment } from "../../language/format.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
+import { formatDateTime } from "../../language/format.ts";
 import { Gallery } from "../../photos/gallery.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
 import { type Party, toParty, usePlace } from "../hooks.ts";
 import { dotted, ProviderLink, unmasked } from "../parts.tsx";
@@ -20,7 +20,7 @@ export default function OneQuote({ id }: { id: string }): VNode {
   const found = useApi("/quotes/{id}", { path: { id } });
   return (
     <Page title={found.data?.title || terms.requests} back="/app/quotes">
-      <Loaded from={found}>{(one) => <Details of={one} />}</Loaded>
+      <WhenLoaded from={found}>{(one) => <Details of={one} />}</WhenLoaded>
     </Page>
   );
 }
@@ -51,9 +51,9 @@ function Details({ of }: { of: Quote }): VNode {
       <Card>
         <p class="prose">{unmasked(of.description)}</p>
         {of.ticketId && (
-          <Loaded from={photos}>{({ items }) => <Gallery of={items} />}</Loaded>
+          <WhenLoaded from={photos}>{({ items }) => <Gallery of={items} />}</WhenLoaded>
         )}
-        <Facts
+        <FactList
           of={[
             [terms.status, <QuoteStatus key="status" of={of} />],
             [
@@ -63,7 +63,7 @@ function Details({ of }: { of: Quote }): VNode {
             [terms.provider, party !== "provider" && <ProviderLink of={of} />],
             [terms.orderedFor, of.forBuilding && party !== "provider" && terms.building],
             [terms.where, dotted(place?.name, place?.address)],
-            [t.asked, moment(of.createdAt, place?.timeZone)],
+            [t.asked, formatDateTime(of.createdAt, place?.timeZone)],
             [
               terms.ticket,
               party !== "provider" && of.ticketId && (
@@ -89,9 +89,9 @@ function Details({ of }: { of: Quote }): VNode {
 }
 
 function Rivals({ of }: { of: Quote }): VNode | null {
-  const others = useAll("/quotes", { query: { requestId: of.requestId } }).data?.filter(
-    ({ id }) => id !== of.id,
-  );
+  const others = useAllPages("/quotes", {
+    query: { requestId: of.requestId },
+  }).data?.filter(({ id }) => id !== of.id);
   if (!others?.length) return null;
   return (
     <>

@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useList } from "../../api/hooks.ts";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Page, Tabs } from "../../ui/page.tsx";
 import { MarketTabs } from "../parts.tsx";
 import { terms } from "../words.ts";
@@ -23,9 +23,9 @@ export default function Quotes(): VNode {
           ]}
         />
       </div>
-      <Listed from={quotes} empty={open ? t.noneOpen : t.none}>
+      <PagedList from={quotes} empty={open ? t.noneOpen : t.none}>
         {(all) => <QuoteRows of={all} />}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
-import { ago, money } from "../../language/format.ts";
+import { formatMoney, formatTimeAgo } from "../../language/format.ts";
 import { Badge, Row, Rows } from "../../ui/page.tsx";
 import { toParty, usePlace } from "../hooks.ts";
 import { dotted, span, unmasked } from "../parts.tsx";
@@ -35,8 +35,8 @@ function QuoteRow({ of }: { of: Quote }): VNode {
       <div class="text-truncate">{unmasked(of.description)}</div>
       {dotted(
         isCustomer ? of.providerName : place?.name,
-        offer && money(offer.amount, offer.currency),
-        offer ? span(offer, place?.timeZone) : ago(of.createdAt),
+        offer && formatMoney(offer.amount, offer.currency),
+        offer ? span(offer, place?.timeZone) : formatTimeAgo(of.createdAt),
       )}
     </Row>
   );

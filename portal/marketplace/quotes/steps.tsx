@@ -3,10 +3,10 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, type Quote } from "../../api/api.ts";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Check, TextArea } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
+import { CheckField, TextArea } from "../../ui/fields.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
@@ -95,10 +95,10 @@ function Counter({
 }): VNode {
   const timeZone = usePlace(buildingId)?.timeZone;
   const [hasTime, setHasTime] = useState(false);
-  function send(values: Values): Promise<unknown> {
+  function send(values: FormValues): Promise<unknown> {
     const [price, message] = [values.optional("price"), values.optional("message")];
     if (!price && !message && !hasTime) throw new InputError(t.counterEmpty);
-    const amount = price === undefined ? undefined : minorUnits(price, currency);
+    const amount = price === undefined ? undefined : toMinorUnits(price, currency);
     return api.post("/quotes/{id}/counter", {
       path: { id },
       body: { amount, message, ...(hasTime && hoursOf(values, timeZone)) },
@@ -116,7 +116,7 @@ function Counter({
       <p>{t.counterHelp}</p>
       <CurrencyField name="price" label={terms.price} currency={currency} optional />
       {/* Without a name, so that a draft does not tick it. */}
-      <Check name="" label={t.otherTime} initial={hasTime} onChange={setHasTime} />
+      <CheckField name="" label={t.otherTime} initial={hasTime} onChange={setHasTime} />
       {hasTime && <HoursFields timeZone={timeZone} initial={offer} />}
       <TextArea name="message" label={t.message} rows={3} maxLength={2_000} optional />
     </DialogButton>

@@ -1,7 +1,7 @@
 import { Handshake } from "lucide-preact";
 import type { VNode } from "preact";
 import type { CatalogueListing } from "../../api/api.ts";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { Cover } from "../../photos/cover.tsx";
 import { Badge } from "../../ui/page.tsx";
 import { dotted, Rating } from "../parts.tsx";
@@ -9,7 +9,7 @@ import { categories } from "../words.ts";
 import { statuses, t } from "./words.ts";
 
 export const priceOf = ({ priceFrom, currency }: CatalogueListing): string =>
-  t.from({ price: money(priceFrom, currency) });
+  t.from({ price: formatMoney(priceFrom, currency) });
 
 /** Says why customers don't find it. */
 export function ServiceStatus({ of }: { of: CatalogueListing }): VNode | null {

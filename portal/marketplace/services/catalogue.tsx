@@ -2,7 +2,7 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { useList } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Page } from "../../ui/page.tsx";
 import { MarketTabs } from "../parts.tsx";
 import { type Category, categories, terms } from "../words.ts";
@@ -35,9 +35,9 @@ export default function Catalogue(): VNode {
           </option>
         ))}
       </select>
-      <Listed from={listings} empty={category ? t.noneOfKind : t.none}>
+      <PagedList from={listings} empty={category ? t.noneOfKind : t.none}>
         {(all) => <ServiceCards of={all} />}
-      </Listed>
+      </PagedList>
     </Page>
   );
 }

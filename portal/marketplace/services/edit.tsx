@@ -5,11 +5,11 @@ import { useLocation } from "preact-iso/router";
 import { api, type CatalogueListing, type Provider } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { usePerson } from "../../shell/person.ts";
-import { Check, Field, Select, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Empty, Loaded } from "../../ui/loaded.tsx";
+import { CheckField, Field, Select, TextArea } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { EmptyState, WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
@@ -45,23 +45,23 @@ export default function EditService({ id }: { id?: string }): VNode {
   );
   return (
     <Page title={id ? t.edit : t.add} back={id ? `/app/services/${id}` : "/app/provider"}>
-      <Loaded from={own}>
+      <WhenLoaded from={own}>
         {(provider) => {
           if (!provider || !admittedId)
-            return <Empty>{explain.PROVIDER_NOT_VERIFIED}</Empty>;
+            return <EmptyState>{explain.PROVIDER_NOT_VERIFIED}</EmptyState>;
           return id ? (
-            <Loaded from={found}>
+            <WhenLoaded from={found}>
               {(one) => (
                 <ServiceForm provider={provider} currency={one.currency} of={one} />
               )}
-            </Loaded>
+            </WhenLoaded>
           ) : (
-            <Loaded from={place}>
+            <WhenLoaded from={place}>
               {({ currency }) => <ServiceForm provider={provider} currency={currency} />}
-            </Loaded>
+            </WhenLoaded>
           );
         }}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -87,14 +87,14 @@ function ServiceForm({
     ]),
   );
 
-  async function save({ text, optional, all }: Values): Promise<void> {
+  async function save({ text, optional, all }: FormValues): Promise<void> {
     const buildingIds = places.length > 1 ? all("buildingIds") : provider.admittedIds;
     if (buildingIds.length === 0) throw new InputError(t.noBuilding);
     const body = {
       title: text("title"),
       description: text("description"),
       category: text("category") as Category,
-      priceFrom: minorUnits(text("price"), currency),
+      priceFrom: toMinorUnits(text("price"), currency),
       currency,
       area: optional("area"),
       buildingIds,
@@ -151,7 +151,7 @@ function ServiceForm({
           <fieldset class="mb-3">
             <legend class="fs-6">{t.offeredIn}</legend>
             {places.map(({ id, name }) => (
-              <Check
+              <CheckField
                 key={id}
                 name="buildingIds"
                 value={id}

@@ -1,12 +1,12 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { Gallery } from "../../photos/gallery.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import type { FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { explain } from "../refusals.ts";
@@ -19,11 +19,11 @@ export function Photos({
   listingId: string;
   canChange: boolean;
 }): VNode | null {
-  const photos = useAll("/listings/{id}/photos", { path: { id } });
+  const photos = useAllPages("/listings/{id}/photos", { path: { id } });
   if (!canChange && !photos.error && !photos.data?.length) return null;
   return (
     <Card title={t.photos}>
-      <Loaded from={photos}>
+      <WhenLoaded from={photos}>
         {(all) => (
           <Gallery
             of={all}
@@ -46,7 +46,7 @@ export function Photos({
             }
           />
         )}
-      </Loaded>
+      </WhenLoaded>
       {canChange && <Upload listingId={id} />}
     </Card>
   );
@@ -54,7 +54,7 @@ export function Photos({
 
 function Upload({ listingId: id }: { listingId: string }): VNode {
   const [progress, setProgress] = useState("");
-  async function send({ files }: Values): Promise<void> {
+  async function send({ files }: FormValues): Promise<void> {
     const all = files("photos");
     try {
       for (const [index, file] of all.entries()) {

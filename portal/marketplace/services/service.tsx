@@ -5,8 +5,8 @@ import { useApi } from "../../api/hooks.ts";
 import { usePerson } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { ProviderLink, policyText, Rating } from "../parts.tsx";
 import { explain } from "../refusals.ts";
@@ -24,7 +24,7 @@ export default function Service({ id }: { id: string }): VNode {
       title={found.data?.title || terms.market}
       back={isOwn ? "/app/provider" : "/app/services"}
     >
-      <Loaded from={found}>
+      <WhenLoaded from={found}>
         {(one) => (
           <>
             <Card>
@@ -32,7 +32,7 @@ export default function Service({ id }: { id: string }): VNode {
                 <p class="alert alert-warning">{isOwn ? t.hiddenOwn : t.hidden}</p>
               )}
               <p class="prose">{one.description}</p>
-              <Facts
+              <FactList
                 of={[
                   [terms.status, isOwn && statuses[one.status]],
                   [terms.price, priceOf(one)],
@@ -50,7 +50,7 @@ export default function Service({ id }: { id: string }): VNode {
             <Photos listingId={id} canChange={isOwn && one.status !== "closed"} />
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

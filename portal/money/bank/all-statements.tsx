@@ -12,12 +12,12 @@ import { texts } from "../../language/texts.ts";
 import { inBuilding } from "../../shell/address.ts";
 import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { ActionButton } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { Field } from "../../ui/fields.tsx";
 import { Loading } from "../../ui/loaded.tsx";
 import { Badge, Card } from "../../ui/page.tsx";
-import { Problem } from "../../ui/problem.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { ErrorAlert } from "../../ui/problem.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { useSettings } from "../frame.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { MAX_FILE_NAME_LENGTH, Preview } from "./preview.tsx";
@@ -129,7 +129,7 @@ export function AllStatements(): VNode {
         (error: unknown) => replaceEntry({ ...entry, error }),
       );
     if (bookedCount < entries.length) return;
-    tell(t.allBooked({ count: bookedCount }));
+    showToast(t.allBooked({ count: bookedCount }));
     route(link("/app/money/transfers"));
   }
 
@@ -153,7 +153,7 @@ export function AllStatements(): VNode {
           }}
         />
       </Card>
-      <Problem error={readAction.error} />
+      <ErrorAlert error={readAction.error} />
       {entries.map((entry) => (
         <UploadCard
           key={entry.key}
@@ -193,7 +193,7 @@ function UploadCard({
       )}
       {needsBuilding && (
         <div class="mb-2">
-          <Choice
+          <ControlledSelect
             label={t.whichBuilding}
             value={buildingId ?? ""}
             choices={[
@@ -204,7 +204,7 @@ function UploadCard({
           />
         </div>
       )}
-      <Problem error={error} explain={explain} />
+      <ErrorAlert error={error} explain={explain} />
       {buildingId && error ? (
         <a href={inBuilding(buildingId, "/app/money/bank")}>{t.toBuilding}</a>
       ) : null}

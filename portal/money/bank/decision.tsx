@@ -5,25 +5,25 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { type Answer, api, type BankTransfer } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { api, type BankTransfer, type ResponseBody } from "../../api/api.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import { AmountField } from "../../invoices/fields.tsx";
-import { day, minorUnits, money } from "../../language/format.ts";
-import { Check, Select } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
+import { CheckField, Select } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { joinFlatNames, useFlats } from "../flats.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { explain, reasons, recordedKinds, t } from "./words.ts";
 
-type Suggestions = Answer<"get", "/transfers/{id}/suggestions">;
+type Suggestions = ResponseBody<"get", "/transfers/{id}/suggestions">;
 
 export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
   const [choice, setChoice] = useState("");
   const renderOption = (value: string, label: string): VNode => (
-    <Check
+    <CheckField
       key={value}
       type="radio"
       name="decision"
@@ -36,19 +36,21 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
   const flats = useFlats();
   const formatPayer = ({ name, unitIds }: Suggestions["accounts"][number]): string =>
     [name, joinFlatNames(flats.find(unitIds))].filter(Boolean).join(" · ");
-  const formatAmount = (amount: number): string => money(amount, transfer.currency);
+  const formatAmount = (amount: number): string => formatMoney(amount, transfer.currency);
   const [otherPayerLabel, noPayerLabel] = mayBeForOtherBuilding(transfer)
     ? [t.onlyPart, t.otherBuilding]
     : [t.otherPayer, t.noPayer];
   return (
-    <Loaded from={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}>
+    <WhenLoaded
+      from={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}
+    >
       {(suggestions) => (
         <Form
           submit={t.book}
           explain={explain}
           onSubmit={async (values) => {
             await submitDecision(transfer, suggestions, values);
-            tell(t.booked);
+            showToast(t.booked);
           }}
         >
           {suggestions.rest < Math.abs(transfer.amount) && (
@@ -62,7 +64,7 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
               renderOption(
                 `return ${credit.id}`,
                 t.takesBack({
-                  credit: `${credit.name ?? t.noName}, ${day(credit.day)}`,
+                  credit: `${credit.name ?? t.noName}, ${formatDay(credit.day)}`,
                 }) +
                   (credit.amount < -transfer.amount
                     ? ` · ${t.fee({ sum: formatAmount(-transfer.amount - credit.amount) })}`
@@ -73,7 +75,7 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
             {choice === "confirm" && (
               <div class="ms-4">
                 {suggestions.recorded.map((payment, index) => (
-                  <Check
+                  <CheckField
                     key={payment.id}
                     name="recorded"
                     value={payment.id}
@@ -81,7 +83,7 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
                     label={[
                       recordedKinds[payment.kind],
                       payment.name,
-                      day(payment.day),
+                      formatDay(payment.day),
                       formatAmount(payment.amount),
                     ]
                       .filter(Boolean)
@@ -108,14 +110,14 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
           </fieldset>
         </Form>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
 function submitDecision(
   transfer: BankTransfer,
   suggestions: Suggestions,
-  values: Values,
+  values: FormValues,
 ): Promise<unknown> {
   const [kind, id = ""] = values.text("decision").split(" ");
   const path = { id: transfer.id };
@@ -146,11 +148,11 @@ const mayBeForOtherBuilding = ({ held }: BankTransfer): boolean => held === "els
  * requires the full amount, unless the rest may belong to another building.
  */
 function readParts(
-  { all }: Values,
+  { all }: FormValues,
   transfer: BankTransfer,
 ): { accountId: string; amount: number }[] {
   const transferAmount = Math.abs(transfer.amount);
-  const amounts = all("amount").map((text) => minorUnits(text, transfer.currency));
+  const amounts = all("amount").map((text) => toMinorUnits(text, transfer.currency));
   const parts = all("account").map((accountId, index) => ({
     accountId,
     amount: amounts[index] ?? transferAmount,
@@ -164,12 +166,12 @@ function readParts(
 function PartFields({ transfer, max }: { transfer: BankTransfer; max: number }): VNode {
   const [partCount, setPartCount] = useState(1);
   const hasAmounts = partCount > 1 || mayBeForOtherBuilding(transfer);
-  const accounts = useAll("/buildings/{id}/payer-accounts", {
+  const accounts = useAllPages("/buildings/{id}/payer-accounts", {
     path: { id: transfer.buildingId },
   });
   return (
     <div class="ms-4 mb-3">
-      <Loaded from={accounts}>
+      <WhenLoaded from={accounts}>
         {(items) => {
           const choices = items
             .map(({ id, name, address }) => [id, `${name}, ${address}`] as const)
@@ -188,7 +190,7 @@ function PartFields({ transfer, max }: { transfer: BankTransfer; max: number }):
             </div>
           ));
         }}
-      </Loaded>
+      </WhenLoaded>
       <div class="d-flex flex-wrap gap-2">
         <button
           type="button"

@@ -5,11 +5,11 @@ import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { getToday } from "../../invoices/fields.tsx";
-import { day, minorUnits, money } from "../../language/format.ts";
+import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { Heading } from "../../ui/page.tsx";
 import { explain, t } from "./words.ts";
@@ -21,7 +21,7 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
   const { id, timeZone } = useBuilding();
   const path = { id };
   return (
-    <Loaded from={useApi("/buildings/{id}/bank-account", { path })}>
+    <WhenLoaded from={useApi("/buildings/{id}/bank-account", { path })}>
       {({ firstDay, openingBalance, suggestion }) => (
         <>
           <Heading text={t.bankAccount}>
@@ -34,7 +34,7 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
                   path,
                   body: {
                     firstDay: text("firstDay"),
-                    openingBalance: minorUnits(text("openingBalance"), currency),
+                    openingBalance: toMinorUnits(text("openingBalance"), currency),
                   },
                 })
               }
@@ -57,8 +57,8 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
                 help={
                   suggestion
                     ? t.suggested({
-                        on: day(suggestion.firstDay),
-                        sum: money(suggestion.openingBalance, currency),
+                        on: formatDay(suggestion.firstDay),
+                        sum: formatMoney(suggestion.openingBalance, currency),
                       })
                     : undefined
                 }
@@ -67,11 +67,14 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
           </Heading>
           <p>
             {firstDay
-              ? t.opened({ on: day(firstDay), sum: money(openingBalance ?? 0, currency) })
+              ? t.opened({
+                  on: formatDay(firstDay),
+                  sum: formatMoney(openingBalance ?? 0, currency),
+                })
               : t.noOpening}
           </p>
         </>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import type { BankStatement } from "../../api/api.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { Differences } from "./differences.tsx";
 import { columns, t } from "./words.ts";
 
@@ -21,14 +21,18 @@ export function StatementPeriod({
   if (!from || !to) return null;
   const balances = currency
     ? [
-        openingBalance !== undefined && t.opens({ sum: money(openingBalance, currency) }),
+        openingBalance !== undefined &&
+          t.opens({ sum: formatMoney(openingBalance, currency) }),
         closingBalance !== undefined &&
-          t.closes({ sum: money(closingBalance, currency) }),
+          t.closes({ sum: formatMoney(closingBalance, currency) }),
       ]
     : [];
   return (
     <div class="text-body">
-      {[from === to ? day(to) : `${day(from)} – ${day(to)}`, ...balances]
+      {[
+        from === to ? formatDay(to) : `${formatDay(from)} – ${formatDay(to)}`,
+        ...balances,
+      ]
         .filter(Boolean)
         .join(" · ")}
     </div>
@@ -106,10 +110,10 @@ function Entries({
             <td>
               {entry.name}
               <div class="small text-body-secondary">
-                {day(entry.day)} · {entry.text}
+                {formatDay(entry.day)} · {entry.text}
               </div>
             </td>
-            <td class="figure-cell">{money(entry.amount, entry.currency)}</td>
+            <td class="figure-cell">{formatMoney(entry.amount, entry.currency)}</td>
           </tr>
         ))}
       </tbody>

@@ -5,14 +5,14 @@ import { useLocation } from "preact-iso/router";
 import { api } from "../../api/api.ts";
 import { useApi, useList } from "../../api/hooks.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
-import { moment } from "../../language/format.ts";
+import { formatDateTime } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { MoneyPage, SetUpFirst } from "../frame.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { AllStatements } from "./all-statements.tsx";
@@ -63,7 +63,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
         submit={t.bookStatement}
         explain={explain}
         onDone={() => {
-          tell(t.statementBooked);
+          showToast(t.statementBooked);
           route("/app/money/transfers");
         }}
       >
@@ -76,7 +76,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
           <Differences warnings={gaps} currency={currency} />
         </div>
       )}
-      <Listed
+      <PagedList
         from={useList("/buildings/{id}/statements", { path })}
         empty={moneyTexts.neverRead}
       >
@@ -91,7 +91,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }
@@ -138,7 +138,7 @@ function StatementRow({ statement, currency }: Props): VNode {
       }
     >
       <StatementPeriod statement={statement} currency={currency} />
-      {t.uploadedAt({ at: moment(statement.createdAt, timeZone) })} ·{" "}
+      {t.uploadedAt({ at: formatDateTime(statement.createdAt, timeZone) })} ·{" "}
       {withdrawal?.reason ??
         t.fresh({ credits: statement.fresh, debits: statement.freshDebits ?? 0 })}
       {statement.uploadAgain && <div class="text-warning-emphasis">{t.uploadAgain}</div>}

@@ -7,17 +7,17 @@ import { useInfiniteQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BankTransfer } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { InBuilding, useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { ActionButton, Spinner } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Listed } from "../../ui/loaded.tsx";
-import { Card, Facts, Row, Rows } from "../../ui/page.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
+import { Card, FactList, Row, Rows } from "../../ui/page.tsx";
 import { MoneyPage } from "../frame.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { DecisionForm } from "./decision.tsx";
@@ -74,7 +74,7 @@ function TransferList(): VNode {
         hasDoubtful={data?.pages[0]?.hasDoubtful}
       />
       <div class="d-flex mb-3">
-        <Choice
+        <ControlledSelect
           label={t.show}
           value={status}
           choices={Object.entries(statuses)}
@@ -86,7 +86,7 @@ function TransferList(): VNode {
           <Spinner /> {t.matching}
         </p>
       ) : null}
-      <Listed
+      <PagedList
         from={list}
         empty={status === "open" ? moneyTexts.noneWaits : t.noTransfers}
       >
@@ -97,7 +97,7 @@ function TransferList(): VNode {
             <DecidedTransfers transfers={items} />
           )
         }
-      </Listed>
+      </PagedList>
     </>
   );
 }
@@ -114,7 +114,7 @@ function DoubtfulTransfers({
   /** Whether there are transfers to list. It is undefined until the main list has loaded. */
   hasDoubtful: boolean | undefined;
 }): VNode | null {
-  const { data = [] } = useAll(
+  const { data = [] } = useAllPages(
     "/transfers",
     {
       query: { buildingIds, direction: "both", doubtful: true },
@@ -154,7 +154,7 @@ function DoubtNotice({
 }
 
 const Amount = ({ transfer }: { transfer: BankTransfer }): VNode => (
-  <strong>{money(transfer.amount, transfer.currency)}</strong>
+  <strong>{formatMoney(transfer.amount, transfer.currency)}</strong>
 );
 
 /**
@@ -173,12 +173,12 @@ function OpenTransfers({ transfers }: { transfers: readonly BankTransfer[] }): V
       {current && (
         <InBuilding id={current.buildingId}>
           <Card
-            title={`${current.name ?? t.noName}: ${money(current.amount, current.currency)}`}
+            title={`${current.name ?? t.noName}: ${formatMoney(current.amount, current.currency)}`}
           >
-            <Facts
+            <FactList
               of={[
                 [moneyTexts.building, isEverywhere && nameBuilding(current.buildingId)],
-                [columns.day, day(current.day)],
+                [columns.day, formatDay(current.day)],
                 [columns.text, current.text],
                 ["IBAN", current.iban && groupInFours(current.iban)],
               ]}
@@ -215,7 +215,7 @@ function Caption({ transfer }: { transfer: BankTransfer }): VNode {
   const building = useBuildingNames()(transfer.buildingId);
   return (
     <>
-      {[useScope().isEverywhere && building, day(transfer.day), transfer.text]
+      {[useScope().isEverywhere && building, formatDay(transfer.day), transfer.text]
         .filter(Boolean)
         .join(" · ")}
     </>
@@ -223,7 +223,9 @@ function Caption({ transfer }: { transfer: BankTransfer }): VNode {
 }
 
 function PayerLink({ id, buildingId }: { id: string; buildingId: string }): VNode {
-  const accounts = useAll("/buildings/{id}/payer-accounts", { path: { id: buildingId } });
+  const accounts = useAllPages("/buildings/{id}/payer-accounts", {
+    path: { id: buildingId },
+  });
   return (
     <a href={`/app/money/payers/${id}`}>
       {accounts.data?.find((account) => account.id === id)?.name ?? t.payer}
@@ -253,8 +255,8 @@ function DecidedTransfers({ transfers }: { transfers: readonly BankTransfer[] })
                   <p class="fw-semibold">
                     {[
                       transfer.name ?? t.noName,
-                      day(transfer.day),
-                      money(transfer.amount, transfer.currency),
+                      formatDay(transfer.day),
+                      formatMoney(transfer.amount, transfer.currency),
                     ].join(" · ")}
                   </p>
                   <p>{t.releaseHelp}</p>
@@ -273,12 +275,12 @@ function DecidedTransfers({ transfers }: { transfers: readonly BankTransfer[] })
           {transfer.payoutId && <div>{t.payout}</div>}
           {transfer.isCash && <div>{transfer.amount > 0 ? t.cashIn : t.cashOut}</div>}
           {transfer.fee ? (
-            <div>{t.fee({ sum: money(transfer.fee, transfer.currency) })}</div>
+            <div>{t.fee({ sum: formatMoney(transfer.fee, transfer.currency) })}</div>
           ) : null}
           {transfer.parts?.map(({ accountId, amount }) => (
             <div key={accountId}>
               {t.bookedFor} <PayerLink id={accountId} buildingId={transfer.buildingId} />:{" "}
-              {money(amount, transfer.currency)}
+              {formatMoney(amount, transfer.currency)}
             </div>
           ))}
           <DoubtNotice transfer={transfer} />

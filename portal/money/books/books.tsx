@@ -4,12 +4,12 @@ import { useLocation } from "preact-iso/router";
 import { download } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
 import { getToday } from "../../invoices/fields.tsx";
-import { day } from "../../language/format.ts";
+import { formatDay } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { Field } from "../../ui/fields.tsx";
 import { Form } from "../../ui/form.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Card, Heading, Row, Rows } from "../../ui/page.tsx";
 import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
 import { MoneyPage } from "../frame.tsx";
@@ -46,7 +46,7 @@ function Periods(): VNode {
       <Heading text={t.closed}>
         {periods.data && <CloseBooksButton closedUntil={periods.data[0]?.until} />}
       </Heading>
-      <Listed from={periods} empty={moneyTexts.neverClosed}>
+      <PagedList from={periods} empty={moneyTexts.neverClosed}>
         {(items) => (
           <Rows>
             {items.map(({ id, from, until, warnings }) => (
@@ -54,8 +54,8 @@ function Periods(): VNode {
                 key={id}
                 title={
                   from
-                    ? `${day(from)} – ${day(until)}`
-                    : moneyTexts.closedUntil({ day: day(until) })
+                    ? `${formatDay(from)} – ${formatDay(until)}`
+                    : moneyTexts.closedUntil({ day: formatDay(until) })
                 }
                 aside={
                   <ActionButton
@@ -72,7 +72,7 @@ function Periods(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       <MisdatedReversals periods={periods.data} />
       <Card title={t.anyDays}>
         <Form

@@ -10,9 +10,9 @@ import { useApi } from "../../api/hooks.ts";
 import { getToday } from "../../invoices/fields.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Check, Field } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { CheckField, Field } from "../../ui/fields.tsx";
+import type { FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
 import { explain as explainBank } from "../bank/words.ts";
@@ -25,7 +25,7 @@ import { explain, t } from "./words.ts";
  * Closes the books, unless there is a warning that the manager has not accepted. The check is repeated here, because
  * the warnings in the dialog may be outdated or still loading.
  */
-async function closeBooks(id: string, { text }: Values): Promise<void> {
+async function closeBooks(id: string, { text }: FormValues): Promise<void> {
   const [path, until] = [{ id }, text("until")];
   const { warnings } = await api.get("/buildings/{id}/period-check", {
     path,
@@ -89,12 +89,12 @@ function LastDayField(field: {
         }
       />
       {until && (
-        <Loaded from={check}>
+        <WhenLoaded from={check}>
           {(result) => (
             <>
               <CheckResults check={result} />
               {result.warnings.length > 0 && (
-                <Check
+                <CheckField
                   key={until + result.warnings.join()}
                   name="accepted"
                   value={result.warnings.join()}
@@ -104,7 +104,7 @@ function LastDayField(field: {
               )}
             </>
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
     </>
   );

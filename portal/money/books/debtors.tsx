@@ -5,10 +5,10 @@ import { useApi } from "../../api/hooks.ts";
 import { type Column, DataTable } from "../../data-table/data-table.tsx";
 import { getToday } from "../../invoices/fields.tsx";
 import { t as invoiceTexts } from "../../invoices/words.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { NoDebtors } from "../payers/no-debtors.tsx";
 import { balanceSides, t as payerTexts } from "../payers/words.ts";
 import { t } from "./words.ts";
@@ -42,17 +42,17 @@ export default function Debtors(): VNode {
   ];
   return (
     <Page title={t.debtors} back="/app/money/books">
-      <Loaded from={debtors}>
+      <WhenLoaded from={debtors}>
         {({ items, totals }) => (
           <>
-            <p>{t.debtorsOn({ day: day(date) })}</p>
+            <p>{t.debtorsOn({ day: formatDay(date) })}</p>
             {totals.map(({ currency, open, credit, prepaid, balance }) => (
               <Card key={currency}>
-                <Facts
+                <FactList
                   of={[
-                    [payerTexts.unpaid, money(open, currency)],
-                    [balanceSides.credit, money(credit + prepaid, currency)],
-                    [t.receivables, money(balance, currency)],
+                    [payerTexts.unpaid, formatMoney(open, currency)],
+                    [balanceSides.credit, formatMoney(credit + prepaid, currency)],
+                    [t.receivables, formatMoney(balance, currency)],
                   ]}
                 />
               </Card>
@@ -71,7 +71,7 @@ export default function Debtors(): VNode {
             )}
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

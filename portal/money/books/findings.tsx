@@ -1,8 +1,8 @@
 /** Shows the results of the check that runs before the books are closed, such as open transfers or uncharged fees. */
 
 import type { VNode } from "preact";
-import type { Answer } from "../../api/api.ts";
-import { day, money } from "../../language/format.ts";
+import type { ResponseBody } from "../../api/api.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { Differences } from "../bank/differences.tsx";
 import { formatPeriodName } from "../calendar.ts";
 import { t as feeTexts } from "../fees/words.ts";
@@ -10,7 +10,7 @@ import { FlatLinks } from "../flats.tsx";
 import { t as moneyTexts, steps } from "../words.ts";
 import { t } from "./words.ts";
 
-type PeriodCheck = Answer<"get", "/buildings/{id}/period-check">;
+type PeriodCheck = ResponseBody<"get", "/buildings/{id}/period-check">;
 
 const StepLink = ({ to }: { to: keyof typeof steps }): VNode => (
   <a class="alert-link d-block mt-1" href={`/app/money/${to}`}>
@@ -87,7 +87,7 @@ function BankComparison({
 }): VNode | null {
   if (!bank) return null;
   const { balance, currency, differences } = bank;
-  const [date, ledger] = [day(bank.day), money(bank.ledger, currency)];
+  const [date, ledger] = [formatDay(bank.day), formatMoney(bank.ledger, currency)];
   const isUnproven = warnings.includes("bank_unproven");
   if (!isUnproven && differences.length === 0)
     return <p class="alert alert-success">{t.agrees({ on: date, sum: ledger })}</p>;
@@ -96,7 +96,11 @@ function BankComparison({
       <p class="mb-2">
         {balance === null
           ? t.noBalance({ sum: ledger })
-          : t.differs({ on: date, bank: money(balance, currency), books: ledger })}{" "}
+          : t.differs({
+              on: date,
+              bank: formatMoney(balance, currency),
+              books: ledger,
+            })}{" "}
         {balance !== null && isUnproven && t.noLaterBalance}
       </p>
       {differences.length > 0 && (

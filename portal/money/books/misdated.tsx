@@ -1,9 +1,9 @@
 import type { VNode } from "preact";
-import type { Answer } from "../../api/api.ts";
-import { day, money } from "../../language/format.ts";
+import type { ResponseBody } from "../../api/api.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { t } from "./words.ts";
 
-type Period = Answer<"get", "/buildings/{id}/periods">["items"][number];
+type Period = ResponseBody<"get", "/buildings/{id}/periods">["items"][number];
 
 /** Lists wrong entries that a closed period still includes, because their reversals were booked after that period. */
 export function MisdatedReversals({
@@ -24,10 +24,10 @@ export function MisdatedReversals({
         {[...reversals.values()].map((reversal) => (
           <li key={reversal.entryId}>
             {[
-              day(reversal.day),
+              formatDay(reversal.day),
               reversal.name,
-              money(reversal.amount, reversal.currency),
-              t.reversedOn({ day: day(reversal.reversedOn) }),
+              formatMoney(reversal.amount, reversal.currency),
+              t.reversedOn({ day: formatDay(reversal.reversedOn) }),
             ]
               .filter(Boolean)
               .join(" · ")}

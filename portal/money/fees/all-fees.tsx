@@ -11,9 +11,9 @@ import { inBuilding } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { ActionButton } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Badge, type Tone } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
@@ -47,7 +47,7 @@ export function AllFees(): VNode {
     { pollWhile: ({ items }) => items.some(isInProgress) },
   );
   const monthSelect = (
-    <Choice
+    <ControlledSelect
       label={t.month}
       value={month}
       choices={[...months].map((value) => [value, formatPeriodName(value)])}
@@ -55,11 +55,11 @@ export function AllFees(): VNode {
     />
   );
   return (
-    <Loaded from={feesQuery}>
+    <WhenLoaded from={feesQuery}>
       {({ items }) => (
         <MonthFees key={month} month={month} items={items} monthSelect={monthSelect} />
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 

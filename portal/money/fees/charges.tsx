@@ -3,12 +3,12 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { Page } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { WithCurrency } from "../frame.tsx";
 import { ChargeTable } from "./parts.tsx";
 import { columns, payers, t } from "./words.ts";
@@ -30,7 +30,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
   return (
     <>
       <div class="d-flex mb-3">
-        <Choice
+        <ControlledSelect
           label={t.whoPays}
           value={payer}
           choices={Object.entries(payers)}
@@ -51,7 +51,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
         submit={t.draft}
         canSkip
         onDone={({ runId }) =>
-          runId ? route(`/app/money/runs/${runId}`) : tell(t.nothingNew)
+          runId ? route(`/app/money/runs/${runId}`) : showToast(t.nothingNew)
         }
       >
         {({ added, unchanged, total, charges }) => (
@@ -60,7 +60,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
               {added > 0
                 ? t.missing({
                     some: t.invoices({ count: added }),
-                    sum: money(total, currency),
+                    sum: formatMoney(total, currency),
                   })
                 : t.nothingNew}{" "}
               {unchanged > 0 && t.unchanged({ count: unchanged })}
@@ -70,7 +70,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
                 currency={currency}
                 charges={charges.map((charge) => ({
                   ...charge,
-                  detail: `${charge.text} · ${day(charge.due)}`,
+                  detail: `${charge.text} · ${formatDay(charge.due)}`,
                 }))}
               />
             )}

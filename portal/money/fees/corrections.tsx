@@ -4,13 +4,13 @@
  */
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
-import { day, money } from "../../language/format.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { SplitAccountsNotice } from "../payers/split-accounts.tsx";
 import {
   type Correction,
@@ -35,7 +35,7 @@ function UnchargedDaysWarning({
   corrections: Correction[];
   currency: string;
 }): VNode | null {
-  const { data: flats = [] } = useAll("/buildings/{id}/units", {
+  const { data: flats = [] } = useAllPages("/buildings/{id}/units", {
     path: { id: useBuilding().id },
   });
   const countDays = ({ from, to }: DayRange): number =>
@@ -59,7 +59,7 @@ function UnchargedDaysWarning({
   if (unchargedAmount === 0) return null;
   return (
     <p class="alert alert-warning">
-      {t.unowed({ sum: money(unchargedAmount, currency) })}
+      {t.unowed({ sum: formatMoney(unchargedAmount, currency) })}
     </p>
   );
 }
@@ -86,7 +86,7 @@ function ManualInvoicesWarning({
             <a class="alert-link" href={`/app/invoices/${id}`}>
               {number}
             </a>
-            {` · ${name} · ${text} · ${money(amount, currency)}`}
+            {` · ${name} · ${text} · ${formatMoney(amount, currency)}`}
           </li>
         ))}
       </ul>
@@ -107,7 +107,7 @@ export function Corrections({
     query: { runId },
   });
   const formatCharge = ({ name, from, to, amount }: Charge): string =>
-    [name, `${day(from)} – ${day(to)}`, money(amount, currency)]
+    [name, `${formatDay(from)} – ${formatDay(to)}`, formatMoney(amount, currency)]
       .filter(Boolean)
       .join(" · ");
   if (
@@ -117,7 +117,7 @@ export function Corrections({
   )
     return null;
   return (
-    <Loaded from={correctionsQuery} explain={explain}>
+    <WhenLoaded from={correctionsQuery} explain={explain}>
       {({ corrections, left: remainingCount, unpriced = [] }) => (
         <>
           <Heading text={t.corrections}>
@@ -137,7 +137,7 @@ export function Corrections({
                       ...toNoteAnswers(corrections, currency, text),
                     },
                   });
-                  tell(t.corrected);
+                  showToast(t.corrected);
                 }}
               >
                 <p>{t.correctHelp}</p>
@@ -177,7 +177,7 @@ export function Corrections({
                 <div>
                   {t.charged}: {formatCharge(charged)}
                   {credited > 0 &&
-                    ` · ${t.creditedAlready({ sum: money(credited, currency) })}`}
+                    ` · ${t.creditedAlready({ sum: formatMoney(credited, currency) })}`}
                 </div>
                 {recharges.map((recharge) => (
                   <div key={recharge.from}>
@@ -190,6 +190,6 @@ export function Corrections({
           {remainingCount > 0 && <p>{t.moreFollow({ count: remainingCount })}</p>}
         </>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

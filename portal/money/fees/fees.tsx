@@ -1,9 +1,9 @@
 /** The page with a building's fee plans, their charge runs, and the invoices that need a correction. */
 
 import type { VNode } from "preact";
-import { useAll, useList } from "../../api/hooks.ts";
+import { useAllPages, useList } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
 import { MoneyPage, SetUpFirst } from "../frame.tsx";
 import { t as moneyTexts } from "../words.ts";
@@ -29,7 +29,7 @@ export default function Fees(): VNode {
 
 function FeeLists({ currency }: { currency: string }): VNode {
   const path = { id: useBuilding().id };
-  const plans = useAll("/buildings/{id}/charge-plans", { path });
+  const plans = useAllPages("/buildings/{id}/charge-plans", { path });
   const runs = useList("/buildings/{id}/charge-runs", { path });
   return (
     <>
@@ -40,7 +40,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
           {t.importCharges}
         </a>
       </Heading>
-      <Listed from={plans} empty={t.noPlans}>
+      <PagedList from={plans} empty={t.noPlans}>
         {(items) => (
           <Rows>
             {items.map((plan) => (
@@ -50,9 +50,9 @@ function FeeLists({ currency }: { currency: string }): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       <Heading text={t.runs} />
-      <Listed from={runs} empty={moneyTexts.neverCharged}>
+      <PagedList from={runs} empty={moneyTexts.neverCharged}>
         {(items) => (
           <Rows>
             {items.map((run) => (
@@ -70,7 +70,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }

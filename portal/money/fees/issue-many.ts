@@ -1,8 +1,8 @@
 /** Previews, issues and prints the fees of several buildings. */
-import { type Answer, api, download } from "../../api/api.ts";
+import { api, download, type ResponseBody } from "../../api/api.ts";
 import { ApiError } from "../../api/problem.ts";
 
-export type Fee = Answer<"get", "/fees">["items"][number];
+export type Fee = ResponseBody<"get", "/fees">["items"][number];
 /** The result of the latest preview or attempt to issue, by plan id. */
 export type Previews = ReadonlyMap<string, Pick<Fee, "preview" | "refusal" | "run">>;
 

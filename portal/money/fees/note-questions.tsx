@@ -4,14 +4,14 @@
  */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { Answer } from "../../api/api.ts";
+import type { ResponseBody } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { minorUnits, money } from "../../language/format.ts";
+import { formatMoney, toMinorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { t } from "./words.ts";
 
-export type Correction = Answer<
+export type Correction = ResponseBody<
   "get",
   "/buildings/{id}/fee-corrections"
 >["corrections"][number];
@@ -26,7 +26,7 @@ export function toNoteAnswers(
   getAnswer: (id: string) => string | undefined,
 ): { discounts: string[] } {
   const discounts = corrections.flatMap(({ notes = [] }) =>
-    notes.map(({ id }) => `${id}:${minorUnits(getAnswer(id) ?? "0", currency)}`),
+    notes.map(({ id }) => `${id}:${toMinorUnits(getAnswer(id) ?? "0", currency)}`),
   );
   return { discounts };
 }
@@ -52,7 +52,7 @@ export function CreditNoteQuestions(props: {
     { enabled: notes.every(({ id }) => answers[id]) },
   ).data?.corrections.find((candidate) => candidate.invoiceId === invoiceId);
   const charges = result?.recharges.map(({ name, amount }) =>
-    [name, money(amount, currency)].filter(Boolean).join(" "),
+    [name, formatMoney(amount, currency)].filter(Boolean).join(" "),
   );
   function rememberAnswer({ target }: Event): void {
     const { name, dataset } = target as HTMLInputElement;
@@ -63,7 +63,7 @@ export function CreditNoteQuestions(props: {
       {notes.map(({ id, number, text, amount }) => (
         <fieldset key={id} onKeyUp={rememberAnswer} onFocusOut={rememberAnswer}>
           <legend class="fs-6 text-break">
-            {[charged.unitName, charged.name, number, text, money(amount, currency)]
+            {[charged.unitName, charged.name, number, text, formatMoney(amount, currency)]
               .filter(Boolean)
               .join(" · ")}
           </legend>
@@ -78,7 +78,7 @@ export function CreditNoteQuestions(props: {
         </fieldset>
       ))}
       <div role="status">
-        {charges && `${t.instead}: ${charges.join(", ") || money(0, currency)}`}
+        {charges && `${t.instead}: ${charges.join(", ") || formatMoney(0, currency)}`}
       </div>
     </div>
   );

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { api, type ChargePlan } from "../../api/api.ts";
-import { day, minorUnits, money } from "../../language/format.ts";
+import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/fields.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
@@ -37,7 +37,7 @@ export function SetCustomAmount(props: {
               {
                 unitId: text("unitId"),
                 amount:
-                  text("amount") === "" ? null : minorUnits(text("amount"), currency),
+                  text("amount") === "" ? null : toMinorUnits(text("amount"), currency),
               },
             ],
           },
@@ -106,8 +106,10 @@ export function CustomAmounts({
               <td class="text-end">
                 {amounts.map(({ from, amount }) => (
                   <div key={from}>
-                    {amount === null ? t.byPlan : money(amount, currency)}{" "}
-                    <span class="text-body-secondary">{t.since({ day: day(from) })}</span>
+                    {amount === null ? t.byPlan : formatMoney(amount, currency)}{" "}
+                    <span class="text-body-secondary">
+                      {t.since({ day: formatDay(from) })}
+                    </span>
                   </div>
                 ))}
               </td>

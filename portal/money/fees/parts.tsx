@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { ChargePlan, ChargeRun } from "../../api/api.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { Badge } from "../../ui/page.tsx";
 import { daysLater, formatPeriodName } from "../calendar.ts";
 import { FlatLinks } from "../flats.tsx";
@@ -12,14 +12,14 @@ export const describePlan = (
   currency: string,
 ): string =>
   [
-    `${money(amount, currency)} ${bases[basis]}`,
+    `${formatMoney(amount, currency)} ${bases[basis]}`,
     unitAmounts?.some((unitAmount) => unitAmount.amount !== null) &&
       sheetTexts.ownAmounts,
     intervals[interval],
     ...earlierRates
       .slice(-1)
-      .map(({ until }) => t.since({ day: day(daysLater(until, 1)) })),
-    to && t.until({ day: day(to) }),
+      .map(({ until }) => t.since({ day: formatDay(daysLater(until, 1)) })),
+    to && t.until({ day: formatDay(to) }),
   ]
     .filter(Boolean)
     .join(" · ");
@@ -85,7 +85,7 @@ export const ChargeTable = (props: {
             {name}
             <div class="small text-body-secondary">{detail}</div>
           </td>
-          <td class="figure-cell">{money(amount, props.currency)}</td>
+          <td class="figure-cell">{formatMoney(amount, props.currency)}</td>
         </tr>
       ))}
     </tbody>

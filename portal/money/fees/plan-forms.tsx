@@ -3,11 +3,11 @@ import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
 import { AmountField, getToday } from "../../invoices/fields.tsx";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Field, Select } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { NumberField } from "../../ui/number-field.tsx";
 import { common } from "../../ui/words.ts";
 import { firstOfMonth, formatPeriodName } from "../calendar.ts";
@@ -32,7 +32,7 @@ const AutomationField = ({ plan }: { plan?: ChargePlan }): VNode => (
   />
 );
 
-const readEditableFields = ({ text }: Values) => ({
+const readEditableFields = ({ text }: FormValues) => ({
   name: text("name"),
   automatic:
     text("automatic") === "none" ? null : (text("automatic") as ChargePlan["automatic"]),
@@ -48,14 +48,14 @@ export function NewPlan({
   const { id, timeZone } = useBuilding();
   const { route } = useLocation();
 
-  async function create(values: Values): Promise<void> {
+  async function create(values: FormValues): Promise<void> {
     const { text } = values;
     const taxRate = Math.round(Number(text("tax")) * 100);
     const plan = await api.post("/buildings/{id}/charge-plans", {
       path: { id },
       body: {
         ...readEditableFields(values),
-        amount: minorUnits(text("amount"), currency),
+        amount: toMinorUnits(text("amount"), currency),
         basis: text("basis") as ChargePlan["basis"],
         interval: text("interval") as ChargePlan["interval"],
         payer: text("payer") as ChargePlan["payer"],
@@ -111,7 +111,7 @@ export function ChangeAmount(props: {
           path: { id: plan.id },
           version: plan.version,
           body: {
-            amount: minorUnits(text("amount"), currency),
+            amount: toMinorUnits(text("amount"), currency),
             amountFrom: text("amountFrom"),
           },
         })

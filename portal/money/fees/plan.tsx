@@ -2,15 +2,15 @@
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api, type ChargePlan } from "../../api/api.ts";
+import { api, type ChargePlan, type ResponseBody } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { getToday } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
-import { Choice } from "../../ui/choice.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { useSettings } from "../frame.tsx";
 import { t as sheetTexts } from "../sheets/words.ts";
@@ -25,15 +25,15 @@ export default function Plan({ id }: { id: string }): VNode {
   const settings = useSettings(planQuery.data?.buildingId);
   return (
     <Page title={planQuery.data?.name ?? t.plans} back="/app/money/fees" wide>
-      <Loaded from={planQuery}>
+      <WhenLoaded from={planQuery}>
         {(plan) => (
-          <Loaded from={settings}>
+          <WhenLoaded from={settings}>
             {({ currency }) =>
               currency && (
                 <div class="with-side">
                   <div>
                     <Card>
-                      <Facts
+                      <FactList
                         of={[
                           [t.amount, describePlan(plan, currency)],
                           [
@@ -41,7 +41,7 @@ export default function Plan({ id }: { id: string }): VNode {
                             plan.earlierRates
                               .map(
                                 ({ amount, until }) =>
-                                  `${money(amount, currency)} ${t.until({ day: day(until) })}`,
+                                  `${formatMoney(amount, currency)} ${t.until({ day: formatDay(until) })}`,
                               )
                               .join(", "),
                           ],
@@ -67,9 +67,9 @@ export default function Plan({ id }: { id: string }): VNode {
                 </div>
               )
             }
-          </Loaded>
+          </WhenLoaded>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -96,7 +96,7 @@ function PeriodPreview({
   return (
     <Card title={t.preview}>
       <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
-        <Choice
+        <ControlledSelect
           label={t.period}
           value={period}
           choices={periods.map((value) => [value, formatPeriodName(value)])}
@@ -114,18 +114,18 @@ function PeriodPreview({
       {blocker ? (
         <BlockedNotice {...blocker} buildingId={plan.buildingId} />
       ) : (
-        <Loaded from={preview} explain={explain}>
+        <WhenLoaded from={preview} explain={explain}>
           {(result) => (
             <Preview preview={result} currency={currency} onDraft={createDrafts} />
           )}
-        </Loaded>
+        </WhenLoaded>
       )}
     </Card>
   );
 }
 
 function Preview(props: {
-  preview: Answer<"get", "/charge-plans/{id}/preview">;
+  preview: ResponseBody<"get", "/charge-plans/{id}/preview">;
   currency: string;
   onDraft: () => unknown;
 }): VNode {
@@ -138,9 +138,9 @@ function Preview(props: {
     detail:
       charge.from === from && charge.to === to
         ? ""
-        : `${day(charge.from)} – ${day(charge.to)}`,
+        : `${formatDay(charge.from)} – ${formatDay(charge.to)}`,
   }));
-  const sum = money(
+  const sum = formatMoney(
     rows.reduce((total, { amount }) => total + amount, 0),
     currency,
   );

@@ -6,13 +6,13 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { api, type ChargeRun, download, type Invoice } from "../../api/api.ts";
-import { readAgain, useAll, useApi } from "../../api/hooks.ts";
+import { refetchAll, useAllPages, useApi } from "../../api/hooks.ts";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { UNPAID_STATUSES, useZones } from "../../invoices/parts.tsx";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Listed, Loaded } from "../../ui/loaded.tsx";
+import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InvoiceTable } from "../invoices/table.tsx";
 import { BlockedNotice, findBlocker } from "./blocked.tsx";
@@ -34,7 +34,7 @@ export default function Run({ id }: { id: string }): VNode {
     { enabled: run?.imported === false },
   );
   // Void invoices are listed only for a cancelled run. In other runs, they would make the valid invoices hard to find.
-  const invoices = useAll("/invoices", {
+  const invoices = useAllPages("/invoices", {
     query: {
       runId: id,
       status:
@@ -43,7 +43,7 @@ export default function Run({ id }: { id: string }): VNode {
   });
   // The invoices are issued or cancelled in the background, so the page's data are reloaded when that has finished.
   useEffect(() => {
-    if (run?.status === "issued" || run?.status === "cancelled") void readAgain();
+    if (run?.status === "issued" || run?.status === "cancelled") void refetchAll();
   }, [run?.status]);
   return (
     <Page
@@ -51,7 +51,7 @@ export default function Run({ id }: { id: string }): VNode {
       back="/app/money/fees"
       wide
     >
-      <Loaded from={runQuery}>
+      <WhenLoaded from={runQuery}>
         {(loadedRun) => (
           <>
             <MissingPayerWarning units={loadedRun.open} />
@@ -62,15 +62,15 @@ export default function Run({ id }: { id: string }): VNode {
             {!loadedRun.imported && invoices.data?.[0] && (
               <Corrections currency={invoices.data[0].currency} runId={id} />
             )}
-            <Listed
+            <PagedList
               from={invoices}
               empty={loadedRun.status === "crediting" ? t.crediting : t.nobodyOwes}
             >
               {(items) => <InvoiceTable invoices={items} initialSort="flat" />}
-            </Listed>
+            </PagedList>
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -139,7 +139,7 @@ function Progress({
                 <p class="fw-semibold">
                   {t.missing({
                     some: t.invoices({ count: drafts }),
-                    sum: money(draftTotal, currency),
+                    sum: formatMoney(draftTotal, currency),
                   })}
                 </p>
               )}

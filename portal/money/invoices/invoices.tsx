@@ -2,13 +2,13 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { Input } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { getToday, toLocalDay } from "../../invoices/fields.tsx";
 import { UNPAID_STATUSES } from "../../invoices/parts.tsx";
 import { withQuery } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Choice } from "../../ui/choice.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { daysLater, firstOfMonth, formatPeriodName } from "../calendar.ts";
 import { MoneyPage } from "../frame.tsx";
 import { InvoiceTable } from "./table.tsx";
@@ -44,7 +44,7 @@ export default function Invoices(): VNode {
       {() => (
         <>
           <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
-            <Choice
+            <ControlledSelect
               label={t.show}
               value={searchText ? "" : (month ?? status)}
               choices={[
@@ -96,12 +96,12 @@ export default function Invoices(): VNode {
 }
 
 const SearchResults = ({ q }: { q: string }): VNode => (
-  <Listed
-    from={useAll("/invoices", { query: { buildingId: useBuilding().id, q } })}
+  <PagedList
+    from={useAllPages("/invoices", { query: { buildingId: useBuilding().id, q } })}
     empty={t.none}
   >
     {(items) => <InvoiceTable invoices={items} />}
-  </Listed>
+  </PagedList>
 );
 
 function FilteredInvoices({
@@ -120,13 +120,13 @@ function FilteredInvoices({
         issuedTo: `${daysLater(firstOfMonth(month, 1), 1)}T00:00:00Z`,
       }
     : { kind: "invoice", status: status === "unpaid" ? UNPAID_STATUSES : [status] };
-  const list = useAll("/invoices", { query: { buildingId, ...filter } });
+  const list = useAllPages("/invoices", { query: { buildingId, ...filter } });
   const data = list.data?.filter(
     ({ issuedAt }) => !month || toLocalDay(issuedAt ?? "", timeZone).startsWith(month),
   );
   return (
-    <Listed from={{ ...list, data }} empty={t.none}>
+    <PagedList from={{ ...list, data }} empty={t.none}>
       {(items) => <InvoiceTable invoices={items} />}
-    </Listed>
+    </PagedList>
   );
 }

@@ -10,7 +10,7 @@ import {
   useZones,
 } from "../../invoices/parts.tsx";
 import { t as invoiceTexts, lineKinds } from "../../invoices/words.ts";
-import { day, withPeriod } from "../../language/format.ts";
+import { appendPeriod, formatDay } from "../../language/format.ts";
 import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, joinFlatNames, useFlats } from "../flats.tsx";
 import { t } from "./words.ts";
@@ -35,7 +35,9 @@ export function InvoiceTable(props: {
       invoice[id] && toLocalDay(invoice[id], findZone(invoice.buildingId)),
     cell: (invoice) =>
       invoice[id] && (
-        <span class="text-nowrap">{day(invoice[id], findZone(invoice.buildingId))}</span>
+        <span class="text-nowrap">
+          {formatDay(invoice[id], findZone(invoice.buildingId))}
+        </span>
       ),
   });
   const columns: Column<Invoice>[] = [
@@ -81,7 +83,7 @@ export function InvoiceTable(props: {
       id: "text",
       header: invoiceTexts.subject,
       wideOnly: true,
-      value: ({ lines, period }) => withPeriod(lines[0]?.text, period),
+      value: ({ lines, period }) => appendPeriod(lines[0]?.text, period),
     },
     dayColumn("issuedAt", invoiceTexts.date),
     dayColumn("dueAt", invoiceTexts.due),

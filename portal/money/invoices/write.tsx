@@ -3,12 +3,12 @@ import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type BillingSettings } from "../../api/api.ts";
 import { t as invoiceTexts } from "../../invoices/words.ts";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { withQuery } from "../../shell/address.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { type Choices, Field, TextArea } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { t as feeTexts } from "../fees/words.ts";
@@ -22,7 +22,7 @@ const MAX_LINES = 100;
 export default function WriteInvoice(): VNode {
   return (
     <Page title={t.write} back="/app/money/invoices">
-      <Loaded from={useSettings(useBuilding().id)}>
+      <WhenLoaded from={useSettings(useBuilding().id)}>
         {({ currency, ...settings }) =>
           currency ? (
             <WithPayers>
@@ -34,7 +34,7 @@ export default function WriteInvoice(): VNode {
             <SetUpFirst>{moneyTexts.needsCurrency}</SetUpFirst>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -53,12 +53,12 @@ function InvoiceForm({ buildingId, currency, payers, ...taxDefaults }: Props): V
   const setCount = (lines: number): void =>
     route(withQuery(path, { ...query, lines: String(lines) }), true);
 
-  async function save(values: Values): Promise<void> {
+  async function save(values: FormValues): Promise<void> {
     const { text, optional } = values;
     const enteredLines = numbers.map((number) => ({
       text: text(`text${number}`),
       quantity: Math.round(Number(text(`quantity${number}`)) * 1_000),
-      unitPrice: minorUnits(text(`price${number}`), currency),
+      unitPrice: toMinorUnits(text(`price${number}`), currency),
       taxRate: Math.round(Number(text(`tax${number}`)) * 100),
     }));
     // An invoice must not mix taxed lines with lines that are outside the scope of tax. So if a line or the building's

@@ -1,7 +1,7 @@
 /** The page on which a manager sees one payer's account. */
 
 import type { VNode } from "preact";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import {
   Balance,
   groupInFours,
@@ -11,8 +11,8 @@ import {
 import { Statements } from "../../invoices/statement.tsx";
 import { t as invoiceTexts } from "../../invoices/words.ts";
 import { manages, usePerson } from "../../shell/person.ts";
-import { Loaded } from "../../ui/loaded.tsx";
-import { Card, Facts, Page } from "../../ui/page.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
+import { Card, FactList, Page } from "../../ui/page.tsx";
 import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
 import { tabs } from "../words.ts";
@@ -24,7 +24,7 @@ import { t } from "./words.ts";
 
 export default function Account({ id }: { id: string }): VNode {
   const accountQuery = useApi("/payer-accounts/{id}", { path: { id } });
-  const unpaidInvoices = useAll("/invoices", {
+  const unpaidInvoices = useAllPages("/invoices", {
     query: { accountId: id, kind: "invoice", status: UNPAID_STATUSES },
   });
   const flats = useFlats().find(accountQuery.data?.unitIds ?? []);
@@ -41,7 +41,7 @@ export default function Account({ id }: { id: string }): VNode {
         )
       }
     >
-      <Loaded from={accountQuery}>
+      <WhenLoaded from={accountQuery}>
         {(account) => (
           <>
             {manages(me, account.buildingId) && (
@@ -51,7 +51,7 @@ export default function Account({ id }: { id: string }): VNode {
               <div>
                 <Card>
                   <Balance account={account} />
-                  <Facts
+                  <FactList
                     of={[
                       [
                         feeTexts.unit,
@@ -83,7 +83,7 @@ export default function Account({ id }: { id: string }): VNode {
                     <RecordMoneyButtons account={account} />
                   )}
                 </Card>
-                <Loaded from={unpaidInvoices}>
+                <WhenLoaded from={unpaidInvoices}>
                   {(items) =>
                     items.length > 0 && (
                       <>
@@ -92,7 +92,7 @@ export default function Account({ id }: { id: string }): VNode {
                       </>
                     )
                   }
-                </Loaded>
+                </WhenLoaded>
               </div>
               <div>
                 <Statements accounts={[account]} />
@@ -101,7 +101,7 @@ export default function Account({ id }: { id: string }): VNode {
             </div>
           </>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }

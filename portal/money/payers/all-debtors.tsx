@@ -4,15 +4,15 @@
  */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
-import { type Answer, api } from "../../api/api.ts";
+import { api, type ResponseBody } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { saveCsv } from "../../data-table/save-csv.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { texts } from "../../language/texts.ts";
 import { withQuery } from "../../shell/address.ts";
 import { useScope } from "../../shell/scope.tsx";
-import { Choice } from "../../ui/choice.tsx";
-import { Empty, Loaded } from "../../ui/loaded.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
+import { EmptyState, WhenLoaded } from "../../ui/loaded.tsx";
 import { IssuingNotice } from "./no-debtors.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
 import { type PayerRow, PayerTable, usePayerColumns } from "./table.tsx";
@@ -22,7 +22,7 @@ const t = texts("money/debtors");
 
 const MAX_ROWS = 5_000;
 
-type Debtors = Answer<"get", "/debtors">;
+type Debtors = ResponseBody<"get", "/debtors">;
 
 const toRows = ({ items }: Debtors): PayerRow[] =>
   items.map(({ accountId, units, ...debt }) => ({
@@ -56,7 +56,7 @@ export function AllDebtors(): VNode {
   return (
     <>
       <div class="d-flex flex-wrap align-items-end gap-2 mb-3 d-print-none">
-        <Choice
+        <ControlledSelect
           label={payerTexts.show}
           value={overdue ? "overdue" : "debt"}
           choices={[
@@ -82,22 +82,24 @@ export function AllDebtors(): VNode {
         {!date && <PrintDueLetters buildingIds={managed.map(({ id }) => id)} />}
       </div>
       {date && debtorsQuery.data && (
-        <p class="d-none d-print-block">{t.asOf({ day: day(date) })}</p>
+        <p class="d-none d-print-block">{t.asOf({ day: formatDay(date) })}</p>
       )}
       {debtorsQuery.data?.isIssuing && <IssuingNotice />}
-      <Loaded from={debtorsQuery}>
+      <WhenLoaded from={debtorsQuery}>
         {(debtors) =>
           debtors.count === 0 ? (
             !debtors.isIssuing && (
-              <Empty>{overdue ? payerTexts.noneOverdue : payerTexts.noDebtors}</Empty>
+              <EmptyState>
+                {overdue ? payerTexts.noneOverdue : payerTexts.noDebtors}
+              </EmptyState>
             )
           ) : (
             <>
               {debtors.totals.map(({ currency, open, overdue }) => (
                 <p key={currency}>
                   {(show === "overdue" ? t.overdueTotal : t.total)({
-                    open: money(open, currency),
-                    overdue: money(overdue, currency),
+                    open: formatMoney(open, currency),
+                    overdue: formatMoney(overdue, currency),
                   })}
                 </p>
               ))}
@@ -123,7 +125,7 @@ export function AllDebtors(): VNode {
             </>
           )
         }
-      </Loaded>
+      </WhenLoaded>
     </>
   );
 }

@@ -1,15 +1,15 @@
 /** Lets a manager link a payer account to a user's login, or remove such a link. */
 import type { VNode } from "preact";
 import { api, type PayerAccount } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import { lineKinds } from "../../invoices/words.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { relations } from "../../people/words.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Check, Select } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { CheckField, Select } from "../../ui/fields.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../../ui/page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { t } from "./link-words.ts";
@@ -99,7 +99,7 @@ export function LinkButton({
  */
 function LoginChoice({ buildingId }: { buildingId: string }): VNode {
   const people =
-    useAll("/residencies", { query: { buildingId, status: "verified" } }).data ?? [];
+    useAllPages("/residencies", { query: { buildingId, status: "verified" } }).data ?? [];
   const logins = new Map(
     people.map(({ userId, unitName, claimant }) => [
       userId,
@@ -131,21 +131,21 @@ const UnlinkButton = ({ id, payerId }: { id: string; payerId: string }): VNode =
 
 function MovableItems({ id }: { id: string }): VNode {
   return (
-    <Loaded from={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
+    <WhenLoaded from={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
       {({ items }) =>
         items.length > 0 && (
           <fieldset class="mb-3">
             <legend class="fs-6 fw-semibold">{t.whose}</legend>
             {items.map((item) => (
-              <Check
+              <CheckField
                 key={item.id}
                 name="moveIds"
                 value={item.id}
                 label={[
-                  day(item.day),
+                  formatDay(item.day),
                   lineKinds[item.kind === "receipt" ? "payment" : item.kind],
                   item.text,
-                  money(item.amount, item.currency),
+                  formatMoney(item.amount, item.currency),
                 ]
                   .filter(Boolean)
                   .join(" · ")}
@@ -157,6 +157,6 @@ function MovableItems({ id }: { id: string }): VNode {
           </fieldset>
         )
       }
-    </Loaded>
+    </WhenLoaded>
   );
 }

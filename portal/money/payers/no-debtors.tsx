@@ -5,9 +5,9 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import type { Input } from "../../api/api.ts";
-import { readAgain, useApi } from "../../api/hooks.ts";
+import { refetchAll, useApi } from "../../api/hooks.ts";
 import { Spinner } from "../../ui/button.tsx";
-import { Loaded, Loading } from "../../ui/loaded.tsx";
+import { Loading, WhenLoaded } from "../../ui/loaded.tsx";
 import { common } from "../../ui/words.ts";
 
 export const IssuingNotice = (): VNode => (
@@ -31,13 +31,13 @@ export function NoDebtors(props: {
   );
   const isOutdated = Boolean(debtorsQuery.data?.count) && !debtorsQuery.data?.isIssuing;
   useEffect(() => {
-    if (isOutdated) void readAgain();
+    if (isOutdated) void refetchAll();
   }, [isOutdated]);
   return (
-    <Loaded from={debtorsQuery}>
+    <WhenLoaded from={debtorsQuery}>
       {({ isIssuing }) =>
         isIssuing ? <IssuingNotice /> : isOutdated ? <Loading /> : props.children
       }
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -4,18 +4,18 @@
  */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { type Answer, api, type PayerAccount } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
+import { api, type PayerAccount, type ResponseBody } from "../../api/api.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { type Choices, Field, Select, TextArea } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import type { FormValues } from "../../ui/form.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { t as feeTexts } from "../fees/words.ts";
 import { joinFlatNames, nameCollator } from "../flats.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { t } from "./words.ts";
 
-type Household = Answer<"get", "/buildings/{id}/people">["items"][number];
+type Household = ResponseBody<"get", "/buildings/{id}/people">["items"][number];
 
 /** Identifies the payer of one option in the select field. The option's value is this object as JSON. */
 interface PayerOption {
@@ -58,15 +58,15 @@ export function WithPayers({
   children: (payers: Choices) => VNode;
 }): VNode {
   const path = { id: useBuilding().id };
-  const households = useAll("/buildings/{id}/people", { path });
+  const households = useAllPages("/buildings/{id}/people", { path });
   return (
-    <Loaded from={useAll("/buildings/{id}/payer-accounts", { path })}>
+    <WhenLoaded from={useAllPages("/buildings/{id}/payer-accounts", { path })}>
       {(accounts) => (
-        <Loaded from={households}>
+        <WhenLoaded from={households}>
           {(flats) => children(listPayers(accounts, flats))}
-        </Loaded>
+        </WhenLoaded>
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }
 
@@ -125,7 +125,7 @@ export function PayerChoice({
 /** Returns the id of the chosen payer's account, and opens the account first if the payer has none. */
 export async function openAccount(
   buildingId: string,
-  { text, optional }: Values,
+  { text, optional }: FormValues,
 ): Promise<string> {
   const { accountId, residencyId, unitId, name }: PayerOption = JSON.parse(text("payer"));
   if (accountId) return accountId;

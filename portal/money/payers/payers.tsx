@@ -3,13 +3,13 @@
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import type { PayerAccount } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import { texts } from "../../language/texts.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { useScope } from "../../shell/scope.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { useFlats } from "../flats.tsx";
 import { MoneyPage } from "../frame.tsx";
 import { t as sheetTexts } from "../sheets/words.ts";
@@ -35,7 +35,7 @@ export default function Payers(): VNode {
   const { isEverywhere } = useScope();
   const balanceFilter =
     show === "debt" || show === "overdue" || show === "credit" ? show : undefined;
-  const accounts = useAll(
+  const accounts = useAllPages(
     "/buildings/{id}/payer-accounts",
     { path: { id }, query: { has: balanceFilter } },
     { enabled: !isEverywhere },
@@ -63,7 +63,7 @@ export default function Payers(): VNode {
           <DueLetters />
           <div class="d-flex flex-wrap align-items-end gap-2 mb-3">
             <div class="me-auto">
-              <Choice
+              <ControlledSelect
                 label={t.show}
                 value={balanceFilter ?? "all"}
                 choices={Object.entries(filterLabels)}
@@ -83,9 +83,9 @@ export default function Payers(): VNode {
               {sheetTexts.importBalances}
             </a>
           </div>
-          <Listed from={accounts} empty={emptyMessage}>
+          <PagedList from={accounts} empty={emptyMessage}>
             {(items) => <Accounts accounts={items} />}
-          </Listed>
+          </PagedList>
         </>
       )}
     </MoneyPage>

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { type AccountItem, api, type PayerAccount } from "../../api/api.ts";
-import { useAll } from "../../api/hooks.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import {
   AmountField,
@@ -18,10 +18,10 @@ import {
   paymentMethods,
 } from "../../invoices/words.ts";
 import { WriteOff } from "../../invoices/write-off.tsx";
-import { day, minorUnits, money } from "../../language/format.ts";
+import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Select, TextArea } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { useSettings } from "../frame.tsx";
 import { balanceSides, t } from "./words.ts";
@@ -89,7 +89,7 @@ export function RecordMoneyButtons({ account }: { account: PayerAccount }): VNod
               body: {
                 day: text("day"),
                 amount:
-                  minorUnits(text("amount"), buildingCurrency) *
+                  toMinorUnits(text("amount"), buildingCurrency) *
                   (text("side") === "debt" ? 1 : -1),
               },
             })
@@ -112,7 +112,9 @@ const describeItem = ({ kind, side, way }: AccountItem): string =>
 
 export function ManualItems({ account }: { account: PayerAccount }): VNode {
   return (
-    <Loaded from={useAll("/payer-accounts/{id}/items", { path: { id: account.id } })}>
+    <WhenLoaded
+      from={useAllPages("/payer-accounts/{id}/items", { path: { id: account.id } })}
+    >
       {(items) => {
         const manualItems = items.filter(
           ({ isManual, takenBack, amount }) => isManual && takenBack < amount,
@@ -129,7 +131,7 @@ export function ManualItems({ account }: { account: PayerAccount }): VNode {
                     aside={
                       <>
                         <strong>
-                          {money(item.amount - item.takenBack, item.currency)}
+                          {formatMoney(item.amount - item.takenBack, item.currency)}
                         </strong>
                         <DialogButton
                           title={t.undo}
@@ -145,8 +147,8 @@ export function ManualItems({ account }: { account: PayerAccount }): VNode {
                           <p class="fw-semibold">
                             {[
                               describeItem(item),
-                              day(item.day),
-                              money(item.amount - item.takenBack, item.currency),
+                              formatDay(item.day),
+                              formatMoney(item.amount - item.takenBack, item.currency),
                             ].join(" · ")}
                           </p>
                           <p>{t.undoHelp}</p>
@@ -161,7 +163,7 @@ export function ManualItems({ account }: { account: PayerAccount }): VNode {
                       </>
                     }
                   >
-                    {[day(item.day), item.note].filter(Boolean).join(" · ")}
+                    {[formatDay(item.day), item.note].filter(Boolean).join(" · ")}
                   </Row>
                 ))}
               </Rows>
@@ -169,6 +171,6 @@ export function ManualItems({ account }: { account: PayerAccount }): VNode {
           )
         );
       }}
-    </Loaded>
+    </WhenLoaded>
   );
 }

@@ -5,10 +5,10 @@ import { ApiError } from "../../api/problem.ts";
 import { texts } from "../../language/texts.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Check } from "../../ui/fields.tsx";
-import type { Values } from "../../ui/form.tsx";
+import { CheckField } from "../../ui/fields.tsx";
+import type { FormValues } from "../../ui/form.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { OpenTransfersWarning } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
@@ -77,15 +77,21 @@ export function RemindMany({
   payers: readonly (Payer & { buildingId: string })[];
   onDone: (outcome: Outcome) => void;
 }): VNode {
-  const submit = async ({ text }: Values): Promise<void> =>
+  const submit = async ({ text }: FormValues): Promise<void> =>
     onDone(await remindAll(payers, text("way") === "letter"));
   return (
     <DialogButton title={t.remind} onSubmit={submit}>
       <OpenTransfersWarning payers={payers} />
       <fieldset class="mb-3">
         <legend class="fs-6">{t.manyHelp({ count: payers.length })}</legend>
-        <Check type="radio" name="way" value="message" label={t.preferMessage} initial />
-        <Check type="radio" name="way" value="letter" label={t.allByLetter} />
+        <CheckField
+          type="radio"
+          name="way"
+          value="message"
+          label={t.preferMessage}
+          initial
+        />
+        <CheckField type="radio" name="way" value="letter" label={t.allByLetter} />
       </fieldset>
     </DialogButton>
   );
@@ -140,7 +146,7 @@ export function PrintDueLetters({
       throw new InputError(
         t.noLetterFor({ names: rejectedPayers.map(({ name }) => name).join(", ") }),
       );
-    if (duePayers.length === 0) tell(t.noneDue);
+    if (duePayers.length === 0) showToast(t.noneDue);
   }
   return <ActionButton onClick={print}>{t.printDue}</ActionButton>;
 }

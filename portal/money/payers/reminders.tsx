@@ -6,13 +6,13 @@
 import type { VNode } from "preact";
 import { api, download, type PayerAccount } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { day, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { texts } from "../../language/texts.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Card } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
 import { OpenTransfersWarning } from "./undecided-credits.tsx";
 
@@ -47,7 +47,7 @@ export function RemindButtons({ account }: { account: PayerAccount }): VNode | n
         explain={explain}
         onSubmit={async () => {
           await api.post("/payer-accounts/{id}/remind", { path: { id }, body: {} });
-          tell(t.reminded);
+          showToast(t.reminded);
         }}
       >
         <p>{t.remindHelp({ name })}</p>
@@ -97,8 +97,8 @@ export function WaitingReminders(props: {
                 {t.waiting({ count: days.length })}
               </a>{" "}
               {waitReasons[waitReason as keyof typeof PATH_BY_WAIT_REASON]({
-                due: day(firstDueDay),
-                booked: day(bankBookedUntil ?? firstDueDay),
+                due: formatDay(firstDueDay),
+                booked: formatDay(bankBookedUntil ?? firstDueDay),
               })}
             </p>
           )
@@ -123,7 +123,7 @@ export function DueLetters(): VNode | null {
           <a class="me-auto" href={`/app/money/payers/${accountId}`}>
             {name}
           </a>
-          {money(overdue, currency)}
+          {formatMoney(overdue, currency)}
           <ActionButton explain={explain} onClick={() => printLetter(accountId, name)}>
             {t.print}
           </ActionButton>

@@ -1,20 +1,23 @@
 /** Lets a manager merge two payer accounts that may belong to the same person, or keep them separate. */
 import type { VNode } from "preact";
-import { type Answer, api, type PayerAccount } from "../../api/api.ts";
-import { useAll, useApi } from "../../api/hooks.ts";
+import { api, type PayerAccount, type ResponseBody } from "../../api/api.ts";
+import { useAllPages, useApi } from "../../api/hooks.ts";
 import { describeBalance } from "../../invoices/parts.tsx";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Select } from "../../ui/fields.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { joinFlatNames, nameCollator, useFlats } from "../flats.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { t } from "./link-words.ts";
 
-type SplitAccount = Answer<"get", "/buildings/{id}/payer-links">["splitAccounts"][number];
+type SplitAccount = ResponseBody<
+  "get",
+  "/buildings/{id}/payer-links"
+>["splitAccounts"][number];
 
 const useSplitAccounts = (): SplitAccount[] =>
   useApi("/buildings/{id}/payer-links", { path: { id: useBuilding().id } }).data
@@ -28,7 +31,7 @@ async function merge(buildingId: string, split: SplitAccount): Promise<void> {
     (await api.post("/buildings/{id}/payer-accounts", { path: { id: buildingId }, body }))
       .id;
   await api.post("/payer-accounts/{id}/merge", { path: { id }, body: { accountId } });
-  tell(t.merged);
+  showToast(t.merged);
 }
 
 const keepSeparate = (id: string): Promise<unknown> =>
@@ -97,7 +100,7 @@ export const MergeButton = ({ account }: { account: PayerAccount }): VNode => (
         path: { id: account.id },
         body: { accountId: text("accountId") },
       });
-      tell(t.merged);
+      showToast(t.merged);
     }}
   >
     <OtherAccountSelect account={account} />
@@ -115,7 +118,7 @@ function OtherAccountSelect({ account }: { account: PayerAccount }): VNode {
     ].join(" · ");
   const path = { id: account.buildingId };
   return (
-    <Loaded from={useAll("/buildings/{id}/payer-accounts", { path })}>
+    <WhenLoaded from={useAllPages("/buildings/{id}/payer-accounts", { path })}>
       {(accounts) => (
         <Select
           name="accountId"
@@ -129,6 +132,6 @@ function OtherAccountSelect({ account }: { account: PayerAccount }): VNode {
           ]}
         />
       )}
-    </Loaded>
+    </WhenLoaded>
   );
 }

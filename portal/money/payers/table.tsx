@@ -5,7 +5,7 @@ import { type Column, DataTable } from "../../data-table/data-table.tsx";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
 import { t as invoiceTexts } from "../../invoices/words.ts";
-import { day } from "../../language/format.ts";
+import { formatDay } from "../../language/format.ts";
 import { useBuildingNames, useScope } from "../../shell/scope.tsx";
 import { t as feeTexts } from "../fees/words.ts";
 import { type Flat, FlatLinks, joinFlatNames } from "../flats.tsx";
@@ -89,7 +89,7 @@ export function usePayerColumns(): Column<PayerRow>[] {
       value: ({ oldestDueAt: dueAt, buildingId }) =>
         dueAt && toLocalDay(dueAt, findZone(buildingId)),
       cell: ({ oldestDueAt: dueAt, buildingId }) =>
-        dueAt && day(dueAt, findZone(buildingId)),
+        dueAt && formatDay(dueAt, findZone(buildingId)),
     },
     {
       id: "reminders",

@@ -3,7 +3,7 @@
  * already have paid. Unlike scheduled reminders, manual ones don't wait for those transfers.
  */
 import type { VNode } from "preact";
-import { useAll } from "../../api/hooks.ts";
+import { useAllPages } from "../../api/hooks.ts";
 import { texts } from "../../language/texts.ts";
 import { inBuilding } from "../../shell/address.ts";
 import { useBuildingNames } from "../../shell/scope.tsx";
@@ -17,7 +17,7 @@ export function OpenTransfersWarning({
 }): VNode | null {
   const nameBuilding = useBuildingNames();
   const ids = [...new Set(payers.map(({ buildingId }) => buildingId))];
-  const { data = [] } = useAll("/transfers", {
+  const { data = [] } = useAllPages("/transfers", {
     query: {
       status: "open",
       direction: "in",

@@ -7,13 +7,13 @@ import { useLocation } from "preact-iso/router";
 import { api, type JobBill } from "../../api/api.ts";
 import { useList } from "../../api/hooks.ts";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Heading, Rows } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
 import { t as invoiceTexts } from "../invoices/words.ts";
 import { JobRow } from "./job-row.tsx";
@@ -32,14 +32,14 @@ export function Bills(): VNode {
       <Heading text={t.bills} />
       <p class="text-body-secondary">{t.billsHelp}</p>
       <div class="d-flex mb-3">
-        <Choice
+        <ControlledSelect
           label={invoiceTexts.show}
           value={status}
           choices={Object.entries(statuses)}
           onChange={(next) => route(`${path}?status=${next}`, true)}
         />
       </div>
-      <Listed from={bills} empty={t.noBills}>
+      <PagedList from={bills} empty={t.noBills}>
         {(items) => (
           <Rows>
             {items.map((bill) => (
@@ -47,14 +47,14 @@ export function Bills(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }
 
 function Bill({ bill }: { bill: JobBill }): VNode {
   const { id, version, status, title, reference } = bill;
-  const sum = money(bill.amount, bill.currency);
+  const sum = formatMoney(bill.amount, bill.currency);
   return (
     <JobRow
       job={bill}
@@ -69,7 +69,7 @@ function Bill({ bill }: { bill: JobBill }): VNode {
               onSubmit={() =>
                 api.post("/job-bills/{id}/settle", { path: { id }, version })
               }
-              onDone={() => tell(common.saved)}
+              onDone={() => showToast(common.saved)}
             >
               <p class="fw-semibold">
                 {title}: {sum}
@@ -84,7 +84,7 @@ function Bill({ bill }: { bill: JobBill }): VNode {
               onSubmit={() =>
                 api.post("/job-bills/{id}/reopen", { path: { id }, version })
               }
-              onDone={() => tell(common.saved)}
+              onDone={() => showToast(common.saved)}
             >
               <p class="fw-semibold">
                 {title}: {sum}

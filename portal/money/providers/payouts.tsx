@@ -2,21 +2,21 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { api, download, type PayoutRun } from "../../api/api.ts";
-import { readAgain, useApi, useList } from "../../api/hooks.ts";
+import { refetchAll, useApi, useList } from "../../api/hooks.ts";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { moment, money } from "../../language/format.ts";
+import { formatDateTime, formatMoney } from "../../language/format.ts";
 import { usePollingWindow } from "../../payments/patience.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
-import { Listed } from "../../ui/loaded.tsx";
+import { PagedList } from "../../ui/loaded.tsx";
 import { Badge, Heading, Row, Rows } from "../../ui/page.tsx";
 import { JobRow } from "./job-row.tsx";
 import { explain, payoutMethods, t } from "./words.ts";
 
 const formatSum = (jobs: readonly { net: number; currency: string }[]): string =>
-  money(
+  formatMoney(
     jobs.reduce((sum, { net }) => sum + net, 0),
     jobs[0]?.currency ?? "",
   );
@@ -37,7 +37,7 @@ function RunWatcher({ id }: { id: string }): null {
   ).data;
   const hasEnded = run !== undefined && !isPending(run);
   useEffect(() => {
-    if (hasEnded) void readAgain();
+    if (hasEnded) void refetchAll();
   }, [hasEnded]);
   return null;
 }
@@ -80,14 +80,14 @@ export function Payouts(): VNode {
           </DialogButton>
         )}
       </Heading>
-      <Listed from={{ ...preview, data: dueJobs }} empty={t.nothingDue}>
+      <PagedList from={{ ...preview, data: dueJobs }} empty={t.nothingDue}>
         {(items) => (
           <Rows>
             {items.map((job) => (
               <JobRow
                 key={job.id}
                 job={job}
-                aside={<strong>{money(job.net, job.currency)}</strong>}
+                aside={<strong>{formatMoney(job.net, job.currency)}</strong>}
               >
                 {payoutMethods[job.way]}
                 {job.transferFailure !== undefined && (
@@ -99,9 +99,9 @@ export function Payouts(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
       <Heading text={t.runs} />
-      <Listed from={runs} empty={t.noRuns}>
+      <PagedList from={runs} empty={t.noRuns}>
         {(items) => (
           <Rows>
             {items.map((run) => (
@@ -109,7 +109,7 @@ export function Payouts(): VNode {
             ))}
           </Rows>
         )}
-      </Listed>
+      </PagedList>
     </>
   );
 }
@@ -134,7 +134,7 @@ function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
     );
   return (
     <Row
-      title={`${moment(createdAt, timeZone)}: ${money(amount + transferred, currency)}`}
+      title={`${formatDateTime(createdAt, timeZone)}: ${formatMoney(amount + transferred, currency)}`}
       aside={
         payouts.length > 0 && (
           <>
@@ -153,12 +153,12 @@ function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
       {payouts.map((payout) => (
         <div key={payout.providerId}>
           <a href={`/app/providers/${payout.providerId}`}>{payout.holder}</a> ·{" "}
-          {groupInFours(payout.iban)} · {money(payout.amount, currency)}
+          {groupInFours(payout.iban)} · {formatMoney(payout.amount, currency)}
         </div>
       ))}
       {transferred > 0 && (
         <div>
-          {payoutMethods.provider} · {money(transferred, currency)}
+          {payoutMethods.provider} · {formatMoney(transferred, currency)}
         </div>
       )}
       {unsentTransfers.map(({ id, jobId, amount, status, failure }) => (
@@ -166,7 +166,7 @@ function PayoutRunRow({ run }: { run: PayoutRun }): VNode {
           <Badge tone={status === "failed" ? "danger" : "warning"}>
             {status === "failed" ? t.transferFailed : t.transferPending}
           </Badge>{" "}
-          <a href={`/app/jobs/${jobId}`}>{money(amount, currency)}</a>
+          <a href={`/app/jobs/${jobId}`}>{formatMoney(amount, currency)}</a>
           {failure && <span lang="en"> · {failure}</span>}
         </div>
       ))}

@@ -8,14 +8,14 @@ import { useState } from "preact/hooks";
 import type { BillingSettings } from "../../api/api.ts";
 import { patchChanges } from "../../api/patch-changes.ts";
 import { groupInFours } from "../../invoices/parts.tsx";
-import { minorUnits } from "../../language/format.ts";
+import { toMinorUnits } from "../../language/format.ts";
 import { LANGUAGES, type Language } from "../../language/language.ts";
 import { useBuilding } from "../../shell/person.ts";
-import { Check, Field, Select } from "../../ui/fields.tsx";
-import { Form, type Values } from "../../ui/form.tsx";
+import { CheckField, Field, Select } from "../../ui/fields.tsx";
+import { Form, type FormValues } from "../../ui/form.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
 import { MoneyPage } from "../frame.tsx";
 import { t as moneyTexts } from "../words.ts";
@@ -44,7 +44,7 @@ function BillingForm({ settings }: { settings: BillingSettings }): VNode {
   const { id, name, address } = useBuilding();
   const [chosenCurrency, setChosenCurrency] = useState("");
 
-  async function save(values: Values): Promise<void> {
+  async function save(values: FormValues): Promise<void> {
     const { text, optional } = values;
     await patchChanges("/buildings/{id}/billing", {
       stored: settings,
@@ -64,7 +64,7 @@ function BillingForm({ settings }: { settings: BillingSettings }): VNode {
         remindersWaitForBank: values.has("remindersWaitForBank"),
       },
     });
-    tell(common.saved);
+    showToast(common.saved);
   }
 
   return (
@@ -182,7 +182,7 @@ function ReminderFields({
           </div>
         ),
       )}
-      <Check
+      <CheckField
         name="remindersWaitForBank"
         label={t.remindersWaitForBank}
         initial={remindersWaitForBank}
@@ -195,11 +195,11 @@ function ReminderFields({
  * Reads the reminders' days and fees from the form. The API sorts the days and removes duplicates, so this function
  * does the same to keep each fee paired with its day.
  */
-function readReminders({ all, text }: Values): {
+function readReminders({ all, text }: FormValues): {
   reminderDays: number[];
   reminderFees: number[];
 } {
-  const fees = all("fee").map((fee) => minorUnits(fee || "0", text("currency")));
+  const fees = all("fee").map((fee) => toMinorUnits(fee || "0", text("currency")));
   const feeByDays = new Map(
     all("days").flatMap((days, index) =>
       days ? [[Number(days), fees[index]] as const] : [],

@@ -1,5 +1,5 @@
 import type { VNode } from "preact";
-import { day } from "../../language/format.ts";
+import { formatDay } from "../../language/format.ts";
 import { columns, t } from "./words.ts";
 
 interface Props {
@@ -34,7 +34,7 @@ export const Changes = ({ changes, format }: Props): VNode | null =>
               {before !== null && (
                 <div class="small text-body-secondary">
                   {t.before}: {format(before)}
-                  {beforeDay && <div>{day(beforeDay)}</div>}
+                  {beforeDay && <div>{formatDay(beforeDay)}</div>}
                 </div>
               )}
             </td>

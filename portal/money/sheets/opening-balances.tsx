@@ -10,12 +10,12 @@ import { api, type ChargePlan } from "../../api/api.ts";
 import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
 import { getToday } from "../../invoices/fields.tsx";
 import { describeBalance } from "../../invoices/parts.tsx";
-import { day as formatDay, money } from "../../language/format.ts";
+import { formatDay, formatMoney } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { TableImport } from "../../tables/table-import.tsx";
-import { Choice } from "../../ui/choice.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
 import { Page } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { firstOfMonth } from "../calendar.ts";
 import { t as feeTexts, payers } from "../fees/words.ts";
 import { WithCurrency } from "../frame.tsx";
@@ -58,13 +58,13 @@ function ImportForm({ currency }: { currency: string }): VNode {
             onBlur={({ currentTarget }) => setDay(currentTarget.value)}
           />
         </div>
-        <Choice
+        <ControlledSelect
           label={feeTexts.whoPays}
           value={payer}
           choices={Object.entries(payers)}
           onChange={(next) => setPayer(next as typeof payer)}
         />
-        <Choice
+        <ControlledSelect
           label={t.positive}
           value={positive}
           choices={[
@@ -87,7 +87,7 @@ function ImportForm({ currency }: { currency: string }): VNode {
         help={t.balancesHelp}
         submit={t.bookBalances}
         onDone={() => {
-          tell(t.imported);
+          showToast(t.imported);
           route("/app/money/payers?show=all");
         }}
       >
@@ -101,8 +101,8 @@ function ImportForm({ currency }: { currency: string }): VNode {
               <p>
                 {t.sums({
                   day: formatDay(day),
-                  debt: money(debt, currency),
-                  credit: money(credit, currency),
+                  debt: formatMoney(debt, currency),
+                  credit: formatMoney(credit, currency),
                 })}{" "}
                 {unchanged > 0 && t.unchanged({ count: unchanged })}
               </p>

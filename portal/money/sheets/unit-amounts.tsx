@@ -6,12 +6,12 @@ import { api, type ChargePlan } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
 import { getToday } from "../../invoices/fields.tsx";
 import { useZones } from "../../invoices/parts.tsx";
-import { money } from "../../language/format.ts";
+import { formatMoney } from "../../language/format.ts";
 import { TableImport } from "../../tables/table-import.tsx";
-import { Choice } from "../../ui/choice.tsx";
-import { Loaded } from "../../ui/loaded.tsx";
+import { ControlledSelect } from "../../ui/choice.tsx";
+import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Page } from "../../ui/page.tsx";
-import { tell } from "../../ui/toast.tsx";
+import { showToast } from "../../ui/toast.tsx";
 import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { columns } from "../fees/words.ts";
 import { WithCurrency } from "../frame.tsx";
@@ -21,13 +21,13 @@ import { t } from "./words.ts";
 export default function UnitAmounts({ id }: { id: string }): VNode {
   return (
     <Page title={t.importAmounts} back={`/app/money/plans/${id}`}>
-      <Loaded from={useApi("/charge-plans/{id}", { path: { id } })}>
+      <WhenLoaded from={useApi("/charge-plans/{id}", { path: { id } })}>
         {(plan) => (
           <WithCurrency buildingId={plan.buildingId}>
             {(currency) => <ImportForm plan={plan} currency={currency} />}
           </WithCurrency>
         )}
-      </Loaded>
+      </WhenLoaded>
     </Page>
   );
 }
@@ -41,7 +41,7 @@ function ImportForm({ plan, currency }: { plan: ChargePlan; currency: string }):
     <>
       <p class="fw-semibold">{name}</p>
       <div class="d-flex mb-3">
-        <Choice
+        <ControlledSelect
           label={t.firstPeriod}
           value={period}
           choices={periods.map((value) => [value, formatPeriodName(value)])}
@@ -65,20 +65,23 @@ function ImportForm({ plan, currency }: { plan: ChargePlan; currency: string }):
         help={t.amountsHelp}
         submit={t.saveAmounts}
         onDone={() => {
-          tell(t.imported);
+          showToast(t.imported);
           route(`/app/money/plans/${id}?period=${period}`);
         }}
       >
         {({ total, unchanged, unlisted, changes }) => (
           <>
             <p>
-              {t.total({ sum: money(total, currency) })}{" "}
+              {t.total({ sum: formatMoney(total, currency) })}{" "}
               {unchanged > 0 && t.unchanged({ count: unchanged })}
             </p>
             {unlisted > 0 && (
               <p class="alert alert-warning">{t.unlisted({ count: unlisted })}</p>
             )}
-            <Changes changes={changes} format={(amount) => money(amount, currency)} />
+            <Changes
+              changes={changes}
+              format={(amount) => formatMoney(amount, currency)}
+            />
           </>
         )}
       </TableImport>
