@@ -6,7 +6,7 @@ import { toMinorUnits } from "../language/format.ts";
 import { CheckField, Field, Select, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { CurrencyField } from "../ui/number-field.tsx";
-import { ClosedPeriodNotice } from "./closed-notice.tsx";
+import { ClosedPeriodNotice } from "./closed-period-notice.tsx";
 import { paymentMethods, t } from "./words.ts";
 
 /** Returns the day of an instant in a time zone, such as `2027-03-01`. The Swedish locale produces this format. */

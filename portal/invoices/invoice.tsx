@@ -11,7 +11,7 @@ import { ActionButton } from "../ui/button.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page } from "../ui/page.tsx";
 import { HowToPay } from "./how-to-pay.tsx";
-import { ManagerActions } from "./managing.tsx";
+import { ManagerActions } from "./manager-actions.tsx";
 import { InvoiceStatus, isOwed, useZones } from "./parts.tsx";
 import { lineKinds, t } from "./words.ts";
 

@@ -11,7 +11,7 @@ import { useBuilding } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Row, Rows } from "../ui/page.tsx";
 import { findLatestPeriod, formatPeriodName } from "./calendar.ts";
-import { MoneyPage } from "./frame.tsx";
+import { MoneyPage } from "./money-page.tsx";
 import { t as linkTexts } from "./payers/link-words.ts";
 import { DueLetters, WaitingReminders } from "./payers/reminders.tsx";
 import { SplitAccountsNotice } from "./payers/split-accounts.tsx";

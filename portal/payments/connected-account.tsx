@@ -9,7 +9,7 @@ import { inCurrentBuilding } from "../shell/router.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Card } from "../ui/page.tsx";
-import { usePollingWindow } from "./patience.ts";
+import { usePollingWindow } from "./use-polling-window.ts";
 import { accountStatuses, explain, onboarding } from "./words.ts";
 
 const TONES = { onboarding: "warning", active: "success", restricted: "danger" } as const;

@@ -18,9 +18,9 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { isOpen, PaymentOutcome } from "./outcome.tsx";
-import { usePollingWindow } from "./patience.ts";
 import { RefundButton } from "./refund.tsx";
 import { StripeForm } from "./stripe-form.tsx";
+import { usePollingWindow } from "./use-polling-window.ts";
 import { explain, subjectLinkLabels, t } from "./words.ts";
 
 export default function PaymentPage({ id }: { id: string }): VNode {

@@ -10,7 +10,7 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { Select } from "../ui/fields.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Row, Rows } from "../ui/page.tsx";
-import { usePollingWindow } from "./patience.ts";
+import { usePollingWindow } from "./use-polling-window.ts";
 
 const t = texts("payments/refunding");
 const statuses = texts("payments/refunding/statuses");

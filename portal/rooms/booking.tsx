@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Booking, download } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { formatDateTime, formatMoney, formatTime } from "../language/format.ts";
-import { useIsPaid } from "../payments/paid.ts";
+import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { manages, usePerson, worksIn } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";

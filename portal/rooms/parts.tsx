@@ -4,7 +4,7 @@ import type { Booking, Resource } from "../api/api.ts";
 import { formatDayParts, formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { wallClock } from "../marketplace/wall-clock.ts";
-import { useIsPaid } from "../payments/paid.ts";
+import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";

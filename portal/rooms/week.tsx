@@ -9,7 +9,7 @@ import { formatDayParts, formatTime } from "../language/format.ts";
 import { formatPeriod } from "../language/format-period.ts";
 import { locale } from "../language/language.ts";
 import { addDays, parseDay, toInstants } from "../language/period.ts";
-import { useIsPaid } from "../payments/paid.ts";
+import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { useBuilding } from "../shell/person.ts";
 import { Dialog } from "../ui/dialog.tsx";

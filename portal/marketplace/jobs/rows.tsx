@@ -1,7 +1,7 @@
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
 import { formatMoney } from "../../language/format.ts";
-import { useIsPaid } from "../../payments/paid.ts";
+import { useIsPaid } from "../../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../../payments/words.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
 import { toParty, usePlace } from "../hooks.ts";

@@ -18,7 +18,7 @@ import { Loading } from "../../ui/loaded.tsx";
 import { Badge, Card } from "../../ui/page.tsx";
 import { ErrorAlert } from "../../ui/problem.tsx";
 import { showToast } from "../../ui/toast.tsx";
-import { useSettings } from "../frame.tsx";
+import { useSettings } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { MAX_FILE_NAME_LENGTH, Preview } from "./preview.tsx";
 import { explain } from "./words.ts";

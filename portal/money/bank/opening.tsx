@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
-import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { getToday } from "../../invoices/fields.tsx";
 import { formatDay, formatMoney, toMinorUnits } from "../../language/format.ts";
 import { useBuilding } from "../../shell/person.ts";

@@ -1,7 +1,7 @@
 /** Shows the period, the balances and the entries of a bank statement. */
 import type { VNode } from "preact";
 import type { BankStatement } from "../../api/api.ts";
-import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { formatDay, formatMoney } from "../../language/format.ts";
 import { Differences } from "./differences.tsx";
 import { columns, t } from "./words.ts";

@@ -12,7 +12,7 @@ import { Form } from "../../ui/form.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Card, Heading, Row, Rows } from "../../ui/page.tsx";
 import { endOfLastMonth, firstOfMonth } from "../calendar.ts";
-import { MoneyPage } from "../frame.tsx";
+import { MoneyPage } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { CloseBooksButton } from "./close.tsx";
 import { MisdatedReversals } from "./misdated.tsx";

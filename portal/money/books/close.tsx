@@ -18,7 +18,7 @@ import { common } from "../../ui/words.ts";
 import { explain as explainBank } from "../bank/words.ts";
 import { daysLater, endOfLastMonth } from "../calendar.ts";
 import { steps } from "../words.ts";
-import { CheckResults } from "./findings.tsx";
+import { CheckResults } from "./check-results.tsx";
 import { explain, t } from "./words.ts";
 
 /**

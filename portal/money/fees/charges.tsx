@@ -9,7 +9,7 @@ import { TableImport } from "../../tables/table-import.tsx";
 import { ControlledSelect } from "../../ui/choice.tsx";
 import { Page } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
-import { WithCurrency } from "../frame.tsx";
+import { WithCurrency } from "../money-page.tsx";
 import { ChargeTable } from "./parts.tsx";
 import { columns, payers, t } from "./words.ts";
 

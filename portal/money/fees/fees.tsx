@@ -5,7 +5,7 @@ import { useAllPages, useList } from "../../api/hooks.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Heading, Row, Rows } from "../../ui/page.tsx";
-import { MoneyPage, SetUpFirst } from "../frame.tsx";
+import { MoneyPage, SetUpFirst } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { AllFees } from "./all-fees.tsx";
 import { Corrections } from "./corrections.tsx";

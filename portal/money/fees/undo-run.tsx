@@ -5,7 +5,7 @@
 
 import type { VNode } from "preact";
 import { api, type ChargeRun } from "../../api/api.ts";
-import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { t as invoiceTexts } from "../../invoices/words.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";

@@ -10,7 +10,7 @@ import { useBuilding } from "../../shell/person.ts";
 import { ControlledSelect } from "../../ui/choice.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { daysLater, firstOfMonth, formatPeriodName } from "../calendar.ts";
-import { MoneyPage } from "../frame.tsx";
+import { MoneyPage } from "../money-page.tsx";
 import { InvoiceTable } from "./table.tsx";
 import { filterLabels, t } from "./words.ts";
 

@@ -12,7 +12,7 @@ import { WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { t as feeTexts } from "../fees/words.ts";
-import { SetUpFirst, useSettings } from "../frame.tsx";
+import { SetUpFirst, useSettings } from "../money-page.tsx";
 import { openAccount, PayerChoice, WithPayers } from "../payers/payer-choice.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { explain, t } from "./words.ts";

@@ -16,9 +16,9 @@ import { Card, FactList, Page } from "../../ui/page.tsx";
 import { t as feeTexts } from "../fees/words.ts";
 import { FlatLinks, useFlats } from "../flats.tsx";
 import { tabs } from "../words.ts";
-import { AccountActions } from "./contacting.tsx";
+import { AccountActions } from "./account-actions.tsx";
 import { LinkButton } from "./links.tsx";
-import { ManualItems, RecordMoneyButtons } from "./recording.tsx";
+import { ManualItems, RecordMoneyButtons } from "./manual-items.tsx";
 import { WaitingReminders } from "./reminders.tsx";
 import { t } from "./words.ts";
 

@@ -11,7 +11,7 @@ import { ControlledSelect } from "../../ui/choice.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { useFlats } from "../flats.tsx";
-import { MoneyPage } from "../frame.tsx";
+import { MoneyPage } from "../money-page.tsx";
 import { t as sheetTexts } from "../sheets/words.ts";
 import { tabs } from "../words.ts";
 import { AllDebtors } from "./all-debtors.tsx";

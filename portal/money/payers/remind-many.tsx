@@ -9,7 +9,7 @@ import { CheckField } from "../../ui/fields.tsx";
 import type { FormValues } from "../../ui/form.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { showToast } from "../../ui/toast.tsx";
-import { OpenTransfersWarning } from "./undecided-credits.tsx";
+import { OpenTransfersWarning } from "./open-transfers-warning.tsx";
 
 const t = texts("money/reminders");
 const explain: Readonly<Record<string, string>> = texts("money/reminders/explain");

@@ -13,8 +13,8 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { Card } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
+import { OpenTransfersWarning } from "./open-transfers-warning.tsx";
 import { PrintDueLetters } from "./remind-many.tsx";
-import { OpenTransfersWarning } from "./undecided-credits.tsx";
 
 const t = texts("money/reminders");
 const waitReasons = texts("money/reminders/waits");

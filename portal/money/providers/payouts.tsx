@@ -6,7 +6,7 @@ import { refetchAll, useApi, useList } from "../../api/hooks.ts";
 import { toLocalDay } from "../../invoices/fields.tsx";
 import { groupInFours } from "../../invoices/parts.tsx";
 import { formatDateTime, formatMoney } from "../../language/format.ts";
-import { usePollingWindow } from "../../payments/patience.ts";
+import { usePollingWindow } from "../../payments/use-polling-window.ts";
 import { useBuilding } from "../../shell/person.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";

@@ -3,7 +3,7 @@
  * residents have paid.
  */
 import type { VNode } from "preact";
-import { MoneyPage } from "../frame.tsx";
+import { MoneyPage } from "../money-page.tsx";
 import { Bills } from "./bills.tsx";
 import { Payouts } from "./payouts.tsx";
 

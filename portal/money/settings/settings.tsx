@@ -17,7 +17,7 @@ import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
 import { common } from "../../ui/words.ts";
-import { MoneyPage } from "../frame.tsx";
+import { MoneyPage } from "../money-page.tsx";
 import { t as moneyTexts } from "../words.ts";
 import { CardPaymentSettings } from "./cards.tsx";
 import { listCountries, listCurrencies } from "./choices.ts";

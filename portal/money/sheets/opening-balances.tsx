@@ -7,7 +7,7 @@ import type { VNode } from "preact";
 import { useId, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type ChargePlan } from "../../api/api.ts";
-import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import { getToday } from "../../invoices/fields.tsx";
 import { describeBalance } from "../../invoices/parts.tsx";
 import { formatDay, formatMoney } from "../../language/format.ts";
@@ -18,7 +18,7 @@ import { Page } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
 import { firstOfMonth } from "../calendar.ts";
 import { t as feeTexts, payers } from "../fees/words.ts";
-import { WithCurrency } from "../frame.tsx";
+import { WithCurrency } from "../money-page.tsx";
 import { Changes } from "./changes.tsx";
 import { columns, t } from "./words.ts";
 

@@ -14,7 +14,7 @@ import { Page } from "../../ui/page.tsx";
 import { showToast } from "../../ui/toast.tsx";
 import { formatPeriodName, listPeriods } from "../calendar.ts";
 import { columns } from "../fees/words.ts";
-import { WithCurrency } from "../frame.tsx";
+import { WithCurrency } from "../money-page.tsx";
 import { Changes } from "./changes.tsx";
 import { t } from "./words.ts";
 

@@ -5,7 +5,7 @@ import { api, type Invoice } from "../api/api.ts";
 import { toMinorUnits } from "../language/format.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, TextArea } from "../ui/fields.tsx";
-import { ClosedPeriodNotice } from "./closed-notice.tsx";
+import { ClosedPeriodNotice } from "./closed-period-notice.tsx";
 import { AmountField, MoneyFields, readMoneyFields, toLocalDay } from "./fields.tsx";
 import { isOwed, useZones } from "./parts.tsx";
 import { explain, t } from "./words.ts";

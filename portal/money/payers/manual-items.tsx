@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { type AccountItem, api, type PayerAccount } from "../../api/api.ts";
 import { useAllPages } from "../../api/hooks.ts";
-import { ClosedPeriodNotice } from "../../invoices/closed-notice.tsx";
+import { ClosedPeriodNotice } from "../../invoices/closed-period-notice.tsx";
 import {
   AmountField,
   DayField,
@@ -23,7 +23,7 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { Select, TextArea } from "../../ui/fields.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
-import { useSettings } from "../frame.tsx";
+import { useSettings } from "../money-page.tsx";
 import { balanceSides, t } from "./words.ts";
 
 export function RecordMoneyButtons({ account }: { account: PayerAccount }): VNode | null {
