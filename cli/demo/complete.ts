@@ -35,7 +35,7 @@ try {
     dataDir,
     services,
     hasHistory: true,
-    past: backdater,
+    backdater,
     signal,
   });
 } catch (error) {

@@ -45,7 +45,7 @@ export interface DemoOptions {
    * later call creates it.
    */
   hasHistory?: boolean;
-  past?: Backdater;
+  backdater?: Backdater;
   /** Stops the seeding once the request in progress has finished. */
   signal?: AbortSignal;
 }
@@ -79,7 +79,7 @@ export async function seedDemo(options: DemoOptions): Promise<boolean> {
     password,
     services,
     hasHistory = false,
-    past: backdater,
+    backdater,
     signal,
   } = options;
   const client = new Client(url, signal);
@@ -88,7 +88,7 @@ export async function seedDemo(options: DemoOptions): Promise<boolean> {
   if (!progress) return false;
   client.progress = progress;
   const run = (name: string, work: () => Promise<void>): Promise<void> =>
-    retry(() => progress.runStep(name, work), { signal, forMs: STEP_RETRY_MS });
+    retry(() => progress.runStep(name, work), { signal, timeoutMs: STEP_RETRY_MS });
 
   const registration = { client, root, password };
   if (!progress.isDone(SETUP_STEP))
@@ -109,7 +109,7 @@ function listSteps(
   if (!hasHistory) return [...FIRST_STEPS, LAST_STEP];
   if (!backdater) return FIRST_STEPS;
   const history = HISTORY_STEPS.map(
-    (step): Step => ({ ...step, run: (demo) => step.run({ ...demo, past: backdater }) }),
+    (step): Step => ({ ...step, run: (demo) => step.run({ ...demo, backdater }) }),
   );
   return [...FIRST_STEPS, ...history, LAST_STEP];
 }

@@ -1,6 +1,6 @@
 /** The data from which one of the demo's two buildings is created. */
 export interface House {
-  place: { name: string; address: string; timeZone: string; contact: string };
+  profile: { name: string; address: string; timeZone: string; contact: string };
   /** One row per flat: the flat's name, its share of the building's costs, and its owner's name. */
   owners: readonly (readonly [string, number, string])[];
   iban: string;
@@ -16,7 +16,7 @@ export interface House {
    * The text that these payers put on their last bank transfer instead of the invoice's reference, by payer name. The
    * manager must then match these transfers by hand.
    */
-  vagueTexts: Readonly<Record<string, string>>;
+  unclearTransferTexts: Readonly<Record<string, string>>;
 }
 
 const SHARED_FIELDS = {
@@ -25,7 +25,7 @@ const SHARED_FIELDS = {
 };
 
 export const LINDEN: House = {
-  place: {
+  profile: {
     name: "Linden Court",
     address: "12 Linden Street, 10969 Berlin",
     ...SHARED_FIELDS,
@@ -58,11 +58,18 @@ export const LINDEN: House = {
   monthlyFee: 550_000,
   months: 3,
   debtor: { unit: "A 3.02", name: "Dieter Falk", amount: 41_800 },
-  vagueTexts: { "Jonas Weber": "Flat", "Sofia Rossi": "House money, thank you" },
+  unclearTransferTexts: {
+    "Jonas Weber": "Flat",
+    "Sofia Rossi": "House money, thank you",
+  },
 };
 
 export const BIRCH: House = {
-  place: { name: "Birch House", address: "5 Birch Road, 10559 Berlin", ...SHARED_FIELDS },
+  profile: {
+    name: "Birch House",
+    address: "5 Birch Road, 10559 Berlin",
+    ...SHARED_FIELDS,
+  },
   owners: [
     ["1", 120, "Ingrid Dörfler"],
     ["2", 130, "Mehmet Aydin"],
@@ -79,7 +86,7 @@ export const BIRCH: House = {
   monthlyFee: 220_000,
   months: 2,
   debtor: { unit: "5", name: "Felix Sander", amount: 13_200 },
-  vagueTexts: { "Marco Conti": "Fee" },
+  unclearTransferTexts: { "Marco Conti": "Fee" },
 };
 
 /** These owners have no e-mail address, so the demo also has invoices that must be sent by post. */

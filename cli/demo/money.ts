@@ -17,7 +17,7 @@ const EXPENSES = [
 ];
 
 interface BookkeepingContext {
-  past: Backdater;
+  backdater: Backdater;
   manager: Account;
   house: House;
   buildingId: string;
@@ -39,13 +39,13 @@ interface BankEntry {
 }
 
 export async function seedMoney({
-  past: backdater,
+  backdater,
   manager,
   buildingIds,
   today,
-}: DemoContext & { past: Backdater }): Promise<void> {
+}: DemoContext & { backdater: Backdater }): Promise<void> {
   for (const [house, buildingId] of buildingIds)
-    await seedBooks({ past: backdater, manager, house, buildingId }, today);
+    await seedBooks({ backdater, manager, house, buildingId }, today);
 }
 
 /**
@@ -73,7 +73,7 @@ export async function startReminders({
  * created.
  */
 async function seedBooks(context: BookkeepingContext, today: DateTime): Promise<void> {
-  const { past: backdater, manager, house, buildingId } = context;
+  const { backdater, manager, house, buildingId } = context;
   const buildingPath = `/buildings/${buildingId}`;
   const firstMonth = today.startOf("month").minus({ months: 2 });
   const planId = await ensurePlan(context, firstMonth.toFormat("yyyy-MM-dd"));
@@ -128,14 +128,7 @@ async function ensurePlan(
   const { items } = await call("GET", `${buildingPath}/charge-plans`);
   const existingPlan = items.find(({ name }: typeof PLAN) => name === PLAN.name);
   if (existingPlan) return existingPlan.id;
-  const {
-    place: profile,
-    iban,
-    prefix,
-    openingBalance,
-    debtor,
-    monthlyFee: amount,
-  } = house;
+  const { profile, iban, prefix, openingBalance, debtor, monthlyFee: amount } = house;
   await call("PATCH", `${buildingPath}/billing`, {
     ownerName: `${profile.name} Owners`,
     country: "DE",
@@ -161,7 +154,7 @@ async function ensurePlan(
  * run is a background job, which would give them today's date.
  */
 async function chargeFees(
-  { past: backdater, manager, buildingId }: BookkeepingContext,
+  { backdater, manager, buildingId }: BookkeepingContext,
   planId: string,
   month: DateTime,
 ): Promise<Invoice[]> {
@@ -184,7 +177,7 @@ async function chargeFees(
 }
 
 function listEntries(
-  { debtor, vagueTexts: unclearTransferTexts, monthlyFee }: House,
+  { debtor, unclearTransferTexts, monthlyFee }: House,
   invoices: readonly Invoice[],
   isLastMonth: boolean,
 ): BankEntry[] {

@@ -10,7 +10,7 @@ export interface RetryOptions {
   /** Stops the retries. An attempt in progress is not interrupted, so that its response can still be recorded. */
   signal: AbortSignal | undefined;
   /** How long to keep retrying, counted from the first failure. */
-  forMs?: number;
+  timeoutMs?: number;
   isTransient?: (error: unknown) => boolean;
 }
 
@@ -20,7 +20,7 @@ export interface RetryOptions {
  */
 export async function retry<T>(
   work: () => Promise<T>,
-  { signal, forMs = DEFAULT_RETRY_MS, isTransient = () => true }: RetryOptions,
+  { signal, timeoutMs: forMs = DEFAULT_RETRY_MS, isTransient = () => true }: RetryOptions,
 ): Promise<T> {
   let deadline: number | undefined;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {

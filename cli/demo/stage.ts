@@ -35,7 +35,7 @@ export async function createPeopleAndBuildings(
       role,
     });
   // Linden Court is created last, because lists and the portal show the newest building first.
-  for (const { place: profile } of hasHistory ? [BIRCH, LINDEN] : [LINDEN]) {
+  for (const { profile } of hasHistory ? [BIRCH, LINDEN] : [LINDEN]) {
     const { id: buildingId } = await root.call("POST", "/buildings", {
       ...profile,
       managerId,
@@ -62,11 +62,13 @@ export async function loadDemoContext(
   const { items } = await people.manager.call("GET", "/buildings?limit=100");
   const buildingIds = new Map<House, string>();
   for (const house of [LINDEN, BIRCH]) {
-    const building = items.find(({ name }: House["place"]) => name === house.place.name);
+    const building = items.find(
+      ({ name }: House["profile"]) => name === house.profile.name,
+    );
     if (building) buildingIds.set(house, building.id);
   }
   const buildingId = buildingIds.get(LINDEN);
-  if (!buildingId) throw new Error(`There is no building named ${LINDEN.place.name}.`);
-  const today = DateTime.fromISO(begunAt, { zone: LINDEN.place.timeZone });
+  if (!buildingId) throw new Error(`There is no building named ${LINDEN.profile.name}.`);
+  const today = DateTime.fromISO(begunAt, { zone: LINDEN.profile.timeZone });
   return { ...registration, ...people, buildingId, buildingIds, today };
 }

@@ -38,7 +38,7 @@ export const FIRST_STEPS: readonly Step[] = [
 /**
  * The steps that create the demo's history. They are slow, so they run after `npm start` has reported that it is ready.
  */
-export const HISTORY_STEPS: readonly Step<DemoContext & { past: Backdater }>[] = [
+export const HISTORY_STEPS: readonly Step<DemoContext & { backdater: Backdater }>[] = [
   { name: "owners", run: importOwners },
   { name: "past tickets", run: seedTickets },
   { name: "money", needs: ["billing"], run: seedMoney },

@@ -23,9 +23,9 @@ interface Ticket {
  * done.
  */
 export async function seedTickets(
-  demo: DemoContext & { past: Backdater },
+  demo: DemoContext & { backdater: Backdater },
 ): Promise<void> {
-  const { past: backdater, manager, staff, buildingIds, today } = demo;
+  const { backdater, manager, staff, buildingIds, today } = demo;
   const places = new Map<House, Map<string, string>>();
   for (const [house, id] of buildingIds)
     places.set(house, await ensurePlaces(manager, house, id));

@@ -59,7 +59,7 @@ export function createPathHandler(
       route,
       {
         read: createInputReader(route, settings.bodyLimit),
-        door: compileParamsValidator(route.def.params),
+        validate: compileParamsValidator(route.def.params),
       },
     ]),
   );
@@ -69,7 +69,7 @@ export function createPathHandler(
     const clientIp = getClientIp(req.socket.remoteAddress, req.headers, trustProxy);
     enforceIpLimits(limiter, settings, route, clientIp);
     const actor = await authenticate(req.headers, route, createAuthenticators(req));
-    if (actor) limiter.take(`user:${actor.userId}`, limits.perAccount);
+    if (actor) limiter.countRequest(`user:${actor.userId}`, limits.perAccount);
     enforceRouteLimit(limiter, settings, route, actor?.userId ?? clientIp);
     checkAccess(route.def.access, actor);
     return { actor, clientIp };
@@ -83,15 +83,20 @@ export function createPathHandler(
     const caller = await admitCaller(req, route);
     // The headers are checked first, so that an invalid request is rejected before its possibly long body is read.
     const meta = buildCallMeta(req, route, caller);
-    const { sent: rawParams, file } = await reader.read(req, res);
+    const { rawParams, file } = await reader.read(req, res);
     const { actor } = caller;
     if (route.eventStream === "overview" && actor)
-      return openOverview(overview, req, res, { actor, params: reader.door(rawParams) });
+      return openOverview(overview, req, res, {
+        actor,
+        params: reader.validate(rawParams),
+      });
     if (route.eventStream === "changes" && actor) {
-      const params = reader.door(withLastEventId(rawParams, req.headers)) as StreamParams;
+      const params = reader.validate(
+        withLastEventId(rawParams, req.headers),
+      ) as StreamParams;
       return openStream(streams, req, res, { actor, params });
     }
-    const params = reader.door(addTokenFromCookie(req, route, rawParams));
+    const params = reader.validate(addTokenFromCookie(req, route, rawParams));
     markPrechecked(params, route.action);
     const options = {
       meta,
@@ -123,9 +128,11 @@ interface Caller {
 }
 
 const createAuthenticators = ({ $ctx }: ApiRequest): Authenticators => ({
-  token: (token) => $ctx.call("iam.authenticate", { token }) as Promise<Actor>,
-  key: (key) =>
-    $ctx.call("integrations.authenticate", { key }) as ReturnType<Authenticators["key"]>,
+  byAccessToken: (token) => $ctx.call("iam.authenticate", { token }) as Promise<Actor>,
+  byApiKey: (key) =>
+    $ctx.call("integrations.authenticate", { key }) as ReturnType<
+      Authenticators["byApiKey"]
+    >,
 });
 
 /**

@@ -44,7 +44,7 @@ export class InFlight {
   }
 
   /** Resolves when no request is running. */
-  finished(): Promise<void> {
+  waitUntilIdle(): Promise<void> {
     if (this.size === 0) return Promise.resolve();
     return new Promise((resolve) => {
       this.#onIdle = resolve;
@@ -79,7 +79,7 @@ export async function drain(
 }
 
 async function finishAllRequests(server: Server, inFlight: InFlight): Promise<void> {
-  do await inFlight.finished();
+  do await inFlight.waitUntilIdle();
   while (await waitForNewRequest(server, inFlight));
 }
 

@@ -47,7 +47,7 @@ interface GatewayService extends Service {
   inFlight: InFlight;
   streams: StreamHub;
   overview: OverviewHub;
-  endSamples: () => void;
+  stopSampling: () => void;
   addRoute(route: object): void;
 }
 
@@ -89,8 +89,8 @@ export default asServiceSchema("api", {
       this.streams.wake();
     },
     [SESSION_CHANGED](this: GatewayService, { params }: Context<{ userId: string }>) {
-      this.streams.check(params.userId);
-      this.overview.check(params.userId);
+      this.streams.recheckUser(params.userId);
+      this.overview.recheckUser(params.userId);
     },
   },
   actions: { listAliases: false, addRoute: false, removeRoute: false },
@@ -132,7 +132,7 @@ export default asServiceSchema("api", {
     this.streams = createHub(broker, this.logger);
     this.overview = createOverviewHub(broker, this.logger, () => this.inFlight.stopping);
     const { metrics } = broker.backbone;
-    this.endSamples = metrics.sample(() =>
+    this.stopSampling = metrics.sample(() =>
       metrics.set("http.streams.open", this.streams.size + this.overview.size, {}),
     );
     this.addRoute({ ...ROUTE_OPTIONS, aliases: buildAliases(this) });
@@ -151,7 +151,7 @@ export default asServiceSchema("api", {
     await startStep(this.broker, () => this.limiter.start());
   },
   async stopped(this: GatewayService) {
-    this.endSamples();
+    this.stopSampling();
     await drainGateway(this);
     await this.limiter.stop();
   },

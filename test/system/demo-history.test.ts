@@ -37,7 +37,7 @@ const seed = (more = {}) =>
     password,
     dataDir,
     hasHistory: true,
-    past,
+    backdater: past,
     ...more,
   });
 const listOfferedRoles = async () => {

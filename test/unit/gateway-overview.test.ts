@@ -86,7 +86,7 @@ describe("Overview streams", () => {
     });
     const line = new FakeLine();
     const actor = { userId: "otto", sessionId: "s", roles: [], memberships: [] };
-    hub.open({ line, actor, token: "t", expiresAt: Date.now() + 120_000 }, [
+    hub.open({ output: line, actor, token: "t", expiresAt: Date.now() + 120_000 }, [
       "hung",
       "good",
     ]);

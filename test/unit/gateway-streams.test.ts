@@ -39,12 +39,12 @@ function createHub() {
         : [],
     );
   const hub = new StreamHub({
-    since: async ({ after }) => ({
+    readSince: async ({ after }) => ({
       items: items(after),
       position: toPosition(log.length),
       isMore: false,
     }),
-    missed: async ({ after }, actor) => {
+    readMissed: async ({ after }, actor) => {
       const visibleEntries = items(after).filter((logEntry) =>
         isInAudience(getAudienceAccess(actor), logEntry),
       );
@@ -74,7 +74,7 @@ function createHub() {
       expiresAt: Number.POSITIVE_INFINITY,
       topics: undefined,
     };
-    hub.open({ line, ...options }, after, from);
+    hub.open({ output: line, ...options }, after, from);
     return line;
   };
   const add = (...entries: ReturnType<typeof entry>[]) => {

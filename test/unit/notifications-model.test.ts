@@ -42,7 +42,7 @@ const recipient = (changes: Partial<Recipient> = {}): Recipient => ({
   userId,
   person,
   preferences: undefined,
-  push: true,
+  hasPushDevice: true,
   ...changes,
 });
 
@@ -97,7 +97,7 @@ describe("planning notifications", () => {
   it("uses only channels with a working address", () => {
     expect(
       listPlannedChannels("emergency", {
-        push: false,
+        hasPushDevice: false,
         person: { ...person, phone: null },
       }),
     ).toEqual(["in_app", "email"]);
@@ -116,7 +116,7 @@ describe("planning notifications", () => {
 
   it("plans the verification e-mail even if the user's record has not arrived yet", () => {
     expect(
-      listPlannedChannels("verify_email", { person: undefined, push: false }),
+      listPlannedChannels("verify_email", { person: undefined, hasPushDevice: false }),
     ).toEqual(["email"]);
   });
 

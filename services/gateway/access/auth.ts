@@ -11,8 +11,8 @@ import { parseBearerToken } from "../requests/request.ts";
 import type { Route } from "../routes.ts";
 
 export interface Authenticators {
-  token(token: string): Promise<Actor>;
-  key(key: string): Promise<{ actor: Actor; scopes: string[] }>;
+  byAccessToken(token: string): Promise<Actor>;
+  byApiKey(key: string): Promise<{ actor: Actor; scopes: string[] }>;
 }
 
 /**
@@ -30,8 +30,8 @@ export async function authenticate(
   try {
     const token = parseBearerToken(headers);
     if (token === undefined) return undefined;
-    if (!token.startsWith(KEY_PREFIX)) return await authenticators.token(token);
-    const { actor, scopes } = await authenticators.key(token);
+    if (!token.startsWith(KEY_PREFIX)) return await authenticators.byAccessToken(token);
+    const { actor, scopes } = await authenticators.byApiKey(token);
     const acceptedScopes = scopesFor(route);
     if (!acceptedScopes.some((scope) => scopes.includes(scope)))
       throw new ScopeMissingError(acceptedScopes[0]);

@@ -10,13 +10,13 @@ export function enforceIpLimits(
   route: Route,
   clientIp: string,
 ): void {
-  limiter.take(`ip:${clientIp}`, limits.perIp);
+  limiter.countRequest(`ip:${clientIp}`, limits.perIp);
   // The public routes of iam, such as the login, have a stricter limit against guessing passwords and tokens. The route
   // that renews a session is exempt, because a refresh token can't be guessed, and the portal calls it on every page
   // load.
   const { access, rest } = route.def;
   if (route.service === "iam" && access === "public" && rest?.session !== "renews")
-    limiter.take(`auth:${clientIp}`, limits.authPerIp);
+    limiter.countRequest(`auth:${clientIp}`, limits.authPerIp);
 }
 
 /** Enforces a route's own limit per caller, if it has one. Expensive routes do, such as uploads, imports and exports. */
@@ -28,5 +28,5 @@ export function enforceRouteLimit(
 ): void {
   const limit = def.rest?.perMinute;
   if (limit !== undefined && limits.perIp > 0)
-    limiter.take(`route:${action}:${callerKey}`, limit);
+    limiter.countRequest(`route:${action}:${callerKey}`, limit);
 }

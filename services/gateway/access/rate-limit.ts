@@ -22,9 +22,9 @@ export interface CounterDoc {
 interface Counter {
   window: number;
   /** The count of all gateways as last read from MongoDB. It includes what this gateway had written by then. */
-  shared: number;
+  sharedCount: number;
   /** The requests that this gateway has counted, but not yet written to MongoDB. */
-  local: number;
+  localCount: number;
 }
 
 export interface RateLimiterOptions {
@@ -65,17 +65,17 @@ export class RateLimiter {
    * @param limit the maximum number of requests per minute, or 0 for no limit
    * @throws RateLimitedError if the limit is exceeded. It gives the seconds until the current minute ends.
    */
-  take(key: string, limit: number): void {
+  countRequest(key: string, limit: number): void {
     if (limit === 0) return;
     const now = this.#now();
     const window = Math.floor(now / WINDOW_MS);
     let counter = this.#counters.get(key);
     if (counter?.window !== window) {
-      counter = { window, shared: 0, local: 0 };
+      counter = { window, sharedCount: 0, localCount: 0 };
       this.#counters.set(key, counter);
     }
-    counter.local += 1;
-    if (counter.shared + counter.local <= limit) return;
+    counter.localCount += 1;
+    if (counter.sharedCount + counter.localCount <= limit) return;
     const retryAfter = Math.ceil(((window + 1) * WINDOW_MS - now) / 1000);
     throw new RateLimitedError(`Too many requests. Try again in ${retryAfter} s.`, {
       retryAfter,
@@ -101,8 +101,12 @@ export class RateLimiter {
     const changedCounters: { id: string; counter: Counter; count: number }[] = [];
     for (const [key, counter] of this.#counters) {
       if (counter.window !== window) this.#counters.delete(key);
-      else if (counter.local > 0)
-        changedCounters.push({ id: `${key}@${window}`, counter, count: counter.local });
+      else if (counter.localCount > 0)
+        changedCounters.push({
+          id: `${key}@${window}`,
+          counter,
+          count: counter.localCount,
+        });
     }
     if (changedCounters.length === 0) return;
     const expiresAt = new Date((window + 2) * WINDOW_MS);
@@ -124,8 +128,8 @@ export class RateLimiter {
       .toArray();
     const counts = new Map(docs.map((doc) => [doc._id, doc.count]));
     for (const { id, counter, count } of changedCounters) {
-      counter.local -= count;
-      counter.shared = Math.max(counts.get(id) ?? 0, counter.shared + count);
+      counter.localCount -= count;
+      counter.sharedCount = Math.max(counts.get(id) ?? 0, counter.sharedCount + count);
     }
   }
 }

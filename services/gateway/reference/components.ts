@@ -12,7 +12,7 @@ export interface Components {
   /** The schemas by name. Where one contains another, it has a `$ref`. */
   readonly schemas: JsonObject;
   /** Returns the schema with every named schema in it replaced by a `$ref`. */
-  refer(schema: TSchema | JsonObject): JsonObject;
+  withRefs(schema: TSchema | JsonObject): JsonObject;
 }
 
 type ContractSchemas = Pick<Contract, "service" | "schemas">;
@@ -49,6 +49,6 @@ export function buildComponents(contracts: readonly ContractSchemas[]): Componen
     schemas: Object.fromEntries(
       [...schemasByName].map(([name, schema]) => [name, replaceInChildren(schema)]),
     ),
-    refer: (schema) => replaceWithRefs(plainSchema(schema)) as JsonObject,
+    withRefs: (schema) => replaceWithRefs(plainSchema(schema)) as JsonObject,
   };
 }

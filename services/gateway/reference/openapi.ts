@@ -158,7 +158,7 @@ function buildParameters(route: Route): Json[] {
 
 function buildRequestBody(
   { def, inBody, textBody, upload }: Route,
-  { refer: withRefs }: Components,
+  { withRefs }: Components,
 ): JsonObject | undefined {
   if (upload)
     return {
@@ -250,7 +250,7 @@ const STREAM_DESCRIPTIONS = {
     "The response stays open. Between the events `ready` and `end`, each event has the name of one part of the overview. Its `data` is `{ value }`, or `{ problem }` if that part can't be read.",
 };
 
-function buildSuccessResponse(route: Route, { refer: withRefs }: Components): JsonObject {
+function buildSuccessResponse(route: Route, { withRefs }: Components): JsonObject {
   const { def, status, file, page, download, eventStream } = route;
   const headers: JsonObject = { "X-Request-Id": { schema: { type: "string" } } };
   if (status === 201)

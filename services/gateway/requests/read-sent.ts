@@ -18,7 +18,7 @@ import { assembleParams } from "./input.ts";
 import type { FormFile } from "./multipart.ts";
 
 export interface RequestInput {
-  sent: Record<string, unknown>;
+  rawParams: Record<string, unknown>;
   file: FormFile | undefined;
 }
 export type InputReader = (req: ApiRequest, res: ServerResponse) => Promise<RequestInput>;
@@ -48,12 +48,12 @@ export function createInputReader(route: Route, bodyLimit: number): InputReader 
     if (textBody && text !== undefined) addText(rawParams, textBody, text);
     addHeaders(rawParams, route, req);
     if (upload && file) await addFile(rawParams, file);
-    return { sent: rawParams, file };
+    return { rawParams, file };
   };
 }
 
 function addText(
-  rawParams: RequestInput["sent"],
+  rawParams: RequestInput["rawParams"],
   { field, otherBytes }: NonNullable<Route["textBody"]>,
   text: string | BinaryBody,
 ): void {
@@ -65,7 +65,7 @@ function addText(
 }
 
 function addHeaders(
-  rawParams: RequestInput["sent"],
+  rawParams: RequestInput["rawParams"],
   route: Route,
   { headers }: IncomingMessage,
 ): void {
@@ -80,7 +80,7 @@ function addHeaders(
  * name in the query takes precedence over the name in the form.
  */
 async function addFile(
-  params: RequestInput["sent"],
+  params: RequestInput["rawParams"],
   { content, name }: FormFile,
 ): Promise<void> {
   params.sha256 = await computeSha256(content);

@@ -24,11 +24,11 @@ export class StreamsByAudience {
     }
   }
 
-  of(userId: string): readonly OpenStream[] {
+  getUserStreams(userId: string): readonly OpenStream[] {
     return [...(this.#byKey.get(`user:${userId}`) ?? [])];
   }
 
-  listenersOf(entry: Audience): Set<OpenStream> {
+  findRecipients(entry: Audience): Set<OpenStream> {
     const candidates = entry.audience.flatMap((key) => [...(this.#byKey.get(key) ?? [])]);
     return new Set(
       candidates.filter(

@@ -10,8 +10,9 @@ import { StreamHub } from "./hub.ts";
 export function createHub(broker: ServiceBroker, logger: Logger): StreamHub {
   const call = createCall(broker);
   return new StreamHub({
-    since: (params) => call("stream.since", params),
-    missed: (params, actor) => broker.call("stream.missed", params, { meta: { actor } }),
+    readSince: (params) => call("stream.since", params),
+    readMissed: (params, actor) =>
+      broker.call("stream.missed", params, { meta: { actor } }),
     authenticate: (token) => call("iam.authenticate", { token, isFresh: true }),
     logger,
   });

@@ -26,9 +26,9 @@ const READ_DELAY_MS = 10;
 
 export interface HubOptions {
   /** Reads the log's entries after a position, for all users. */
-  since(params: ParamsOf<"stream.since">): Promise<ResultOf<"stream.since">>;
+  readSince(params: ParamsOf<"stream.since">): Promise<ResultOf<"stream.since">>;
   /** Reads the entries that one user has missed since a position. */
-  missed(
+  readMissed(
     params: ParamsOf<"stream.missed">,
     actor: Actor,
   ): Promise<ResultOf<"stream.missed">>;
@@ -67,12 +67,12 @@ export class StreamHub {
     startPosition: string,
   ): void {
     const stream = new OpenStream({ ...options, position: after ?? startPosition });
-    stream.checkAt = computeNextCheckTime();
+    stream.nextCheckAt = computeNextCheckTime();
     this.#position ??= startPosition;
     stream.isLive = stream.position === this.#position;
     this.#streams.add(stream);
     this.#audiences.add(stream);
-    options.line.once("close", () => this.#remove(stream));
+    options.output.once("close", () => this.#remove(stream));
     // The timer outlives the request that starts it, so it is started outside that request's trace.
     this.#timer ??= withoutSpan(() => setInterval(() => this.#tick(), TICK_MS));
     this.#write(stream, readyFrame(stream.position, randomRetryMs()));
@@ -87,8 +87,8 @@ export class StreamHub {
    */
   async admit(userId: string): Promise<string> {
     if (this.#isStopping) throw new UnavailableError("This gateway is shutting down.");
-    this.checkRoom(userId);
-    return this.#position ?? (await this.#options.since({})).position;
+    this.assertBelowStreamLimit(userId);
+    return this.#position ?? (await this.#options.readSince({})).position;
   }
 
   /**
@@ -96,8 +96,8 @@ export class StreamHub {
    * the last slot.
    * @throws TooManyStreamsError if the user has too many open streams
    */
-  checkRoom(userId: string): void {
-    if (this.#audiences.of(userId).length >= MAX_STREAMS_PER_USER)
+  assertBelowStreamLimit(userId: string): void {
+    if (this.#audiences.getUserStreams(userId).length >= MAX_STREAMS_PER_USER)
       throw new TooManyStreamsError(MAX_STREAMS_PER_USER);
   }
 
@@ -116,8 +116,9 @@ export class StreamHub {
   }
 
   /** Checks the tokens of a user's streams again. Call it when the user's permissions or sessions have changed. */
-  check(userId: string): void {
-    for (const stream of this.#audiences.of(userId)) void this.#recheckAccess(stream);
+  recheckUser(userId: string): void {
+    for (const stream of this.#audiences.getUserStreams(userId))
+      void this.#recheckAccess(stream);
   }
 
   /** Ends all streams with the reason "restart", so that their clients reconnect to another gateway. */
@@ -144,7 +145,7 @@ export class StreamHub {
     while (this.#hasNewEntries && this.#position !== undefined) {
       await delay(READ_DELAY_MS);
       this.#hasNewEntries = false;
-      const { items, position, isMore } = await this.#options.since({
+      const { items, position, isMore } = await this.#options.readSince({
         after: this.#position,
       });
       if (isMore) this.#hasNewEntries = true;
@@ -165,7 +166,7 @@ export class StreamHub {
     if (changedAccessOf !== null) this.#recheckAccessTwice(changedAccessOf);
     if (event === null) return;
     const frame = eventFrame(position, event);
-    for (const stream of this.#audiences.listenersOf({ audience, within })) {
+    for (const stream of this.#audiences.findRecipients({ audience, within })) {
       if (!stream.isLive || stream.position >= position) continue;
       stream.position = position;
       if (!stream.topics || stream.topics.includes(event.topic))
@@ -181,7 +182,7 @@ export class StreamHub {
     try {
       while (stream.isOpen && !stream.isFull && !stream.isLive) {
         const { topics, position: after, actor } = stream;
-        const page = await this.#options.missed(
+        const page = await this.#options.readMissed(
           { after, ...(topics && { topics: [...topics] }) },
           actor,
         );
@@ -198,7 +199,7 @@ export class StreamHub {
   }
 
   async #recheckAccess(stream: OpenStream): Promise<void> {
-    stream.checkAt = computeNextCheckTime();
+    stream.nextCheckAt = computeNextCheckTime();
     try {
       const actor = await this.#options.authenticate(stream.token);
       if (!this.#streams.has(stream)) return;
@@ -208,7 +209,7 @@ export class StreamHub {
     } catch (error) {
       if (isAppError(error) && error.status === 401)
         stream.end("signed_out", randomRetryMs());
-      else stream.checkAt = performance.now() + TICK_MS;
+      else stream.nextCheckAt = performance.now() + TICK_MS;
     }
   }
 
@@ -217,9 +218,9 @@ export class StreamHub {
    * same event as this hub, so the first check may still return the old permissions.
    */
   #recheckAccessTwice(userId: string): void {
-    this.check(userId);
-    for (const stream of this.#audiences.of(userId))
-      stream.checkAt = performance.now() + TICK_MS / 2;
+    this.recheckUser(userId);
+    for (const stream of this.#audiences.getUserStreams(userId))
+      stream.nextCheckAt = performance.now() + TICK_MS / 2;
   }
 
   #tick(): void {
@@ -227,7 +228,7 @@ export class StreamHub {
     for (const stream of this.#streams) {
       stream.keepAlive(now, this.#position ?? stream.position);
       if (stream.expiresAt <= wallClockNow) stream.end("token_expired", randomRetryMs());
-      else if (stream.checkAt <= now) void this.#recheckAccess(stream);
+      else if (stream.nextCheckAt <= now) void this.#recheckAccess(stream);
     }
     // Reading on every tick also retries a read that has failed. Until a read succeeds, the streams get only
     // heartbeats.

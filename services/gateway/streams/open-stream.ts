@@ -13,7 +13,7 @@ const HEARTBEAT_INTERVAL_MS = 20_000;
 const STALLED_CLIENT_TIMEOUT_MS = 30_000;
 
 export interface StreamClient {
-  line: StreamOutput;
+  output: StreamOutput;
   actor: Actor;
   token: string;
   /** When the access token expires, in milliseconds since 1970. It is compared with `Date.now()`. */
@@ -36,19 +36,12 @@ export class OpenStream {
   /** True if the stream receives new entries as they arrive. False while it is still catching up on missed ones. */
   isLive = false;
   /** When the user's permissions are checked next, on the clock of `performance.now()`. */
-  checkAt = 0;
+  nextCheckAt = 0;
   readonly #output: StreamOutput;
   #lastWriteAt = performance.now();
   #isFull = false;
 
-  constructor({
-    line: output,
-    actor,
-    token,
-    expiresAt,
-    topics,
-    position,
-  }: StreamOptions) {
+  constructor({ output, actor, token, expiresAt, topics, position }: StreamOptions) {
     this.#output = output;
     this.actor = actor;
     this.token = token;

@@ -43,7 +43,7 @@ export async function openStream(
 ): Promise<void> {
   const startPosition = await hub.admit(actor.userId);
   // Checks the limit again, because the user may have opened other streams during the `await` above.
-  hub.checkRoom(actor.userId);
+  hub.assertBelowStreamLimit(actor.userId);
   const client = startResponse(req, res, actor);
   if (client) hub.open({ ...client, topics }, after, startPosition);
 }
@@ -77,7 +77,7 @@ function startResponse(
   const token = parseBearerToken(req.headers) ?? "";
   const { exp } = decodeJwt(token);
   const expiresAt = exp === undefined ? Number.POSITIVE_INFINITY : exp * 1_000;
-  return { line: createStreamOutput(req, res), actor, token, expiresAt };
+  return { output: createStreamOutput(req, res), actor, token, expiresAt };
 }
 
 /**

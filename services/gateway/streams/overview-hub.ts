@@ -72,11 +72,11 @@ export class OverviewHub<P extends string = OverviewStreamPart> {
       for (const unsubscribe of unsubscribers) unsubscribe();
     };
     this.#streams.set(stream, release);
-    client.line.once("close", release);
+    client.output.once("close", release);
   }
 
   /** Checks the tokens of a user's streams again. Call it when the user's permissions or sessions have changed. */
-  check(userId: string): void {
+  recheckUser(userId: string): void {
     for (const stream of this.#getUserStreams(userId)) void this.#recheckAccess(stream);
   }
 
@@ -99,11 +99,11 @@ export class OverviewHub<P extends string = OverviewStreamPart> {
     const now = performance.now();
     stream.keepAlive(now, stream.position);
     if (stream.expiresAt <= Date.now()) this.#end(stream, "token_expired");
-    else if (stream.checkAt <= now) void this.#recheckAccess(stream);
+    else if (stream.nextCheckAt <= now) void this.#recheckAccess(stream);
   }
 
   async #recheckAccess(stream: OpenStream): Promise<void> {
-    stream.checkAt = computeNextCheckTime();
+    stream.nextCheckAt = computeNextCheckTime();
     try {
       await this.#options.authorize(stream.token);
     } catch (error) {
@@ -111,7 +111,7 @@ export class OverviewHub<P extends string = OverviewStreamPart> {
         this.#end(stream, "signed_out");
       // If the check itself fails, it is retried and the stream stays open, because operators need the Overview most
       // during an outage.
-      else stream.checkAt = performance.now() + TICK_MS;
+      else stream.nextCheckAt = performance.now() + TICK_MS;
     }
   }
 }

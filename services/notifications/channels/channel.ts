@@ -89,7 +89,7 @@ export interface Sender {
    * Asks the provider for the status of a message that it has queued.
    * @throws if the request to the provider fails. The message itself may still be delivered.
    */
-  progressOf?(receipt: ProviderMessageId): Promise<DeliveryProgress>;
+  fetchProgress?(receipt: ProviderMessageId): Promise<DeliveryProgress>;
   close?(): void;
 }
 

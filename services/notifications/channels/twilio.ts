@@ -116,7 +116,7 @@ export function twilioSender(settings: TwilioSettings): Sender {
       if (!response.ok) throw await classifyResponse(response, clock());
       return ((await response.json()) as TwilioMessage).sid;
     },
-    async progressOf(sid) {
+    async fetchProgress(sid) {
       const response = await callTwilio(
         `${messagesUrl}/${encodeURIComponent(sid)}.json`,
         {

@@ -143,7 +143,7 @@ async function attemptDelivery(
     repeated: attempts > 1,
     since,
   });
-  const { dead, again: retryableError, receipt } = result;
+  const { dead, retryableError, receipt } = result;
   if (retryableError !== undefined) {
     if (dead.length > 0) await tools.store.inTransaction(disableAddresses(dead, doc));
     throw retryableError;
@@ -155,11 +155,7 @@ async function attemptDelivery(
 }
 
 /** Returns `sent` if at least one of the recipient's addresses has received the message, and otherwise `failed`. */
-function toOutcome({
-  sent: reachedCount,
-  dead,
-  refused: rejectionCode,
-}: SendResult): Outcome {
+function toOutcome({ reachedCount, dead, rejectionCode }: SendResult): Outcome {
   if (reachedCount > 0) return { status: "sent" };
   return { status: "failed", reason: rejectionCode ?? dead[0]?.reason ?? "NO_ADDRESS" };
 }
@@ -246,7 +242,7 @@ async function buildMessage(
   variables: object | undefined,
 ): Promise<MessageDraft | undefined> {
   if (!variables) return undefined;
-  const { topic, greets: includesGreeting } = TEMPLATES[doc.template];
+  const { topic, includesGreeting } = TEMPLATES[doc.template];
   const [mailDetails, brand] =
     doc.channel === "email"
       ? await Promise.all([
@@ -278,11 +274,11 @@ async function buildMessage(
     notificationId: doc._id,
     userId: person._id,
     ...(doc.channel === "email"
-      ? brandMail({ ...content, locale: person.locale }, await firm(), links.bases)
+      ? brandMail({ ...content, locale: person.locale }, await firm(), links.prefixes)
       : content),
     urgency: TOPICS[topic].urgency,
     unsubscribeUrl,
     data: { template: doc.template, subject: doc.subject ?? null, link: link ?? null },
-    namedId: mailDetails?.quotedId ?? doc.namedId ?? null,
+    namedId: mailDetails?.quotedUserId ?? doc.namedId ?? null,
   };
 }

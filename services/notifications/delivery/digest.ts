@@ -151,7 +151,7 @@ async function attemptDigest(
       ...brandMail(
         { subject, text, locale: person.locale, house: brand },
         await tools.deps.firm(),
-        tools.deps.links.bases,
+        tools.deps.links.prefixes,
       ),
       unsubscribeUrl,
       urgency,

@@ -66,7 +66,7 @@ async function checkProgress(
   const doc = await read.notification(data.notificationId);
   if (doc?.status !== "queued" || doc.channel === "in_app") return async () => {};
   const { channel } = doc;
-  const progress = await senders[channel].progressOf?.(data.receipt);
+  const progress = await senders[channel].fetchProgress?.(data.receipt);
   if (!progress)
     throw new ChannelUnavailableError("The provider is no longer configured.");
   const now = clock();

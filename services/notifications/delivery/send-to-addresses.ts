@@ -28,15 +28,15 @@ export const SEND_DEADLINE_MS = 48_000;
 
 export interface SendResult {
   /** The number of addresses that have received the message, in this attempt or an earlier one. */
-  sent: number;
+  reachedCount: number;
   /** The provider's id of the message. It is set if the provider has only queued the message. */
   receipt?: ProviderMessageId;
   /** The addresses that turned out to be invalid. */
   dead: DeadAddress[];
   /** The error's code, if the provider has rejected the message permanently. */
-  refused?: string;
+  rejectionCode?: string;
   /** The error of a temporary failure. If it is set, the message should be retried. */
-  again?: unknown;
+  retryableError?: unknown;
 }
 
 /** Sends the message to each of the user's addresses that has not received it in an earlier attempt. */
@@ -49,7 +49,7 @@ export async function sendToAll(
   const channel = doc.channel as ExternalChannel;
   const targets = await findTargets(tools.store.db, channel, person);
   const reachedAddresses = new Set(doc.reached);
-  const result: SendResult = { sent: reachedAddresses.size, dead: [] };
+  const result: SendResult = { reachedCount: reachedAddresses.size, dead: [] };
   const pendingTargets = targets.filter(({ to }) => !reachedAddresses.has(to));
   const sendTo = async ({ subscriptionId, ...address }: Target): Promise<void> => {
     try {
@@ -60,7 +60,7 @@ export async function sendToAll(
           if (typeof receipt === "string") result.receipt = receipt;
         }),
       );
-      result.sent += 1;
+      result.reachedCount += 1;
       if (targets.length > 1)
         await notifications(tools.store.db).updateOne(
           { _id: doc._id },
@@ -75,8 +75,8 @@ export async function sendToAll(
       };
       if (error instanceof AddressDeadError)
         result.dead.push({ ...failedAddress, ...(subscriptionId && { subscriptionId }) });
-      else if (error instanceof RefusedError) result.refused = getErrorCode(error);
-      else result.again = error;
+      else if (error instanceof RefusedError) result.rejectionCode = getErrorCode(error);
+      else result.retryableError = error;
       tools.logger.warn(
         `${channel} of notification ${doc._id}: ${messageOfError(error)} (${getErrorCode(error)})`,
       );

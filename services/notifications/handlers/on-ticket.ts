@@ -76,11 +76,7 @@ export const onTicket = {
   "ticket.created": {
     ...SHORT_LINGER,
     async handleAll(arrivals) {
-      const {
-        managersOf: getManagers,
-        caretakersOf: getCaretakers,
-        nameOf: getReporterName,
-      } = await loadTicketPeople(
+      const { getManagers, getCaretakers, getReporterName } = await loadTicketPeople(
         arrivals[0].tx,
         arrivals.map(({ event }) => event.payload),
       );

@@ -33,7 +33,7 @@ export async function sendDirectMail(
     ...brandMail(
       { subject: title, text: body, locale, house },
       await firm(),
-      links.bases,
+      links.prefixes,
     ),
     urgency: "normal",
     unsubscribeUrl: null,

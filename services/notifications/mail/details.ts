@@ -23,7 +23,7 @@ export interface LoadedDetails {
    * The author of the text that the e-mail quotes. If they delete their account, any stored copy of the e-mail is
    * deleted.
    */
-  quotedId?: string;
+  quotedUserId?: string;
 }
 
 const MAX_QUOTE_LENGTH = 1_000;
@@ -43,7 +43,7 @@ export async function loadDetails(tools: Tools, doc: MailSource): Promise<Loaded
   const { name, address, timeZone = "UTC" } = building;
   return {
     ...subjectDetails,
-    details: { ...subjectDetails.details, house: { name, address, timeZone } },
+    details: { ...subjectDetails.details, building: { name, address, timeZone } },
   };
 }
 
@@ -114,7 +114,7 @@ async function loadTicketDetails(
     : comment;
   if (!quotedText) return { details: { ticket } };
   const quote = excerpt(quotedText.text, MAX_QUOTE_LENGTH);
-  return { details: { ticket: { ...ticket, quote } }, quotedId: quotedText.authorId };
+  return { details: { ticket: { ...ticket, quote } }, quotedUserId: quotedText.authorId };
 }
 
 async function loadInvoiceDetails(

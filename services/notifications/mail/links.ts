@@ -20,7 +20,7 @@ const PATH_BY_SUBJECT_TYPE: Readonly<Record<string, string>> = {
 
 export interface Links {
   /** Every URL that this object returns starts with one of these prefixes. */
-  bases: readonly string[];
+  prefixes: readonly string[];
   verifyEmail(token: string): string;
   resetPassword(token: string): string;
   /** Returns the link that confirms a change of the e-mail address. */
@@ -47,7 +47,7 @@ export function createLinks(appUrl: string, serverUrl: string): Links {
   const withToken = (path: string, token: string): string =>
     `${appUrl}/${path}#token=${encodeURIComponent(token)}`;
   return {
-    bases: [`${appUrl}/`, `${serverUrl}/`],
+    prefixes: [`${appUrl}/`, `${serverUrl}/`],
     app: `${appUrl}/`,
     verifyEmail: (token) => withToken("verify-email", token),
     resetPassword: (token) => withToken("reset-password", token),

@@ -278,6 +278,6 @@ async function loadRecipients(
     userId,
     person: peopleById.get(userId),
     preferences: preferencesById.get(userId),
-    push: usersWithDevice.has(userId),
+    hasPushDevice: usersWithDevice.has(userId),
   });
 }

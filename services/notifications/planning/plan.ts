@@ -21,7 +21,7 @@ export interface Recipient {
   person: PersonDoc | undefined;
   preferences: PreferencesDoc | undefined;
   /** True if the person has registered a device for push messages. */
-  push: boolean;
+  hasPushDevice: boolean;
 }
 
 export interface ChannelPlan {
@@ -52,10 +52,7 @@ export function planChannels(
     );
 }
 
-function isReachable(
-  { person, push: hasPushDevice }: Recipient,
-  channel: Channel,
-): boolean {
+function isReachable({ person, hasPushDevice }: Recipient, channel: Channel): boolean {
   if (channel === "in_app") return true;
   if (!isProfileChannel(channel)) return hasPushDevice;
   // The profile of a new user may not have arrived yet. It will contain an e-mail address, so e-mail counts as

@@ -18,14 +18,14 @@ type NewTicket = Pick<
 >;
 
 export interface TicketPeople {
-  managersOf(buildingId: string): string[];
+  getManagers(buildingId: string): string[];
   /**
    * Returns all staff of the building if no team is responsible for the ticket (`teamId` is null), and otherwise
    * nobody. Events of earlier releases have no `teamId`, and also yield nobody.
    */
-  caretakersOf(ticket: NewTicket): string[];
+  getCaretakers(ticket: NewTicket): string[];
   /** Returns a reporter's name, or null if the user is unknown or has deleted their account. */
-  nameOf(userId: string): string | null;
+  getReporterName(userId: string): string | null;
 }
 
 /** Loads the managers, staff and reporters of all given tickets with one database command. */
@@ -50,11 +50,12 @@ export async function loadTicketPeople(
   });
   const staff = roles.filter(({ role, held }) => role === "staff" && held);
   return {
-    managersOf: buildManagerLookup({ buildings, roles }),
-    caretakersOf: ({ teamId, buildingId }) =>
+    getManagers: buildManagerLookup({ buildings, roles }),
+    getCaretakers: ({ teamId, buildingId }) =>
       staff
         .filter((role) => teamId === null && role.buildingId === buildingId)
         .map(({ userId }) => userId),
-    nameOf: (userId) => reporters.find(({ _id }) => _id === userId)?.displayName || null,
+    getReporterName: (userId) =>
+      reporters.find(({ _id }) => _id === userId)?.displayName || null,
   };
 }

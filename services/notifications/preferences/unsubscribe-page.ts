@@ -28,7 +28,7 @@ export const renderQuestionPage = (
 ): string =>
   renderPage(
     locale,
-    `<p>${escapeHtml(texts.ask(texts.topics[topic]))}</p>
+    `<p>${escapeHtml(texts.question(texts.topics[topic]))}</p>
 <form method="post" action="?token=${escapeHtml(encodeURIComponent(token))}">
 <input type="hidden" name="List-Unsubscribe" value="One-Click">
 <button>${escapeHtml(texts.button)}</button>
@@ -39,4 +39,5 @@ export const renderDonePage = (
   texts: Catalogue["page"],
   topic: OptionalTopic,
   locale: string,
-): string => renderPage(locale, `<p>${escapeHtml(texts.done(texts.topics[topic]))}</p>`);
+): string =>
+  renderPage(locale, `<p>${escapeHtml(texts.confirmation(texts.topics[topic]))}</p>`);

@@ -11,7 +11,7 @@ import { DEFAULT_DIGEST_AT, type PreferencesDoc, resolveChoices } from "./prefer
  */
 export interface Reachability {
   person: PersonDoc | null;
-  devices: number;
+  deviceCount: number;
 }
 
 export async function loadReachability(db: Db, userId: string): Promise<Reachability> {
@@ -19,12 +19,12 @@ export async function loadReachability(db: Db, userId: string): Promise<Reachabi
     people(db).findOne({ _id: userId }),
     pushSubscriptions(db).countDocuments({ userId }),
   ]);
-  return { person, devices: deviceCount };
+  return { person, deviceCount };
 }
 
 export const viewPreferences = (
   doc: PreferencesDoc | null,
-  { person, devices: deviceCount }: Reachability,
+  { person, deviceCount }: Reachability,
 ) => ({
   version: doc?.version ?? 0,
   types: resolveChoices(doc ?? undefined),

@@ -23,12 +23,7 @@ export function toMessageValues(
   variables: object,
   language: Language,
 ): Record<string, unknown> {
-  const {
-    at: formatTime,
-    on: formatDate,
-    sum: formatMoney,
-    when: formatPeriod,
-  } = createMailTexts(language);
+  const { formatTime, formatDate, formatMoney, formatPeriod } = createMailTexts(language);
   const zone = "timeZone" in variables ? String(variables.timeZone) : "UTC";
   const values: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(variables)) {
@@ -73,9 +68,9 @@ export function createCatalogue(language: Language): Catalogue {
     digest: (count) => ({ title: title({ count }), intro }),
     page: {
       topics: translations["unsubscribe/topics"],
-      ask: (topic) => translations.unsubscribe.ask({ topic }),
+      question: (topic) => translations.unsubscribe.ask({ topic }),
       button: translations.unsubscribe.button,
-      done: (topic) => translations.unsubscribe.done({ topic }),
+      confirmation: (topic) => translations.unsubscribe.done({ topic }),
     },
   };
 }

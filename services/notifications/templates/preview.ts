@@ -26,7 +26,9 @@ export function renderPreviews(template: Template, locale: string) {
       "UTC",
       sampleDetails(template),
     );
-    const link = TEMPLATES[template].greets ? undefined : "https://app.example.com/...";
+    const link = TEMPLATES[template].includesGreeting
+      ? undefined
+      : "https://app.example.com/...";
     const fullText =
       channel === "email"
         ? addGreetingAndLinks(template, body, getCatalogue(locale), {

@@ -6,7 +6,7 @@ export interface TemplateDef {
   readonly topic: Topic;
   readonly channels: readonly Channel[];
   /** Set if the template's body is a complete e-mail, so that no greeting is added. */
-  readonly greets?: true;
+  readonly includesGreeting?: true;
 }
 
 /** A template's text, rendered in one language. */

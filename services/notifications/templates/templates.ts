@@ -200,15 +200,15 @@ export const TEMPLATES: Readonly<Record<Template, TemplateDef>> = {
   ...MARKET_TEMPLATES,
   ...DANGER_TEMPLATES,
   welcome: { topic: "account", channels: ["in_app"] },
-  verify_email: { topic: "account", channels: ["email"], greets: true },
-  reset_password: { topic: "account", channels: ["email"], greets: true },
-  email_change_old: { topic: "account", channels: ["email"], greets: true },
-  email_change_new: { topic: "account", channels: ["email"], greets: true },
+  verify_email: { topic: "account", channels: ["email"], includesGreeting: true },
+  reset_password: { topic: "account", channels: ["email"], includesGreeting: true },
+  email_change_old: { topic: "account", channels: ["email"], includesGreeting: true },
+  email_change_new: { topic: "account", channels: ["email"], includesGreeting: true },
   second_factor_changed: { topic: "account", channels: ["in_app", "email"] },
   webhook_disabled: { topic: "account", channels: ["in_app", "email"] },
-  already_registered: { topic: "account", channels: ["email"], greets: true },
-  invitation: { topic: "account", channels: ["email"], greets: true },
-  staff_invitation: { topic: "account", channels: ["email"], greets: true },
+  already_registered: { topic: "account", channels: ["email"], includesGreeting: true },
+  invitation: { topic: "account", channels: ["email"], includesGreeting: true },
+  staff_invitation: { topic: "account", channels: ["email"], includesGreeting: true },
   address_dead: { topic: "account", channels: ["in_app"] },
   building_assigned: { topic: "residency", channels: CHANNELS },
   deputy_named: { topic: "residency", channels: CHANNELS },
@@ -281,8 +281,8 @@ export interface Catalogue {
   /** The texts of the page that the unsubscribe link opens. */
   readonly page: {
     readonly topics: Readonly<Record<Topic, string>>;
-    readonly ask: (topic: string) => string;
+    readonly question: (topic: string) => string;
     readonly button: string;
-    readonly done: (topic: string) => string;
+    readonly confirmation: (topic: string) => string;
   };
 }

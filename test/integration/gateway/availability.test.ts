@@ -73,12 +73,12 @@ describe("rate limits", () => {
       now: () => MINUTE * 60_000 + 30_000,
     };
     const [first, second] = [new RateLimiter(options), new RateLimiter(options)];
-    for (let count = 0; count < 3; count++) first.take("ip:a", 4);
-    second.take("ip:a", 4);
+    for (let count = 0; count < 3; count++) first.countRequest("ip:a", 4);
+    second.countRequest("ip:a", 4);
     await first.flush();
     await second.flush();
-    expect(() => second.take("ip:a", 4)).toThrow(RateLimitedError);
-    expect(() => second.take("ip:b", 4)).not.toThrow();
+    expect(() => second.countRequest("ip:a", 4)).toThrow(RateLimitedError);
+    expect(() => second.countRequest("ip:b", 4)).not.toThrow();
     // Uses read concern "local" as the limiter does, because a majority read may lag.
     const local = { readConcern: { level: "local" as const } };
     expect((await collection.findOne({ _id: `ip:a@${MINUTE}` }, local))?.count).toBe(4);
@@ -91,10 +91,10 @@ describe("rate limits", () => {
       logger: near.logger,
       now: () => now,
     });
-    limiter.take("k", 1);
-    expect(() => limiter.take("k", 1)).toThrow("Try again in 1 s");
+    limiter.countRequest("k", 1);
+    expect(() => limiter.countRequest("k", 1)).toThrow("Try again in 1 s");
     now = 120_000;
-    expect(() => limiter.take("k", 1)).not.toThrow();
+    expect(() => limiter.countRequest("k", 1)).not.toThrow();
   });
 });
 

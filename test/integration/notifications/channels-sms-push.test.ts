@@ -89,7 +89,7 @@ describe("SMS through Twilio", () => {
     async (error_code) => {
       const sender = twilioSender(settings());
       peer.plan("+4930100009", { status: "failed", error_code });
-      const { error } = await sender.progressOf(
+      const { error } = await sender.fetchProgress(
         await sender.send(message("+4930100009")),
       );
       expect(error).toBeInstanceOf(ChannelUnavailableError);

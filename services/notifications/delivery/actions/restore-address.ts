@@ -9,7 +9,7 @@ export const restoreAddress = implement(
   "notifications.restoreAddress",
   async ({ params, actor, ifMatch, store }) => {
     const deadAddressPath = `dead.${params.channel}`;
-    const { devices: deviceCount } = await loadReachability(store.db, actor.userId);
+    const { deviceCount } = await loadReachability(store.db, actor.userId);
     return store.inTransaction(async (tx) => {
       const person = await people(tx).findOneAndUpdate(
         { _id: actor.userId, [deadAddressPath]: { $exists: true } },
@@ -18,7 +18,7 @@ export const restoreAddress = implement(
       if (!person) throw new AddressNotDeadError();
       const doc = await userPreferences(tx).findOne({ _id: actor.userId });
       checkVersion(doc ?? { version: 0 }, ifMatch);
-      return viewPreferences(doc, { person, devices: deviceCount });
+      return viewPreferences(doc, { person, deviceCount });
     });
   },
 );

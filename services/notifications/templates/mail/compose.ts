@@ -19,9 +19,9 @@ export function composeMail(
   readerZone: string,
 ): { title: string; body: string } {
   const { title, body, email } = text;
-  if (email !== undefined || TEMPLATES[template].greets)
+  if (email !== undefined || TEMPLATES[template].includesGreeting)
     return { title, body: email ?? body };
-  const { house: building, ticket } = details;
+  const { building, ticket } = details;
   const variablesZone = "timeZone" in variables ? String(variables.timeZone) : "UTC";
   const zone = readerZone === "UTC" ? (building?.timeZone ?? variablesZone) : readerZone;
   const context = { ...mailTexts, ...details, text, write, zone };
@@ -43,7 +43,7 @@ export function composeMail(
     body: joinParagraphs(
       parts.lead ?? toSentence(title),
       table,
-      ...(parts.rest ?? [body]),
+      ...(parts.paragraphs ?? [body]),
     ),
   };
 }
@@ -62,7 +62,7 @@ export function addGreetingAndLinks(
   { name, link, unsubscribeUrl }: FrameOptions,
 ): string {
   return joinParagraphs(
-    !TEMPLATES[template].greets && mail.greeting(name),
+    !TEMPLATES[template].includesGreeting && mail.greeting(name),
     body,
     link && `${openLinkLabel}\n${link}`,
     unsubscribeUrl && `-- \n${unsubscribe(unsubscribeUrl)}`,

@@ -5,7 +5,7 @@
 import type { ResultOf } from "#shared/contract";
 
 export interface MailDetails {
-  house?: { name: string; address?: string | undefined; timeZone: string };
+  building?: { name: string; address?: string | undefined; timeZone: string };
   ticket?: {
     title: string;
     /** The flat or common area that the ticket is about. It is empty if unknown. */

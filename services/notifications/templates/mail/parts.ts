@@ -26,7 +26,7 @@ export interface MailParts {
   /**
    * The paragraphs after the facts, which give details and say what to do by when. The default is the template's body.
    */
-  rest?: OptionalText[];
+  paragraphs?: OptionalText[];
 }
 
 export interface MailContext extends MailTexts, MailDetails {
@@ -46,19 +46,14 @@ const groupByFour = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 "
 const formatQuote = (text: OptionalText): OptionalText =>
   text && `> ${text.replaceAll("\n", "\n> ")}`;
 
-const buildStaffFacts = ({
-  ticket,
-  priority,
-  at: formatTime,
-  zone,
-}: MailContext): Facts => ({
+const buildStaffFacts = ({ ticket, priority, formatTime, zone }: MailContext): Facts => ({
   priority: ticket && priority(ticket.priority),
   solveBy: ticket && formatTime(ticket.solveBy, zone),
 });
 
 const describeRefund = (
   refund: Money | null | undefined,
-  { say: sentences, sum: formatMoney }: MailContext,
+  { sentences, formatMoney }: MailContext,
 ): OptionalText =>
   refund &&
   joinSentences(
@@ -66,13 +61,13 @@ const describeRefund = (
     sentences.creditNoteFollows,
   );
 
-function describeNextStep(status: string, { say: sentences }: MailContext): OptionalText {
+function describeNextStep(status: string, { sentences }: MailContext): OptionalText {
   if (status === "confirmed") return sentences.cancelIfAway;
   if (status === "pending_approval") return sentences.awaitApproval;
   return ["rejected", "expired", "no_show"].includes(status) && sentences.bookAgain;
 }
 
-const buildInvoiceFacts = ({ invoice, booking, on: formatDate }: MailContext): Facts => ({
+const buildInvoiceFacts = ({ invoice, booking, formatDate }: MailContext): Facts => ({
   purpose: invoice?.purpose ?? booking?.resourceName,
   period:
     invoice?.period &&
@@ -91,7 +86,7 @@ const buildBankFacts = ({ invoice }: MailContext): Facts | undefined =>
       }
     : undefined;
 
-const formatPdfLink = ({ invoice, say: sentences }: MailContext): OptionalText =>
+const formatPdfLink = ({ invoice, sentences }: MailContext): OptionalText =>
   invoice && `${sentences.pdf}\n${invoice.link}`;
 
 /**
@@ -102,26 +97,26 @@ function buildPaidInvoiceParts(
   { number, total }: TemplateVariables["invoice_issued"],
   context: MailContext,
 ): MailParts {
-  const { booking, job, say: sentences } = context;
-  const paymentFacts = { amount: context.sum(total), invoice: number };
+  const { booking, job, sentences } = context;
+  const paymentFacts = { amount: context.formatMoney(total), invoice: number };
   if (booking?.status !== "confirmed" && booking?.status !== "pending_approval") {
     const jobOutcome =
       job && (job.isCancelled ? sentences.jobCancelledWithFee : sentences.jobInvoiced);
     return {
       lead: joinSentences(jobOutcome, !job?.isCancelled && sentences.invoiceIsPaid),
       facts: { ...buildInvoiceFacts(context), ...paymentFacts },
-      rest: [formatPdfLink(context)],
+      paragraphs: [formatPdfLink(context)],
     };
   }
   const { resourceName: resource, from: startsAt, to: endsAt, status } = booking;
-  const timeZone = context.house?.timeZone ?? context.zone;
+  const timeZone = context.building?.timeZone ?? context.zone;
   const slot: Slot = { resource, startsAt, endsAt, timeZone, readerZone: context.zone };
   const { title } = context.write("booking_created", { ...slot, status });
   return {
     subject: `${title} (${context.labels.invoice} ${number})`,
     lead: `${title}. ${sentences.invoiceIsPaid}`,
-    facts: { time: context.when(slot), ...paymentFacts },
-    rest: [describeNextStep(status, context), formatPdfLink(context)],
+    facts: { time: context.formatPeriod(slot), ...paymentFacts },
+    paragraphs: [describeNextStep(status, context), formatPdfLink(context)],
   };
 }
 
@@ -131,86 +126,86 @@ export const MAIL_PARTS_BY_TEMPLATE: {
     context: MailContext,
   ) => MailParts;
 } = {
-  ticket_created: ({ title }, { say: sentences, ticket }) => ({
+  ticket_created: ({ title }, { sentences, ticket }) => ({
     lead: sentences.thanksForReport,
     facts: { ticket: title },
-    rest: [formatQuote(ticket?.quote)],
+    paragraphs: [formatQuote(ticket?.quote)],
   }),
   ticket_reported: ({ name, title, priority }, context) => ({
-    lead: context.say.reported(toNameValues(name)),
+    lead: context.sentences.reported(toNameValues(name)),
     facts: {
       ticket: title,
       ...buildStaffFacts(context),
       priority: context.priority(context.ticket?.priority ?? priority),
     },
-    rest: [formatQuote(context.ticket?.quote), context.say.assignIt],
+    paragraphs: [formatQuote(context.ticket?.quote), context.sentences.assignIt],
   }),
   danger_alert: (_, { text, ticket }) => ({
-    rest: [text.body, formatQuote(ticket?.quote)],
+    paragraphs: [text.body, formatQuote(ticket?.quote)],
   }),
   ticket_assigned: (_, context) => ({
     facts: buildStaffFacts(context),
-    rest: [formatQuote(context.ticket?.quote), context.say.answerReporter],
+    paragraphs: [formatQuote(context.ticket?.quote), context.sentences.answerReporter],
   }),
   ticket_unassigned: (_, context) => ({ facts: buildStaffFacts(context) }),
-  ticket_overdue: (_, { text, say: sentences }) => ({
-    rest: [text.body, sentences.catchUp],
+  ticket_overdue: (_, { text, sentences }) => ({
+    paragraphs: [text.body, sentences.catchUp],
   }),
-  ticket_commented: ({ name }, { say: sentences, ticket }) => ({
+  ticket_commented: ({ name }, { sentences, ticket }) => ({
     lead: sentences.commented(toNameValues(name)),
-    rest: [formatQuote(ticket?.quote), sentences.answerInTicket],
+    paragraphs: [formatQuote(ticket?.quote), sentences.answerInTicket],
   }),
   ticket_status_changed: (
     { to, reason, resolution },
-    { ticket, text, say: sentences, at: formatTime, zone },
+    { ticket, text, sentences, formatTime, zone },
   ) => ({
     facts: {
       deferredUntil:
         to === "deferred" && ticket?.deferUntil && formatTime(ticket.deferUntil, zone),
     },
-    rest: [
+    paragraphs: [
       (reason || resolution) && text.body,
       to === "resolved" &&
         ticket?.closesAt &&
         sentences.reopenBy({ time: formatTime(ticket.closesAt, zone) }),
     ],
   }),
-  moderation_case_created: (_, { text, say: sentences }) => ({
-    rest: [joinSentences(text.body, sentences.decideCase)],
+  moderation_case_created: (_, { text, sentences }) => ({
+    paragraphs: [joinSentences(text.body, sentences.decideCase)],
   }),
-  comment_created: ({ text }) => ({ rest: [formatQuote(text)] }),
-  message_sent: ({ text }) => ({ rest: [formatQuote(text)] }),
+  comment_created: ({ text }) => ({ paragraphs: [formatQuote(text)] }),
+  message_sent: ({ text }) => ({ paragraphs: [formatQuote(text)] }),
   booking_created: ({ status, price, payBy, ...slot }, context) => ({
-    facts: { time: context.when(slot), price: price && context.sum(price) },
-    rest: [
+    facts: {
+      time: context.formatPeriod(slot),
+      price: price && context.formatMoney(price),
+    },
+    paragraphs: [
       status === "pending_payment" && price && payBy
-        ? context.say.payBooking({
-            sum: context.sum(price),
-            time: context.at(payBy, context.zone),
+        ? context.sentences.payBooking({
+            sum: context.formatMoney(price),
+            time: context.formatTime(payBy, context.zone),
           })
         : describeNextStep(status, context),
     ],
   }),
-  booking_to_approve: (
-    slot,
-    { when: formatPeriod, say: sentences, at: formatTime, zone },
-  ) => ({
+  booking_to_approve: (slot, { formatPeriod, sentences, formatTime, zone }) => ({
     facts: { time: formatPeriod(slot) },
-    rest: [sentences.approveBefore({ time: formatTime(slot.startsAt, zone) })],
+    paragraphs: [sentences.approveBefore({ time: formatTime(slot.startsAt, zone) })],
   }),
   booking_series_created: ({ status }, context) => ({
-    rest: [context.text.body, describeNextStep(status, context)],
+    paragraphs: [context.text.body, describeNextStep(status, context)],
   }),
   booking_status_changed: ({ status, reason, refund, ...slot }, context) => ({
-    facts: { time: context.when(slot), reason },
-    rest: [describeRefund(refund, context), describeNextStep(status, context)],
+    facts: { time: context.formatPeriod(slot), reason },
+    paragraphs: [describeRefund(refund, context), describeNextStep(status, context)],
   }),
-  booking_moved: (_, { text, say: sentences }) => ({
-    rest: [text.body, sentences.cancelIfAway],
+  booking_moved: (_, { text, sentences }) => ({
+    paragraphs: [text.body, sentences.cancelIfAway],
   }),
   booking_cancelled: ({ reason, refund, ...slot }, context) => ({
-    facts: { time: context.when(slot), reason },
-    rest: [describeRefund(refund, context), context.say.bookAgain],
+    facts: { time: context.formatPeriod(slot), reason },
+    paragraphs: [describeRefund(refund, context), context.sentences.bookAgain],
   }),
   invoice_issued: (variables, context) => {
     const { status, total, dueAt, timeZone } = variables;
@@ -219,7 +214,7 @@ export const MAIL_PARTS_BY_TEMPLATE: {
       return {
         lead: context.text.body,
         facts: buildInvoiceFacts(context),
-        rest: [formatPdfLink(context)],
+        paragraphs: [formatPdfLink(context)],
       };
     const bankFacts = buildBankFacts(context);
     const unpaidAmount = context.invoice?.rest ?? 0;
@@ -227,17 +222,18 @@ export const MAIL_PARTS_BY_TEMPLATE: {
     const paidPart = { ...total, amount: total.amount - amount };
     return {
       lead: joinSentences(
-        context.say.invoiceIsDue,
-        paidPart.amount > 0 && context.say.partlySettled({ sum: context.sum(paidPart) }),
+        context.sentences.invoiceIsDue,
+        paidPart.amount > 0 &&
+          context.sentences.partlySettled({ sum: context.formatMoney(paidPart) }),
       ),
       facts: {
         ...buildInvoiceFacts(context),
-        amount: context.sum({ ...total, amount }),
+        amount: context.formatMoney({ ...total, amount }),
         ...bankFacts,
       },
-      rest: [
+      paragraphs: [
         bankFacts && dueAt
-          ? context.say.transfer({ date: context.on(dueAt, timeZone) })
+          ? context.sentences.transfer({ date: context.formatDate(dueAt, timeZone) })
           : context.text.body,
         formatPdfLink(context),
       ],
@@ -247,16 +243,19 @@ export const MAIL_PARTS_BY_TEMPLATE: {
     lead: context.text.body,
     facts: {
       ...buildInvoiceFacts(context),
-      amount: context.sum(rest),
+      amount: context.formatMoney(rest),
       ...buildBankFacts(context),
     },
-    rest: [buildBankFacts(context) && context.say.transferNow, formatPdfLink(context)],
+    paragraphs: [
+      buildBankFacts(context) && context.sentences.transferNow,
+      formatPdfLink(context),
+    ],
   }),
   account_overdue: (
     variables,
-    { arrears, text, write, say: sentences, sum: formatMoney, on: formatDate, debtKinds },
+    { arrears, text, write, sentences, formatMoney, formatDate, debtKinds },
   ) => {
-    if (!arrears) return { lead: text.body, rest: [] };
+    if (!arrears) return { lead: text.body, paragraphs: [] };
     const { currency, debts, payee, iban, reference } = arrears;
     const overdue = { amount: arrears.total, currency };
     const { title, body } = write("account_overdue", { ...variables, overdue });
@@ -276,7 +275,7 @@ export const MAIL_PARTS_BY_TEMPLATE: {
           reference: isCreditorReference ? groupByFour(reference) : reference,
         }),
       },
-      rest: [iban && sentences.transferNow],
+      paragraphs: [iban && sentences.transferNow],
     };
   },
   payment_succeeded: (_, context) => ({
@@ -284,29 +283,29 @@ export const MAIL_PARTS_BY_TEMPLATE: {
   }),
   payment_failed: (_, context) => ({
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    rest: [context.text.body, context.say.payAgain],
+    paragraphs: [context.text.body, context.sentences.payAgain],
   }),
   payment_returned: (_, context) => ({
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    rest: [context.text.body],
+    paragraphs: [context.text.body],
   }),
   resident_payment_returned: (_, context) => ({
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    rest: [context.text.body],
+    paragraphs: [context.text.body],
   }),
   refund_issued: (_, context) => ({
     facts: { ...buildInvoiceFacts(context), invoice: context.invoice?.number },
-    rest: [joinSentences(context.text.body, context.say.creditNoteFollows)],
+    paragraphs: [joinSentences(context.text.body, context.sentences.creditNoteFollows)],
   }),
-  quote_requested: ({ text }, { say: sentences }) => ({
-    rest: [formatQuote(text), sentences.makeOffer],
+  quote_requested: ({ text }, { sentences }) => ({
+    paragraphs: [formatQuote(text), sentences.makeOffer],
   }),
   quote_offered: (
     { work, until },
-    { text, say: sentences, when: formatPeriod, at: formatTime, zone },
+    { text, sentences, formatPeriod, formatTime, zone },
   ) => ({
     facts: { time: work && formatPeriod({ ...work, readerZone: zone }) },
-    rest: [
+    paragraphs: [
       joinSentences(
         text.body,
         until && sentences.offerEnds({ time: formatTime(until, zone) }),
@@ -315,13 +314,13 @@ export const MAIL_PARTS_BY_TEMPLATE: {
   }),
   quote_accepted: (
     { work, price, payBy },
-    { text, say: sentences, when: formatPeriod, sum: formatMoney, at: formatTime, zone },
+    { text, sentences, formatPeriod, formatMoney, formatTime, zone },
   ) => ({
     facts: {
       time: work && formatPeriod({ ...work, readerZone: zone }),
       price: price && formatMoney(price),
     },
-    rest: [
+    paragraphs: [
       joinSentences(
         text.body,
         payBy && sentences.customerPaysBy({ time: formatTime(payBy, zone) }),
@@ -330,19 +329,20 @@ export const MAIL_PARTS_BY_TEMPLATE: {
   }),
   job_booked: (
     { price, onAccount, ...work },
-    { say: sentences, when: formatPeriod, sum: formatMoney },
+    { sentences, formatPeriod, formatMoney },
   ) => ({
     facts: { time: formatPeriod(work), price: price && formatMoney(price) },
-    rest: [onAccount ? sentences.jobOnAccount : sentences.jobIsPaid],
+    paragraphs: [onAccount ? sentences.jobOnAccount : sentences.jobIsPaid],
   }),
-  job_moved: (work, { when: formatPeriod }) => ({
+  job_moved: (work, { formatPeriod }) => ({
     facts: { time: formatPeriod(work) },
-    rest: [],
+    paragraphs: [],
   }),
   job_status_changed: ({ reason, refund, acceptBy, ...work }, context) => ({
-    facts: { time: context.when(work), reason },
-    rest: [
-      acceptBy && context.say.acceptBy({ time: context.at(acceptBy, context.zone) }),
+    facts: { time: context.formatPeriod(work), reason },
+    paragraphs: [
+      acceptBy &&
+        context.sentences.acceptBy({ time: context.formatTime(acceptBy, context.zone) }),
       describeRefund(refund, context),
     ],
   }),

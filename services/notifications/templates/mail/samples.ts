@@ -52,9 +52,7 @@ const arrears: NonNullable<MailDetails["arrears"]> = {
 export function sampleDetails(template: Template): MailDetails {
   const { topic } = TEMPLATES[template];
   if (topic === "account") return {};
-  if (topic === "tickets") return { house: building, ticket };
-  if (template === "account_overdue") return { house: building, arrears };
-  return /^(invoice|payment)_/.test(template)
-    ? { house: building, invoice }
-    : { house: building };
+  if (topic === "tickets") return { building, ticket };
+  if (template === "account_overdue") return { building, arrears };
+  return /^(invoice|payment)_/.test(template) ? { building, invoice } : { building };
 }

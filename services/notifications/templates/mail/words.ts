@@ -16,12 +16,12 @@ export interface MailTexts {
   readonly labels: Messages["mail/labels"];
   readonly debtKinds: Messages["statement/kinds"];
   readonly priority: (priority: string) => string;
-  readonly when: ReturnType<typeof createPeriodFormatter>;
-  readonly at: ReturnType<typeof createTimeFormatter>;
-  readonly on: ReturnType<typeof createDateFormatter>;
-  readonly sum: ReturnType<typeof createMoneyFormatter>;
+  readonly formatPeriod: ReturnType<typeof createPeriodFormatter>;
+  readonly formatTime: ReturnType<typeof createTimeFormatter>;
+  readonly formatDate: ReturnType<typeof createDateFormatter>;
+  readonly formatMoney: ReturnType<typeof createMoneyFormatter>;
   /** The translated sentences. Times and amounts must be formatted before they are passed to a sentence. */
-  readonly say: Messages["mail/sentences"];
+  readonly sentences: Messages["mail/sentences"];
 }
 
 export function createMailTexts(language: Language): MailTexts {
@@ -32,10 +32,10 @@ export function createMailTexts(language: Language): MailTexts {
     labels: translations["mail/labels"],
     debtKinds: translations["statement/kinds"],
     priority: (priority) => translations.mail.priority({ priority }),
-    when: createPeriodFormatter(language, day, yourTime),
-    at: createTimeFormatter(language, day),
-    on: createDateFormatter(language, day),
-    sum: createMoneyFormatter(language),
-    say: translations["mail/sentences"],
+    formatPeriod: createPeriodFormatter(language, day, yourTime),
+    formatTime: createTimeFormatter(language, day),
+    formatDate: createDateFormatter(language, day),
+    formatMoney: createMoneyFormatter(language),
+    sentences: translations["mail/sentences"],
   };
 }
