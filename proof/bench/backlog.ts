@@ -8,10 +8,10 @@ import { RECEIPTS, type Receipt } from "../../mixins/outbox/receipts.ts";
 import { countPendingRows } from "../../mixins/outbox/waiting-rows.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
 import type { World } from "../world/cluster.ts";
-import { memoryOf } from "../world/deployed.ts";
-import { rssOf } from "../world/figures.ts";
+import { readMemorySettings } from "../world/deployed.ts";
+import { readRssMb } from "../world/figures.ts";
 import { startNode } from "../world/node-process.ts";
-import { unpublished } from "../world/outbox.ts";
+import { listUnpublishedIds } from "../world/outbox.ts";
 import { ROOT } from "../world/root.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
@@ -132,7 +132,7 @@ async function withRelay<R>(
     LOG_LEVEL: "warn",
     NODE_COMPILE_CACHE: COMPILE_CACHE,
   };
-  const node = await startNode(world, { ...settings, ...memoryOf("relay") });
+  const node = await startNode(world, { ...settings, ...readMemorySettings("relay") });
   const stop = registerCleanup(node.stop);
   try {
     const leases = world.client
@@ -210,7 +210,7 @@ async function drainBacklog(
 /** Marks all outbox rows as published, by writing the receipts in which the relay would list them. */
 async function markAllPublished(db: Db): Promise<void> {
   const receipts = db.collection<Receipt>(RECEIPTS);
-  const rows = await unpublished(db);
+  const rows = await listUnpublishedIds(db);
   const upTo = (await db.admin().command({ ping: 1 })).operationTime as Timestamp;
   for (let offset = 0; offset < rows.length; offset += 1_000) {
     const batch = {
@@ -270,10 +270,10 @@ async function watchDrain(
   pid: number,
   purge: () => Promise<void>,
 ): Promise<{ "rss most": number; "rss begin": number }> {
-  const initialRss = rssOf(pid);
+  const initialRss = readRssMb(pid);
   let maxRss = initialRss;
   for (let pollCount = 1; ; pollCount++) {
-    maxRss = Math.max(maxRss, rssOf(pid));
+    maxRss = Math.max(maxRss, readRssMb(pid));
     if ((await countPendingRows(db, 1)) === 0) break;
     // Purges the queues about once a second, so that full queues in RabbitMQ don't slow the relay down.
     if (pollCount % 4 === 0) await purge();

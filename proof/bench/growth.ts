@@ -4,9 +4,14 @@
  */
 
 import type { World } from "../world/cluster.ts";
-import { type History, numbers, startHistory } from "../world/history/history.ts";
-import { ask, nameOf, type Question, questionsOf } from "../world/history/questions.ts";
-import { copiesOf, store, takeStock } from "../world/history/stock.ts";
+import { type History, range, startHistory } from "../world/history/history.ts";
+import {
+  describeRequest,
+  discoverRequests,
+  type ReadRequest,
+  sendRequest,
+} from "../world/history/questions.ts";
+import { copySnapshot, insertSnapshot, takeSnapshot } from "../world/history/stock.ts";
 import { type Rest, startProduct } from "../world/product.ts";
 import type { Bench, Figures, Goal } from "./lib/bench.ts";
 import { registerCleanup } from "./lib/cleanups.ts";
@@ -65,7 +70,7 @@ export const createRatioGoal = (
 function classifyRequest({
   route,
   asker,
-}: Question): (typeof REQUEST_KINDS)[number] | undefined {
+}: ReadRequest): (typeof REQUEST_KINDS)[number] | undefined {
   if (route.path === "/search") return "search";
   if (route.path === "/tickets") return "desk";
   if (route.inQuery.includes("cursor")) return "lists";
@@ -87,7 +92,7 @@ async function createInstallation(size: Size) {
   await history.addBuildings(size.buildings - 1);
   await renewTokens(history);
   const close = (): Promise<void> => world.dispose().finally(closeHistory);
-  const questions = await questionsOf(history, PAGE_SIZE);
+  const questions = await discoverRequests(history, PAGE_SIZE);
   return { name: formatSize(size), world, history, questions, close };
 }
 
@@ -116,9 +121,11 @@ const createGrowthBench = (id: string, small: Size, large: Size): Bench => ({
       await createInstallation(small),
       await createInstallation(large),
     ];
-    const names = installations.map(({ questions }) => new Set(questions.map(nameOf)));
-    const existsInBothSizes = (question: Question): boolean =>
-      names.every((requestNames) => requestNames.has(nameOf(question)));
+    const names = installations.map(
+      ({ questions }) => new Set(questions.map(describeRequest)),
+    );
+    const existsInBothSizes = (question: ReadRequest): boolean =>
+      names.every((requestNames) => requestNames.has(describeRequest(question)));
     const variants = installations.map(({ name, world, history, questions }) => ({
       name,
       async measure(): Promise<Figures> {
@@ -130,7 +137,7 @@ const createGrowthBench = (id: string, small: Size, large: Size): Bench => ({
               classifyRequest(question) === kind && existsInBothSizes(question),
           );
           const requests = selectedQuestions.map(
-            (question) => () => ask(history, question),
+            (question) => () => sendRequest(history, question),
           );
           figures[kind] = await measureCpuMsPerRequest(world, requests);
         }
@@ -175,7 +182,7 @@ async function seedOpenTickets(world: World, rest: Rest, tickets: number) {
   const admin = await rest.admin();
   const { buildingId, unitId, manager } = await rest.newBuilding(admin, `Of${tickets}`);
   const sharedIds = new Set([buildingId, unitId, manager.id]);
-  for (const n of numbers(0, ORIGINAL_TICKETS)) {
+  for (const n of range(0, ORIGINAL_TICKETS)) {
     const ticket = {
       unitId,
       category: "other",
@@ -185,18 +192,18 @@ async function seedOpenTickets(world: World, rest: Rest, tickets: number) {
     await rest.ok(201, rest.as(manager).post("/tickets", ticket));
   }
   await world.settled();
-  const originals = (await takeStock(world))
+  const originals = (await takeSnapshot(world))
     .filter(({ collection }) => collection.collectionName === "tickets")
     .map((snapshot) => ({
       ...snapshot,
       documents: snapshot.documents.filter((doc) => doc.buildingId === buildingId),
     }));
-  const moves = numbers(1, tickets / ORIGINAL_TICKETS).map((mark) => ({
+  const moves = range(1, tickets / ORIGINAL_TICKETS).map((mark) => ({
     mark,
     monthsBack: mark % 36,
     shared: sharedIds,
   }));
-  await store(copiesOf(originals, moves, new Date()));
+  await insertSnapshot(copySnapshot(originals, moves, new Date()));
   const query = `buildingId=${buildingId}&status=open,in_progress&sort=due&limit=50`;
   return () => rest.as(manager).get(`/tickets?${query}`);
 }

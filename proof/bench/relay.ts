@@ -3,8 +3,8 @@ import type { ChangeStreamInsertDocument } from "mongodb";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import type { Relay } from "../../mixins/relay/relay.ts";
 import relayService from "../../services/relay/relay.service.ts";
-import { unpublished } from "../world/outbox.ts";
-import { producerService } from "../world/probe-domain.ts";
+import { listUnpublishedIds } from "../world/outbox.ts";
+import { createProducerService } from "../world/probe-domain.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import { DEBEZIUM, DEBEZIUM_QUEUE, openDebezium } from "./lib/debezium.ts";
@@ -42,7 +42,7 @@ export const relayBench: Bench = {
     const fixture = await openFixture();
     const broker = await fixture.world.startBroker({
       contracts: probeContracts,
-      services: [producerService(), relayService],
+      services: [createProducerService(), relayService],
     });
     const { relay } = broker.getLocalService("relay") as unknown as { relay: Relay };
     await relay.stop();
@@ -95,7 +95,7 @@ async function drainByRelay(fixture: Fixture, relay: Relay): Promise<Figures> {
   const result = computeRate(ROW_COUNT, startedAt);
   await inserted;
   await relay.stop();
-  const unpublishedRows = await unpublished(fixture.database("tickets"));
+  const unpublishedRows = await listUnpublishedIds(fixture.database("tickets"));
   if (unpublishedRows.length > 0)
     throw new Error(`${unpublishedRows.length} rows have no receipt.`);
   await resetOutbox(fixture, "tickets");

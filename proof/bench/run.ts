@@ -15,7 +15,7 @@
 
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run } from "../../cli/terminal/say.ts";
-import { commit, machine } from "../world/figures.ts";
+import { describeMachine, readCurrentCommit } from "../world/figures.ts";
 import { startOwnServers } from "../world/own-servers.ts";
 import { backlog } from "./backlog.ts";
 import { buildings } from "./buildings.ts";
@@ -120,8 +120,8 @@ run(async () => {
   try {
     const report: Report = {
       at: new Date().toISOString(),
-      commit: commit(),
-      machine: { ...machine(), ...(await loadServerVersions()) },
+      commit: readCurrentCommit(),
+      machine: { ...describeMachine(), ...(await loadServerVersions()) },
       asked: [
         "npm run bench --",
         ...argv.map((argument) => replaceAgainstValue(argument, against, otherName)),

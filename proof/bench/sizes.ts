@@ -1,7 +1,7 @@
 /** Measures how much disk space a ticket takes, and how long the import of the largest allowed bank statement takes. */
-import { IBAN, statements } from "../world/big-files.ts";
+import { buildStatementFiles, IBAN } from "../world/big-files.ts";
 import type { World } from "../world/cluster.ts";
-import { databasesOf } from "../world/databases.ts";
+import { listDatabases } from "../world/databases.ts";
 import { type Person, type Rest, startProduct } from "../world/product.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { openWorld } from "./lib/world.ts";
@@ -30,7 +30,7 @@ const STORAGE_CATEGORIES = {
 async function measureStorage({ client, env }: World): Promise<Figures> {
   await client.db("admin").command({ fsync: 1 });
   const sizes: Record<string, number> = {};
-  for (const db of await databasesOf(client, env.DB_PREFIX))
+  for (const db of await listDatabases(client, env.DB_PREFIX))
     for (const collection of await db.collections()) {
       const name = collection.namespace.slice(env.DB_PREFIX.length + 1);
       const [category = ""] =
@@ -121,7 +121,7 @@ export const statement: Bench = {
       const asManager = rest.as(manager);
       const building = `/buildings/${buildingId}`;
       await rest.ok(200, asManager.patch(`${building}/billing`, { iban: IBAN }));
-      const file = await statements(STATEMENT_MIB * 2 ** 20)[
+      const file = await buildStatementFiles(STATEMENT_MIB * 2 ** 20)[
         "a statement full of payments"
       ]?.();
       const headers = { "content-type": "application/octet-stream" };

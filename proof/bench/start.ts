@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { findFreePort } from "../../cli/system/ports.ts";
 import { createWorld } from "../world/cluster.ts";
-import { READY_MS } from "../world/node-process.ts";
-import { follow } from "../world/npm-start.ts";
+import { NODE_READY_TIMEOUT_MS } from "../world/node-process.ts";
+import { watchProcess } from "../world/npm-start.ts";
 import { ADMIN, Rest } from "../world/product.ts";
 import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Goal, Variant } from "./lib/bench.ts";
@@ -71,9 +71,9 @@ async function openVariant(
     [NO_WARNING_FLAG, ...START_COMMANDS[distribution]],
     { cwd: root, env },
   );
-  const started = follow(supervisor, join(root, ".data"));
+  const started = watchProcess(supervisor, join(root, ".data"));
   registerCleanup(started.dispose);
-  await started.said("ready http", READY_MS);
+  await started.said("ready http", NODE_READY_TIMEOUT_MS);
   const rest = new Rest(`http://127.0.0.1:${env.PORT}`);
   const { accessToken } = (await rest.post("/auth/login", ADMIN)).body;
   const readiness = new URL("/health/ready", started.run()?.metricsUrl);
@@ -87,7 +87,7 @@ async function openVariant(
     await waitFor(
       () => findNodePid() !== killedPid && isResponding().catch(() => false),
       {
-        deadlineMs: READY_MS,
+        deadlineMs: NODE_READY_TIMEOUT_MS,
         message: () => `an answer of the new node\n${started.output()}`,
       },
     );

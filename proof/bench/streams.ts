@@ -2,8 +2,8 @@ import { setTimeout as delay } from "node:timers/promises";
 import pLimit from "p-limit";
 import { MAX_STREAMS_PER_USER } from "../../services/gateway/streams/limits.ts";
 import type { World } from "../world/cluster.ts";
-import { rssOf } from "../world/figures.ts";
-import { Listener } from "../world/listener.ts";
+import { readRssMb } from "../world/figures.ts";
+import { EventStreamClient } from "../world/listener.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { startMeasuredNode } from "./lib/node.ts";
 import { getFigure } from "./lib/summary.ts";
@@ -57,16 +57,16 @@ async function measureOpenStreams(
 ): Promise<Figures> {
   const { rest, ready, stop, pid } = await startMeasuredNode(world);
   await ready();
-  const before = rssOf(pid);
-  const listeners: Listener[] = [];
+  const before = readRssMb(pid);
+  const listeners: EventStreamClient[] = [];
   for (const token of tokens) {
     const userListeners = Array.from({ length: MAX_STREAMS_PER_USER }, () =>
-      Listener.open(rest, token),
+      EventStreamClient.open(rest, token),
     );
     listeners.push(...(await Promise.all(userListeners)));
   }
   await delay(KEEP_OPEN_MS);
-  const rss = rssOf(pid);
+  const rss = readRssMb(pid);
   if (listeners.some(({ isEnded }) => isEnded)) throw new Error("A stream has ended.");
   for (const listener of listeners) listener.close();
   await stop();

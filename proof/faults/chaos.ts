@@ -8,7 +8,7 @@
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
-import { commit } from "../world/figures.ts";
+import { readCurrentCommit } from "../world/figures.ts";
 import { Chaos } from "./lib/chaos.ts";
 import { Lab } from "./lib/lab.ts";
 import { saveReport } from "./lib/report.ts";
@@ -41,7 +41,7 @@ run(async () => {
     const result = await chaos.run();
     console.log(JSON.stringify(result, null, 2));
     console.log(result.verdict);
-    saveReport({ chaos: [result] }, { commit: commit(), isWhole: true });
+    saveReport({ chaos: [result] }, { commit: readCurrentCommit(), isWhole: true });
     process.exitCode = result.passed ? 0 : 1;
   } finally {
     await cleanUp();

@@ -17,7 +17,7 @@ import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { fail, run, say } from "../../cli/terminal/say.ts";
-import { commit } from "../world/figures.ts";
+import { readCurrentCommit } from "../world/figures.ts";
 import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";
 import { type RunInfo, saveReport, writePage } from "./lib/report.ts";
@@ -56,7 +56,7 @@ run(async () => {
   );
   // The commit is read before the run, because another commit may be checked out during a long run.
   const runInfo = isReported
-    ? { commit: commit(), isWhole: positionals.length === 0 }
+    ? { commit: readCurrentCommit(), isWhole: positionals.length === 0 }
     : undefined;
   if (values.mutants) return runMutantsAndExit(positionals, runInfo);
   const selection = selectScenarios(allScenarios, positionals);

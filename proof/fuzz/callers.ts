@@ -2,7 +2,12 @@
  * The users who send the fuzzer's requests, one for each role. A user logs in again if a request has ended their
  * session.
  */
-import { ACTORS, type ActorName, type House, seedHouse } from "../world/matrix.ts";
+import {
+  ACTORS,
+  type ActorName,
+  type MatrixFixture,
+  seedMatrixFixture,
+} from "../world/matrix.ts";
 import type { Person, Rest } from "../world/product.ts";
 
 const INVALID_TOKEN = "eyJhbGciOiJub25lIn0.e30.";
@@ -17,21 +22,25 @@ const MAX_ATTEMPTS = 3;
 export type ResetLoginLimits = () => Promise<unknown>;
 
 export class Callers {
-  readonly house: House;
+  readonly house: MatrixFixture;
   readonly #rest: Rest;
   readonly #usersByRole = new Map<string, Person>();
   readonly #pendingLogins = new Map<string, Promise<void>>();
 
   readonly #resetLoginLimits: ResetLoginLimits;
 
-  private constructor(rest: Rest, house: House, resetLoginLimits: ResetLoginLimits) {
+  private constructor(
+    rest: Rest,
+    house: MatrixFixture,
+    resetLoginLimits: ResetLoginLimits,
+  ) {
     this.#rest = rest;
     this.house = house;
     this.#resetLoginLimits = resetLoginLimits;
   }
 
   static async create(rest: Rest, resetLoginLimits: ResetLoginLimits): Promise<Callers> {
-    const house = await seedHouse(rest, await rest.admin());
+    const house = await seedMatrixFixture(rest, await rest.admin());
     const callers = new Callers(rest, house, resetLoginLimits);
     // Creates a new user for each role, so that random requests don't change the users that the test building was set
     // up with.

@@ -6,12 +6,12 @@ import fc from "fast-check";
 import { contracts } from "../../services/contracts.ts";
 import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import {
+  buildStatementFiles,
+  buildUploadFiles,
+  buildWorstCaseForm,
+  CSV_FILES,
   FORM_TYPE,
-  form,
   IBAN,
-  statements,
-  TABLES,
-  uploads,
 } from "../world/big-files.ts";
 import { PNG, Rest } from "../world/product.ts";
 import { Callers } from "./callers.ts";
@@ -128,13 +128,13 @@ class LimitTester {
     for (const extreme of generateExtremes(operation, draft, seed))
       await measure({ ...smallUpload, ...extreme });
     if (!maxBytes) return costs;
-    for (const [description, build] of Object.entries(uploads(maxBytes)))
+    for (const [description, build] of Object.entries(buildUploadFiles(maxBytes)))
       await measure({
         description,
         draft,
         body: { bytes: await build(), type: FILE_TYPE },
       });
-    const body = { bytes: form(maxBytes), type: FORM_TYPE };
+    const body = { bytes: buildWorstCaseForm(maxBytes), type: FORM_TYPE };
     await measure({ description: "a form at the limit", draft, body });
     return costs;
   }
@@ -161,7 +161,7 @@ class LimitTester {
     const withBody = (bytes: Buffer, type: string) => ({ body: { bytes, type } });
     const createBuilding = () => this.#createBuilding();
     if (body?.content.has("text/csv")) {
-      for (const [description, build] of Object.entries(TABLES))
+      for (const [description, build] of Object.entries(CSV_FILES))
         await measure(description, createBuilding, withBody(await build(), "text/csv"));
       if (path.endsWith("/import")) this.#largestBuildingId = this.#newestBuildingId;
     }
@@ -176,7 +176,7 @@ class LimitTester {
       );
     const maxBytes = maxUploadBytesByRoute.get(`${method} ${path}`);
     if (path.endsWith("/statements") && maxBytes)
-      for (const [description, build] of Object.entries(statements(maxBytes)))
+      for (const [description, build] of Object.entries(buildStatementFiles(maxBytes)))
         await measure(description, createBuilding, {
           ...withBody(await build(), FILE_TYPE),
           query: { name: "s.xml" },

@@ -1,4 +1,4 @@
-/** Reconciles the ledger, payments, refunds and bookings with each other. */
+/** Checks that the ledger, the payments, the refunds and the bookings agree with each other. */
 import type { Db } from "mongodb";
 import type {
   PaymentDoc,
@@ -12,7 +12,7 @@ import {
   loadStoredBalances,
 } from "../../services/billing/ledger/trial-balance.ts";
 import { findDailyFaults } from "./daily-books.ts";
-import { accountFaults, readAccounts } from "./payer-accounts.ts";
+import { findAccountFaults, loadLedgerAccounts } from "./payer-accounts.ts";
 
 interface Booking {
   _id: string;
@@ -28,17 +28,22 @@ export interface Books {
 
 const sumBy = <T>(
   items: readonly T[],
-  keyOf: (item: T) => string,
-  amountOf: (item: T) => number,
+  getKey: (item: T) => string,
+  getAmount: (item: T) => number,
 ) => {
   const sums = new Map<string, number>();
   for (const item of items)
-    sums.set(keyOf(item), (sums.get(keyOf(item)) ?? 0) + amountOf(item));
+    sums.set(getKey(item), (sums.get(getKey(item)) ?? 0) + getAmount(item));
   return sums;
 };
 
-/** Describes each inconsistency; empty if there are none. Pure. */
-export function bookFaults({ postings, payments, refunds, bookings }: Books): string[] {
+/** Returns one sentence for each inconsistency in the given documents, or an empty list if there is none. */
+export function findBookFaults({
+  postings,
+  payments,
+  refunds,
+  bookings,
+}: Books): string[] {
   const faults: string[] = [];
   const sums = sumBy(
     postings,
@@ -47,30 +52,31 @@ export function bookFaults({ postings, payments, refunds, bookings }: Books): st
   );
   for (const [entry, sum] of sums)
     if (sum !== 0) faults.push(`The entry ${entry} adds up to ${sum}.`);
-  const byCause = Map.groupBy(postings, ({ cause }) => cause);
-  const backOf = sumBy(
+  const postingsByCause = Map.groupBy(postings, ({ cause }) => cause);
+  const refundedByPayment = sumBy(
     refunds,
     ({ paymentId }) => paymentId,
     ({ amount }) => amount,
   );
-  const statusOf = new Map(bookings.map(({ _id, status }) => [_id, status]));
+  const statusByBooking = new Map(bookings.map(({ _id, status }) => [_id, status]));
   for (const payment of payments) {
     const { _id, subject } = payment;
-    const booking = subject.type === "booking" ? statusOf.get(subject.id) : undefined;
+    const bookingStatus =
+      subject.type === "booking" ? statusByBooking.get(subject.id) : undefined;
     faults.push(
-      ...creditFaults(payment, byCause.get(`payment.succeeded/${_id}`) ?? []),
-      ...refundFaults(payment, backOf.get(_id) ?? 0),
-      ...bookingFaults(payment, booking),
+      ...findCreditFaults(payment, postingsByCause.get(`payment.succeeded/${_id}`) ?? []),
+      ...findRefundFaults(payment, refundedByPayment.get(_id) ?? 0),
+      ...findBookingFaults(payment, bookingStatus),
     );
   }
   for (const { _id, splitFrom = _id } of refunds)
-    if (!byCause.has(`refund.accepted/${splitFrom}`))
+    if (!postingsByCause.has(`refund.accepted/${splitFrom}`))
       faults.push(`The refund ${_id} is in no entry.`);
   return faults;
 }
 
-/** A successful payment must credit the payer's receivable exactly once. */
-function creditFaults(
+/** Checks that a successful payment has exactly one posting that credits the payer, and that other payments have none. */
+function findCreditFaults(
   { _id, status, amount, account }: PaymentDoc,
   postings: readonly PostingDoc[],
 ): string[] {
@@ -82,7 +88,7 @@ function creditFaults(
     : [`The payment ${_id} is ${status} and has ${credits.length} credits.`];
 }
 
-const refundFaults = (
+const findRefundFaults = (
   { _id, amount, refundedAmount }: PaymentDoc,
   refunded: number,
 ): string[] =>
@@ -92,45 +98,57 @@ const refundFaults = (
         `Of the payment ${_id} over ${amount}, ${refundedAmount} are claimed and ${refunded} refunded.`,
       ];
 
-/** Statuses in which the payer doesn't have the booking. */
-const LOST = ["expired", "rejected", "pending_payment"];
+/** The statuses of a booking in which the payer doesn't get what was booked, so a payment must have been refunded. */
+const UNBOOKED_STATUSES = ["expired", "rejected", "pending_payment"];
 
-function bookingFaults(
+function findBookingFaults(
   { _id, status, amount, refundedAmount }: PaymentDoc,
-  booking: string | undefined,
+  bookingStatus: string | undefined,
 ): string[] {
   if (status !== "succeeded")
-    return booking === "confirmed"
+    return bookingStatus === "confirmed"
       ? [`The booking of ${_id} is confirmed and not paid.`]
       : [];
-  return booking !== undefined && LOST.includes(booking) && refundedAmount < amount
+  return bookingStatus !== undefined &&
+    UNBOOKED_STATUSES.includes(bookingStatus) &&
+    refundedAmount < amount
     ? [
-        `The payment ${_id} is paid, its booking ${booking}, and only ${refundedAmount} went back.`,
+        `The payment ${_id} is paid, its booking ${bookingStatus}, and only ${refundedAmount} went back.`,
       ]
     : [];
 }
 
-/** Call this when the product is idle. */
-export async function readBooks(billing: Db, booking: Db): Promise<string[]> {
-  const [entries, charged, back, bookings] = await Promise.all([
-    billing.collection<PostingDoc>(POSTINGS).find().toArray(),
-    payments(billing).find().toArray(),
-    refunds(billing).find().toArray(),
-    booking
+/**
+ * Reads the billing and booking databases, and returns one sentence for each inconsistency. Call it when the product is
+ * idle, because unfinished work would look like an inconsistency.
+ */
+export async function loadBookFaults(billingDb: Db, bookingDb: Db): Promise<string[]> {
+  const [allPostings, allPayments, allRefunds, bookings] = await Promise.all([
+    billingDb.collection<PostingDoc>(POSTINGS).find().toArray(),
+    payments(billingDb).find().toArray(),
+    refunds(billingDb).find().toArray(),
+    bookingDb
       .collection<Booking>("bookings")
       .find({ amount: { $gt: 0 } }, { projection: { status: 1 } })
       .toArray(),
   ]);
-  const { balances } = await computeBalancesFromPostings(billing);
-  const kept = await loadStoredBalances(billing);
-  const differing = [...balances].filter(
-    ([key, { balance }]) => (kept.get(key)?.balance ?? 0) !== balance,
+  const { balances } = await computeBalancesFromPostings(billingDb);
+  const storedBalances = await loadStoredBalances(billingDb);
+  const wrongBalances = [...balances].filter(
+    ([key, { balance }]) => (storedBalances.get(key)?.balance ?? 0) !== balance,
   );
-  const accounts = await readAccounts(billing, entries);
+  const accounts = await loadLedgerAccounts(billingDb, allPostings);
   return [
-    ...bookFaults({ postings: entries, payments: charged, refunds: back, bookings }),
-    ...accountFaults(accounts),
+    ...findBookFaults({
+      postings: allPostings,
+      payments: allPayments,
+      refunds: allRefunds,
+      bookings,
+    }),
+    ...findAccountFaults(accounts),
     ...findDailyFaults(accounts),
-    ...differing.map(([key]) => `The kept balance ${key} is not that of the postings.`),
+    ...wrongBalances.map(
+      ([key]) => `The kept balance ${key} is not that of the postings.`,
+    ),
   ];
 }

@@ -1,25 +1,29 @@
-/** A clock that tests move: `await clock.advance(60_000)`. */
+/** A clock that tests can move forward, for example with `await clock.advance(60_000)`. */
 export interface TestClock {
   (): Date;
-  /** Milliseconds ahead of the real time. */
+  /** The number of milliseconds by which this clock is ahead of the real time. */
   readonly ahead: number;
-  /** Lets the worlds that use it settle, moves, and lets them settle again, which runs the jobs that have become due. */
+  /**
+   * Moves the clock forward by `ms`. Before and after the move, it waits until all services that use the clock are
+   * idle, so the jobs that became due have run when it resolves.
+   */
   advance(ms: number): Promise<void>;
-  /** The same, to this many milliseconds ahead of the real time. */
+  /** Sets the clock to `ms` ahead of the real time. Before and after the move, it waits until the services are idle. */
   setAhead(ms: number): Promise<void>;
-  /** Moves without waiting: before a world starts, or to interrupt work that is running. */
+  /** Moves the clock without waiting. Use it before the services start, or to interrupt work that is running. */
   jump(ms: number): void;
-  /** The `settled` of each world that uses it. */
+  /** One function for each test environment ("world") that uses this clock. It waits until that world is idle. */
   readonly worlds: Set<() => Promise<void>>;
 }
 
-export function testClock(): TestClock {
+export function createTestClock(): TestClock {
   const worlds: TestClock["worlds"] = new Set();
-  const settle = () => Promise.all([...worlds].map((settled) => settled()));
-  const move = async (by: () => number): Promise<void> => {
-    await settle();
-    clock.jump(by());
-    await settle();
+  const settleWorlds = () =>
+    Promise.all([...worlds].map((waitUntilIdle) => waitUntilIdle()));
+  const move = async (getDeltaMs: () => number): Promise<void> => {
+    await settleWorlds();
+    clock.jump(getDeltaMs());
+    await settleWorlds();
   };
   const clock = Object.assign((): Date => new Date(Date.now() + clock.ahead), {
     ahead: 0,

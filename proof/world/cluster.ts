@@ -1,4 +1,7 @@
-/** In-process brokers on real servers, each test file with a vhost and a database prefix of its own. */
+/**
+ * Creates a "world": a test environment in which Moleculer brokers run in this process, on real MongoDB and RabbitMQ
+ * servers. Each world has its own vhost and database prefix, so test files can run in parallel.
+ */
 import { type BrokerOptions, ServiceBroker, type ServiceSchema } from "moleculer";
 import { MongoClient } from "mongodb";
 import type { Clock } from "#backbone/basics";
@@ -13,54 +16,60 @@ import type { Env } from "#shared/settings/env";
 import { tracingMiddlewares } from "#shared/tracing/middleware";
 import { readEnv } from "../../services/settings.ts";
 import type { TestClock } from "./clock.ts";
-import { newGround } from "./ground.ts";
+import { createResources } from "./ground.ts";
 import { testServers } from "./servers.ts";
 import {
+  coalesceRuns,
   createWhenSettled,
   DEADLINE_MS,
   LONG_LEASE_MS,
-  shared,
   type WhenSettled,
   waitFor,
 } from "./waits.ts";
 
 export interface World {
   env: Env;
-  /** A client of the test's own. */
+  /** A MongoDB client for the test's own queries. */
   client: MongoClient;
-  /** A broker with these services, started; stopped by `dispose`. Any number of them share the world. */
+  /** Starts a broker with the given services. A world can have any number of brokers, and `dispose` stops them all. */
   startBroker: (options: NodeOptions) => Promise<ServiceBroker>;
-  /** Waits until all its brokers are idle; see `mixins/testing/settled.ts`. */
+  /** Waits until all brokers of this world are idle, which means that no event or due job is left to process. */
   settled: () => Promise<void>;
   whenSettled: WhenSettled;
-  /** Others that `settled` waits for, such as a provider that sends webhooks. By name: whether it is still at work. */
+  /**
+   * Things outside the brokers that `settled` also waits for, such as a payment provider that sends webhooks. The key
+   * is a name for error messages, and the function returns true while there is still work.
+   */
   outsiders: Map<string, () => boolean>;
-  /** Stops all brokers, releases databases and vhost. */
+  /** Stops all brokers, and releases the world's databases and vhost. */
   dispose: () => Promise<void>;
 }
 
 export interface NodeOptions {
   contracts: readonly Contract[];
-  /** A schema, or a function of the broker that makes one, as in a service file. */
+  /** The services to start. Each is a service schema, or a function that builds the schema from the broker. */
   services: readonly (ServiceSchema | ((broker: ServiceBroker) => ServiceSchema))[];
   env?: Partial<Env>;
   clock?: Clock | TestClock;
-  /** Default: no metrics are kept. */
+  /** The address at which the broker serves its metrics. By default, no metrics are collected. */
   metricsAt?: MetricsAddress;
   broker?: BrokerOptions;
 }
 
-/** `overrides`: settings that differ from the defaults (a long lease, and a short sweep). */
+/**
+ * Creates a test environment with its own databases and vhost, in which brokers can be started.
+ * @param overrides settings that replace the tests' defaults, such as the relay's long lease and short sweep interval
+ */
 export async function createWorld(
   overrides: Partial<Env> = {},
   servers = testServers(),
-  takeGround = newGround,
+  acquireResources = createResources,
 ): Promise<World> {
   const { mongoUrl } = servers;
-  // As the services read: what the test has seen, they see too.
+  // The services read with the read concern "majority". The test does too, so whatever it reads is visible to them.
   const client = new MongoClient(mongoUrl, { readConcernLevel: "majority" });
-  const { prefix, amqpUrl, release } = await takeGround(client, servers);
-  const base = readEnv({
+  const { prefix, amqpUrl, release } = await acquireResources(client, servers);
+  const defaultEnv = readEnv({
     NODE_ENV: "test",
     MONGO_URL: mongoUrl,
     AMQP_URL: amqpUrl,
@@ -70,29 +79,29 @@ export async function createWorld(
     AI_MODEL_DIR: "off",
   });
   const env: Env = {
-    ...base,
+    ...defaultEnv,
     RELAY_LEASE_MS: LONG_LEASE_MS,
     RELAY_SWEEP_MS: 2_000,
     RATE_LIMIT_PER_MINUTE: 0,
-    // A slow answer of a busy machine is none of 503.
+    // The timeout is long so that a slow response on a busy machine does not turn into a 503.
     REQUEST_TIMEOUT_MS: 30_000,
     ADMIN_PASSWORD: "correct horse battery",
     ...overrides,
   };
   const brokers: ServiceBroker[] = [];
-  const outsiders: World["outsiders"] = new Map();
+  const externalActors: World["outsiders"] = new Map();
   const listBusy = (): string[] =>
-    [...outsiders].flatMap(([name, isBusy]) => (isBusy() ? name : []));
-  const isQuiet = async (): Promise<boolean> => {
+    [...externalActors].flatMap(([name, isBusy]) => (isBusy() ? name : []));
+  const isIdle = async (): Promise<boolean> => {
     if (listBusy().length > 0) return false;
     await settledOn(brokers, { deadlineMs: DEADLINE_MS });
     return listBusy().length === 0;
   };
-  const settled = shared(async () => {
-    await waitFor(isQuiet, { message: () => `the end of ${listBusy().join(", ")}` });
+  const settled = coalesceRuns(async () => {
+    await waitFor(isIdle, { message: () => `the end of ${listBusy().join(", ")}` });
   });
   const startBroker = async (options: NodeOptions): Promise<ServiceBroker> => {
-    const broker = makeBroker(
+    const broker = createBroker(
       { ...env, ...options.env, NODE_ID: `${prefix}-${brokers.length}` },
       options,
     );
@@ -107,10 +116,18 @@ export async function createWorld(
     await client.close();
   };
   const whenSettled = createWhenSettled(settled);
-  return { env, client, startBroker, settled, whenSettled, outsiders, dispose };
+  return {
+    env,
+    client,
+    startBroker,
+    settled,
+    whenSettled,
+    outsiders: externalActors,
+    dispose,
+  };
 }
 
-function makeBroker(
+function createBroker(
   env: Env,
   { contracts, services, clock, metricsAt, broker: options }: NodeOptions,
 ): ServiceBroker {
@@ -142,8 +159,10 @@ function makeBroker(
   return broker;
 }
 
-/** Base URL of the gateway on this broker. */
-export function urlOf(broker: { getLocalService(name: string): unknown }): string {
+/** Returns the base URL of the HTTP gateway that runs on this broker. */
+export function getGatewayUrl(broker: {
+  getLocalService(name: string): unknown;
+}): string {
   const { server } = broker.getLocalService("api") as {
     server: { address(): { port: number } };
   };

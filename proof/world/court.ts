@@ -1,53 +1,63 @@
-/** A fixture building with a paid court, and helpers to book it. */
-import { readBooks } from "./books.ts";
+/** A test fixture: a building with a sports court that costs money, and helpers to book that court. */
+import { loadBookFaults } from "./books.ts";
 import type { World } from "./cluster.ts";
-import type { Till } from "./paying.ts";
+import type { PaymentClient } from "./paying.ts";
 import type { Body, Person, Rest } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
-const HOUR = 3_600_000;
-const ALWAYS = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
+const HOUR_MS = 3_600_000;
+const ALWAYS_OPEN = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
 
-export interface Court {
+export interface CourtFixture {
   admin: Person;
   manager: Person;
   buildingId: string;
   unitId: string;
-  /** Creates a resident. */
+  /** Creates a user, and makes that user a resident of the building. */
   moveIn(name: string): Promise<Person>;
   /** Creates a court that costs 12.00 an hour, unless `rules` override that. */
   newCourt(rules?: object): Promise<Body>;
   /** Books one hour, starting `inHours` from now. */
   book(person: Person, court: Body, inHours?: number): Promise<Body>;
-  /** Booked and paid. */
+  /**
+   * Books one hour and pays for it. Waits until the booking is confirmed, or awaits approval if the court requires
+   * that.
+   */
   bookPaid(
     person: Person,
     court: Body,
     inHours?: number,
   ): Promise<{ booking: Body; paymentId: string }>;
-  /** Polls a resource as the administrator until `fits` holds. */
-  until(path: string, fits: (body: Body) => unknown, what: string): Promise<Body>;
+  /** Polls the path as the administrator until `predicate` accepts the response body, and returns that body. */
+  until(
+    path: string,
+    predicate: (body: Body) => unknown,
+    description: string,
+  ): Promise<Body>;
   becomes(path: string, status: string): Promise<Body>;
   /** Waits until the person has a notification with this title. */
   isTold(person: Person, title: string): Promise<unknown>;
 }
 
-export async function openCourt(till: Till, clock = () => new Date()): Promise<Court> {
-  const { rest } = till;
+export async function createCourtFixture(
+  paymentClient: PaymentClient,
+  clock = () => new Date(),
+): Promise<CourtFixture> {
+  const { rest } = paymentClient;
   const admin = await rest.admin();
-  const house = await rest.newBuilding(admin, "Lime");
-  const { manager, buildingId, unitId } = house;
-  const until: Court["until"] = (path, fits, what) => {
-    let last: Body;
+  const building = await rest.newBuilding(admin, "Lime");
+  const { manager, buildingId, unitId } = building;
+  const until: CourtFixture["until"] = (path, predicate, description) => {
+    let lastBody: Body;
     return waitFor(
       async () => {
-        ({ body: last } = await rest.as(admin).get(path));
-        return fits(last) ? last : undefined;
+        ({ body: lastBody } = await rest.as(admin).get(path));
+        return predicate(lastBody) ? lastBody : undefined;
       },
-      { message: () => `${path} ${what}; it is ${JSON.stringify(last)}` },
+      { message: () => `${path} ${description}; it is ${JSON.stringify(lastBody)}` },
     );
   };
-  const court: Court = {
+  const fixture: CourtFixture = {
     admin,
     manager,
     buildingId,
@@ -58,76 +68,83 @@ export async function openCourt(till: Till, clock = () => new Date()): Promise<C
       return person;
     },
     newCourt: async (rules = {}) => {
-      const asked = {
+      const resourceParams = {
         name: "Court",
         kind: "court",
         unit: "hour",
-        openingHours: ALWAYS,
+        openingHours: ALWAYS_OPEN,
         price: 1_200,
         ...rules,
       };
       return (
         await rest.ok(
           201,
-          rest.as(manager).post(`/buildings/${buildingId}/resources`, asked),
+          rest.as(manager).post(`/buildings/${buildingId}/resources`, resourceParams),
         )
       ).body;
     },
     book: async (person, { id }, inHours = 48) => {
-      const from = (Math.floor(clock().getTime() / HOUR) + inHours) * HOUR;
+      const from = (Math.floor(clock().getTime() / HOUR_MS) + inHours) * HOUR_MS;
       const span = {
         from: new Date(from).toISOString(),
-        to: new Date(from + HOUR).toISOString(),
+        to: new Date(from + HOUR_MS).toISOString(),
       };
       return (
         await rest.ok(201, rest.as(person).post("/bookings", { resourceId: id, ...span }))
       ).body;
     },
-    bookPaid: async (person, what, inHours) => {
-      const booking = await court.book(person, what, inHours);
-      const paymentId = await till.payFor(person, booking.id);
-      const to = what.needsApproval ? "pending_approval" : "confirmed";
-      return { booking: await court.becomes(`/bookings/${booking.id}`, to), paymentId };
+    bookPaid: async (person, resource, inHours) => {
+      const booking = await fixture.book(person, resource, inHours);
+      const paymentId = await paymentClient.payFor(person, booking.id);
+      const expectedStatus = resource.needsApproval ? "pending_approval" : "confirmed";
+      return {
+        booking: await fixture.becomes(`/bookings/${booking.id}`, expectedStatus),
+        paymentId,
+      };
     },
     until,
     becomes: (path, status) =>
       until(path, (body) => body.status === status, `to be ${status}`),
-    isTold: (person, wanted) =>
+    isTold: (person, expectedTitle) =>
       waitFor(
         async () =>
           (await rest.as(person).get("/notifications?limit=100")).body.items.some(
-            ({ title }: Body) => title === wanted,
+            ({ title }: Body) => title === expectedTitle,
           ),
-        { message: `"${wanted}" for ${person.email}` },
+        { message: `"${expectedTitle}" for ${person.email}` },
       ),
   };
-  return court;
+  return fixture;
 }
 
-/** Asserts that the ledger sums to 0, that stored balances match the postings, and that the provider agrees. */
+/**
+ * Asserts that the ledger sums to 0, that the stored balances match the postings, and that the payment provider has the
+ * same payments as the product.
+ */
 export async function expectBooksToBalance(
   { client, env }: World,
   rest: Rest,
   admin: Person,
 ): Promise<void> {
-  const rebuilt = (
+  const rebuildResult = (
     await rest.ok(200, rest.as(admin).post("/ops/billing/trial-balance/rebuild"))
   ).body;
   const balance = (await rest.ok(200, rest.as(admin).get("/ops/billing/trial-balance")))
     .body;
-  if (rebuilt.postings === 0)
+  if (rebuildResult.postings === 0)
     throw new Error("There are no postings: nothing was checked.");
-  if (rebuilt.corrected.length > 0 || !balance.balanced)
-    throw new Error(JSON.stringify({ rebuilt, balance }));
-  const [billing, booking] = ["billing", "booking"].map((name) =>
+  if (rebuildResult.corrected.length > 0 || !balance.balanced)
+    throw new Error(JSON.stringify({ rebuilt: rebuildResult, balance }));
+  const [billingDb, bookingDb] = ["billing", "booking"].map((name) =>
     client.db(`${env.DB_PREFIX}_${name}`),
   );
-  if (!billing || !booking) throw new Error("There is no database.");
-  // A credit note that was asked for while its invoice was being issued is tried again a second later.
+  if (!billingDb || !bookingDb) throw new Error("There is no database.");
+  // The books are polled because a credit note may still be missing. If it was requested while its invoice was being
+  // issued, billing retries it a second later.
   let faults: string[] = [];
   await waitFor(
     async () => {
-      faults = await readBooks(billing, booking);
+      faults = await loadBookFaults(billingDb, bookingDb);
       return faults.length === 0;
     },
     { message: () => faults.join("\n") },

@@ -1,15 +1,18 @@
-/** Creates users and residents through events alone, for buildings too large to populate through the API. */
+/**
+ * Creates users and residents by publishing events only. This is for buildings that are too large to fill through the
+ * API.
+ */
 import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
 import { settled } from "#backbone/testing";
 import type { OwnEvent, PayloadOf } from "#shared/contract";
 
-export interface Neighbour {
+export interface FakeUser {
   id: string;
   email: string;
 }
 
-/** Publishes events of a service, in one transaction. */
+/** Publishes one event for each payload in the name of `service`, all in one transaction. */
 export const publishEvents = <O extends string, K extends OwnEvent<O>>(
   broker: ServiceBroker,
   service: O,
@@ -22,12 +25,15 @@ export const publishEvents = <O extends string, K extends OwnEvent<O>>(
       payloads.map((payload) => tx.publish(eventType, payload)),
     );
 
-/** Creates users who have no account but are known to all consumers of iam's events. */
-export async function neighbours(
+/**
+ * Creates users by publishing `user.updated` events. The consumers of these events then know the users, but the users
+ * have no account and can't log in.
+ */
+export async function publishNewUsers(
   broker: ServiceBroker,
   count: number,
-  more: object = {},
-): Promise<Neighbour[]> {
+  extraFields: object = {},
+): Promise<FakeUser[]> {
   const people = Array.from({ length: count }, () => {
     const id = newId();
     return { id, email: `n-${id}@example.com` };
@@ -43,7 +49,7 @@ export async function neighbours(
         displayName: "Neighbour",
         locale: "en",
         timeZone: "UTC",
-        ...more,
+        ...extraFields,
       },
       version: 2,
     })),
@@ -51,13 +57,15 @@ export async function neighbours(
   return people;
 }
 
-/** For hundreds of events to every consumer, on slow cores. */
-const MOVING_MS = 120_000;
+/**
+ * How long to wait for the move-ins. It is long because every consumer gets hundreds of events, possibly on slow cores.
+ */
+const MOVE_IN_DEADLINE_MS = 120_000;
 
-/** Moves everybody into one unit of the building, and waits until the broker's services know. */
-export async function moveAllIn(
+/** Makes all the people residents of one unit, and waits until the broker's services have handled the events. */
+export async function publishMoveIns(
   broker: ServiceBroker,
-  people: readonly Neighbour[],
+  people: readonly FakeUser[],
   buildingId: string,
   unitId = newId(),
 ): Promise<void> {
@@ -76,5 +84,5 @@ export async function moveAllIn(
       version: 2,
     })),
   );
-  await settled(broker, { deadlineMs: MOVING_MS });
+  await settled(broker, { deadlineMs: MOVE_IN_DEADLINE_MS });
 }

@@ -1,6 +1,8 @@
 /**
- * Checks the books of every day. Today's balances are the sums of the documents (payer-accounts.ts). So are those of every
- * earlier day, if each document with all of its corrections has moved the ledger on its own day only. Pure.
+ * Checks that the ledger's balances are correct for every past day.
+ * Other checks prove that today's balances equal the sums of the documents (receipts, transfers and so on). The past
+ * balances are then correct too, provided that each document and its corrections change the ledger only on the
+ * document's own day. This file checks that condition.
  */
 import { toAccountGroup } from "../../services/billing/ledger/accounts.ts";
 import type { PostingDoc } from "../../services/billing/ledger/postings.ts";
@@ -16,48 +18,56 @@ export interface DailyBooks {
   transfers: readonly DatedDocument[];
 }
 
-const OF_DOCUMENT = /^(?:receipt|repayment|opening|write_off|transfer)\.[a-z_]+\/([^/]+)/;
+const DOCUMENT_CAUSE_PATTERN =
+  /^(?:receipt|repayment|opening|write_off|transfer)\.[a-z_]+\/([^/]+)/;
 
-const realDay = ({ movedOn, day }: PostingDoc): string | undefined => movedOn ?? day;
+const getRealDay = ({ movedOn, day }: PostingDoc): string | undefined => movedOn ?? day;
 
 function findUnbalanced(
   postings: readonly PostingDoc[],
   toKey: (posting: PostingDoc) => string,
 ): [key: string, sum: number][] {
   return [...Map.groupBy(postings, toKey)]
-    .map(([key, some]): [string, number] => [
+    .map(([key, group]): [string, number] => [
       key,
-      some.reduce((sum, { amount }) => sum + amount, 0),
+      group.reduce((sum, { amount }) => sum + amount, 0),
     ])
     .filter(([, sum]) => sum !== 0);
 }
 
-/** Describes each inconsistency; empty if there are none. */
+/** Returns one sentence for each inconsistency, or an empty list if there is none. */
 export function findDailyFaults({ postings, items, transfers }: DailyBooks): string[] {
-  const days = new Map([...items, ...transfers].map(({ _id, day }) => [_id, day]));
-  const parseId = ({ cause }: PostingDoc) => OF_DOCUMENT.exec(cause)?.[1];
-  // The transfers of a withdrawn statement are gone, and so have no day at all.
-  const elsewhere = postings.filter((posting) => {
-    const id = parseId(posting);
-    // The opening balance of the bank account has the id of its building, and is no item.
+  const dayByDocument = new Map(
+    [...items, ...transfers].map(({ _id, day }) => [_id, day]),
+  );
+  const parseDocumentId = ({ cause }: PostingDoc) =>
+    DOCUMENT_CAUSE_PATTERN.exec(cause)?.[1];
+  // Collect the postings whose day differs from their document's day. This includes all postings for the transfers of a
+  // withdrawn bank statement, because those transfers have been deleted.
+  const misdatedPostings = postings.filter((posting) => {
+    const id = parseDocumentId(posting);
+    // The bank account's opening balance is skipped, because it has no document. Its id is the building's id.
     return (
-      id !== undefined && id !== posting.buildingId && realDay(posting) !== days.get(id)
+      id !== undefined &&
+      id !== posting.buildingId &&
+      getRealDay(posting) !== dayByDocument.get(id)
     );
   });
-  const byCause = new Map(postings.map((posting) => [posting.cause, posting]));
+  const postingByCause = new Map(postings.map((posting) => [posting.cause, posting]));
   return [
     ...findUnbalanced(
       postings,
       ({ buildingId, day, currency }) => `${day} of ${buildingId} in ${currency}`,
     ).map(([key, sum]) => `The day ${key} adds up to ${sum}.`),
     ...findUnbalanced(
-      elsewhere,
-      (one) => `${parseId(one)} moves ${toAccountGroup(one.account)} on ${realDay(one)}`,
+      misdatedPostings,
+      (posting) =>
+        `${parseDocumentId(posting)} moves ${toAccountGroup(posting.account)} on ${getRealDay(posting)}`,
     ).map(([key, sum]) => `${key} by ${sum}, which is not its day.`),
-    ...[...byCause.values()].flatMap((undo) => {
-      const original = byCause.get(undo.undoes ?? "");
-      return original && realDay(original) !== realDay(undo)
-        ? `${undo.cause} is not dated like ${original.cause}.`
+    ...[...postingByCause.values()].flatMap((reversal) => {
+      const original = postingByCause.get(reversal.undoes ?? "");
+      return original && getRealDay(original) !== getRealDay(reversal)
+        ? `${reversal.cause} is not dated like ${original.cause}.`
         : [];
     }),
   ];

@@ -1,8 +1,8 @@
-/** The databases of a world: one prefix, one database a service. */
+/** Helpers for the databases of a test environment. Each service has one database, named `{prefix}_{service}`. */
 import type { Db, MongoClient } from "mongodb";
 
-/** `prefix`: may be a pattern. */
-export async function databasesOf(client: MongoClient, prefix: string): Promise<Db[]> {
+/** Returns the databases whose names start with `prefix` and an underscore. `prefix` may be a regular expression. */
+export async function listDatabases(client: MongoClient, prefix: string): Promise<Db[]> {
   const filter = { name: new RegExp(`^${prefix}_`) };
   const admin = client.db().admin();
   const { databases } = await admin.listDatabases({ nameOnly: true, filter });
@@ -10,15 +10,15 @@ export async function databasesOf(client: MongoClient, prefix: string): Promise<
 }
 
 export const dropDatabases = async (client: MongoClient, prefix: string): Promise<void> =>
-  dropAll(await databasesOf(client, prefix));
+  dropAll(await listDatabases(client, prefix));
 
 export async function dropAll(databases: readonly Db[]): Promise<void> {
   await Promise.all(databases.map((db) => db.dropDatabase()));
 }
 
-/** Keeps the collections and their indexes. */
+/** Deletes all documents from the databases with this prefix, but keeps the collections and their indexes. */
 export async function emptyDatabases(client: MongoClient, prefix: string): Promise<void> {
-  for (const db of await databasesOf(client, prefix)) {
+  for (const db of await listDatabases(client, prefix)) {
     const collections = await db.collections({ nameOnly: true });
     await Promise.all(
       collections.map((collection) =>

@@ -4,10 +4,10 @@ import {
   buildFingerprint,
 } from "../../mixins/dead-letters/dead-letter.ts";
 
-const tenant = { buildingId: null };
+const tenantFields = { buildingId: null };
 
-/** A dead letter as the archiver would have written it. */
-export function openLetter<E extends { eventId: string; eventType: string }>(
+/** Builds an open dead letter for the event, in the form in which the archiver stores it. */
+export function buildOpenDeadLetter<E extends { eventId: string; eventType: string }>(
   consumer: string,
   code: string,
   envelope: E,
@@ -36,7 +36,7 @@ export function openLetter<E extends { eventId: string; eventType: string }>(
     status: "open",
     reason: null,
     version: 1,
-    ...tenant,
+    ...tenantFields,
     createdAt: now,
     updatedAt: now,
   };

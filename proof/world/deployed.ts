@@ -1,32 +1,41 @@
-/** The memory settings in `docker-compose.yml` and the image for nodes whose memory could grow with a backlog. */
+/**
+ * Reads the memory settings from the Dockerfile and `docker-compose.yml`, so that tests run nodes with the same limits
+ * as a real deployment.
+ */
 import { readFileSync } from "node:fs";
 
-const read = (file: string): string =>
+const readRepoFile = (file: string): string =>
   readFileSync(new URL(`../../${file}`, import.meta.url), "utf8");
 
-const compose = read("docker-compose.yml");
+const composeFile = readRepoFile("docker-compose.yml");
 
-const dockerfile = read("Dockerfile");
+const dockerfile = readRepoFile("Dockerfile");
 
-/** The options for Node.js in the image's command. */
+/** The Node.js options in the `CMD` line of the Dockerfile. */
 export const IMAGE_FLAGS: readonly string[] =
   /^CMD .*/m.exec(dockerfile)?.[0].match(/--[^"]+/g) ?? [];
 
-/** The image's limits on memory. Every node of the fault runs and the tests gets them, unless it has its own. */
+/**
+ * The environment variables with which the Docker image limits memory. Every node process in the tests and fault runs
+ * gets them, unless it sets its own values.
+ */
 export const IMAGE_ENV: Readonly<Record<string, string>> = Object.fromEntries(
-  [...dockerfile.matchAll(/ (NODE_OPTIONS|MALLOC_\w+)=(\S+)/g)].map((one) =>
-    one.slice(1),
+  [...dockerfile.matchAll(/ (NODE_OPTIONS|MALLOC_\w+)=(\S+)/g)].map((match) =>
+    match.slice(1),
   ),
 );
 
-/** A node's NODE_OPTIONS and MALLOC_* settings. @throws Error if it has none */
-export function memoryOf(node: "relay" | "reactions"): Record<string, string> {
+/**
+ * Returns the `NODE_OPTIONS` and `MALLOC_*` variables that `docker-compose.yml` sets for the node.
+ * @throws Error if the file sets none of them
+ */
+export function readMemorySettings(node: "relay" | "reactions"): Record<string, string> {
   const [, block = ""] =
-    new RegExp(`^  ${node}:\\n((?:    .*\\n)*)`, "m").exec(compose) ?? [];
-  const found = [...block.matchAll(/^ {6}(NODE_OPTIONS|MALLOC_\w+): (.+)$/gm)].map(
+    new RegExp(`^  ${node}:\\n((?:    .*\\n)*)`, "m").exec(composeFile) ?? [];
+  const settings = [...block.matchAll(/^ {6}(NODE_OPTIONS|MALLOC_\w+): (.+)$/gm)].map(
     ([, name, value]) => [name, value],
   );
-  if (found.length === 0)
+  if (settings.length === 0)
     throw new Error(`docker-compose.yml does not bound the memory of ${node}.`);
-  return Object.fromEntries(found);
+  return Object.fromEntries(settings);
 }

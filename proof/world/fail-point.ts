@@ -1,40 +1,51 @@
-/** MongoDB's `failCommand` fail point is server-wide, so parallel test files take turns at it. */
+/**
+ * Makes MongoDB commands fail, using its `failCommand` fail point. That fail point applies to the whole server, so
+ * parallel test files use it one at a time.
+ */
 import type { MongoClient } from "mongodb";
-import { takeTurn } from "./turns.ts";
+import { acquireServerLock } from "./turns.ts";
 
 export interface FailCommand {
   failCommands: readonly string[];
   /** Set either `errorCode` to fail the command, or `blockConnection` to delay it. */
   errorCode?: number;
   blockConnection?: true;
-  /** Milliseconds. */
+  /** How long `blockConnection` delays the command, in milliseconds. */
   blockTimeMS?: number;
-  /** Only commands on this `database.collection`. */
+  /** If set, only commands on this `database.collection` are affected. */
   namespace?: string;
-  /** Whose commands fail: a broker's nodeID. */
+  /**
+   * Selects the MongoDB client whose commands are affected. A broker's client uses the broker's `nodeID` as this name.
+   */
   appName: string;
 }
 
-/** The commands of a change stream over the whole server. Without the namespace, ordinary reads would fail too. */
-export const CHANGE_STREAM = {
+/**
+ * Selects the commands of a change stream that watches the whole server. The namespace is needed because ordinary reads
+ * use the same commands.
+ */
+export const CHANGE_STREAM_COMMANDS = {
   failCommands: ["aggregate", "getMore"],
   namespace: "admin.$cmd.aggregate",
 } as const;
 
-/** Enables the fail point while `work` runs. @param mode as in MongoDB: `alwaysOn`, or a number of commands */
+/**
+ * Enables the fail point while `work` runs.
+ * @param mode MongoDB's fail point mode: `alwaysOn`, or the number of commands to affect
+ */
 export async function withFailCommand<T>(
   client: MongoClient,
   mode: "alwaysOn" | { times: number },
   data: FailCommand,
   work: () => Promise<T>,
 ): Promise<T> {
-  const endTurn = await takeTurn(client, "failCommand");
+  const releaseLock = await acquireServerLock(client, "failCommand");
   const admin = client.db("admin");
   try {
     await admin.command({ configureFailPoint: "failCommand", mode, data });
     return await work();
   } finally {
     await admin.command({ configureFailPoint: "failCommand", mode: "off" });
-    await endTurn();
+    await releaseLock();
   }
 }

@@ -1,22 +1,33 @@
-/** What a world stands on: databases with one prefix, one a service, and a vhost of RabbitMQ. */
+/**
+ * Provides the server resources of a test environment ("world"): a RabbitMQ vhost, and one MongoDB database for each
+ * service. The names of these databases share a prefix.
+ */
 import amqp from "amqplib";
 import type { MongoClient } from "mongodb";
 import { isAlive } from "../../cli/system/processes.ts";
-import { databasesOf, dropAll, dropDatabases, emptyDatabases } from "./databases.ts";
-import { createVhost, deleteVhost, management, type TestServers } from "./servers.ts";
+import { dropAll, dropDatabases, emptyDatabases, listDatabases } from "./databases.ts";
+import {
+  callManagementApi,
+  createVhost,
+  deleteVhost,
+  type TestServers,
+} from "./servers.ts";
 
-export interface Ground {
+export interface WorldResources {
   prefix: string;
-  /** With the vhost. */
+  /** RabbitMQ's URL, including the vhost. */
   amqpUrl: string;
-  /** Call it when nothing uses them any more. */
+  /** Gives up the databases and the vhost. Call it after all brokers that use them have stopped. */
   release: () => Promise<void>;
 }
 
-export type TakeGround = (client: MongoClient, servers: TestServers) => Promise<Ground>;
+export type AcquireResources = (
+  client: MongoClient,
+  servers: TestServers,
+) => Promise<WorldResources>;
 
-/** New ones, deleted on release. */
-export const newGround: TakeGround = async (client, servers) => {
+/** Creates a new vhost and database prefix. Releasing them deletes the vhost and the databases. */
+export const createResources: AcquireResources = async (client, servers) => {
   const { name: prefix, amqpUrl, dispose } = await createVhost(servers);
   const release = async (): Promise<void> => {
     await dropDatabases(client, prefix);
@@ -25,67 +36,79 @@ export const newGround: TakeGround = async (client, servers) => {
   return { prefix, amqpUrl, release };
 };
 
-const KEPT = "kept(\\d+)x\\d+";
-/** What this process has released. */
-const free: Ground[] = [];
-let made = 0;
-const newPrefix = (): string => `kept${process.pid}x${made++}`;
+const POOLED_PREFIX_PATTERN = "kept(\\d+)x\\d+";
+/** The databases and vhosts that this process has released, and can reuse. */
+const resourcePool: WorldResources[] = [];
+let prefixCount = 0;
+const createPrefix = (): string => `kept${process.pid}x${prefixCount++}`;
 
 /**
- * What an earlier world of this process has released, emptied; new ones where there is none. For the whole product: its 200
- * collections with their indexes take mongod 5 s of processor time to create, and its 85 queues RabbitMQ 1 to 5 s.
+ * Empties and returns databases and a vhost that this process has released earlier, or creates new ones if there are
+ * none.
+ * Reuse saves time in tests of the whole product. MongoDB needs 5 s of CPU time to create its 200 collections with
+ * their indexes, and RabbitMQ needs 1 to 5 s for its 85 queues.
  */
-export const keptGround: TakeGround = async (client, servers) => {
-  const kept = free.pop();
-  if (kept) {
+export const acquirePooledResources: AcquireResources = async (client, servers) => {
+  const pooledResources = resourcePool.pop();
+  if (pooledResources) {
     await Promise.all([
-      emptyDatabases(client, kept.prefix),
-      emptyQueues(kept.prefix, kept.amqpUrl, servers),
+      emptyDatabases(client, pooledResources.prefix),
+      emptyQueues(pooledResources.prefix, pooledResources.amqpUrl, servers),
     ]);
-    return kept;
+    return pooledResources;
   }
-  // Another worker may be deleting the same orphans, and the next one takes what is left.
+  // Errors are ignored, because another test worker may be deleting the same orphans. A later call deletes the rest.
   await deleteOrphans(client, servers).catch(() => {});
-  const prefix = newPrefix();
+  const prefix = createPrefix();
   const { amqpUrl } = await createVhost(servers, prefix);
-  const ground: Ground = {
+  const resources: WorldResources = {
     prefix,
     amqpUrl,
-    release: async () => void free.push(ground),
+    release: async () => void resourcePool.push(resources),
   };
-  return ground;
+  return resources;
 };
 
-/** By service, the prefixes that this process has released. */
+/** The database prefixes that this process has released and can reuse, by service name. */
 const freePrefixes = new Map<string, string[]>();
 
-/** The same for a service by itself, which has no vhost. Billing's indexes cost more than most of its test files. */
-export async function keptDatabases(
+/**
+ * Returns a database prefix for a test of a single service, which needs no vhost. A released prefix is emptied and
+ * reused, because creating billing's indexes takes longer than most of billing's test files.
+ */
+export async function acquirePooledDatabases(
   client: MongoClient,
   service: string,
 ): Promise<{ prefix: string; release: () => void }> {
-  const released = freePrefixes.get(service) ?? [];
-  freePrefixes.set(service, released);
-  const kept = released.pop();
-  await (kept ? emptyDatabases(client, kept) : dropOrphans(client).catch(() => {}));
-  const prefix = kept ?? newPrefix();
-  return { prefix, release: () => void released.push(prefix) };
+  const releasedPrefixes = freePrefixes.get(service) ?? [];
+  freePrefixes.set(service, releasedPrefixes);
+  const pooledPrefix = releasedPrefixes.pop();
+  await (pooledPrefix
+    ? emptyDatabases(client, pooledPrefix)
+    : dropOrphans(client).catch(() => {}));
+  const prefix = pooledPrefix ?? createPrefix();
+  return { prefix, release: () => void releasedPrefixes.push(prefix) };
 }
 
-/** Its process has ended. */
+/** Returns true if the name belongs to a pooled database or vhost whose test process has exited. */
 function isOrphan(name: string): boolean {
-  const pid = new RegExp(`^${KEPT}`).exec(name)?.[1];
+  const pid = new RegExp(`^${POOLED_PREFIX_PATTERN}`).exec(name)?.[1];
   return pid !== undefined && !isAlive(Number(pid));
 }
 
 async function dropOrphans(client: MongoClient): Promise<void> {
-  const databases = await databasesOf(client, KEPT);
+  const databases = await listDatabases(client, POOLED_PREFIX_PATTERN);
   await dropAll(databases.filter(({ databaseName }) => isOrphan(databaseName)));
 }
 
 async function deleteOrphans(client: MongoClient, servers: TestServers): Promise<void> {
   await dropOrphans(client);
-  const vhosts = await management("GET", "/api/vhosts?columns=name", undefined, servers);
+  const vhosts = await callManagementApi(
+    "GET",
+    "/api/vhosts?columns=name",
+    undefined,
+    servers,
+  );
   for (const { name } of vhosts as { name: string }[])
     if (isOrphan(name)) await deleteVhost(name, servers);
 }
@@ -102,13 +125,14 @@ async function emptyQueues(
   servers: TestServers,
 ): Promise<void> {
   const path = `/api/queues/${vhost}?columns=name,auto_delete,exclusive`;
-  const queues: Queue[] = await management("GET", path, undefined, servers);
-  const isRetry = ({ name }: Queue): boolean => name.includes(".retry.");
+  const queues: Queue[] = await callManagementApi("GET", path, undefined, servers);
+  const isRetryQueue = ({ name }: Queue): boolean => name.includes(".retry.");
   const connection = await amqp.connect(amqpUrl);
   const channel = await connection.createChannel();
-  // Retry queues first: what expires meanwhile goes on to the others.
-  queues.sort((a, b) => Number(isRetry(b)) - Number(isRetry(a)));
-  // The transporter's queues may expire at any moment. Purging a missing queue fails; deleting it does not.
+  // Retry queues are emptied first, because a message that expires there moves on to one of the other queues.
+  queues.sort((a, b) => Number(isRetryQueue(b)) - Number(isRetryQueue(a)));
+  // Auto-delete queues are deleted instead of purged. They belong to Moleculer's transporter and may expire at any
+  // moment, and purging a missing queue would fail.
   await Promise.all(
     queues
       .filter(({ exclusive }) => !exclusive)

@@ -10,22 +10,22 @@ import {
 export const NOW = new Date("2026-12-18T10:00:00Z");
 const ID = "01932b6e-7c00-7000-8000-000000000001";
 
-export const line = (
+export const buildLine = (
   unitPrice: number,
   taxRate = 1900,
-  more: Partial<Line> = {},
+  overrides: Partial<Line> = {},
 ): Line => ({
   text: "Hausgeld für die Größe",
   quantity: 1_000,
   unitPrice,
   taxRate,
   taxCategory: taxRate === 0 ? "E" : "S",
-  ...more,
+  ...overrides,
 });
 
-export const content = (
+export const buildContent = (
   lines: readonly Line[],
-  more: Partial<DraftContent> = {},
+  overrides: Partial<DraftContent> = {},
 ): DraftContent => ({
   buildingId: "01932b6e-7c00-7000-8000-00000000000b",
   payerId: "01932b6e-7c00-7000-8000-00000000000a",
@@ -47,15 +47,16 @@ export const content = (
   },
   lines,
   paymentDays: 14,
-  ...more,
+  ...overrides,
 });
 
-export const draft = (
+export const buildDraft = (
   lines: readonly Line[],
-  more: Partial<DraftContent> = {},
-): InvoiceDoc => newDraft(ID, content(lines, more), NOW);
+  overrides: Partial<DraftContent> = {},
+): InvoiceDoc => newDraft(ID, buildContent(lines, overrides), NOW);
 
-export const issued = (
+export const buildIssuedInvoice = (
   lines: readonly Line[],
-  more: Partial<DraftContent> = {},
-): InvoiceDoc => issue(draft(lines, more), "ROSE-2026-17", NOW, "Europe/Berlin");
+  overrides: Partial<DraftContent> = {},
+): InvoiceDoc =>
+  issue(buildDraft(lines, overrides), "ROSE-2026-17", NOW, "Europe/Berlin");

@@ -1,16 +1,18 @@
-/** A network namespace that stands for another machine. */
+/** A Linux network namespace that simulates another machine. */
 export interface Machine {
   readonly address: string;
-  /** Begins a command that runs there. The command keeps its pid. */
+  /**
+   * The prefix that makes a command run inside the namespace. It starts no extra process, so the command keeps the pid.
+   */
   readonly enter: readonly [string, ...string[]];
 }
 
-export function commandOn(
+export function buildMachineCommand(
   machine: Machine | undefined,
   file: string,
   args: readonly string[],
 ): { file: string; args: string[] } {
   if (!machine) return { file, args: [...args] };
-  const [first, ...rest] = machine.enter;
-  return { file: first, args: [...rest, file, ...args] };
+  const [program, ...prefixArgs] = machine.enter;
+  return { file: program, args: [...prefixArgs, file, ...args] };
 }

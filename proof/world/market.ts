@@ -1,40 +1,42 @@
 /** A marketplace fixture: a verified provider with a listing, and residents who request quotes. */
 import { newId } from "#backbone/basics";
 import type { World } from "./cluster.ts";
-import type { Till } from "./paying.ts";
-import type { Answer, Body, Person, Rest } from "./product.ts";
+import type { PaymentClient } from "./paying.ts";
+import type { ApiResponse, Body, Person, Rest } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
-const QUARTER = 15 * 60_000;
-const HOUR = 4 * QUARTER;
+const QUARTER_HOUR_MS = 15 * 60_000;
+const HOUR_MS = 4 * QUARTER_HOUR_MS;
 
-/** A time slot that starts on a quarter hour, at least `inHours` from now. */
-export const workTime = (now: Date, inHours = 48, hours = 2) => {
-  const from = (Math.floor(now.getTime() / QUARTER) + 1) * QUARTER + inHours * HOUR;
+/** Returns a time slot that starts on a quarter hour, at least `inHours` hours after `now`. */
+export const buildWorkSlot = (now: Date, inHours = 48, hours = 2) => {
+  const from =
+    (Math.floor(now.getTime() / QUARTER_HOUR_MS) + 1) * QUARTER_HOUR_MS +
+    inHours * HOUR_MS;
   return {
     from: new Date(from).toISOString(),
-    to: new Date(from + hours * HOUR).toISOString(),
+    to: new Date(from + hours * HOUR_MS).toISOString(),
   };
 };
 
-export const WINDOWS = {
+export const WINDOW_CLEANING = {
   title: "Windows cleaned",
   description: "Frames and panes, inside and outside.",
   category: "cleaning",
   priceFrom: 5_000,
 };
-export const line = (amount: number) => [{ text: "Six windows", amount }];
+export const buildOfferLines = (amount: number) => [{ text: "Six windows", amount }];
 
 export class Market {
   readonly rest: Rest;
-  readonly till: Pick<Till, "payFor">;
-  constructor(till: Till) {
-    this.rest = till.rest;
-    this.till = till;
+  readonly till: Pick<PaymentClient, "payFor">;
+  constructor(paymentClient: PaymentClient) {
+    this.rest = paymentClient.rest;
+    this.till = paymentClient;
   }
 
-  ok = async (status: number, answer: Promise<Answer>): Promise<Body> =>
-    (await this.rest.ok(status, answer)).body;
+  ok = async (status: number, response: Promise<ApiResponse>): Promise<Body> =>
+    (await this.rest.ok(status, response)).body;
 
   /** Creates a provider, verified by the manager, with one listing. */
   async provider(
@@ -43,7 +45,7 @@ export class Market {
     buildingId: string,
     name = "Bright Windows",
   ) {
-    const [own, judge] = [this.rest.as(person), this.rest.as(manager)];
+    const [providerClient, managerClient] = [this.rest.as(person), this.rest.as(manager)];
     const profile = {
       name,
       categories: ["cleaning"],
@@ -51,14 +53,17 @@ export class Market {
       email: `${name.length}@bright.example`,
       business: { address: "Elm Street 2", country: "DE", taxId: "DE987654321" },
     };
-    const { id } = await this.ok(201, own.post("/providers", profile));
-    await this.ok(200, own.post(`/providers/${id}/submit`));
-    const provider = await this.ok(200, judge.post(`/providers/${id}/verify`));
-    const listing = await this.ok(201, own.post("/listings", WINDOWS));
+    const { id } = await this.ok(201, providerClient.post("/providers", profile));
+    await this.ok(200, providerClient.post(`/providers/${id}/submit`));
+    const provider = await this.ok(200, managerClient.post(`/providers/${id}/verify`));
+    const listing = await this.ok(201, providerClient.post("/listings", WINDOW_CLEANING));
     return { provider, listing };
   }
 
-  /** More providers with the same listing, without accounts. */
+  /**
+   * Inserts `count` copies of a listing and of its provider directly into the database. The copies have no user
+   * accounts.
+   */
   async twins(
     { client, env }: World,
     listingId: string,
@@ -81,7 +86,9 @@ export class Market {
       );
     await db
       .collection<Body>("listings")
-      .insertMany(ids.map(({ id: _id, ...of }) => ({ ...listing, _id, ...of })));
+      .insertMany(
+        ids.map(({ id: _id, ...providerIds }) => ({ ...listing, _id, ...providerIds })),
+      );
     return ids;
   }
 
@@ -98,12 +105,23 @@ export class Market {
     return ids;
   }
 
-  request = (person: Person, listing: Body, more: object = {}): Promise<Answer> =>
+  request = (
+    person: Person,
+    listing: Body,
+    overrides: object = {},
+  ): Promise<ApiResponse> =>
     this.rest
       .as(person)
-      .post("/quotes", { listingId: listing.id, description: "Six windows.", ...more });
+      .post("/quotes", {
+        listingId: listing.id,
+        description: "Six windows.",
+        ...overrides,
+      });
 
-  /** An offer that waits for the customer. */
+  /**
+   * Requests a quote as the customer, and makes an offer as the provider. Returns the quote, which now awaits the
+   * customer's answer.
+   */
   async offered(
     customer: Person,
     provider: Person,
@@ -116,17 +134,20 @@ export class Market {
       200,
       this.rest
         .as(provider)
-        .post(`/quotes/${id}/offers`, { lines: line(amount), ...time }),
+        .post(`/quotes/${id}/offers`, { lines: buildOfferLines(amount), ...time }),
     );
   }
 
-  accept = (person: Person, quote: Body, offerVersion = 1): Promise<Answer> =>
+  accept = (person: Person, quote: Body, offerVersion = 1): Promise<ApiResponse> =>
     this.rest.as(person).post(`/quotes/${quote.id}/accept`, { offerVersion });
 
   job = async (person: Person, id: string): Promise<Body> =>
     this.ok(200, this.rest.as(person).get(`/jobs/${id}`));
 
-  /** Pays on the payment provider's checkout page. @returns the payment's id */
+  /**
+   * Pays for the quote on the payment provider's checkout page.
+   * @returns the payment's id
+   */
   paid = (customer: Person, { quoteId }: Body): Promise<string> =>
     this.till.payFor(customer, quoteId);
 
@@ -163,7 +184,12 @@ export class Market {
       { message: "a payment for the job" },
     );
 
-  step = (person: Person, jobId: string, to: string, reason?: string): Promise<Answer> =>
+  step = (
+    person: Person,
+    jobId: string,
+    to: string,
+    reason?: string,
+  ): Promise<ApiResponse> =>
     this.rest
       .as(person)
       .post(`/jobs/${jobId}/transitions`, { to, ...(reason && { reason }) });

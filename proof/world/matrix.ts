@@ -1,4 +1,7 @@
-/** The authorization matrix's actors, in two buildings, and the resources of building A that they try to access. */
+/**
+ * The fixture for the authorization matrix, which tries every route with every type of user. It has users in the
+ * buildings A and B, who all try to access the resources of building A.
+ */
 import { newId } from "#backbone/basics";
 import type { Person, Rest } from "./product.ts";
 
@@ -14,7 +17,7 @@ export const ACTORS = [
 ] as const;
 export type ActorName = (typeof ACTORS)[number];
 
-export interface House {
+export interface MatrixFixture {
   rest: Rest;
   /** The platform's administrator. */
   admin: Person;
@@ -24,18 +27,24 @@ export interface House {
   staffId: string;
   residentId: string;
   residentA: Person;
-  /** A client for that actor; `anonymous` has no token. */
+  /** Returns a REST client that is logged in as the actor. The client for `anonymous` has no token. */
   as: (actor: ActorName) => Rest;
-  /** A client with the platform's observer role. */
+  /** A REST client whose user has the platform-wide role `observer`. */
   observer: Rest;
-  /** Everybody signs in anew, before their tokens expire. */
+  /** Logs all users in again. Call it before their tokens expire. */
   renew: () => Promise<void>;
-  /** Creates another user with the same role, for actions that would destroy the original. */
+  /**
+   * Creates another user with the same role as the actor. Use it for actions that would delete or change the original
+   * user.
+   */
   another: (actor: Exclude<ActorName, "anonymous">) => Promise<Person>;
 }
 
-export async function seedHouse(rest: Rest, admin: Person): Promise<House> {
-  const [a, b] = [
+export async function seedMatrixFixture(
+  rest: Rest,
+  admin: Person,
+): Promise<MatrixFixture> {
+  const [buildingA, buildingB] = [
     await rest.newBuilding(admin, "Lime"),
     await rest.newBuilding(admin, "Oak"),
   ];
@@ -46,44 +55,44 @@ export async function seedHouse(rest: Rest, admin: Person): Promise<House> {
         .as(admin)
         .post(`/users/${person.id}/roles`, { role, ...(buildingId && { buildingId }) }),
     );
-  const another: House["another"] = async (actor) => {
+  const createActor: MatrixFixture["another"] = async (actor) => {
     const person = await rest.newPerson(admin, `${actor}-${newId().slice(-12)}`);
-    if (actor === "residentA") await rest.moveIn(person, admin, a.unitId);
-    if (actor === "residentB") await rest.moveIn(person, admin, b.unitId);
-    if (actor === "staffA") await grant(person, "staff", a.buildingId);
-    if (actor === "managerA") await grant(person, "manager", a.buildingId);
-    if (actor === "managerB") await grant(person, "manager", b.buildingId);
-    if (actor === "provider") await grant(person, "provider", a.buildingId);
+    if (actor === "residentA") await rest.moveIn(person, admin, buildingA.unitId);
+    if (actor === "residentB") await rest.moveIn(person, admin, buildingB.unitId);
+    if (actor === "staffA") await grant(person, "staff", buildingA.buildingId);
+    if (actor === "managerA") await grant(person, "manager", buildingA.buildingId);
+    if (actor === "managerB") await grant(person, "manager", buildingB.buildingId);
+    if (actor === "provider") await grant(person, "provider", buildingA.buildingId);
     if (actor === "admin") await grant(person, "admin");
     return rest.login(person.email, person.password);
   };
-  const names = ["residentA", "residentB", "staffA", "provider"] as const;
-  const made = Object.fromEntries(
-    await Promise.all(names.map(async (name) => [name, await another(name)])),
-  ) as Record<(typeof names)[number], Person>;
+  const actorNames = ["residentA", "residentB", "staffA", "provider"] as const;
+  const newPeople = Object.fromEntries(
+    await Promise.all(actorNames.map(async (name) => [name, await createActor(name)])),
+  ) as Record<(typeof actorNames)[number], Person>;
   const people: Record<Exclude<ActorName, "anonymous">, Person> = {
-    ...made,
-    managerA: await rest.login(a.manager.email, a.manager.password),
-    managerB: await rest.login(b.manager.email, b.manager.password),
+    ...newPeople,
+    managerA: await rest.login(buildingA.manager.email, buildingA.manager.password),
+    managerB: await rest.login(buildingB.manager.email, buildingB.manager.password),
     admin,
   };
-  const watcher = await rest.newPerson(admin, `observer-${newId().slice(-12)}`);
-  await grant(watcher, "observer");
-  await rest.renew(watcher);
+  const observerUser = await rest.newPerson(admin, `observer-${newId().slice(-12)}`);
+  await grant(observerUser, "observer");
+  await rest.renew(observerUser);
   return {
     rest,
     admin,
     get observer() {
-      return rest.as(watcher);
+      return rest.as(observerUser);
     },
-    renew: () => rest.renew(...Object.values(people), watcher),
-    buildingId: a.buildingId,
-    unitId: a.unitId,
-    managerId: a.manager.id,
-    staffId: made.staffA.id,
-    residentId: made.residentA.id,
-    residentA: made.residentA,
+    renew: () => rest.renew(...Object.values(people), observerUser),
+    buildingId: buildingA.buildingId,
+    unitId: buildingA.unitId,
+    managerId: buildingA.manager.id,
+    staffId: newPeople.staffA.id,
+    residentId: newPeople.residentA.id,
+    residentA: newPeople.residentA,
     as: (actor) => (actor === "anonymous" ? rest : rest.as(people[actor])),
-    another,
+    another: createActor,
   };
 }

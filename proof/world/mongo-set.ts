@@ -13,32 +13,32 @@ import {
   startServer,
   stopProcess,
 } from "../../cli/system/processes.ts";
-import { commandOn, type Machine } from "./machine.ts";
-import { signal } from "./signals.ts";
+import { buildMachineCommand, type Machine } from "./machine.ts";
+import { sendSignal } from "./signals.ts";
 import { waitFor } from "./waits.ts";
 
 export interface MongoSetOptions {
-  /** Its members' data and logs. */
+  /** The folder for the members' data and logs. */
   dataDir: string;
-  /** Where downloaded programs are kept. */
+  /** The folder in which downloaded programs, such as `mongod`, are kept. */
   binDir: string;
-  /** Default: `rs0`. */
+  /** The name of the replica set. The default is `rs0`. */
   name?: string;
   members?: number;
-  /** One member on each. Default: all on loopback. */
+  /** The simulated machines on which the members run, one member on each. By default, all members run on 127.0.0.1. */
   machines?: readonly Machine[];
-  /** The last member is an arbiter, and only the first can be the primary. */
+  /** If true, the last member is an arbiter, and only the first member can become the primary. */
   hasArbiter?: boolean;
-  /** Default: true. */
+  /** Whether each `mongod` gets the settings for tests instead of the normal ones. The default is true. */
   forTests?: boolean;
-  /** Further arguments of each mongod. */
+  /** Additional command-line arguments for each `mongod`. */
   extra?: readonly string[];
 }
 
-const READY_MS = 60_000;
+const READY_TIMEOUT_MS = 60_000;
 /**
- * As docs/operators/deployment.md advises. With MongoDB's defaults (10 s each, and a catch-up that waits for the hung member as
- * well) a set whose primary hangs has no new one for 20 s and more.
+ * Shorter election timeouts, as docs/operators/deployment.md recommends. With MongoDB's defaults, replacing a hung
+ * primary takes 20 s or more: both timeouts are 10 s, and the new primary's catch-up also waits for the hung member.
  */
 export const ELECTION_SETTINGS = {
   electionTimeoutMillis: 5_000,
@@ -46,7 +46,7 @@ export const ELECTION_SETTINGS = {
   catchUpTimeoutMillis: 2_000,
 };
 
-/** One mongod of the set. Its data stays over a kill. */
+/** One `mongod` process of the replica set. Its data is kept when it is killed, so it can be started again. */
 export class MongoMember {
   readonly spec: MongodSpec;
   readonly machine: Machine | undefined;
@@ -78,18 +78,18 @@ export class MongoMember {
       "--quiet",
       "--nounixsocket",
     ];
-    return startServer({ ...commandOn(this.machine, binary, args), log });
+    return startServer({ ...buildMachineCommand(this.machine, binary, args), log });
   }
-  /** SIGKILL; resolves when it is gone. */
+  /** Sends SIGKILL, and resolves when the process has exited. */
   async kill(): Promise<void> {
     if (this.#pid !== 0) await stopProcess(this.#pid, 5_000, "SIGKILL");
   }
   /** Sends SIGSTOP: the process keeps its connections but stops responding. */
   hang(): void {
-    signal(this.#pid, "SIGSTOP");
+    sendSignal(this.#pid, "SIGSTOP");
   }
   wake(): void {
-    signal(this.#pid, "SIGCONT");
+    sendSignal(this.#pid, "SIGCONT");
   }
 
   /** Runs `work` on a direct connection to this member. */
@@ -122,7 +122,7 @@ export class MongoSet {
     this.members = members;
   }
 
-  /** Resolves when there is a primary and every other member follows it. */
+  /** Starts a replica set. Resolves when it has a primary, and all other members have joined. */
   static async start({
     dataDir,
     binDir,
@@ -131,17 +131,17 @@ export class MongoSet {
     members: count = machines?.length ?? 3,
     hasArbiter = false,
     forTests = true,
-    extra = [],
+    extra: extraArgs = [],
   }: MongoSetOptions): Promise<MongoSet> {
     const binary = await findMongod(binDir);
-    const taken: number[] = [];
-    for (let at = 0; at < count; at++) taken.push(await claimRandomPort());
+    const ports: number[] = [];
+    for (let index = 0; index < count; index++) ports.push(await claimRandomPort());
     const set = new MongoSet(
       name,
-      taken.map((port, at) => {
-        const dbPath = join(dataDir, `mongo-${at}`);
+      ports.map((port, index) => {
+        const dbPath = join(dataDir, `mongo-${index}`);
         mkdirSync(dbPath, { recursive: true });
-        const log = join(dataDir, `mongo-${at}.log`);
+        const log = join(dataDir, `mongo-${index}.log`);
         return new MongoMember(
           {
             binary,
@@ -151,9 +151,9 @@ export class MongoSet {
             cacheGb: 0.25,
             forTests,
             setName: name,
-            extra,
+            extra: extraArgs,
           },
-          machines?.[at],
+          machines?.[index],
         );
       }),
     );
@@ -171,18 +171,20 @@ export class MongoSet {
   get url(): string {
     return `mongodb://${this.members.map(({ host }) => host).join(",")}/?replicaSet=${this.#name}`;
   }
-  /** How a router names it. */
+  /** The replica set's name and hosts in the format that `mongos` expects, such as `rs0/host1:27017,host2:27017`. */
   get seeds(): string {
     return `${this.#name}/${this.members.map(({ host }) => host).join(",")}`;
   }
 
-  primary(deadlineMs = READY_MS): Promise<MongoMember> {
-    const find = async (): Promise<MongoMember | undefined> => {
-      const answers = await Promise.all(this.members.map((member) => member.isPrimary()));
-      return this.members[answers.indexOf(true)];
+  primary(deadlineMs = READY_TIMEOUT_MS): Promise<MongoMember> {
+    const findPrimary = async (): Promise<MongoMember | undefined> => {
+      const primaryFlags = await Promise.all(
+        this.members.map((member) => member.isPrimary()),
+      );
+      return this.members[primaryFlags.indexOf(true)];
     };
     const message = "a primary of the replica set; see its logs";
-    return waitFor(find, { deadlineMs, message, everyMs: 50 });
+    return waitFor(findPrimary, { deadlineMs, message, everyMs: 50 });
   }
 
   /** Makes the primary step down; it can't be re-elected for a minute. */
@@ -193,7 +195,7 @@ export class MongoSet {
     );
   }
 
-  /** Waits for a primary with all others as its secondaries. */
+  /** Waits until the set has a primary, and every other member is a secondary or an arbiter. */
   async healthy(): Promise<void> {
     const isComplete = async (): Promise<boolean> => {
       const primary = await this.primary();
@@ -203,14 +205,18 @@ export class MongoSet {
       const states = (status.members as { stateStr: string }[]).map(
         ({ stateStr }) => stateStr,
       );
-      const others = states.filter((state) => ["SECONDARY", "ARBITER"].includes(state));
-      return others.length === this.members.length - 1 && states.includes("PRIMARY");
+      const followerStates = states.filter((state) =>
+        ["SECONDARY", "ARBITER"].includes(state),
+      );
+      return (
+        followerStates.length === this.members.length - 1 && states.includes("PRIMARY")
+      );
     };
     const message = "a complete replica set; see its logs";
-    await waitFor(isComplete, { deadlineMs: READY_MS, message, everyMs: 100 });
+    await waitFor(isComplete, { deadlineMs: READY_TIMEOUT_MS, message, everyMs: 100 });
   }
 
-  /** Kills the members: a graceful stop would wait for clients, and the data is no longer needed. */
+  /** Kills all members. A graceful stop would wait for the clients, and the data is not needed afterwards. */
   async stop(): Promise<void> {
     await Promise.all(this.members.map((member) => member.kill()));
   }
@@ -223,11 +229,11 @@ export class MongoSet {
         _id > 0 && { priority: 0, arbiterOnly: _id === this.members.length - 1 }),
     }));
     const config = { _id: this.#name, members, settings: ELECTION_SETTINGS };
-    const deadline = performance.now() + READY_MS;
-    const [first] = this.members;
+    const deadline = performance.now() + READY_TIMEOUT_MS;
+    const [firstMember] = this.members;
     for (;;) {
       try {
-        await first?.ask((client) =>
+        await firstMember?.ask((client) =>
           client.db("admin").command({ replSetInitiate: config }),
         );
         return;

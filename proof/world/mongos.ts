@@ -1,4 +1,4 @@
-/** Finds MongoDB's router, which only tests and benchmarks need. */
+/** Finds `mongos`, the router of a sharded MongoDB. Only tests and benchmarks need it. */
 import { existsSync, realpathSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { installAtomically, withInstallLock } from "../../cli/servers/install.ts";
@@ -7,19 +7,23 @@ import { prepareDownload } from "../../cli/servers/mongod-download.ts";
 import { readMongodVersion } from "../../cli/servers/mongod-program.ts";
 import { describeFailure, StartError } from "../../cli/terminal/say.ts";
 
-/** Packages have it beside mongod. Of the archive from MongoDB's site, a start keeps only mongod, so it is fetched again. */
+/**
+ * Returns the path of `mongos`. A system package installs it next to `mongod`. Otherwise MongoDB's archive is
+ * downloaded again, because the product's own download keeps only `mongod`.
+ */
 export async function findMongos(binDir: string): Promise<string> {
   const mongod = await findMongod(binDir);
-  const beside = join(dirname(realpathSync(mongod)), "mongos");
-  if (existsSync(beside)) return beside;
+  const siblingPath = join(dirname(realpathSync(mongod)), "mongos");
+  if (existsSync(siblingPath)) return siblingPath;
   const version = await readMongodVersion(mongod);
   const link = join(binDir, `mongos-${version}`);
   await withInstallLock(binDir, async () => {
-    if (!existsSync(link)) await installAtomically(link, (to) => download(version, to));
+    if (!existsSync(link))
+      await installAtomically(link, (targetFolder) => download(version, targetFolder));
   }).catch((error: unknown) => {
     throw new StartError(
       `mongos is missing (${describeFailure(error)})`,
-      `install it as ${beside}`,
+      `install it as ${siblingPath}`,
     );
   });
   return link;

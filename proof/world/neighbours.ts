@@ -1,7 +1,10 @@
-/** The fixture for most community tests: a building whose manager, staff and residents are all in the directory. */
+/**
+ * The fixture for most tests of the community features: a building with a manager, a member of staff and two residents,
+ * who are all listed in its member directory.
+ */
 import type { World } from "./cluster.ts";
 import {
-  type Answer,
+  type ApiResponse,
   type Body,
   type Person,
   type ProductOptions,
@@ -9,7 +12,7 @@ import {
   startProduct,
 } from "./product.ts";
 
-export interface Neighbours {
+export interface CommunityFixture {
   rest: Rest;
   broker: Awaited<ReturnType<typeof startProduct>>["broker"];
   admin: Person;
@@ -22,37 +25,37 @@ export interface Neighbours {
   unitId: string;
   /** Bob's unit. */
   nextUnitId: string;
-  /** Creates a resident of the unit. */
+  /** Creates a user, and makes that user a resident of the given unit. The default is Ann's unit. */
   moveIn: (name: string, unitId?: string) => Promise<Person>;
-  /** Waits until they appear in the member directory. */
+  /** Waits until all the given people are listed in the building's member directory. */
   isKnown: (...people: Person[]) => Promise<unknown>;
-  /** Waits for `count` events of an aggregate, and returns their payloads. */
+  /** Waits until the event log has at least `count` events of this type for the aggregate, and returns their payloads. */
   eventsOf: (aggregateId: string, eventType: string, count?: number) => Promise<Body[]>;
 }
 
-export async function neighbours(
+export async function createCommunityFixture(
   world: World,
   options: ProductOptions = {},
-): Promise<Neighbours> {
+): Promise<CommunityFixture> {
   const { rest, broker } = await startProduct(world, options);
   const admin = await rest.admin();
   const { buildingId, unitId, manager } = await rest.newBuilding(admin, "Lime");
-  const isKnown: Neighbours["isKnown"] = (...people) =>
+  const waitForMembers: CommunityFixture["isKnown"] = (...people) =>
     rest.whenSettled(async () => {
       const { items } = (await rest.as(manager).get("/members?limit=100")).body;
       return people.every(({ id }) => items.some(({ userId }: Body) => userId === id));
     }, "the members");
-  const moveIn: Neighbours["moveIn"] = async (name, home = unitId) => {
+  const moveIn: CommunityFixture["moveIn"] = async (name, homeUnitId = unitId) => {
     const person = await rest.newPerson(admin, name);
-    await rest.moveIn(person, manager, home);
-    await isKnown(person);
+    await rest.moveIn(person, manager, homeUnitId);
+    await waitForMembers(person);
     return person;
   };
-  const next = await rest.ok(
+  const secondUnit = await rest.ok(
     201,
     rest.as(manager).post(`/buildings/${buildingId}/units`, { name: "B2", floor: 2 }),
   );
-  const nextUnitId: string = next.body.id;
+  const nextUnitId: string = secondUnit.body.id;
   const [staff, ann, bob] = await Promise.all([
     rest.newPerson(admin, "Sam"),
     moveIn("Ann"),
@@ -63,18 +66,26 @@ export async function neighbours(
     rest.as(admin).post(`/users/${staff.id}/roles`, { role: "staff", buildingId }),
   );
   await rest.renew(staff);
-  await isKnown(staff);
-  const eventsOf: Neighbours["eventsOf"] = (aggregateId, eventType, count = 1) =>
+  await waitForMembers(staff);
+  const waitForEvents: CommunityFixture["eventsOf"] = (
+    aggregateId,
+    eventType,
+    count = 1,
+  ) =>
     rest.whenSettled(async () => {
       const { items } = (
         await rest.as(admin).get(`/ops/events?eventType=${eventType}&limit=100`)
       ).body;
-      const own = items.filter((one: Body) => one.aggregateId === aggregateId);
-      if (own.length < count) return undefined;
-      const full: Answer[] = await Promise.all(
-        own.map(({ eventId }: Body) => rest.as(admin).get(`/ops/events/${eventId}`)),
+      const matchingEvents = items.filter(
+        (event: Body) => event.aggregateId === aggregateId,
       );
-      return full.map(({ body }) => body.payload);
+      if (matchingEvents.length < count) return undefined;
+      const responses: ApiResponse[] = await Promise.all(
+        matchingEvents.map(({ eventId }: Body) =>
+          rest.as(admin).get(`/ops/events/${eventId}`),
+        ),
+      );
+      return responses.map(({ body }) => body.payload);
     }, `${count} x ${eventType} of ${aggregateId}`);
   return {
     rest,
@@ -88,7 +99,7 @@ export async function neighbours(
     unitId,
     nextUnitId,
     moveIn,
-    isKnown,
-    eventsOf,
+    isKnown: waitForMembers,
+    eventsOf: waitForEvents,
   };
 }

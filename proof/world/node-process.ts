@@ -10,26 +10,31 @@ import { ROOT } from "./root.ts";
 import { testServers } from "./servers.ts";
 import { waitFor } from "./waits.ts";
 
-/** Three nodes that create all indexes beside another test took 60 s on a busy machine (measured). */
-export const READY_MS = 180_000;
-const CALM = /"level":"(info|debug)"/;
+/**
+ * How long a node may take to become ready. On a busy machine, three nodes have taken 60 s to create all their indexes
+ * while another test was running.
+ */
+export const NODE_READY_TIMEOUT_MS = 180_000;
+const ROUTINE_LOG_PATTERN = /"level":"(info|debug)"/;
 
 export interface NodeProcess {
   child: ChildProcess;
   rest: Rest;
-  /** Everything printed so far. */
+  /** Returns everything that the process has printed so far. */
   logs: () => string;
   /** Resolves when the gateway reports ready. Rejects with the logs on timeout, or at once if the process exits. */
   ready: () => Promise<void>;
-  /** @returns the exit code, or null after a signal */
+  /** Resolves with the exit code when the process exits, or with null if a signal has ended it. */
   exited: Promise<number | null>;
   /** Sends SIGTERM and waits for the exit. */
   stop: () => Promise<void>;
 }
 
 /**
- * Starts a node on the world's vhost and databases. `env` overrides settings, `root` selects another copy of this
- * repository, `flags` are passed to Node.js, and `stderr` is an open file that takes that stream instead of `logs`.
+ * Starts a node as a child process, on the world's vhost and databases.
+ * @param env settings that override the defaults
+ * @param options `root` selects another copy of this repository, and `flags` are passed to Node.js. `stderr` is the
+ * descriptor of a file that receives the standard error, which is then missing from `logs()`.
  */
 export async function startNode(
   world: World,
@@ -65,10 +70,10 @@ export async function startNode(
     } as NodeJS.ProcessEnv,
     stdio: ["ignore", "pipe", stderr ?? "pipe"],
   });
-  let text = "";
+  let output = "";
   for (const stream of [child.stdout, child.stderr])
     stream?.on("data", (chunk: Buffer) => {
-      text += chunk.toString();
+      output += chunk.toString();
     });
   const exited = new Promise<number | null>((resolve) => child.once("exit", resolve));
   const rest = new Rest(`http://127.0.0.1:${port}`);
@@ -77,23 +82,25 @@ export async function startNode(
     child,
     rest,
     exited,
-    logs: () => text,
+    logs: () => output,
     ready: async () => {
-      let ended = false;
+      let hasExited = false;
       void exited.then(() => {
-        ended = true;
+        hasExited = true;
       });
-      const isUpOrEnded = async () => ended || (await isUp());
-      await waitFor(isUpOrEnded, {
-        deadlineMs: READY_MS,
-        message: () => `a ready node\n${text}`,
+      const isUpOrExited = async () => hasExited || (await isUp());
+      await waitFor(isUpOrExited, {
+        deadlineMs: NODE_READY_TIMEOUT_MS,
+        message: () => `a ready node\n${output}`,
       });
-      if (!ended) return;
-      // The cause comes first, because long logs are often truncated.
-      const cause = text.split("\n").filter((line) => !CALM.test(line));
-      const end = child.signalCode ?? `code ${child.exitCode}`;
+      if (!hasExited) return;
+      // Warnings and errors are put before the full log, because long error messages are often truncated.
+      const problemLines = output
+        .split("\n")
+        .filter((line) => !ROUTINE_LOG_PATTERN.test(line));
+      const exitReason = child.signalCode ?? `code ${child.exitCode}`;
       throw new Error(
-        `The node ended with ${end} before it was ready: ${cause.join(" ")}\n${text}`,
+        `The node ended with ${exitReason} before it was ready: ${problemLines.join(" ")}\n${output}`,
       );
     },
     stop: async () => {

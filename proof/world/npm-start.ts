@@ -1,4 +1,4 @@
-/** Runs `scripts/start.ts` as a user's `npm start` would, each with a data directory of its own. */
+/** Runs `scripts/start.ts` in a child process, as a user's `npm start` would. Each process has its own data directory. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -7,17 +7,17 @@ import { readRunFile } from "../../cli/installation/run-file.ts";
 import { ROOT } from "./root.ts";
 import { waitFor } from "./waits.ts";
 
-export interface Started {
+export interface StartedProcess {
   child: ChildProcess;
   dataDir: string;
-  /** Everything printed so far. */
+  /** Returns everything that the process has printed so far. */
   output: () => string;
-  /** Waits for a text in the output. */
+  /** Waits until the output contains the text. Rejects if the process exits without printing it. */
   said: (text: string | RegExp, deadlineMs?: number) => Promise<void>;
-  /** Resolves with the exit code. */
+  /** Waits until the process has exited, and returns its exit code. */
   exited: (deadlineMs?: number) => Promise<number | null>;
   run: () => ReturnType<typeof readRunFile>;
-  /** Sends SIGTERM if it still runs, then deletes the data directory. */
+  /** Sends SIGTERM if the process is still running, waits for its exit, and deletes the data directory. */
   dispose: () => Promise<void>;
 }
 
@@ -25,15 +25,18 @@ export function npmStart(
   env: Record<string, string>,
   dataDir = mkdtempSync(join(tmpdir(), "residents-start-")),
   args: readonly string[] = [],
-): Started {
-  const inherited = { PATH: process.env.PATH ?? "", HOME: process.env.HOME ?? "/ROOT" };
+): StartedProcess {
+  const inheritedEnv = {
+    PATH: process.env.PATH ?? "",
+    HOME: process.env.HOME ?? "/ROOT",
+  };
   const child = spawn(
     process.execPath,
     ["--disable-warning=ExperimentalWarning", "scripts/start.ts", ...args],
     {
       cwd: ROOT,
       env: {
-        ...inherited,
+        ...inheritedEnv,
         DATA_DIR: dataDir,
         SEED_DEMO: "false",
         METRICS_PORT: "3130",
@@ -42,11 +45,11 @@ export function npmStart(
       stdio: ["ignore", "pipe", "pipe"],
     },
   );
-  return follow(child, dataDir);
+  return watchProcess(child, dataDir);
 }
 
-/** Follows a start, however it was launched. */
-export function follow(child: ChildProcess, dataDir: string): Started {
+/** Records the output and exit of a child process that runs the start script, however the process was spawned. */
+export function watchProcess(child: ChildProcess, dataDir: string): StartedProcess {
   let text = "";
   let code: number | null | undefined;
   for (const stream of [child.stdout, child.stderr]) {
@@ -54,38 +57,43 @@ export function follow(child: ChildProcess, dataDir: string): Started {
       text += chunk;
     });
   }
-  const closed = new Promise<number | null>((resolve) => child.on("close", resolve));
+  const closePromise = new Promise<number | null>((resolve) =>
+    child.on("close", resolve),
+  );
   child.on("exit", (exitCode) => {
     code = exitCode;
   });
-  const said = async (wanted: string | RegExp, deadlineMs = 60_000): Promise<void> => {
-    const found = (): boolean =>
-      typeof wanted === "string" ? text.includes(wanted) : wanted.test(text);
-    await waitFor(() => found() || code !== undefined, {
+  const waitForOutput = async (
+    expected: string | RegExp,
+    deadlineMs = 60_000,
+  ): Promise<void> => {
+    const isPrinted = (): boolean =>
+      typeof expected === "string" ? text.includes(expected) : expected.test(text);
+    await waitFor(() => isPrinted() || code !== undefined, {
       deadlineMs,
-      message: () => `${wanted} in:\n${text}`,
+      message: () => `${expected} in:\n${text}`,
     });
-    if (!found())
-      throw new Error(`It ended (${code}) without saying ${wanted}:\n${text}`);
+    if (!isPrinted())
+      throw new Error(`It ended (${code}) without saying ${expected}:\n${text}`);
   };
-  const exited = async (deadlineMs = 20_000): Promise<number | null> => {
+  const waitForExit = async (deadlineMs = 20_000): Promise<number | null> => {
     await waitFor(() => code !== undefined, {
       deadlineMs,
       message: () => `the exit; so far:\n${text}`,
     });
-    return closed;
+    return closePromise;
   };
   const dispose = async (): Promise<void> => {
     if (code === undefined) child.kill("SIGTERM");
-    await exited(30_000);
+    await waitForExit(30_000);
     rmSync(dataDir, { recursive: true, force: true });
   };
   return {
     child,
     dataDir,
     output: () => text,
-    said,
-    exited,
+    said: waitForOutput,
+    exited: waitForExit,
     run: () => readRunFile(dataDir),
     dispose,
   };

@@ -1,28 +1,31 @@
-/** Runs operator commands, as `npm run` would, against a world's servers and databases. */
+/** Runs the operators' commands `backup` and `restore` in a child process, on the servers and databases of a test. */
 import { spawn } from "node:child_process";
 import { ROOT } from "./root.ts";
 
-/** What such a command reads: MONGO_URL, AMQP_URL, DB_PREFIX, DATA_DIR. */
-export type Settings = Readonly<Record<string, string>>;
+/** The environment variables that the commands read: MONGO_URL, AMQP_URL, DB_PREFIX and DATA_DIR. */
+export type CommandSettings = Readonly<Record<string, string>>;
 
-export interface Done {
+export interface CommandResult {
   code: number | null;
-  /** stdout and stderr. */
+  /** Everything that the command has written to stdout and stderr. */
   output: string;
 }
 
-export interface Operation {
+export interface RunningCommand {
   pid: number;
-  done: Promise<Done>;
+  done: Promise<CommandResult>;
 }
 
-/** @param shell a shell command to run first, such as `ulimit -f 8` */
-export function begin(
-  settings: Settings,
+/**
+ * Starts the command without waiting for its end.
+ * @param shell a shell command to run first, such as `ulimit -f 8`
+ */
+export function spawnCommand(
+  settings: CommandSettings,
   script: "backup" | "restore",
   args: readonly string[],
   shell = "true",
-): Operation {
+): RunningCommand {
   const { PATH = "", HOME = "" } = process.env;
   const command = [process.execPath, "--disable-warning=ExperimentalWarning"];
   const child = spawn(
@@ -35,19 +38,22 @@ export function begin(
     stream.setEncoding("utf8").on("data", (text: string) => {
       output += text;
     });
-  const done = new Promise<Done>((resolve) =>
+  const done = new Promise<CommandResult>((resolve) =>
     child.once("close", (code) => resolve({ code, output })),
   );
   return { pid: child.pid ?? 0, done };
 }
 
-/** @returns the command's output @throws Error with that output if it fails */
-export async function operate(
-  settings: Settings,
+/**
+ * Runs the command to its end, and returns its output.
+ * @throws Error with that output if the command fails
+ */
+export async function runOperatorCommand(
+  settings: CommandSettings,
   script: "backup" | "restore",
   ...args: string[]
 ): Promise<string> {
-  const { code, output } = await begin(settings, script, args).done;
+  const { code, output } = await spawnCommand(settings, script, args).done;
   if (code !== 0) throw new Error(`${script} ended with ${code}: ${output}`);
   return output;
 }

@@ -1,4 +1,7 @@
-/** A run's MongoDB and RabbitMQ: those in the TEST_*_URL variables, or private ones whose data is deleted on stop. */
+/**
+ * Provides MongoDB and RabbitMQ for a benchmark or fault run. It uses the servers in the TEST_*_URL variables if those
+ * are set. Otherwise it starts private servers, whose data is deleted when they stop.
+ */
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -8,12 +11,15 @@ import { useServers } from "./servers.ts";
 
 const PORTS = { mongo: 29_117, amqp: 7_672 };
 
-/** Makes the servers the default for new worlds. @returns a function that stops them */
+/**
+ * Starts the servers if necessary, and makes them the default for new test environments.
+ * @returns a function that stops the servers that were started
+ */
 export async function startOwnServers(): Promise<() => Promise<void>> {
   const { TEST_MONGO_URL, TEST_AMQP_URL, TEST_MANAGEMENT_URL } = process.env;
   if (TEST_MONGO_URL && TEST_AMQP_URL && TEST_MANAGEMENT_URL) return async () => {};
   const dataDir = mkdtempSync(join(tmpdir(), "residents-proof-"));
-  const discard = (): void => rmSync(dataDir, { recursive: true, force: true });
+  const deleteDataDir = (): void => rmSync(dataDir, { recursive: true, force: true });
   try {
     const servers = await startServers({
       dataDir,
@@ -21,9 +27,9 @@ export async function startOwnServers(): Promise<() => Promise<void>> {
       ports: PORTS,
     });
     useServers({ ...servers, managementUrl: servers.managementUrl as string });
-    return () => servers.stop().finally(discard);
+    return () => servers.stop().finally(deleteDataDir);
   } catch (error) {
-    discard();
+    deleteDataDir();
     throw error;
   }
 }

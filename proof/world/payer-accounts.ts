@@ -1,4 +1,7 @@
-/** Reconciles payer accounts with the ledger, and the ledger's bank account with the statements. */
+/**
+ * Checks that the payer accounts agree with the ledger, and that the ledger's bank account agrees with the bank
+ * statements.
+ */
 import type { Db } from "mongodb";
 import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
 import { transfers } from "../../services/billing/bank-files/repository.ts";
@@ -18,37 +21,44 @@ import {
 
 export interface Accounts {
   accounts: readonly AccountDoc[];
-  /** Issued ones, without credit notes and providers' sales. */
+  /** The issued invoices, without credit notes and without the invoices for providers' sales. */
   invoices: readonly InvoiceDoc[];
   items: readonly ItemDoc[];
   allocations: readonly AllocationDoc[];
   transfers: readonly TransferDoc[];
   postings: readonly PostingDoc[];
-  /** The id of each payment's booking, quote or invoice, by the payment's id. */
+  /** Maps each payment's id to the id of the booking, quote or invoice that it pays for. */
   subjects: ReadonlyMap<string, string>;
 }
 
-/** Sums that must each come to 0. */
-class Sums extends Map<string, number> {
+/** Named sums that must each end up as 0. `faults` describes the sums that don't. */
+class ZeroSums extends Map<string, number> {
   add(key: string, amount: number): void {
     this.set(key, (this.get(key) ?? 0) + amount);
   }
-  faults(text: (key: string, amount: number) => string): string[] {
-    return [...this].flatMap(([key, amount]) => (amount === 0 ? [] : text(key, amount)));
+  faults(describe: (key: string, amount: number) => string): string[] {
+    return [...this].flatMap(([key, amount]) =>
+      amount === 0 ? [] : describe(key, amount),
+    );
   }
 }
 
-const owedOf = ({ side }: ItemDoc, amount: number): number =>
+const toAmountOwed = ({ side }: ItemDoc, amount: number): number =>
   side === "debt" ? amount : -amount;
 
-/** Nothing is paid or used beyond its amount, and only within one account. */
-export function allocationFaults({
+/**
+ * Checks the allocations, which assign a payer's money to debts. No debt may be overpaid, no receipt may be overspent,
+ * and the money and the debt must belong to the same payer account.
+ */
+export function findAllocationFaults({
   invoices,
   items,
   allocations,
 }: Pick<Accounts, "invoices" | "items" | "allocations">): string[] {
-  const sums = new Sums();
-  const owners = new Map([...invoices, ...items].map((one) => [one._id, one.accountId]));
+  const sums = new ZeroSums();
+  const accountIdByKey = new Map(
+    [...invoices, ...items].map((doc) => [doc._id, doc.accountId]),
+  );
   for (const { _id, paid } of invoices) sums.add(_id, paid);
   for (const { _id, amount, takenBack, open } of items)
     sums.add(_id, amount - takenBack - open);
@@ -57,63 +67,76 @@ export function allocationFaults({
   return [
     ...sums.faults((id, amount) => `The allocations of ${id} are off by ${amount}.`),
     ...[
-      ...invoices.filter((one) => computeOutstanding(one) < 0),
+      ...invoices.filter((invoice) => computeOutstanding(invoice) < 0),
       ...items.filter(({ open }) => open < 0),
     ].map(({ _id }) => `${_id} is allocated beyond its amount.`),
     ...allocations
       .filter(({ itemId, target, accountId }) =>
-        [itemId, target.id].some((id) => owners.get(id) !== accountId),
+        [itemId, target.id].some((id) => accountIdByKey.get(id) !== accountId),
       )
       .map(({ _id }) => `The allocation ${_id} leaves its account.`),
   ];
 }
 
-/** A payer's balance in the ledger is their open debts less their credit, apart from what is prepaid for a sale. */
-function balanceFaults({
+/**
+ * Checks that each payer's balance in the ledger equals the payer's open debts minus their credit. Money that was
+ * prepaid for a booking or quote without an invoice is left out.
+ */
+function findBalanceFaults({
   accounts,
   invoices,
   items,
   postings,
   subjects,
 }: Accounts): string[] {
-  const owners = new Map(
+  const accountIdByKey = new Map(
     accounts.flatMap(({ _id, buildingId, ledgers, earlier }) => [
-      ...ledgers.map((one) => [`${buildingId}/receivable:${one}`, _id] as const),
-      ...earlier.map((one) => [one, _id] as const),
+      ...ledgers.map(
+        (ledgerId) => [`${buildingId}/receivable:${ledgerId}`, _id] as const,
+      ),
+      ...earlier.map((subjectId) => [subjectId, _id] as const),
     ]),
   );
-  const added = new Map(
+  const accountIdByPosting = new Map(
     accounts.flatMap(({ _id, addedPostings = [] }) =>
-      addedPostings.map((one) => [one, _id] as const),
+      addedPostings.map((postingId) => [postingId, _id] as const),
     ),
   );
-  const onAccount = new Set(invoices.map(({ subject }) => subject.id));
-  const sums = new Sums();
+  const invoicedSubjectIds = new Set(invoices.map(({ subject }) => subject.id));
+  const sums = new ZeroSums();
   for (const { _id, account, buildingId, subject, cause, currency, amount } of postings) {
     const isSale =
-      ["booking", "quote"].includes(subject.type) && !onAccount.has(subject.id);
+      ["booking", "quote"].includes(subject.type) && !invoicedSubjectIds.has(subject.id);
     if (!account.startsWith("receivable:") || isSale) continue;
-    const owner =
-      added.get(_id) ?? owners.get(subject.id) ?? owners.get(`${buildingId}/${account}`);
-    sums.add(`${owner ?? `nobody (${cause})`} in ${currency}`, amount);
+    const accountId =
+      accountIdByPosting.get(_id) ??
+      accountIdByKey.get(subject.id) ??
+      accountIdByKey.get(`${buildingId}/${account}`);
+    sums.add(`${accountId ?? `nobody (${cause})`} in ${currency}`, amount);
   }
-  for (const one of invoices)
-    sums.add(`${one.accountId} in ${one.currency}`, -computeOutstanding(one));
+  for (const invoice of invoices)
+    sums.add(`${invoice.accountId} in ${invoice.currency}`, -computeOutstanding(invoice));
   for (const item of items) {
     const { kind, paymentId, amount, takenBack, open } = item;
-    const isOfSale =
-      kind === "return" && !onAccount.has(subjects.get(paymentId ?? "") ?? "");
-    const posted = isOfSale ? amount - takenBack : 0;
-    sums.add(`${item.accountId} in ${item.currency}`, posted - owedOf(item, open));
+    const isReturnOfSale =
+      kind === "return" && !invoicedSubjectIds.has(subjects.get(paymentId ?? "") ?? "");
+    const postedAmount = isReturnOfSale ? amount - takenBack : 0;
+    sums.add(
+      `${item.accountId} in ${item.currency}`,
+      postedAmount - toAmountOwed(item, open),
+    );
   }
   return sums.faults(
     (key, amount) => `The ledger has ${amount} more than the account ${key}.`,
   );
 }
 
-/** The bank account has moved by the statements' entries, and by what was recorded and is in no statement yet. */
-function bankFaults({ transfers, items, postings }: Accounts): string[] {
-  const sums = new Sums();
+/**
+ * Checks that the ledger's bank account has changed by the sum of the imported bank transfers, plus the manually
+ * recorded payments that no bank statement shows yet.
+ */
+function findBankFaults({ transfers, items, postings }: Accounts): string[] {
+  const sums = new ZeroSums();
   for (const { account, cause, currency, amount } of postings)
     if (account.startsWith("bank:") && /^(?:transfer|receipt|repayment)\./.test(cause))
       sums.add(`${account} in ${currency}`, amount);
@@ -125,7 +148,7 @@ function bankFaults({ transfers, items, postings }: Accounts): string[] {
     confirms = [],
     parts = [],
   } of transfers) {
-    // A payout has an entry of its own.
+    // A transfer that only confirms a payout is skipped, because the payout has its own ledger entry.
     const isPayout = confirms.length > 0 && parts.length === 0;
     if (status !== "new" && !isPayout)
       sums.add(`bank:${buildingId} in ${currency}`, -amount);
@@ -133,22 +156,25 @@ function bankFaults({ transfers, items, postings }: Accounts): string[] {
   for (const item of items) {
     const { buildingId, currency, way, isManual, transferId, amount, takenBack } = item;
     if (isManual && transferId === null && (way === "transfer" || way === "cheque"))
-      sums.add(`bank:${buildingId} in ${currency}`, owedOf(item, amount - takenBack));
+      sums.add(
+        `bank:${buildingId} in ${currency}`,
+        toAmountOwed(item, amount - takenBack),
+      );
   }
   return sums.faults(
     (key, amount) => `The ledger has ${amount} more on ${key} than the bank.`,
   );
 }
 
-/** Describes each inconsistency; empty if there are none. Pure. */
-export const accountFaults = (all: Accounts): string[] => [
-  ...allocationFaults(all),
-  ...balanceFaults(all),
-  ...bankFaults(all),
+/** Returns one sentence for each inconsistency in the given documents, or an empty list if there is none. */
+export const findAccountFaults = (books: Accounts): string[] => [
+  ...findAllocationFaults(books),
+  ...findBalanceFaults(books),
+  ...findBankFaults(books),
 ];
 
-/** Call this when the product is idle. */
-export async function readAccounts(
+/** Loads the documents that the checks need. Call it when the product is idle, so that the documents are consistent. */
+export async function loadLedgerAccounts(
   db: Db,
   postings?: readonly PostingDoc[],
 ): Promise<Accounts> {

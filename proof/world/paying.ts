@@ -1,4 +1,4 @@
-/** A product whose payments go to a sandbox provider of its own, and people who pay there. */
+/** Starts the product with its own sandbox payment provider, and lets test users pay there. */
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
 import { type Sandbox, type SandboxOptions, startSandbox } from "../../sandbox/server.ts";
@@ -12,6 +12,10 @@ import {
 } from "./product.ts";
 import { waitFor } from "./waits.ts";
 
+/**
+ * The sandbox's test card numbers and IBANs. Each causes one behaviour: for example, `asks` requires 3-D Secure,
+ * `twice` sends its webhook twice, and `keepsRefunds` makes refunds fail.
+ */
 export const CARD = {
   good: "4242424242424242",
   declined: "4000000000000002",
@@ -27,23 +31,32 @@ export const CARD = {
   debitBounces: "DE35370400440532013002",
 } as const;
 
-export interface Till {
+export interface PaymentClient {
   rest: Rest;
-  /** The payment that a booking waits for, or was paid by. */
+  /** Waits until a payment exists for the subject, such as a booking, and returns that payment. */
   paymentOf(person: Person, subjectId: string): Promise<Body>;
-  /** Begins to pay. @returns the provider's page */
+  /**
+   * Starts the checkout of a payment.
+   * @returns the URL of the provider's checkout page
+   */
   confirm(person: Person, paymentId: string): Promise<string>;
-  /** Submits the provider's checkout form. @returns the response status */
+  /**
+   * Submits the provider's checkout form.
+   * @returns the HTTP status of the response
+   */
   pay(payUrl: string, number?: string, button?: string): Promise<number>;
-  /** Finds, confirms and pays the subject's payment. @returns the payment's id */
+  /**
+   * Waits for the payment of the subject, such as a booking, and pays it on the provider's checkout page.
+   * @returns the payment's id
+   */
   payFor(person: Person, subjectId: string, number?: string): Promise<string>;
 }
 
-export const SECRET = "a secret of the tests";
+export const SANDBOX_SECRET = "a secret of the tests";
 
-/** A client of a product whose payments go to a sandbox. */
-export function tillOf(rest: Rest): Till {
-  const till: Till = {
+/** Creates a client that pays through the sandbox payment provider of a running product. */
+export function createPaymentClient(rest: Rest): PaymentClient {
+  const client: PaymentClient = {
     rest,
     paymentOf: (person, subjectId) =>
       waitFor(
@@ -63,40 +76,55 @@ export function tillOf(rest: Rest): Till {
         })
       ).status,
     payFor: async (person, subjectId, number) => {
-      const { id } = await till.paymentOf(person, subjectId);
-      await till.pay(await till.confirm(person, id), number);
+      const { id } = await client.paymentOf(person, subjectId);
+      await client.pay(await client.confirm(person, id), number);
       return id;
     },
   };
-  return till;
+  return client;
 }
 
-/** The settings that make a node use this sandbox. */
-export const paidAt = ({ url }: Sandbox) => ({
+/** Returns the environment variables that make a node use this sandbox as its payment provider. */
+export const buildSandboxSettings = ({ url }: Sandbox) => ({
   SANDBOX_PAYMENTS_URL: url,
-  SANDBOX_PAYMENTS_SECRET: SECRET,
+  SANDBOX_PAYMENTS_SECRET: SANDBOX_SECRET,
 });
-export const webhooksOf = ({ url }: Pick<Rest, "url">): string =>
+export const getWebhookUrl = ({ url }: Pick<Rest, "url">): string =>
   `${url}/api/v1/webhooks/sandbox`;
 
-export interface OpenTill extends Till {
+export interface ProductWithPayments extends PaymentClient {
   sandbox: Sandbox;
   broker: ServiceBroker;
   env: Partial<Env>;
   close: () => Promise<void>;
 }
 
-export async function startTill(
+export async function startProductWithPayments(
   world: World,
   options: ProductOptions = {},
-  provider: Partial<SandboxOptions> = {},
-): Promise<OpenTill> {
+  sandboxOptions: Partial<SandboxOptions> = {},
+): Promise<ProductWithPayments> {
   const { clock = () => new Date() } = options;
-  const sandbox = await startSandbox({ secret: SECRET, lateMs: 500, clock, ...provider });
-  // A long timeout, since these tests run much concurrently and don't measure speed.
-  const env = { REQUEST_TIMEOUT_MS: 60_000, ...options.env, ...paidAt(sandbox) };
+  const sandbox = await startSandbox({
+    secret: SANDBOX_SECRET,
+    lateMs: 500,
+    clock,
+    ...sandboxOptions,
+  });
+  // The timeout is long because these tests send many requests at once, and don't measure speed.
+  const env = {
+    REQUEST_TIMEOUT_MS: 60_000,
+    ...options.env,
+    ...buildSandboxSettings(sandbox),
+  };
   const { rest, broker } = await startProduct(world, { ...options, env });
-  sandbox.webhooks.url = webhooksOf(rest);
+  sandbox.webhooks.url = getWebhookUrl(rest);
   world.outsiders.set(`the webhooks of ${sandbox.url}`, () => sandbox.webhooks.isTelling);
-  return { ...tillOf(rest), sandbox, broker, env, close: () => sandbox.close() };
+  return {
+    ...createPaymentClient(rest),
+    sandbox,
+    broker,
+    env,
+    close: () => sandbox.close(),
+  };
 }

@@ -1,4 +1,7 @@
-/** Two tiny domains for the backbone's own tests: `tickets` publishes, `search` consumes. */
+/**
+ * Two minimal services for testing the event library without the product: `tickets` publishes events, and a consumer
+ * such as `search` handles them.
+ */
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
 import type { EventHandler, Handlers, IncomingEvent, Tx } from "#backbone";
@@ -12,7 +15,7 @@ import {
 import { domainOf } from "#shared/domain/domain";
 import type { AnyImplementation } from "#shared/domain/implement";
 
-/** What a probe publishes: `n` tells one event from another, `mode` what a consumer shall do. */
+/** The payload of the test events. `n` identifies the event, and `mode` tells a test's handler how to behave. */
 export const probeFields = {
   n: Type.Integer(),
   mode: Type.Optional(Type.String()),
@@ -21,7 +24,7 @@ export const probeFields = {
 
 export type ProbePayload = FieldsOf<typeof probeFields>;
 
-export const producer = defineContract({
+export const producerContract = defineContract({
   service: "tickets",
   summary: "Publishes what it is told.",
   events: { "ticket.created": event(probeFields), "ticket.closed": event(probeFields) },
@@ -36,22 +39,28 @@ export const producer = defineContract({
   },
 });
 
-export const consumerContract = (
+export const defineConsumerContract = (
   service: string,
   consumes: readonly string[] = ["ticket.created"],
 ): Contract =>
   defineContract({ service, summary: "Consumes.", events: {}, consumes, actions: {} });
 
-/** The tests' own registry is not the product's: names are checked at run time here. */
+/**
+ * A transaction whose `publish` accepts any event type. The compiler knows only the product's events, so the types of
+ * these test events are checked at run time.
+ */
 export interface LooseTx extends Omit<Tx, "publish"> {
   publish(eventType: string, payload: object, options?: object): string;
 }
 
-/** An action that writes one document, and publishes what `payloadOf` makes of its parameters. */
-export const publishing = <P extends ProbePayload>(
+/**
+ * Creates an action that writes one document and publishes one event. `toPayload` builds the payload from the action's
+ * parameters.
+ */
+export const createPublishingAction = <P extends ProbePayload>(
   name: string,
   eventType: string,
-  payloadOf: (params: P) => ProbePayload,
+  toPayload: (params: P) => ProbePayload,
 ): AnyImplementation => ({
   name,
   run: async (context: never) => {
@@ -60,9 +69,10 @@ export const publishing = <P extends ProbePayload>(
       store: { inTransaction<R>(work: (tx: LooseTx) => Promise<R>): Promise<R> };
     };
     return store.inTransaction(async (tx) => {
-      const about = { aggregateId: String(params.n), aggregateVersion: 1 };
-      const id = tx.publish(eventType, payloadOf(params), about);
-      // Odd numbers make blind transactions, which may share their commit.
+      const aggregate = { aggregateId: String(params.n), aggregateVersion: 1 };
+      const id = tx.publish(eventType, toPayload(params), aggregate);
+      // For an odd `n`, the insert is deferred with `later`. The transaction then reads nothing, so it may be committed
+      // together with other transactions.
       if (params.n % 2 === 1) tx.collection("things").later.insertOne({ _id: id });
       else await tx.collection("things").insertOne({ _id: id });
       if (params.failAfterWrite) throw new Error("after the write");
@@ -71,14 +81,14 @@ export const publishing = <P extends ProbePayload>(
   },
 });
 
-const create = publishing<ProbePayload & { failAfterWrite?: boolean }>(
+const create = createPublishingAction<ProbePayload & { failAfterWrite?: boolean }>(
   "tickets.create",
   "ticket.created",
   ({ failAfterWrite: _, ...payload }) => payload,
 );
 
-export const producerService = (): ServiceSchema =>
-  domainOf(producer, { actions: { create } });
+export const createProducerService = (): ServiceSchema =>
+  domainOf(producerContract, { actions: { create } });
 
 export type ProbeHandle = (
   event: Omit<IncomingEvent, "payload" | "eventType"> & {
@@ -97,18 +107,18 @@ interface ProbeOptions {
   when?: (payload: ProbePayload) => boolean;
 }
 
-export const handler = (
+export const buildHandlers = (
   handle: ProbeHandle,
   { pattern = "ticket.created", ...options }: ProbeOptions = {},
 ): Handlers => ({
   [pattern]: { ...options, handle } as unknown as EventHandler,
 });
 
-export const consumerService = (
+export const createConsumerService = (
   service: string,
   handlers: readonly Handlers[],
   consumes?: readonly string[],
 ): ServiceSchema =>
-  domainOf(consumerContract(service, consumes), {
+  domainOf(defineConsumerContract(service, consumes), {
     handlers: Object.assign({}, ...handlers),
   });

@@ -1,15 +1,15 @@
-/** The whole product in one broker, and a client that knows it by REST only. */
+/** Starts the whole product in one broker, and provides a client that uses only its REST API. */
 import type { ServiceBroker } from "moleculer";
 import type { Env } from "#shared/settings/env";
 import { listServiceNames } from "../../cli/supervisor/nodes.ts";
 import { contracts } from "../../services/contracts.ts";
-import { createWorld, type NodeOptions, urlOf, type World } from "./cluster.ts";
-import { keptGround } from "./ground.ts";
+import { createWorld, getGatewayUrl, type NodeOptions, type World } from "./cluster.ts";
+import { acquirePooledResources } from "./ground.ts";
 import { ROOT } from "./root.ts";
 import { testServers } from "./servers.ts";
 import { createWhenSettled, type WhenSettled, waitFor } from "./waits.ts";
 
-/** Every folder below `services/` that holds a service. */
+/** The names of all folders in `services/` that contain a service. */
 export const allServices = listServiceNames(ROOT);
 const schemas: NodeOptions["services"] = await Promise.all(
   allServices.map(
@@ -17,21 +17,27 @@ const schemas: NodeOptions["services"] = await Promise.all(
   ),
 );
 
-/** A sweep of all outboxes takes about 75 requests. */
-const CALM_RELAY = { RELAY_SWEEP_MS: 10_000 };
+/**
+ * Makes the relay's sweep, its periodic search for unpublished rows, run less often. One sweep of all outboxes takes
+ * about 75 MongoDB requests.
+ */
+const SLOW_SWEEP_SETTINGS = { RELAY_SWEEP_MS: 10_000 };
 
-/** A world for the whole product. `overrides`: settings that differ from the defaults. */
+/**
+ * Creates a test environment for the whole product. It reuses the databases of earlier tests in this process.
+ * @param overrides settings that replace the tests' defaults
+ */
 export const createProductWorld = (
   overrides?: Partial<Env>,
-  takeGround = keptGround,
+  acquireResources = acquirePooledResources,
 ): Promise<World> =>
-  createWorld({ ...CALM_RELAY, ...overrides }, testServers(), takeGround);
+  createWorld({ ...SLOW_SWEEP_SETTINGS, ...overrides }, testServers(), acquireResources);
 
-/** Every test needs these to register people and let them move in. */
+/** The services that always start, because every test needs them to register people and make them residents. */
 const BASE_SERVICES = ["gateway", "relay", "iam", "notifications", "residency"];
 
 export interface ProductOptions extends Omit<NodeOptions, "contracts" | "services"> {
-  /** The services to start besides the base ones. Default: all. */
+  /** The services to start in addition to `BASE_SERVICES`. By default, all services start. */
   services?: readonly string[];
 }
 
@@ -39,25 +45,25 @@ export async function startProduct(
   world: World,
   { services: names = allServices, ...options }: ProductOptions = {},
 ): Promise<{ broker: ServiceBroker; rest: Rest }> {
-  const unknown = names.find((name) => !allServices.includes(name));
-  if (unknown)
-    throw new Error(`There is no service ${unknown}; use ${allServices.join(", ")}.`);
-  const wanted = new Set<string | undefined>([...BASE_SERVICES, ...names]);
-  const services = schemas.filter((_, index) => wanted.has(allServices[index]));
+  const unknownName = names.find((name) => !allServices.includes(name));
+  if (unknownName)
+    throw new Error(`There is no service ${unknownName}; use ${allServices.join(", ")}.`);
+  const selectedNames = new Set<string | undefined>([...BASE_SERVICES, ...names]);
+  const services = schemas.filter((_, index) => selectedNames.has(allServices[index]));
   const broker = await world.startBroker({ contracts, services, ...options });
-  return { broker, rest: new Rest(urlOf(broker), undefined, world.settled) };
+  return { broker, rest: new Rest(getGatewayUrl(broker), undefined, world.settled) };
 }
 
-/** The smallest picture. */
+/** A PNG picture of one pixel. */
 export const PNG = Buffer.from(
   "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNk+M9QDwADhgGAWjR9awAAAABJRU5ErkJggg==",
   "base64",
 );
 
-// biome-ignore lint/suspicious/noExplicitAny: whatever the server said
+// biome-ignore lint/suspicious/noExplicitAny: the server may send any JSON
 export type Body = any;
 
-export interface Answer {
+export interface ApiResponse {
   status: number;
   headers: Headers;
   body: Body;
@@ -73,11 +79,11 @@ export interface Person {
 
 export const ADMIN = { email: "admin@example.com", password: "correct horse battery" };
 
-/** A client of the REST API. `as(person)` calls with their token. */
+/** A client for the REST API. `as(person)` returns a client that sends that person's token. */
 export class Rest {
   readonly url: string;
   readonly token: string | undefined;
-  /** Waits until the product is idle. Does nothing if it runs in other processes. */
+  /** Waits until the product is idle. It resolves immediately if the product runs in other processes. */
   readonly settled: () => Promise<void>;
   readonly whenSettled: WhenSettled;
   readonly #settled: (() => Promise<void>) | undefined;
@@ -98,7 +104,7 @@ export class Rest {
     path: string,
     body?: unknown,
     headers: Record<string, string> = {},
-  ): Promise<Answer> {
+  ): Promise<ApiResponse> {
     const response = await fetch(`${this.url}/api/v1${path}`, {
       method,
       headers: {
@@ -111,10 +117,10 @@ export class Rest {
           typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body),
       }),
     });
-    // A stream has no end to wait for.
-    const isEndless = /event-stream/.test(response.headers.get("content-type") ?? "");
-    if (isEndless) await response.body?.cancel();
-    const text = isEndless ? "" : await response.text();
+    // An event stream never ends, so its body is cancelled instead of read.
+    const isEventStream = /event-stream/.test(response.headers.get("content-type") ?? "");
+    if (isEventStream) await response.body?.cancel();
+    const text = isEventStream ? "" : await response.text();
     const isJson = /json/.test(response.headers.get("content-type") ?? "");
     const parsed = text === "" ? undefined : isJson ? JSON.parse(text) : text;
     return { status: response.status, headers: response.headers, body: parsed };
@@ -128,36 +134,45 @@ export class Rest {
     this.call("PATCH", path, body, headers);
   delete = (path: string) => this.call("DELETE", path);
 
-  /** @throws Error with the whole answer when the status is another one */
-  async ok(status: number, answer: Promise<Answer>): Promise<Answer> {
-    const got = await answer;
-    if (got.status !== status)
-      throw new Error(`${got.status} instead of ${status}: ${JSON.stringify(got.body)}`);
-    return got;
+  /**
+   * Awaits the response, and returns it if it has the expected status.
+   * @throws Error with the actual status and body otherwise
+   */
+  async ok(status: number, pendingResponse: Promise<ApiResponse>): Promise<ApiResponse> {
+    const response = await pendingResponse;
+    if (response.status !== status)
+      throw new Error(
+        `${response.status} instead of ${status}: ${JSON.stringify(response.body)}`,
+      );
+    return response;
   }
 
   async login(email: string, password: string): Promise<Person> {
     const { body } = await this.ok(200, this.post("/auth/login", { email, password }));
     const { accessToken: token, refreshToken } = body;
-    const me = await this.ok(200, this.as({ token }).get("/users/me"));
-    return { id: me.body.id, email, password, token, refreshToken };
+    const profile = await this.ok(200, this.as({ token }).get("/users/me"));
+    return { id: profile.body.id, email, password, token, refreshToken };
   }
 
-  /** Who has an old token, or a new role, signs in anew. */
+  /** Logs the people in again and updates their tokens. This is needed when a token has expired or a role has changed. */
   async renew(...people: Person[]): Promise<void> {
     await Promise.all(
-      people.map(async (one) =>
-        Object.assign(one, await this.login(one.email, one.password)),
+      people.map(async (person) =>
+        Object.assign(person, await this.login(person.email, person.password)),
       ),
     );
   }
 
   admin = (): Promise<Person> => this.login(ADMIN.email, ADMIN.password);
 
-  /** Registers, takes the token out of the e-mail, verifies, logs in, and waits until every service knows. */
+  /**
+   * Registers a user, verifies the address with the token from the e-mail, and logs the user in. Then waits until all
+   * services have handled the resulting events.
+   */
   async newPerson(admin: { token: string }, name: string): Promise<Person> {
     const email = `${name.toLowerCase()}@example.com`;
-    // Without the id that makes a name unique: its digits cost the strength check 70 ms.
+    // A name may end in a unique id, as in `staffA-1f3c`. The password omits that id, because its digits would slow the
+    // password strength check by 70 ms.
     const password = `a long password of ${name.split("-")[0]}`;
     await this.ok(
       201,
@@ -174,17 +189,19 @@ export class Rest {
 
   async mailedToken(admin: { token: string }, email: string): Promise<string> {
     const path = `/ops/deliveries?to=${encodeURIComponent(email)}`;
-    // An address may have got invoices before it has a login.
-    const tokenIn = ({ text }: Body): string[] =>
+    // All e-mails are searched for a token, because the address may have received invoices before it was registered.
+    const extractToken = ({ text }: Body): string[] =>
       /^(ey[\w-]+\.[\w-]+\.[\w-]+)$/m.exec(text)?.slice(1) ?? [];
     return waitFor<string>(
       async () =>
-        (await this.ok(200, this.as(admin).get(path))).body.items.flatMap(tokenIn)[0],
+        (await this.ok(200, this.as(admin).get(path))).body.items.flatMap(
+          extractToken,
+        )[0],
       { message: `an e-mail with a token to ${email}` },
     );
   }
 
-  /** A building with a manager of its own and one unit. */
+  /** Creates a building with a new manager and one unit. */
   async newBuilding(
     admin: Person,
     name: string,
@@ -204,7 +221,7 @@ export class Rest {
       200,
       this.as(admin).post(`/users/${manager.id}/roles`, { role: "manager", buildingId }),
     );
-    // The new role has ended the session.
+    // Granting the role has ended the manager's session, so the manager logs in again.
     await this.renew(manager);
     const unit = await this.ok(
       201,
@@ -213,22 +230,30 @@ export class Rest {
     return { buildingId, unitId: unit.body.id, manager };
   }
 
-  /** Claims the unit by a fresh code, and waits until that counts. */
+  /**
+   * Makes the person a resident of the unit, using a new invitation code. Waits until the person can access the
+   * building.
+   */
   async moveIn(person: Person, manager: Person, unitId: string): Promise<void> {
     const { body } = await this.ok(
       201,
       this.as(manager).post(`/units/${unitId}/codes`, {}),
     );
     const claim = { unitId, relation: "tenant", code: body.code };
-    const claimed = await this.ok(201, this.as(person).post("/residencies", claim));
+    const claimResponse = await this.ok(201, this.as(person).post("/residencies", claim));
     await this.settled();
-    // If another node has handled the event, this one may still have the earlier rights in its cache.
-    const isKnown = async () =>
-      (await this.as(person).get(`/buildings/${claimed.body.buildingId}`)).status === 200;
-    await waitFor(isKnown, { message: `${person.email} to be known as a resident` });
+    // Polling is needed because another node may have handled the event, while this node still caches the person's old
+    // rights.
+    const hasAccess = async () =>
+      (await this.as(person).get(`/buildings/${claimResponse.body.buildingId}`))
+        .status === 200;
+    await waitFor(hasAccess, { message: `${person.email} to be known as a resident` });
   }
 
-  /** Ends whatever makes them a resident, and waits until every service knows. Rejects when nothing does. */
+  /**
+   * Ends all verified residencies of the person, and waits until all services have handled the events. Rejects if the
+   * person has no such residency.
+   */
   async moveOut(person: Person): Promise<void> {
     const { items } = (
       await this.ok(200, this.as(person).get("/residencies?status=verified"))

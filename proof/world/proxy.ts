@@ -1,6 +1,7 @@
 /**
- * An in-process TCP proxy that injects network faults between a real client and server. Use one per link (events,
- * transporter, MongoDB). With several targets it is a round-robin load balancer that skips unreachable ones.
+ * An in-process TCP proxy that injects network faults between a real client and server. Use a separate proxy for each
+ * link: events, Moleculer's transporter, and MongoDB.
+ * With several targets, it acts as a round-robin load balancer that skips unreachable targets.
  */
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
@@ -10,34 +11,34 @@ export interface Target {
   port: number;
 }
 
-interface Pair {
+interface SocketPair {
   client: Socket;
   upstream: Socket;
-  /** One side is gone and the other is not told. */
+  /** True if the proxy has closed the server's socket without notifying the client. */
   halfOpen: boolean;
 }
 
-export interface Weather {
+export interface LinkQuality {
   /** The one-way latency. */
   latencyMs: number;
-  /** The limit per direction and connection; 0 means unlimited. */
+  /** The bandwidth limit for each direction of each connection. 0 means unlimited. */
   bytesPerSecond: number;
 }
 
-const FAIR: Weather = { latencyMs: 0, bytesPerSecond: 0 };
+const UNTHROTTLED: LinkQuality = { latencyMs: 0, bytesPerSecond: 0 };
 /** A throttled link sends at most this many seconds' worth of data at a time. */
-const SLICE_S = 0.1;
-/** Backpressure starts above this many queued bytes in one direction. */
-const MOST_QUEUED = 1024 * 1024;
+const SLICE_SECONDS = 0.1;
+/** When more than this many bytes are queued in one direction, the proxy stops reading from the sender. */
+const MAX_QUEUED_BYTES = 1024 * 1024;
 
 export class TcpProxy {
   readonly #server: Server;
   readonly #targets: readonly Target[];
-  readonly #pairs = new Set<Pair>();
-  #turn = 0;
-  #refusing = false;
-  #silent = false;
-  #weather: Weather = FAIR;
+  readonly #pairs = new Set<SocketPair>();
+  #nextTargetIndex = 0;
+  #isRefusing = false;
+  #isStalled = false;
+  #linkQuality: LinkQuality = UNTHROTTLED;
 
   private constructor(targets: readonly Target[]) {
     this.#targets = targets;
@@ -48,7 +49,7 @@ export class TcpProxy {
 
   static async to(url: string | readonly Target[], defaultPort = 0): Promise<TcpProxy> {
     const proxy = new TcpProxy(
-      typeof url === "string" ? [targetOf(url, defaultPort)] : url,
+      typeof url === "string" ? [parseTarget(url, defaultPort)] : url,
     );
     await new Promise<void>((resolve) => proxy.#server.listen(0, "127.0.0.1", resolve));
     return proxy;
@@ -58,24 +59,24 @@ export class TcpProxy {
     return (this.#server.address() as { port: number }).port;
   }
 
-  /** Connections that pass through at this moment. */
+  /** The number of connections that are currently open through the proxy. */
   get connections(): number {
     return this.#pairs.size;
   }
 
-  /** The same URL, through the proxy. */
+  /** Returns the URL with its host and port replaced by the proxy's. */
   through(url: string): string {
-    const changed = new URL(url);
-    changed.host = `127.0.0.1:${this.port}`;
-    return changed.href;
+    const proxiedUrl = new URL(url);
+    proxiedUrl.host = `127.0.0.1:${this.port}`;
+    return proxiedUrl.href;
   }
 
   /** Adds latency or a bandwidth limit to subsequent traffic in both directions. */
-  slow(weather: Partial<Weather>): void {
-    this.#weather = { ...FAIR, ...weather };
+  slow(quality: Partial<LinkQuality>): void {
+    this.#linkQuality = { ...UNTHROTTLED, ...quality };
   }
 
-  /** Every open connection gets an RST; new ones pass. */
+  /** Resets every open connection with a TCP RST. New connections are still accepted. */
   reset(): void {
     for (const { client, upstream } of this.#pairs) {
       client.resetAndDestroy();
@@ -85,13 +86,13 @@ export class TcpProxy {
 
   /** Closes open connections and refuses new ones until `restore`. */
   cut(): void {
-    this.#refusing = true;
+    this.#isRefusing = true;
     this.#destroyAll();
   }
 
   /** Silently stalls all traffic but keeps connections open. `restore` delivers the data held back. */
   swallow(): void {
-    this.#silent = true;
+    this.#isStalled = true;
     for (const { client, upstream } of this.#pairs) {
       client.pause();
       upstream.pause();
@@ -111,9 +112,9 @@ export class TcpProxy {
   }
 
   restore(): void {
-    this.#refusing = false;
-    this.#silent = false;
-    this.#weather = FAIR;
+    this.#isRefusing = false;
+    this.#isStalled = false;
+    this.#linkQuality = UNTHROTTLED;
     for (const { client, upstream } of this.#pairs) {
       client.resume();
       upstream.resume();
@@ -127,20 +128,23 @@ export class TcpProxy {
 
   #accept(client: Socket): void {
     client.on("error", () => {});
-    if (this.#refusing) return void client.destroy();
+    if (this.#isRefusing) return void client.destroy();
     client.pause();
-    void this.#dial().then((upstream) => {
-      if (upstream && !client.destroyed && !this.#refusing)
+    void this.#connectUpstream().then((upstream) => {
+      if (upstream && !client.destroyed && !this.#isRefusing)
         return this.#join(client, upstream);
       upstream?.destroy();
       client.destroy();
     });
   }
 
-  async #dial(): Promise<Socket | undefined> {
-    const first = this.#turn++ % this.#targets.length;
-    const inTurn = [...this.#targets.slice(first), ...this.#targets.slice(0, first)];
-    for (const { host, port } of inTurn) {
+  async #connectUpstream(): Promise<Socket | undefined> {
+    const firstIndex = this.#nextTargetIndex++ % this.#targets.length;
+    const orderedTargets = [
+      ...this.#targets.slice(firstIndex),
+      ...this.#targets.slice(0, firstIndex),
+    ];
+    for (const { host, port } of orderedTargets) {
       const socket = connect({ host, port, allowHalfOpen: true });
       const isOpen = await new Promise<boolean>((resolve) => {
         socket.once("connect", () => resolve(true)).on("error", () => resolve(false));
@@ -151,7 +155,7 @@ export class TcpProxy {
   }
 
   #join(client: Socket, upstream: Socket): void {
-    const pair: Pair = { client, upstream, halfOpen: false };
+    const pair: SocketPair = { client, upstream, halfOpen: false };
     this.#pairs.add(pair);
     this.#forward(client, upstream, pair);
     this.#forward(upstream, client, pair);
@@ -161,40 +165,40 @@ export class TcpProxy {
     });
     upstream.once("close", () => pair.halfOpen || client.destroy());
     for (const socket of [client, upstream])
-      this.#silent ? socket.pause() : socket.resume();
+      this.#isStalled ? socket.pause() : socket.resume();
   }
 
-  #forward(from: Socket, to: Socket, pair: Pair): void {
-    let queued = 0;
-    let last: Promise<void> = Promise.resolve();
+  #forward(from: Socket, to: Socket, pair: SocketPair): void {
+    let queuedBytes = 0;
+    let lastDelivery: Promise<void> = Promise.resolve();
     from.setNoDelay(true);
     from.on("data", (chunk: Buffer) => {
       if (pair.halfOpen) return;
-      const arrivesAt = performance.now() + this.#weather.latencyMs;
-      queued += chunk.length;
-      if (queued > MOST_QUEUED) from.pause();
-      last = last
+      const arrivesAt = performance.now() + this.#linkQuality.latencyMs;
+      queuedBytes += chunk.length;
+      if (queuedBytes > MAX_QUEUED_BYTES) from.pause();
+      lastDelivery = lastDelivery
         .then(() => this.#deliver(to, chunk, arrivesAt))
         .then(() => {
-          queued -= chunk.length;
-          if (queued <= MOST_QUEUED && !this.#silent) from.resume();
+          queuedBytes -= chunk.length;
+          if (queuedBytes <= MAX_QUEUED_BYTES && !this.#isStalled) from.resume();
         });
     });
     // A graceful close is forwarded after the data that preceded it.
     from.on(
       "end",
-      () => void last.then(() => (pair.halfOpen ? from.destroy() : to.end())),
+      () => void lastDelivery.then(() => (pair.halfOpen ? from.destroy() : to.end())),
     );
   }
 
   async #deliver(to: Socket, chunk: Buffer, arrivesAt: number): Promise<void> {
-    const wait = arrivesAt - performance.now();
-    if (wait > 0) await delay(wait);
-    const { bytesPerSecond } = this.#weather;
+    const waitMs = arrivesAt - performance.now();
+    if (waitMs > 0) await delay(waitMs);
+    const { bytesPerSecond } = this.#linkQuality;
     const size =
-      bytesPerSecond > 0 ? Math.max(1, bytesPerSecond * SLICE_S) : chunk.length;
-    for (let at = 0; at < chunk.length; at += size) {
-      const slice = chunk.subarray(at, at + size);
+      bytesPerSecond > 0 ? Math.max(1, bytesPerSecond * SLICE_SECONDS) : chunk.length;
+    for (let offset = 0; offset < chunk.length; offset += size) {
+      const slice = chunk.subarray(offset, offset + size);
       // The callback fires when the data is flushed, and also if the socket is closed.
       await new Promise<void>((resolve) => to.write(slice, () => resolve()));
       if (bytesPerSecond > 0) await delay((slice.length / bytesPerSecond) * 1_000);
@@ -209,7 +213,7 @@ export class TcpProxy {
   }
 }
 
-function targetOf(url: string, defaultPort: number): Target {
+function parseTarget(url: string, defaultPort: number): Target {
   const { hostname, port } = new URL(url);
   return { host: hostname, port: Number(port || defaultPort) };
 }

@@ -1,4 +1,4 @@
-/** The releases whose tests and whose library can run beside today's code, with their last commits. */
+/** The last commit of each release whose tests and library can be run together with the current code. */
 export const COMMITS = new Map([
   ["1.1.0", "f67b73e2"],
   ["1.2.0", "4b202e73"],
@@ -8,7 +8,10 @@ export const COMMITS = new Map([
   ["1.6.0", "5e8e05a7"],
 ]);
 
-/** Other commits whose measurements stand for a release: its candidates, and commits that changed only tests and pages. */
+/**
+ * Further commits whose benchmark results count as the results of a release. They are release candidates, or differ
+ * from the release only in tests and documentation.
+ */
 const MEASURED_AS = new Map([
   ["1.2.0", ["0f7cf8b0"]],
   ["1.4.0", ["55085f29"]],
@@ -28,15 +31,19 @@ const MEASURED_AS = new Map([
   ["1.6.0", ["6315fa60"]],
 ]);
 
-/** The fewest digits to which git shortens a commit. */
-const SHORTEST = 7;
+/** The minimum length of an abbreviated Git commit hash. */
+const MIN_HASH_LENGTH = 7;
 
-/** @returns the version that a measured commit stands for, such as "1.4.0", or else the commit */
-export function nameRelease(commit: string): string {
-  const isSame = (known: string): boolean =>
-    commit.length >= SHORTEST && (known.startsWith(commit) || commit.startsWith(known));
-  const release = [...COMMITS].find(([version, last]) =>
-    [last, ...(MEASURED_AS.get(version) ?? [])].some(isSame),
+/**
+ * Returns the version of the release that the commit belongs to, such as "1.4.0". Returns the commit itself if it
+ * belongs to none.
+ */
+export function findReleaseName(commit: string): string {
+  const matchesCommit = (knownCommit: string): boolean =>
+    commit.length >= MIN_HASH_LENGTH &&
+    (knownCommit.startsWith(commit) || commit.startsWith(knownCommit));
+  const release = [...COMMITS].find(([version, lastCommit]) =>
+    [lastCommit, ...(MEASURED_AS.get(version) ?? [])].some(matchesCommit),
   );
   return release?.[0] ?? commit;
 }

@@ -1,4 +1,4 @@
-/** A sharded MongoDB on loopback: a config server, shards that are replica sets, and a router. */
+/** Starts a sharded MongoDB on 127.0.0.1: a config server, one replica set for each shard, and a `mongos` router. */
 import { join } from "node:path";
 import { type Document, MongoClient } from "mongodb";
 import { BIN_DIR } from "../../cli/installation/folders.ts";
@@ -10,14 +10,17 @@ import { findMongos } from "./mongos.ts";
 export interface ShardedMongo {
   readonly url: string;
   readonly shards: readonly MongoSet[];
-  /** Runs a command in the router's database `admin`. */
+  /** Runs a command in the `admin` database, through the router. */
   admin(command: Document): Promise<Document>;
   /** Creates a database on the shard with this index. */
   place(database: string, shard: number): Promise<unknown>;
   stop(): Promise<void>;
 }
 
-/** @param members of each shard */
+/**
+ * Starts a sharded MongoDB.
+ * @param members the number of replica set members of each shard. For example, `[1, 3]` starts two shards.
+ */
 export async function startShardedMongo(
   dataDir: string,
   members: readonly number[] = [1, 1],
@@ -29,37 +32,38 @@ export async function startShardedMongo(
       binDir: BIN_DIR,
       name,
       members: count,
-      // A transaction across shards reads at a time in the past, for which a test's mongod keeps no history.
+      // The settings for tests are off because they keep no snapshot history. A transaction across shards needs that
+      // history, since it reads at a timestamp in the past.
       forTests: false,
       extra: [role, "--setParameter", "diagnosticDataCollectionEnabled=false"],
     });
   const port = await claimRandomPort();
-  const starting = [
+  const startingSets = [
     startSet("configs", 1, "--configsvr"),
-    ...members.map((count, at) => startSet(`shard${at}`, count, "--shardsvr")),
+    ...members.map((count, index) => startSet(`shard${index}`, count, "--shardsvr")),
   ] as const;
   const url = `mongodb://127.0.0.1:${port}/`;
   const client = new MongoClient(url, { serverSelectionTimeoutMS: 60_000 });
   const admin = (command: Document): Promise<Document> =>
     client.db("admin").command(command);
-  let router: number | undefined;
+  let routerPid: number | undefined;
   const stop = async (): Promise<void> => {
     await client.close();
-    if (router) await stopProcess(router, 5_000, "SIGKILL");
-    await Promise.allSettled(starting.map(async (set) => (await set).stop()));
+    if (routerPid) await stopProcess(routerPid, 5_000, "SIGKILL");
+    await Promise.allSettled(startingSets.map(async (set) => (await set).stop()));
   };
   try {
-    const [configs, ...shards] = await Promise.all(starting);
+    const [configServers, ...shards] = await Promise.all(startingSets);
     const args = [
       "--configdb",
-      configs.seeds,
+      configServers.seeds,
       "--bind_ip",
       "127.0.0.1",
       "--port",
       String(port),
       "--quiet",
     ];
-    router = requirePid(
+    routerPid = requirePid(
       startServer({ file: mongos, args, log: join(dataDir, "mongos.log") }),
     );
     for (const { seeds } of shards) await admin({ addShard: seeds });

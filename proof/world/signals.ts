@@ -1,5 +1,5 @@
-/** Signals a process, or its group if `pid` is negative. A missing process is ignored. */
-export function signal(pid: number, name: NodeJS.Signals): void {
+/** Sends a signal to a process, or to its process group if `pid` is negative. Does nothing if the process has exited. */
+export function sendSignal(pid: number, name: NodeJS.Signals): void {
   try {
     process.kill(pid, name);
   } catch {

@@ -1,13 +1,15 @@
-/** The guide's example through REST only: one ticket's life cycle, step by step. A step throws if it fails. */
+/**
+ * Plays the life cycle of one ticket through the REST API, as the manual's example does. Each step throws if it fails.
+ */
 import assert from "node:assert/strict";
 import type { Person, Rest } from "./product.ts";
 
 export interface TicketJourney {
-  /** Available after `register`. */
+  /** The user who reports the ticket. It is set by `register`. */
   readonly resident: Person;
-  /** Registers, verifies the e-mail address with the mailed token, and logs in. */
+  /** Registers the resident, verifies the e-mail address with the token from the e-mail, and logs the resident in. */
   register(): Promise<void>;
-  /** A manager gives out a code, and the resident claims the unit with it. */
+  /** Lets a manager create an invitation code, with which the resident claims a unit. */
   claim(): Promise<void>;
   /** Creates the ticket, then waits for its notifications, search hit, AI triage and event history. */
   report(): Promise<void>;
@@ -17,7 +19,7 @@ export interface TicketJourney {
   work(): Promise<void>;
 }
 
-export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
+export function createTicketJourney(rest: Rest, admin: Person): TicketJourney {
   let resident: Person;
   let manager: Person;
   let unitId = "";
@@ -40,11 +42,11 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
         version: 1,
       });
       assert.doesNotMatch(JSON.stringify(registered.body), /password|hash/i);
-      const early = await rest.post("/auth/login", {
+      const unverifiedLogin = await rest.post("/auth/login", {
         email: "mary@example.com",
         password: "a long enough password",
       });
-      assert.partialDeepStrictEqual(early, {
+      assert.partialDeepStrictEqual(unverifiedLogin, {
         status: 403,
         body: { code: "EMAIL_NOT_VERIFIED" },
       });
@@ -91,22 +93,22 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
       assert.equal(created.headers.get("etag"), '"1"');
       ticketId = created.body.id;
 
-      const as = rest.as(resident);
-      const everything = async () => {
-        const [inApp, mails, hits, results] = await Promise.all([
-          as.get("/notifications?unread=true"),
+      const residentClient = rest.as(resident);
+      const findEffects = async () => {
+        const [notifications, mails, hits, results] = await Promise.all([
+          residentClient.get("/notifications?unread=true"),
           rest.as(admin).get(`/ops/deliveries?channel=email&to=${resident.email}`),
-          as.get("/search?q=leaking"),
-          as.get(`/ai/results?subjectType=ticket&subjectId=${ticketId}`),
+          residentClient.get("/search?q=leaking"),
+          residentClient.get(`/ai/results?subjectType=ticket&subjectId=${ticketId}`),
         ]);
-        const notification = inApp.body.items.find(
-          (one: { template: string }) => one.template === "ticket_created",
+        const notification = notifications.body.items.find(
+          (item: { template: string }) => item.template === "ticket_created",
         );
-        const mail = mails.body.items.find((one: { subject: string }) =>
-          /Ticket 1 received/.test(one.subject),
+        const mail = mails.body.items.find((delivery: { subject: string }) =>
+          /Ticket 1 received/.test(delivery.subject),
         );
         const triage = results.body.items.find(
-          (one: { task: string }) => one.task === "triage",
+          (result: { task: string }) => result.task === "triage",
         );
         return (
           notification &&
@@ -115,26 +117,26 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
           triage && { notification, hit: hits.body.items[0], triage }
         );
       };
-      const found = await rest.whenSettled(everything, "the effects of the ticket");
-      assert.partialDeepStrictEqual(found.hit, {
+      const effects = await rest.whenSettled(findEffects, "the effects of the ticket");
+      assert.partialDeepStrictEqual(effects.hit, {
         type: "ticket",
         id: ticketId,
         title: "Leaking tap in the kitchen",
       });
-      assert.partialDeepStrictEqual(found.triage.triage, {
+      assert.partialDeepStrictEqual(effects.triage.triage, {
         category: "plumbing",
         priority: "high",
         sure: true,
       });
-      assert.partialDeepStrictEqual(found.triage, { provider: "local" });
+      assert.partialDeepStrictEqual(effects.triage, { provider: "local" });
 
-      const eventId = found.notification.causeEventId;
+      const eventId = effects.notification.causeEventId;
       const history = await rest.whenSettled(async () => {
         const { status, body } = await rest.as(admin).get(`/ops/events/${eventId}`);
-        const done = (body.consumers ?? []).filter(
-          (one: { state: string }) => one.state === "done",
+        const doneConsumers = (body.consumers ?? []).filter(
+          (consumer: { state: string }) => consumer.state === "done",
         );
-        return status === 200 && done.length >= 4 && body;
+        return status === 200 && doneConsumers.length >= 4 && body;
       }, "the event history with every consumer's result");
       assert.partialDeepStrictEqual(history, {
         eventType: "ticket.created",
@@ -142,7 +144,7 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
         correlationId: requestId,
       });
       assert.deepEqual(
-        history.consumers.map((one: { service: string }) => one.service).sort(),
+        history.consumers.map((consumer: { service: string }) => consumer.service).sort(),
         ["ai", "analytics", "integrations", "notifications", "search", "stream"],
       );
     },
@@ -150,8 +152,8 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
     async search() {
       const stranger = await rest.newPerson(admin, "Stranger");
       for (const q of ["leak", "kitch", "leeking", "TAP"]) {
-        const mine = await rest.as(resident).get(`/search?q=${q}`);
-        assert.deepEqual([q, mine.body.items.length], [q, 1]);
+        const residentSearch = await rest.as(resident).get(`/search?q=${q}`);
+        assert.deepEqual([q, residentSearch.body.items.length], [q, 1]);
         assert.deepEqual((await rest.as(stranger).get(`/search?q=${q}`)).body.items, []);
       }
       const { items } = (await rest.as(manager).get("/search?q=night")).body;
@@ -167,49 +169,59 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
     },
 
     async work() {
-      const staff = rest.as(manager);
-      const wrong = await staff.post(`/tickets/${ticketId}/assign`, {
+      const staffClient = rest.as(manager);
+      const invalidAssignment = await staffClient.post(`/tickets/${ticketId}/assign`, {
         assigneeId: resident.id,
       });
-      assert.partialDeepStrictEqual(wrong, {
+      assert.partialDeepStrictEqual(invalidAssignment, {
         status: 422,
         body: { code: "ASSIGNEE_NOT_STAFF" },
       });
-      const assigned = await staff.post(`/tickets/${ticketId}/assign`, {
+      const assigned = await staffClient.post(`/tickets/${ticketId}/assign`, {
         assigneeId: manager.id,
       });
       assert.partialDeepStrictEqual(assigned, {
         status: 200,
         body: { assigneeId: manager.id, version: 2 },
       });
-      const illegal = await staff.post(`/tickets/${ticketId}/transitions`, {
-        to: "closed",
-      });
-      assert.partialDeepStrictEqual(illegal, {
+      const illegalTransition = await staffClient.post(
+        `/tickets/${ticketId}/transitions`,
+        {
+          to: "closed",
+        },
+      );
+      assert.partialDeepStrictEqual(illegalTransition, {
         status: 409,
         body: { code: "ILLEGAL_TRANSITION" },
       });
-      assert.deepEqual(illegal.body.legal, ["in_progress", "deferred", "cancelled"]);
+      assert.deepEqual(illegalTransition.body.legal, [
+        "in_progress",
+        "deferred",
+        "cancelled",
+      ]);
       await rest.ok(
         200,
-        staff.post(`/tickets/${ticketId}/transitions`, { to: "in_progress" }),
+        staffClient.post(`/tickets/${ticketId}/transitions`, { to: "in_progress" }),
       );
-      const bare = await staff.post(`/tickets/${ticketId}/transitions`, {
-        to: "resolved",
-      });
-      assert.partialDeepStrictEqual(bare, {
+      const missingResolution = await staffClient.post(
+        `/tickets/${ticketId}/transitions`,
+        {
+          to: "resolved",
+        },
+      );
+      assert.partialDeepStrictEqual(missingResolution, {
         status: 422,
         body: { errors: [{ path: "/resolution", message: "is required" }] },
       });
-      const stale = await staff.post(
+      const staleVersion = await staffClient.post(
         `/tickets/${ticketId}/transitions`,
         { to: "resolved", resolution: "New washer." },
         { "if-match": '"1"' },
       );
-      assert.equal(stale.status, 412);
+      assert.equal(staleVersion.status, 412);
       await rest.ok(
         200,
-        staff.post(`/tickets/${ticketId}/transitions`, {
+        staffClient.post(`/tickets/${ticketId}/transitions`, {
           to: "resolved",
           resolution: "New washer.",
         }),
@@ -227,12 +239,14 @@ export function ticketJourney(rest: Rest, admin: Person): TicketJourney {
           "closed",
         "the status in the search",
       );
-      const told = await rest.whenSettled(async () => {
+      const notificationTitles = await rest.whenSettled(async () => {
         const { body } = await rest.as(resident).get("/notifications?unread=true");
-        const titles = body.items.map((one: { title: string }) => one.title);
+        const titles = body.items.map(
+          (notification: { title: string }) => notification.title,
+        );
         return titles.includes("Ticket 1 is resolved") && titles;
       }, "the notification of the solution");
-      assert.ok(told.includes("Ticket 1 is being worked on"));
+      assert.ok(notificationTitles.includes("Ticket 1 is being worked on"));
       const { body } = await rest.as(resident).post("/notifications/read-all");
       assert.ok(body.updated >= 4);
       assert.deepEqual(

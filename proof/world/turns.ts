@@ -1,27 +1,33 @@
-/** Parallel test files share one mongod, so they take turns at what is server-wide. */
+/** A lock for features that affect the whole MongoDB server, which parallel test files share. */
 import type { MongoClient } from "mongodb";
 import { waitFor } from "./waits.ts";
 
-/** A turn expires after this time, in case a test died holding it. */
-const STALE_MS = 180_000;
+/** A lock expires after this time, in case a test has died while holding it. */
+const LOCK_EXPIRY_MS = 180_000;
 
-/** Waits until nobody else uses `what`. @returns a function that ends the turn */
-export async function takeTurn(
+/**
+ * Waits until no other test holds the named lock, and acquires it.
+ * @returns a function that releases the lock
+ */
+export async function acquireServerLock(
   client: MongoClient,
-  what: "failCommand" | "backups",
+  lockName: "failCommand" | "backups",
 ): Promise<() => Promise<unknown>> {
-  const turns = client.db("test_turns").collection<{ _id: string; at: Date }>("turns");
-  const take = async (): Promise<boolean> => {
-    await turns.deleteMany({ _id: what, at: { $lt: new Date(Date.now() - STALE_MS) } });
-    return turns.insertOne({ _id: what, at: new Date() }).then(
+  const locks = client.db("test_turns").collection<{ _id: string; at: Date }>("turns");
+  const tryAcquire = async (): Promise<boolean> => {
+    await locks.deleteMany({
+      _id: lockName,
+      at: { $lt: new Date(Date.now() - LOCK_EXPIRY_MS) },
+    });
+    return locks.insertOne({ _id: lockName, at: new Date() }).then(
       () => true,
       () => false,
     );
   };
-  await waitFor(take, {
-    deadlineMs: STALE_MS + 10_000,
-    message: `a turn at ${what}`,
+  await waitFor(tryAcquire, {
+    deadlineMs: LOCK_EXPIRY_MS + 10_000,
+    message: `a turn at ${lockName}`,
     everyMs: 100,
   });
-  return () => turns.deleteOne({ _id: what });
+  return () => locks.deleteOne({ _id: lockName });
 }

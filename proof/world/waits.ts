@@ -1,31 +1,40 @@
-/** Waiting for something to become true, without a promise in time; and promises in time on a busy machine. */
+/** Helpers that wait for a condition, and helpers that measure durations reliably on a busy machine. */
 import { setTimeout as delay } from "node:timers/promises";
 import { withTimeout } from "#backbone/basics";
 
 export const DEADLINE_MS = Number(process.env.TEST_DEADLINE_MS ?? 30_000);
 
-/** The relay's lease, unless a test is about it. A short one lapses when a busy machine holds up its renewal. */
+/**
+ * The duration of the relay's lease (a lock that expires) in tests. It is long because a busy machine may delay the
+ * renewal, and a short lease would then expire.
+ */
 export const LONG_LEASE_MS = 10_000;
 
 export interface WaitOptions {
-  /** Default 30,000, or TEST_DEADLINE_MS: ends a test that fails, and is no promise; a machine may be slow. */
+  /**
+   * How long to wait before failing. The default is TEST_DEADLINE_MS, or else 30,000. It only ends a failing test, so
+   * don't use it to assert speed.
+   */
   deadlineMs?: number;
-  /** What was awaited: shown when it did not come. */
+  /** Describes what is awaited. It appears in the error if the deadline passes. */
   message: string | (() => string);
-  /** Default: 20, growing to 200, because each look takes processor time from what is awaited. */
+  /**
+   * The time between two checks. By default it grows from 20 to 200 ms, because each check takes CPU time from the
+   * awaited work.
+   */
   everyMs?: number;
 }
 
-/** Polls until `condition` gives something truthy; rejects with the message at the deadline. */
+/** Polls `condition` until it returns a truthy value, and returns that value. Rejects with `message` at the deadline. */
 export async function waitFor<T>(
   condition: () => T | Promise<T>,
   { deadlineMs = DEADLINE_MS, message, everyMs }: WaitOptions,
 ): Promise<NonNullable<T>> {
-  const since = performance.now();
+  const startedAt = performance.now();
   for (;;) {
     const value = await condition();
     if (value) return value as NonNullable<T>;
-    const waitedMs = performance.now() - since;
+    const waitedMs = performance.now() - startedAt;
     if (waitedMs > deadlineMs)
       throw new Error(
         `Waited ${deadlineMs} ms in vain: ${typeof message === "string" ? message : message()}`,
@@ -34,76 +43,89 @@ export async function waitFor<T>(
   }
 }
 
-/** Waits until the system is quiet, and then looks once. @returns what `find` gives @throws the message if that is falsy */
+/**
+ * Waits until the system is idle, and then calls `find` once.
+ * @returns the result of `find`
+ * @throws Error with `message` if that result is falsy
+ */
 export type WhenSettled = <T>(
   find: () => T | Promise<T>,
   message: WaitOptions["message"],
 ) => Promise<NonNullable<T>>;
 
-/** @param settled absent: the system runs in other processes, so only polling can tell */
+/**
+ * Creates a function that waits until the system is idle, and then checks a condition.
+ * @param settled waits until the system is idle. Omit it if the system runs in other processes, and the condition is
+ * polled instead.
+ */
 export const createWhenSettled =
   (settled?: () => Promise<void>): WhenSettled =>
   async (find, message) => {
     if (!settled) return waitFor(find, { message });
     await settled();
-    const found = await find();
-    if (found) return found;
+    const result = await find();
+    if (result) return result;
     throw new Error(
       `Settled without: ${typeof message === "string" ? message : message()}`,
     );
   };
 
-/** Callers who come while `run` is running share the next run, which begins after all of them have called. */
-export function shared(run: () => Promise<void>): () => Promise<void> {
-  let last: Promise<unknown> = Promise.resolve();
-  let next: Promise<void> | undefined;
+/**
+ * Wraps `run` so that its executions never overlap. All callers who arrive during one execution share the next
+ * execution, which starts after their calls.
+ */
+export function coalesceRuns(run: () => Promise<void>): () => Promise<void> {
+  let previousRun: Promise<unknown> = Promise.resolve();
+  let nextRun: Promise<void> | undefined;
   return () => {
-    next ??= last.then(() => {
-      next = undefined;
+    nextRun ??= previousRun.then(() => {
+      nextRun = undefined;
       return run();
     });
-    last = next.catch(() => {});
-    return next;
+    previousRun = nextRun.catch(() => {});
+    return nextRun;
   };
 }
 
-/** Rejects when `work` takes longer; it goes on all the same. */
-export const within = <T>(ms: number, work: Promise<T>): Promise<T> =>
+/** Rejects if `work` takes longer than `ms`. The work itself is not cancelled. */
+export const withDeadline = <T>(ms: number, work: Promise<T>): Promise<T> =>
   withTimeout(ms, work, () => new Error(`It was not done after ${ms / 1_000} s.`));
 
 /**
- * Asks until nothing is allowed any more. A slow machine only asks later, so it can't make the result larger.
- * @returns how many milliseconds after this call the last question began that found something allowed
+ * Measures how long a revoked permission keeps working, by polling until `isAllowed` returns false. A slow machine only
+ * delays the checks, so it can't inflate the result.
+ * @returns the milliseconds from this call to the start of the last check that returned true
  */
-export async function allowedFor(
+export async function measureAccessMs(
   isAllowed: () => Promise<boolean>,
   message: string,
 ): Promise<number> {
-  const since = performance.now();
-  let last = since;
+  const startedAt = performance.now();
+  let lastAllowedAt = startedAt;
   const hasEnded = async (): Promise<boolean> => {
-    const askedAt = performance.now();
+    const checkedAt = performance.now();
     if (!(await isAllowed())) return true;
-    last = askedAt;
+    lastAllowedAt = checkedAt;
     return false;
   };
   await waitFor(hasEnded, { message });
-  return last - since;
+  return lastAllowedAt - startedAt;
 }
 
-const ATTEMPTS = 5;
+const MAX_ATTEMPTS = 5;
 
 /**
- * For a promise in time: a machine that stands still for a moment holds up some of the attempts, not all of them.
- * @param attempt gives the milliseconds that it took
- * @returns those of the first attempt that kept within the limit, else of the last
+ * Repeats a time measurement up to five times, until it is within the limit. A brief stall of the machine then delays
+ * one attempt, but does not fail the test.
+ * @param attempt runs the measured work, and returns how many milliseconds it took
+ * @returns the duration of the first attempt within the limit, or else of the last attempt
  */
-export async function bestOf(
+export async function measureWithRetries(
   limitMs: number,
   attempt: (index: number) => Promise<number>,
 ): Promise<number> {
   for (let index = 0; ; index++) {
     const tookMs = await attempt(index);
-    if (tookMs <= limitMs || index === ATTEMPTS - 1) return tookMs;
+    if (tookMs <= limitMs || index === MAX_ATTEMPTS - 1) return tookMs;
   }
 }

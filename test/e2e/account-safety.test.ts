@@ -3,7 +3,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { ADMIN, type Answer, type Person } from "../../proof/world/product.ts";
+import { ADMIN, type ApiResponse, type Person } from "../../proof/world/product.ts";
 import { Authenticator } from "../support/authenticator.ts";
 import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
 
@@ -45,7 +45,7 @@ describe("mandatory second factor for managers", () => {
 });
 
 describe("second factor", () => {
-  const login = (person: Person, code?: string): Promise<Answer> =>
+  const login = (person: Person, code?: string): Promise<ApiResponse> =>
     rest.post("/auth/login", {
       email: person.email,
       password: person.password,
@@ -80,7 +80,7 @@ describe("second factor", () => {
       .collection<{ _id: string }>("users");
     const stored = JSON.stringify(await users.findOne({ _id: bob.id }));
     for (const text of [secret, ...recoveryCodes]) expect(stored).not.toContain(text);
-    const answers: Answer[] = [];
+    const answers: ApiResponse[] = [];
     for (let n = 0; n < 6; n++) answers.push(await login(bob, `00000${n}`));
     expect(answers.map(({ status }) => status)).toEqual([401, 401, 401, 401, 401, 429]);
     await clock.advance(MINUTE_MS);

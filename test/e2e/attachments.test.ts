@@ -2,7 +2,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { type Answer, type Person, PNG } from "../../proof/world/product.ts";
+import { type ApiResponse, type Person, PNG } from "../../proof/world/product.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -87,7 +87,7 @@ describe("attachments", () => {
     expect(items.map(({ id }: { id: string }) => id)).toEqual([made.body.id]);
   });
 
-  it.each<[string, () => Promise<Answer>, number, string]>([
+  it.each<[string, () => Promise<ApiResponse>, number, string]>([
     ["an archive", () => upload(ZIP, "photo.png"), 415, "ATTACHMENT_TYPE"],
     [
       "a program that says it is a picture",
@@ -188,7 +188,10 @@ describe("attachments", () => {
         body,
       },
     );
-    return { status: response.status, body: (await response.json()) as Answer["body"] };
+    return {
+      status: response.status,
+      body: (await response.json()) as ApiResponse["body"],
+    };
   };
 
   it("accepts a multipart form, and uses its file name unless the query gives a name", async () => {

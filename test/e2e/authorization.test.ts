@@ -7,9 +7,9 @@
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import { ACTORS, type ActorName, seedHouse } from "../../proof/world/matrix.ts";
-import { startTill } from "../../proof/world/paying.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
+import { ACTORS, type ActorName, seedMatrixFixture } from "../../proof/world/matrix.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
 import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import {
@@ -51,10 +51,10 @@ const isObserverRoute = ({ method, path, action }: Route): boolean =>
 const client = await buildClient();
 
 const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
-  const clock = testClock();
+  const clock = createTestClock();
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const till = await startTill(world, { clock });
+  const till = await startProductWithPayments(world, { clock });
   defer(() => till.close());
   const { rest } = till;
   const admin = await rest.admin();
@@ -65,7 +65,7 @@ const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
   const gone = await rest.admin();
   await rest.as(gone).post("/auth/logout");
   const revoked = gone.token;
-  const house = await seedHouse(rest, admin);
+  const house = await seedMatrixFixture(rest, admin);
   return {
     send: await documentedCalls(client, rest),
     rows: allRows(till),

@@ -3,7 +3,7 @@ import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
-import { CARD, SECRET } from "../../proof/world/paying.ts";
+import { CARD, SANDBOX_SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { billing } from "../../repl/billing.ts";
@@ -75,7 +75,12 @@ describe("billing counters", () => {
     expect(await repl("webhooks")).toBe("No webhooks have arrived.");
     const createdAt = new Date(Date.now() - 100_000);
     const body = JSON.stringify({ ...JSON.parse(eventOf("pay_1")), createdAt });
-    for (const secret of [SECRET, SECRET, SECRET, "another secret"])
+    for (const secret of [
+      SANDBOX_SECRET,
+      SANDBOX_SECRET,
+      SANDBOX_SECRET,
+      "another secret",
+    ])
       await webhook(body, signWebhook(body, secret, new Date()));
     expect(
       await readMetricByOutcome(

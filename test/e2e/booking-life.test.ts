@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
-import type { Answer, Body, Person } from "../../proof/world/product.ts";
+import type { ApiResponse, Body, Person } from "../../proof/world/product.ts";
 import { EVERY_DAY } from "../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -245,7 +245,7 @@ describe("booking features", () => {
   });
 
   describe("calendar feeds", () => {
-    const read = async ({ url }: { url: string }): Promise<Answer> =>
+    const read = async ({ url }: { url: string }): Promise<ApiResponse> =>
       rest.get(new URL(url).pathname.slice(7));
 
     it("a feed lists the user's active bookings without a login, until the user deletes the feed", async () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { Market, workTime } from "../../proof/world/market.ts";
+import { buildWorkSlot, Market } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
 import { ProviderRefusedError } from "../../services/billing/card-payments/errors.ts";
@@ -226,7 +226,7 @@ describe("payouts to tradespeople", () => {
         ann,
         pat,
         listing,
-        workTime(clock(), inHours, 2),
+        buildWorkSlot(clock(), inHours, 2),
         price,
       );
       await market.completed(ann, pat, job.id);
@@ -311,7 +311,13 @@ describe("payouts to tradespeople", () => {
     people.push(sue);
     const { listing } = await market.provider(sue, manager, buildingId);
     const account = await onboard(sue, "/connected-account");
-    const job = await market.booked(ann, sue, listing, workTime(clock(), 48, 2), 8_000);
+    const job = await market.booked(
+      ann,
+      sue,
+      listing,
+      buildWorkSlot(clock(), 48, 2),
+      8_000,
+    );
     await market.completed(ann, sue, job.id);
     await quiet();
     await wait(3 * DAY_MS);

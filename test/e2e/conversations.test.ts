@@ -1,14 +1,16 @@
 /** Tests direct messages through the REST API: who may write to whom, unread counts and blocking. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { neighbours } from "../../proof/world/neighbours.ts";
+import { createCommunityFixture } from "../../proof/world/neighbours.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { all, rest, ann, bob, cleo, manager } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const all = await neighbours(world, { services: ["analytics", "community"] });
+  const all = await createCommunityFixture(world, {
+    services: ["analytics", "community"],
+  });
   const { rest, ann, bob, manager } = all;
   const cleo = await all.moveIn("Cleo");
   return { all, rest, ann, bob, cleo, manager };

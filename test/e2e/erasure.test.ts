@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
 import type { Contract } from "#shared/contract";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
-import { databasesOf } from "../../proof/world/databases.ts";
+import { listDatabases } from "../../proof/world/databases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { STAFF_INVITATION_TTL_MS } from "../../services/iam/invitations/staff-invitations.ts";
 import { SESSION_TTL_MS } from "../../services/iam/model.ts";
@@ -23,7 +23,7 @@ const { rest, world, clock, manager, buildingId, draftId, before, kept, found } 
      */
     async function found(): Promise<{ name: string; place: string }[]> {
       const all = [];
-      for (const db of await databasesOf(world.client, world.env.DB_PREFIX))
+      for (const db of await listDatabases(world.client, world.env.DB_PREFIX))
         for (const collection of await db.collections()) {
           const stored = JSON.stringify(await collection.find().toArray()).toLowerCase();
           for (const [name, text] of Object.entries(names))
@@ -67,7 +67,7 @@ describe("account deletion", () => {
     expect(new Set(before.map(({ name }) => name))).toEqual(new Set(Object.keys(names)));
     // Waits for the stored idempotency responses, which are blanked only after the erasing transaction.
     await rest.whenSettled(async () => {
-      const databases = await databasesOf(world.client, world.env.DB_PREFIX);
+      const databases = await listDatabases(world.client, world.env.DB_PREFIX);
       const waiting = databases.map((db) =>
         db.collection(ERASED).countDocuments({ answersWait: true }),
       );

@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import type { TSchema } from "typebox";
 import { newId } from "#backbone/basics";
-import { type Answer, PNG } from "../../proof/world/product.ts";
+import { type ApiResponse, PNG } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 import { openProduct } from "../support/fixtures/product.ts";
@@ -179,7 +179,7 @@ describe("input validation of all routes", () => {
       );
       return format === "uuid" ? newId() : words ? String(words[0]) : "tickets:1";
     });
-  const send = ({ route, body, query }: Case): Promise<Answer> =>
+  const send = ({ route, body, query }: Case): Promise<ApiResponse> =>
     rest
       .as(admin)
       .call(

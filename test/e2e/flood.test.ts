@@ -1,6 +1,6 @@
 /** Tests spam protection through the REST API: posting limits, duplicate texts and silenced members. */
 import { describe, expect, it } from "@jest/globals";
-import type { Answer, Person } from "../../proof/world/product.ts";
+import type { ApiResponse, Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -21,7 +21,7 @@ const { rest, manager, ann, buildingId } = await setUp(async (defer) => {
 });
 
 describe("spam protection", () => {
-  const post = (by: Person, title: string): Promise<Answer> =>
+  const post = (by: Person, title: string): Promise<ApiResponse> =>
     rest.as(by).post("/posts", { buildingId, title, body: "In the yard, on Saturday." });
 
   it("a new resident is limited to three posts on the first day, even concurrently, but a manager is not", async () => {

@@ -3,7 +3,7 @@
  * tickets.
  */
 import { describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
 import {
   type Body,
   createProductWorld,
@@ -16,7 +16,7 @@ const HOUR_MS = 3_600_000;
 /** The tests begin on the day before Good Friday at 15:00 in Berlin, three hours before closing. */
 const START_TIME = Date.parse("2027-03-25T14:00:00Z");
 
-const clock = testClock();
+const clock = createTestClock();
 
 const { rest, admin, manager, resident, buildingId, unitId } = await setUp(
   async (defer) => {

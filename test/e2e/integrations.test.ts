@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import { newId } from "#backbone/basics";
-import { seedHouse } from "../../proof/world/matrix.ts";
+import { seedMatrixFixture } from "../../proof/world/matrix.ts";
 import {
   type Body,
   createProductWorld,
@@ -21,7 +21,7 @@ const { house, rest, receiver } = await setUp(async (defer) => {
   const world = await createProductWorld({ WEBHOOKS_TO_PRIVATE_NETWORKS: true });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  const house = await seedHouse(rest, await rest.admin());
+  const house = await seedMatrixFixture(rest, await rest.admin());
   return { house, rest, receiver };
 });
 

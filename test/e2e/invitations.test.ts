@@ -1,7 +1,7 @@
 /** Tests how a manager brings people in: through the contact list, and by inviting residents and staff. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Answer } from "../../proof/world/product.ts";
+import type { ApiResponse } from "../../proof/world/product.ts";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { world, rest, admin, home, travel, manager, newUnit, mailTo, inviteTokenOf } =
@@ -90,7 +90,7 @@ describe("resident invitations", () => {
   const invited = async (
     email: string,
     unit: string,
-  ): Promise<{ unitId: string; contact: Answer }> => {
+  ): Promise<{ unitId: string; contact: ApiResponse }> => {
     const unitId = await newUnit(unit);
     const contact = await rest.ok(
       201,

@@ -3,7 +3,7 @@
  * and the cost is booked only once.
  */
 import { describe, expect, it } from "@jest/globals";
-import { line } from "../../proof/world/market.ts";
+import { buildOfferLines } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { toLocalDay } from "../../services/billing/ledger/calendar.ts";
 import { BOB, entry, message, payee, payment } from "../support/bank-files.ts";
@@ -36,7 +36,9 @@ async function acceptOfferOnAccount(customer: Person, amount: number, more: obje
   );
   await market.ok(
     200,
-    rest.as(pat).post(`/quotes/${id}/offers`, { lines: line(amount), ...time() }),
+    rest
+      .as(pat)
+      .post(`/quotes/${id}/offers`, { lines: buildOfferLines(amount), ...time() }),
   );
   return rest
     .as(customer)

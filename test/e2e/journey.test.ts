@@ -4,7 +4,7 @@ import { hasOutbox } from "#backbone/contracts";
 import { OUTBOX } from "#backbone/operations";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import type { RetentionReport } from "#shared/operations/retention";
-import { ticketJourney } from "../../proof/world/ticket-journey.ts";
+import { createTicketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
@@ -15,7 +15,7 @@ const { world, broker, rest, admin, journey } = await setUp(async (defer) => {
     DEAD_LETTER_RETENTION_DAYS: 1,
     NOTIFICATION_RETENTION_DAYS: 365,
   });
-  const journey = ticketJourney(rest, admin);
+  const journey = createTicketJourney(rest, admin);
   return { world, broker, rest, admin, journey };
 });
 

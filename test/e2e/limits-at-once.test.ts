@@ -1,8 +1,8 @@
 /** Tests that limits hold when several requests race for the last free place. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { WINDOWS } from "../../proof/world/market.ts";
-import { type Answer, PNG } from "../../proof/world/product.ts";
+import { WINDOW_CLEANING } from "../../proof/world/market.ts";
+import { type ApiResponse, PNG } from "../../proof/world/product.ts";
 import { Authenticator } from "../support/authenticator.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";
@@ -39,10 +39,13 @@ const runConcurrently = <T>(
   count = CONCURRENT_REQUESTS,
 ) => Promise.all(Array.from({ length: count }, (_, index) => make(index)));
 const upload = (path: string, by = ann) => rest.as(by).call("POST", path, PNG);
-const created = async (answer: Promise<Answer>): Promise<string> =>
+const created = async (answer: Promise<ApiResponse>): Promise<string> =>
   (await rest.ok(201, answer)).body.id;
 
-async function expectOneWinner(send: (index: number) => Promise<Answer>, code: string) {
+async function expectOneWinner(
+  send: (index: number) => Promise<ApiResponse>,
+  code: string,
+) {
   const outcomes = (await runConcurrently(send)).map(({ status, body }) =>
     status === 201 ? "created" : body.code,
   );
@@ -53,7 +56,7 @@ async function expectOneWinner(send: (index: number) => Promise<Answer>, code: s
 }
 
 interface LimitCase {
-  send: () => Promise<Answer>;
+  send: () => Promise<ApiResponse>;
   stored: [service: string, collection: string];
   filter: object;
   most: number;
@@ -121,7 +124,7 @@ describe("limits under concurrent requests", () => {
     }));
 
   it("a listing can't exceed 10 photos, and a provider can't exceed 50 listings", async () => {
-    const list = () => rest.as(ann).post("/listings", WINDOWS);
+    const list = () => rest.as(ann).post("/listings", WINDOW_CLEANING);
     const listingId = await created(list());
     await expectLimit({
       send: () => upload(`/listings/${listingId}/photos?name=a.png`),

@@ -4,11 +4,11 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Db } from "mongodb";
 import { checkDeals } from "../../proof/faults/lib/deals.ts";
-import { testClock } from "../../proof/world/clock.ts";
-import { line, Market, workTime } from "../../proof/world/market.ts";
-import { startTill } from "../../proof/world/paying.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
 import {
-  type Answer,
+  type ApiResponse,
   type Body,
   createProductWorld,
   type Person,
@@ -20,13 +20,13 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
 
-const clock = testClock();
+const clock = createTestClock();
 
 const { world, till, market, nodes, olga, pat, listing } = await setUp(async (defer) => {
   // The timeout is long, because the tests check who wins, not how fast a busy machine is.
   const world = await createProductWorld({ REQUEST_TIMEOUT_MS: 60_000 });
   defer(() => world.dispose());
-  const till = await startTill(world, {
+  const till = await startProductWithPayments(world, {
     clock,
     services: ["billing", "marketplace", "tickets"],
   });
@@ -65,7 +65,7 @@ describe("concurrent marketplace requests", () => {
     (nodes[index % nodes.length] as Rest).as(person);
 
   it("200 concurrent acceptances of the same hours create one job and one payment", async () => {
-    const { id } = await market.offered(olga, pat, listing, workTime(clock(), 48));
+    const { id } = await market.offered(olga, pat, listing, buildWorkSlot(clock(), 48));
     const ids = await market.copies(world, id, 200);
     const answers = await Promise.all(
       ids.map((quoteId, index) =>
@@ -74,7 +74,7 @@ describe("concurrent marketplace requests", () => {
     );
     const counted = Map.groupBy(
       answers,
-      ({ status, body }: Answer) => `${status} ${body.code ?? body.status}`,
+      ({ status, body }: ApiResponse) => `${status} ${body.code ?? body.status}`,
     );
     const outcomeCounts = Object.fromEntries(
       [...counted].map(([outcome, all]) => [outcome, all.length]),
@@ -91,7 +91,7 @@ describe("concurrent marketplace requests", () => {
 
   it("random concurrent actions leave no unpaid job, no payment without a job or refund, and no double booking", async () => {
     const hours = Array.from({ length: 4 }, (_, index) =>
-      workTime(clock(), 96 + index, 2),
+      buildWorkSlot(clock(), 96 + index, 2),
     );
     const { id } = await market.offered(olga, pat, listing, hours[0] ?? {});
     const ids = await market.copies(world, id, 12);
@@ -104,7 +104,7 @@ describe("concurrent marketplace requests", () => {
     const steps: ((quoteId: string, node: number) => Promise<unknown>)[] = [
       (quoteId, node) =>
         viaNode(node, pat).post(`/quotes/${quoteId}/offers`, {
-          lines: line(1_000),
+          lines: buildOfferLines(1_000),
           ...hours[random(4)],
         }),
       (quoteId, node) =>

@@ -3,8 +3,8 @@
  * work on.
  */
 import { describe, expect, it } from "@jest/globals";
-import { line, Market, workTime } from "../../proof/world/market.ts";
-import { startTill } from "../../proof/world/paying.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -34,7 +34,7 @@ const { world, rest, market, admin, manager, buildingId, unitId } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    const till = await startTill(world);
+    const till = await startProductWithPayments(world);
     defer(() => till.close());
     const { rest } = till;
     const market = new Market(till);
@@ -48,7 +48,7 @@ describe("quotes and jobs of departing users", () => {
   const taken = { hours: 24 };
   const time = () => {
     taken.hours += 24;
-    return workTime(new Date(), taken.hours);
+    return buildWorkSlot(new Date(), taken.hours);
   };
 
   /** Creates one deal in each state, and returns the ids of its quote, job and payment by state. */
@@ -70,7 +70,7 @@ describe("quotes and jobs of departing users", () => {
           200,
           rest
             .as(provider)
-            .post(`/quotes/${id}/offers`, { lines: line(1_000), ...time() }),
+            .post(`/quotes/${id}/offers`, { lines: buildOfferLines(1_000), ...time() }),
         );
       if (state === "countered")
         await market.ok(
@@ -255,7 +255,9 @@ describe("quotes and jobs of departing users", () => {
 
     await market.ok(
       200,
-      rest.as(tom).post(`/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() }),
+      rest
+        .as(tom)
+        .post(`/quotes/${quote.id}/offers`, { lines: buildOfferLines(1_000), ...time() }),
     );
     const { jobId } = await market.ok(200, market.accept(manager, quote));
     await market.paid(manager, { quoteId: quote.id });

@@ -1,7 +1,7 @@
 /** Tests the filters of the marketplace's lists, which apps use to show a user's pending items. */
 
 import { describe, expect, it } from "@jest/globals";
-import { WINDOWS } from "../../proof/world/market.ts";
+import { WINDOW_CLEANING } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
@@ -39,7 +39,7 @@ describe("marketplace list filters", () => {
     const description = "You stupid idiots, I will kill you.";
     const rude = await market.ok(
       201,
-      rest.as(pat).post("/listings", { ...WINDOWS, description }),
+      rest.as(pat).post("/listings", { ...WINDOW_CLEANING, description }),
     );
     const path = "/listings?hidden=true";
     await rest.settled();

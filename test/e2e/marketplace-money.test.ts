@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { publishEvents } from "../../proof/world/crowd.ts";
-import { workTime } from "../../proof/world/market.ts";
+import { buildWorkSlot } from "../../proof/world/market.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { MAX_CSV_EARNINGS } from "../../services/billing/payouts/model.ts";
 import { copyUpTo } from "../support/copies.ts";
@@ -112,7 +112,7 @@ describe("payments that can't buy their job", () => {
 });
 
 it("a cancelled job is refunded according to its cancellation policy, matching the preview", async () => {
-  const job = await market.booked(olga, pat, listing, workTime(clock(), 4), 9_999);
+  const job = await market.booked(olga, pat, listing, buildWorkSlot(clock(), 4), 9_999);
   const preview = await market.ok(
     200,
     rest.as(olga).get(`/jobs/${job.id}/cancellation-preview`),

@@ -1,7 +1,7 @@
 /** Tests marketplace providers through the REST API: admission, photos, moderation and documents. */
 
 import { describe, expect, it } from "@jest/globals";
-import { WINDOWS } from "../../proof/world/market.ts";
+import { WINDOW_CLEANING } from "../../proof/world/market.ts";
 import { type Body, PNG } from "../../proof/world/product.ts";
 import { code, DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
@@ -80,7 +80,7 @@ describe("marketplace providers", () => {
     };
     const rude = await market.ok(
       201,
-      rest.as(pat).post("/listings", { ...WINDOWS, ...text }),
+      rest.as(pat).post("/listings", { ...WINDOW_CLEANING, ...text }),
     );
     const path = `/listings/${rude.id}`;
     await rest.whenSettled(

@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { line, WINDOWS } from "../../proof/world/market.ts";
+import { buildOfferLines, WINDOW_CLEANING } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { download, textOfPdf } from "../support/documents.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
@@ -32,11 +32,15 @@ describe("marketplace", () => {
         (await rest.as(olga).get("/search?q=window&type=listing")).body.items[0],
       "a search hit",
     );
-    expect(hit).toMatchObject({ type: "listing", id: listing.id, title: WINDOWS.title });
+    expect(hit).toMatchObject({
+      type: "listing",
+      id: listing.id,
+      title: WINDOW_CLEANING.title,
+    });
 
     const asked = await market.ok(201, market.request(olga, listing));
     const path = `/quotes/${asked.id}`;
-    const first = { lines: line(9_000), ...time() };
+    const first = { lines: buildOfferLines(9_000), ...time() };
     expect(
       await market.ok(200, rest.as(pat).post(`${path}/offers`, first)),
     ).toMatchObject({ status: "offered" });
@@ -46,7 +50,7 @@ describe("marketplace", () => {
     ).toMatchObject({ status: "countered" });
     const offers = await market.ok(
       200,
-      rest.as(pat).post(`${path}/offers`, { ...first, lines: line(8_000) }),
+      rest.as(pat).post(`${path}/offers`, { ...first, lines: buildOfferLines(8_000) }),
     );
     expect(offers.offers.map(({ version, amount }: Body) => [version, amount])).toEqual([
       [1, 9_000],
@@ -161,7 +165,11 @@ describe("marketplace", () => {
         post: () =>
           rest
             .as(pat)
-            .post(`/quotes/${id}/offers`, { lines: line(8_000), ...time(), ...more }),
+            .post(`/quotes/${id}/offers`, {
+              lines: buildOfferLines(8_000),
+              ...time(),
+              ...more,
+            }),
       };
     };
 
@@ -171,7 +179,10 @@ describe("marketplace", () => {
         200,
         rest
           .as(pat)
-          .post(`/quotes/${quote.id}/offers`, { lines: line(7_000), ...time() }),
+          .post(`/quotes/${quote.id}/offers`, {
+            lines: buildOfferLines(7_000),
+            ...time(),
+          }),
       );
       const { status, body } = await market.accept(olga, quote, 1);
       expect([status, body.code, body.current]).toEqual([409, "OFFER_STALE", 2]);
@@ -190,8 +201,11 @@ describe("marketplace", () => {
         [{ minutes: 600 }, "422 OFFER_FIELDS"],
         [{ expiresAt: past }, "422 OFFER_FIELDS"],
         [{ expiresAt: "2099-01-01T00:00:00Z" }, "422 OFFER_FIELDS"],
-        [{ lines: [...line(99_999_999), ...line(1)] }, "422 OFFER_TOO_HIGH"],
-        [{ lines: line(0) }, "422 INVALID_INPUT"],
+        [
+          { lines: [...buildOfferLines(99_999_999), ...buildOfferLines(1)] },
+          "422 OFFER_TOO_HIGH",
+        ],
+        [{ lines: buildOfferLines(0) }, "422 INVALID_INPUT"],
       ] as const)
         expect([wrong, await code((await offer(wrong)).post())]).toEqual([
           wrong,
@@ -278,7 +292,7 @@ describe("marketplace", () => {
       `Call me: ${hidden}, or ${hidden}. On 2030-01-02 at 10:00, please.`,
     );
     const message = "My number is +49 30 901820.";
-    const offered = { lines: line(100), message, ...time() };
+    const offered = { lines: buildOfferLines(100), message, ...time() };
     await market.ok(200, rest.as(pat).post(`/quotes/${id}/offers`, offered));
     expect((await rest.as(olga).get(`/quotes/${id}`)).body.offers[0].message).toBe(
       `My number is ${hidden}.`,

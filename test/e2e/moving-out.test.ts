@@ -3,8 +3,8 @@
  * readable.
  */
 import { describe, expect, it } from "@jest/globals";
-import { comeAndGo, live } from "../../proof/world/leaving.ts";
-import { neighbours } from "../../proof/world/neighbours.ts";
+import { createContent, moveInAndOut } from "../../proof/world/leaving.ts";
+import { createCommunityFixture } from "../../proof/world/neighbours.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -13,7 +13,7 @@ const MAX_ACCESS_END_MS = 1_000;
 const { world, all, rest, bob, manager } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const all = await neighbours(world);
+  const all = await createCommunityFixture(world);
   const { rest, bob, manager } = all;
   return { world, all, rest, bob, manager };
 });
@@ -23,7 +23,13 @@ describe("leaving a building", () => {
     (await rest.as(person).get(path)).status;
 
   it("moving out ends access to the building within a second, even for an existing token", async () => {
-    const { person: ann, ticket, post, talk, allowedMs } = await comeAndGo(all, "Anna");
+    const {
+      person: ann,
+      ticket,
+      post,
+      talk,
+      allowedMs,
+    } = await moveInAndOut(all, "Anna");
     expect(allowedMs).toBeLessThanOrEqual(MAX_ACCESS_END_MS);
     for (const [path, body] of [
       ["/posts", { buildingId: all.buildingId, title: "Still here", body: "?" }],
@@ -51,7 +57,7 @@ describe("leaving a building", () => {
 
   it("moving out removes the user from conversations and mentions, and shows them as a former resident", async () => {
     const ann = await all.moveIn("Berta");
-    const { ticket, post, comment, talk } = await live(all, ann);
+    const { ticket, post, comment, talk } = await createContent(all, ann);
     await rest.moveOut(ann);
     const left = await rest.whenSettled(async () => {
       const { body } = await rest.as(bob).get(`/conversations/${talk.id}`);
@@ -100,7 +106,7 @@ describe("leaving a building", () => {
 
   it("moving back in restores the user's name on their posts, but not their old conversation", async () => {
     const ann = await all.moveIn("Carla");
-    const { post, talk } = await live(all, ann);
+    const { post, talk } = await createContent(all, ann);
     await rest.moveOut(ann);
     expect(await fetchStatus(ann, `/posts/${post.id}`)).toBe(404);
     await rest.whenSettled(
@@ -159,7 +165,7 @@ describe("leaving a building", () => {
 
   it("deleting the account erases the user's name and id from community data, but their posts stay readable", async () => {
     const ann = await all.moveIn("Dorothea");
-    const { post, comment, talk } = await live(all, ann);
+    const { post, comment, talk } = await createContent(all, ann);
     const taken = (
       await rest.ok(
         201,

@@ -1,6 +1,6 @@
 /** Tests the life cycle of announcements: scheduling, pinning, read counts, expiry and undo. */
 import { describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
 import {
   type Body,
   createProductWorld,
@@ -12,7 +12,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
 
-const clock = testClock();
+const clock = createTestClock();
 
 const { rest, admin, manager, ann, bob, buildingId } = await setUp(async (defer) => {
   const world = await createProductWorld();

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { moveAllIn, neighbours } from "../../proof/world/crowd.ts";
+import { publishMoveIns, publishNewUsers } from "../../proof/world/crowd.ts";
 import type { Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { type Delivery, setUpNotifications } from "../support/fixtures/notifications.ts";
@@ -146,8 +146,8 @@ describe("broadcasts in a building", () => {
     await rest.moveOut(gone);
     const staff = await newStaff(rest, admin, "Staff", buildingId);
     const elsewhere = await rest.newBuilding(admin, "Oak");
-    const crowd = await neighbours(broker, 230, { phone: "+4930777000" });
-    await moveAllIn(broker, crowd, buildingId);
+    const crowd = await publishNewUsers(broker, 230, { phone: "+4930777000" });
+    await publishMoveIns(broker, crowd, buildingId);
     await set(resident, {
       types: Object.fromEntries(
         ["posts", "announcements"].map((type) => [type, { in_app: false }]),

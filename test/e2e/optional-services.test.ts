@@ -6,7 +6,7 @@
 import { execFile } from "node:child_process";
 import { parseEnv, promisify } from "node:util";
 import { expect, it } from "@jest/globals";
-import { newGround } from "../../proof/world/ground.ts";
+import { createResources } from "../../proof/world/ground.ts";
 import {
   allServices,
   createProductWorld,
@@ -32,7 +32,7 @@ const notInstalled = (service) => ({
 const { world, broker, rest, admin, manager, ann, buildingId, unitId } = await setUp(
   async (defer) => {
     // Uses new databases, because those that a test worker reuses already have the collections of all services.
-    const world = await createProductWorld({}, newGround);
+    const world = await createProductWorld({}, createResources);
     defer(() => world.dispose());
     const { broker, rest } = await startProduct(world, {
       services: allServices.filter((name) => !SERVICES_ADDED_LATER.includes(name)),

@@ -1,7 +1,7 @@
 /** Tests the operators' event stream, GET /ops/overview: who may open it, what it sends, and when it ends. */
 import { describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import { Listener } from "../../proof/world/listener.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
+import { EventStreamClient } from "../../proof/world/listener.ts";
 import {
   createProductWorld,
   type Person,
@@ -13,7 +13,7 @@ import { setUp } from "../support/fixtures/set-up.ts";
 const path = "/ops/overview";
 const TOKEN_LIFE_MS = 15 * 60_000;
 
-const clock = testClock();
+const clock = createTestClock();
 
 const { world, broker, rest, admin } = await setUp(async (defer) => {
   const world = await createProductWorld();
@@ -25,10 +25,10 @@ const { world, broker, rest, admin } = await setUp(async (defer) => {
 
 describe("operators' overview stream", () => {
   const watch = ({ token }: Person, query = "") =>
-    Listener.open(rest, token, { path, query });
-  const readEventData = async (listener: Listener, name: string) =>
+    EventStreamClient.open(rest, token, { path, query });
+  const readEventData = async (listener: EventStreamClient, name: string) =>
     (await listener.hears(({ event }) => event === name, name)).data;
-  const readEndReason = async (listener: Listener) => {
+  const readEndReason = async (listener: EventStreamClient) => {
     await listener.ends();
     return (await readEventData(listener, "end")).reason;
   };

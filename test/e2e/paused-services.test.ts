@@ -3,7 +3,7 @@
  * queue.
  */
 import { expect, it } from "@jest/globals";
-import { line } from "../../proof/world/market.ts";
+import { buildOfferLines } from "../../proof/world/market.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { DAY, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { runDueJobs, whilePaused } from "../support/fixtures/pauses.ts";
@@ -153,7 +153,9 @@ it("a ticket whose contractor was booked while tickets were paused doesn't breac
   );
   await market.ok(
     200,
-    rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() }),
+    rest
+      .as(pat)
+      .post(`/quotes/${quote.id}/offers`, { lines: buildOfferLines(1_000), ...time() }),
   );
   const { jobId } = await market.ok(200, market.accept(manager, quote));
   await pause("tickets", 7 * DAY, async () => {

@@ -5,7 +5,7 @@
 
 import { expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { CARD, SECRET } from "../../proof/world/paying.ts";
+import { CARD, SANDBOX_SECRET } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { signWebhook } from "../../sandbox/webhooks.ts";
@@ -150,8 +150,8 @@ it("a webhook that is unsigned, wrongly signed, too old or altered is rejected a
   const cases = [
     [body, undefined],
     [body, signWebhook(body, "another secret", now)],
-    [body, signWebhook(body, SECRET, old)],
-    [`${body} `, signWebhook(body, SECRET, now)],
+    [body, signWebhook(body, SANDBOX_SECRET, old)],
+    [`${body} `, signWebhook(body, SANDBOX_SECRET, now)],
   ] as const;
   for (const [sent, signature] of cases)
     expect(await webhook(sent, signature)).toMatchObject({
@@ -159,7 +159,7 @@ it("a webhook that is unsigned, wrongly signed, too old or altered is rejected a
       body: { code: "WEBHOOK_REFUSED" },
     });
   // A signed webhook about an unknown payment is stored and ignored.
-  expect(await webhook(body, signWebhook(body, SECRET, now))).toMatchObject({
+  expect(await webhook(body, signWebhook(body, SANDBOX_SECRET, now))).toMatchObject({
     status: 200,
   });
   const state = await house.until(

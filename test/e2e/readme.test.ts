@@ -2,7 +2,7 @@
 import { it } from "@jest/globals";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";
-import { startTill } from "../../proof/world/paying.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
 import { ADMIN, createProductWorld } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { expectShownOutput, expectTour } from "../support/fixtures/tour.ts";
@@ -12,7 +12,7 @@ if (!which("jq")) await aptInstall("jq");
 const till = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const till = await startTill(world);
+  const till = await startProductWithPayments(world);
   defer(() => till.close());
   return till;
 });

@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
-import { line, workTime } from "../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { markBuildingOrders } from "../../services/marketplace/mark-building-orders.ts";
 import { scheduleEarlierJobsCheck } from "../../services/tickets/earlier-jobs.ts";
@@ -289,7 +289,7 @@ describe("orders placed for a building", () => {
     hours += 3;
     await post(
       `/quotes/${quote.id}/offers`,
-      { lines: line(80_000), ...workTime(clock(), hours) },
+      { lines: buildOfferLines(80_000), ...buildWorkSlot(clock(), hours) },
       joe,
     );
     return quote;
@@ -399,7 +399,11 @@ describe("orders placed for a building", () => {
       `/users/${gone.id}/roles/manager?buildingId=${buildingId}`,
     );
     await clock.advance(3 * MINUTE_MS);
-    await post(`/quotes/${id}/offers`, { lines: line(100), ...workTime(clock()) }, joe);
+    await post(
+      `/quotes/${id}/offers`,
+      { lines: buildOfferLines(100), ...buildWorkSlot(clock()) },
+      joe,
+    );
     await clock.advance(MINUTE_MS);
     expect(await mailsTo(manager)).toContain("Chimney");
     expect(await mailsTo(gone)).not.toContain("Chimney");

@@ -1,6 +1,6 @@
 /** Tests who is notified of a visit or a dispute when a manager hires a provider for a resident's ticket. */
 import { describe, expect, it } from "@jest/globals";
-import { line } from "../../proof/world/market.ts";
+import { buildOfferLines } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { newStaff } from "../support/fixtures/product.ts";
@@ -38,7 +38,7 @@ const report = (person: Person): Promise<Body> =>
   );
 async function hire({ id: ticketId }: Body): Promise<Body> {
   const quote = await market.ok(201, market.request(manager, listing, { ticketId }));
-  const offer = { lines: line(1_000), ...time() };
+  const offer = { lines: buildOfferLines(1_000), ...time() };
   await market.ok(200, rest.as(pat).post(`/quotes/${quote.id}/offers`, offer));
   const { jobId } = await market.ok(200, market.accept(manager, quote));
   await market.paid(manager, { quoteId: quote.id });

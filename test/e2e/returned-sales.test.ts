@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { Market, workTime } from "../../proof/world/market.ts";
+import { buildWorkSlot, Market } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
 
@@ -68,7 +68,7 @@ describe("returned job payments", () => {
     const market = new Market(till);
     const [bob, pat] = [await house.moveIn("Bob"), await rest.newPerson(admin, "Pat")];
     const { listing } = await market.provider(pat, manager, house.buildingId);
-    const job = await market.booked(bob, pat, listing, workTime(clock()));
+    const job = await market.booked(bob, pat, listing, buildWorkSlot(clock()));
     await bounce(job.paymentId);
     expect(await findAccount(bob)).toMatchObject({
       name: "Bob",

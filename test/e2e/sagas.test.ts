@@ -1,28 +1,32 @@
 /** Tests how operators resume or compensate stuck bookings and jobs through the REST API. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { testClock } from "../../proof/world/clock.ts";
-import { openCourt } from "../../proof/world/court.ts";
-import { Market, workTime } from "../../proof/world/market.ts";
-import { startTill } from "../../proof/world/paying.ts";
-import { type Answer, type Body, createProductWorld } from "../../proof/world/product.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
+import { createCourtFixture } from "../../proof/world/court.ts";
+import { buildWorkSlot, Market } from "../../proof/world/market.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
+import {
+  type ApiResponse,
+  type Body,
+  createProductWorld,
+} from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;
 
-const clock = testClock();
+const clock = createTestClock();
 
 const { world, till, rest, house, market, ann, pat, listing } = await setUp(
   async (defer) => {
     const world = await createProductWorld();
     defer(() => world.dispose());
-    const till = await startTill(world, {
+    const till = await startProductWithPayments(world, {
       clock,
       services: ["analytics", "billing", "booking", "marketplace", "ops", "tickets"],
     });
     defer(() => till.close());
     const { rest } = till;
-    const house = await openCourt(till, clock);
+    const house = await createCourtFixture(till, clock);
     const market = new Market(till);
     const [ann, pat] = await Promise.all([
       house.moveIn("Ann"),
@@ -47,7 +51,11 @@ describe("stuck sagas", () => {
         .collection<Body>("jobs")
         .deleteMany(theirs);
   };
-  const intervene = (id: string, verb: string, person = house.admin): Promise<Answer> =>
+  const intervene = (
+    id: string,
+    verb: string,
+    person = house.admin,
+  ): Promise<ApiResponse> =>
     rest.as(person).post(`/ops/sagas/${id}/${verb}`, { reason: "The timer was lost." });
   const waitUntilStuck = (id: string): Promise<Body> =>
     house.until(
@@ -122,7 +130,7 @@ describe("stuck sagas", () => {
   });
 
   it("compensating a stuck job cancels the job and its payment, and withdraws the quote", async () => {
-    const quote = await market.offered(ann, pat, listing, workTime(clock(), 72));
+    const quote = await market.offered(ann, pat, listing, buildWorkSlot(clock(), 72));
     const { jobId } = await market.ok(200, market.accept(ann, quote));
     const { paymentId } = await market.payable(ann, jobId);
     await loseTimers(jobId, quote.id, paymentId);

@@ -1,6 +1,6 @@
 /** Tests the summary for the portal's start page (GET /start), and the visits shown with tickets. */
 import { describe, expect, it } from "@jest/globals";
-import { line } from "../../proof/world/market.ts";
+import { buildOfferLines } from "../../proof/world/market.ts";
 import type { Body, Person } from "../../proof/world/product.ts";
 import { allServices } from "../../proof/world/product.ts";
 import { DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
@@ -124,7 +124,9 @@ describe("start page", () => {
     expect(await turns()).toEqual([[], [["requests", null, 1]], []]);
     await market.ok(
       200,
-      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(4_000), ...time() }),
+      rest
+        .as(pat)
+        .post(`/quotes/${quote.id}/offers`, { lines: buildOfferLines(4_000), ...time() }),
     );
     expect(await turns()).toEqual([[["quote", "offered", undefined]], [], []]);
     const { jobId } = await market.ok(200, market.accept(bob, quote));
@@ -185,7 +187,9 @@ describe("ticket visits", () => {
     );
     await market.ok(
       200,
-      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() }),
+      rest
+        .as(pat)
+        .post(`/quotes/${quote.id}/offers`, { lines: buildOfferLines(1_000), ...time() }),
     );
     const { jobId } = await market.ok(200, market.accept(manager, quote));
     await market.paid(manager, { quoteId: quote.id });

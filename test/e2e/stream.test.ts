@@ -5,8 +5,8 @@
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
 import { createTransporter } from "#shared/node/transporter";
-import { Listener } from "../../proof/world/listener.ts";
-import { neighbours } from "../../proof/world/neighbours.ts";
+import { EventStreamClient } from "../../proof/world/listener.ts";
+import { createCommunityFixture } from "../../proof/world/neighbours.ts";
 import { startNode } from "../../proof/world/node-process.ts";
 import { createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -22,20 +22,22 @@ const { world, all, rest } = await setUp(async (defer) => {
   });
   // The transporter lets a second node call the services of this one.
   const transporter = createTransporter(world.env);
-  const all = await neighbours(world, { broker: { transporter } as BrokerOptions });
+  const all = await createCommunityFixture(world, {
+    broker: { transporter } as BrokerOptions,
+  });
   const { rest } = all;
   return { world, all, rest };
 });
 
 describe("event stream", () => {
-  const open: Listener[] = [];
+  const open: EventStreamClient[] = [];
 
   const listen = async (
     person: Person,
-    options: Parameters<typeof Listener.open>[2] = {},
+    options: Parameters<typeof EventStreamClient.open>[2] = {},
     at = rest,
   ) => {
-    const listener = await Listener.open(at, person.token, options);
+    const listener = await EventStreamClient.open(at, person.token, options);
     open.push(listener);
     return listener;
   };

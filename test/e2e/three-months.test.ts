@@ -4,7 +4,7 @@
  * flat. Each test continues from the previous one.
  */
 import { expect, it } from "@jest/globals";
-import { line, Market, workTime } from "../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
 import { CARD } from "../../proof/world/paying.ts";
 import type { Body } from "../../proof/world/product.ts";
 import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
@@ -132,7 +132,7 @@ it("February: the books reflect a double payment, extra charges, a repair and a 
     201,
     market.request(manager, listing, { buildingId: house.buildingId }),
   );
-  const offer = { lines: line(40_000), ...workTime(clock()) };
+  const offer = { lines: buildOfferLines(40_000), ...buildWorkSlot(clock()) };
   await market.ok(200, rest.as(pat).post(`/quotes/${quote.id}/offers`, offer));
   const order = { offerVersion: 1, onAccount: true };
   await market.completed(

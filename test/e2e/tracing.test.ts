@@ -2,9 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { matches } from "#backbone/support";
-import { seedHouse } from "../../proof/world/matrix.ts";
+import { seedMatrixFixture } from "../../proof/world/matrix.ts";
 import {
-  type Answer,
+  type ApiResponse,
   createProductWorld,
   startProduct,
 } from "../../proof/world/product.ts";
@@ -33,7 +33,7 @@ const { collector, rest, house } = await setUp(async (defer) => {
   });
   defer(() => world.dispose());
   const { rest } = await startProduct(world);
-  const house = await seedHouse(rest, await rest.admin());
+  const house = await seedMatrixFixture(rest, await rest.admin());
   const hook = {
     url: `${receiver.url}/a-secret-path?key=secret`,
     buildingIds: [house.buildingId],
@@ -43,7 +43,7 @@ const { collector, rest, house } = await setUp(async (defer) => {
   return { collector, rest, house };
 });
 
-const report = (headers: Record<string, string> = {}): Promise<Answer> => {
+const report = (headers: Record<string, string> = {}): Promise<ApiResponse> => {
   const ticket = {
     unitId: house.unitId,
     category: "plumbing",
@@ -74,7 +74,7 @@ const waitForTrace = (traceId: string): Promise<ReceivedSpan[]> =>
     },
     { deadlineMs: 30_000, message: `the whole trace ${traceId}` },
   ) as Promise<ReceivedSpan[]>;
-const getTraceId = ({ headers }: Answer): string =>
+const getTraceId = ({ headers }: ApiResponse): string =>
   String(headers.get("x-request-id")).replaceAll("-", "");
 
 describe("tracing a ticket", () => {

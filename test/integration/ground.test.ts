@@ -2,13 +2,13 @@
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
-import { keptGround } from "../../proof/world/ground.ts";
-import { management, testServers } from "../../proof/world/servers.ts";
+import { acquirePooledResources } from "../../proof/world/ground.ts";
+import { callManagementApi, testServers } from "../../proof/world/servers.ts";
 
 it("a reused test ground has empty collections and queues, but keeps its indexes", async () => {
   const servers = testServers();
   const client = new MongoClient(servers.mongoUrl);
-  const ground = await keptGround(client, servers);
+  const ground = await acquirePooledResources(client, servers);
   const things = client.db(`${ground.prefix}_things`).collection("things");
   await things.insertOne({ name: "left" });
   await things.createIndex({ name: 1 });
@@ -22,13 +22,13 @@ it("a reused test ground has empty collections and queues, but keeps its indexes
   await channel.waitForConfirms();
   await ground.release();
 
-  expect(await keptGround(client, servers)).toBe(ground);
+  expect(await acquirePooledResources(client, servers)).toBe(ground);
   expect(await things.countDocuments()).toBe(0);
   expect(await things.indexExists("name_1")).toBe(true);
   expect(await channel.get("things.q")).toBe(false);
   expect(await channel.get("things.retry.1s")).toBe(false);
   await expect(
-    management("GET", `/api/queues/${ground.prefix}/transporter`),
+    callManagementApi("GET", `/api/queues/${ground.prefix}/transporter`),
   ).rejects.toThrow(": 404");
   await connection.close();
   await ground.release();

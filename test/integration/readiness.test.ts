@@ -4,7 +4,7 @@ import { Errors, ServiceBroker } from "moleculer";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { isReady, readinessMiddleware } from "#shared/node/readiness";
 import { AtMostOnceTransporter } from "#shared/node/transporter";
-import { createVhost, uniquePrefix } from "../../proof/world/servers.ts";
+import { createUniquePrefix, createVhost } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
@@ -65,7 +65,7 @@ function createNode(namespace, nodeID, options) {
 }
 
 it("a node becomes ready only after a busy node has learnt of its services", async () => {
-  const namespace = uniquePrefix();
+  const namespace = createUniquePrefix();
   const gateway = await createNode(namespace, "gateway").start();
   gateway.held = [];
   const newNode = createNode(namespace, "fresh");
@@ -78,7 +78,7 @@ it("a node becomes ready only after a busy node has learnt of its services", asy
 });
 
 it("a node becomes ready only after it knows the services that the other nodes know", async () => {
-  const namespace = uniquePrefix();
+  const namespace = createUniquePrefix();
   await createNode(namespace, "relay").start();
   await createNode(namespace, "domains").start();
   const gateway = createNode(namespace, "gateway");
@@ -92,7 +92,7 @@ it("a node becomes ready only after it knows the services that the other nodes k
 });
 
 it("a node becomes ready after joinMs despite an unresponsive node, and stays ready when that node leaves", async () => {
-  const namespace = uniquePrefix();
+  const namespace = createUniquePrefix();
   const unresponsive = await createNode(namespace, "deaf").start();
   unresponsive.held = [];
   const newNode = await createNode(namespace, "fresh", { joinMs: 200 }).start();
@@ -102,7 +102,7 @@ it("a node becomes ready after joinMs despite an unresponsive node, and stays re
 });
 
 it("a stopping node keeps serving a busy node until that node has learnt of the stop", async () => {
-  const namespace = uniquePrefix();
+  const namespace = createUniquePrefix();
   const old = await createNode(namespace, "old").start();
   const gateway = await createNode(namespace, "gateway").start();
   gateway.held = [];
@@ -115,7 +115,7 @@ it("a stopping node keeps serving a busy node until that node has learnt of the 
 });
 
 it("a node finishes stopping even if another node never learns of the stop", async () => {
-  const namespace = uniquePrefix();
+  const namespace = createUniquePrefix();
   const old = await createNode(namespace, "old").start();
   const unresponsive = await createNode(namespace, "deaf").start();
   unresponsive.held = [];
@@ -129,7 +129,7 @@ describe("calls that a stopping node rejects", () => {
    * yet.
    */
   async function stopWithoutGatewayNoticing() {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const gateway = await createNode(namespace, "gateway").start();
     const [old, newNode] = ["old", "fresh"].map((id) => createNode(namespace, id));
     const [entered, released] = [Promise.withResolvers(), Promise.withResolvers()];

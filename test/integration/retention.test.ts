@@ -10,7 +10,7 @@ import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { deleteExpiredRows } from "../../mixins/outbox/retention.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
-import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../proof/world/servers.ts";
 import { readEnv } from "../../services/settings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -26,7 +26,7 @@ interface Doc {
 const { db, of } = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
-  const db = client.db(`${uniquePrefix()}_things`);
+  const db = client.db(`${createUniquePrefix()}_things`);
   defer(() => db.dropDatabase());
   const of = (name: string) => db.collection<Doc>(name);
   await ensureBackboneIndexes(db, getRetentionSettings(readEnv({})));

@@ -1,10 +1,10 @@
 /** Tests the settings of the mongod that all test files share, so that no file can block the transactions of another. */
 import { afterAll, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { testServers, uniquePrefix } from "../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../proof/world/servers.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 
-const name = uniquePrefix();
+const name = createUniquePrefix();
 const client = new MongoClient(testServers().mongoUrl, { appName: name });
 const admin = client.db("admin");
 const things = client.db(name).collection("things");

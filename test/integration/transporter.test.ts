@@ -5,8 +5,12 @@ import { type BrokerOptions, ServiceBroker } from "moleculer";
 import { destroyConnection } from "#backbone/support";
 import { AtMostOnceTransporter, buildQueueOptions } from "#shared/node/transporter";
 import { TcpProxy } from "../../proof/world/proxy.ts";
-import { createVhost, management, uniquePrefix } from "../../proof/world/servers.ts";
-import { waitFor, within } from "../../proof/world/waits.ts";
+import {
+  callManagementApi,
+  createUniquePrefix,
+  createVhost,
+} from "../../proof/world/servers.ts";
+import { waitFor, withDeadline } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const vhost = await setUp(async (defer) => {
@@ -15,7 +19,7 @@ const vhost = await setUp(async (defer) => {
   return vhost;
 });
 const afterTest = deferPerTest();
-const { rabbitmq_version } = await management("GET", "/api/overview");
+const { rabbitmq_version } = await callManagementApi("GET", "/api/overview");
 
 const createTransporter = (url = vhost.amqpUrl): AtMostOnceTransporter =>
   new AtMostOnceTransporter({ url: [url], socketOptions: {} });
@@ -74,7 +78,10 @@ async function createProxiedTransporter(): Promise<{
 
 async function listQueues(namespace: string, nodeID: string) {
   const queues: { name: string; durable: boolean; exclusive: boolean }[] =
-    await management("GET", `/api/queues/${vhost.name}?columns=name,durable,exclusive`);
+    await callManagementApi(
+      "GET",
+      `/api/queues/${vhost.name}?columns=name,durable,exclusive`,
+    );
   return queues.filter(
     ({ name }) => name.includes(namespace) && name.endsWith(`.${nodeID}`),
   );
@@ -82,7 +89,7 @@ async function listQueues(namespace: string, nodeID: string) {
 
 describe("AMQP transporter", () => {
   it("connects three nodes using only queue types that RabbitMQ 4.3 permits", async () => {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const ids = ["a", "b", "c"];
     const nodes = await Promise.all(
       ids.map((id) => start(namespace, id, createTransporter())),
@@ -110,7 +117,7 @@ describe("AMQP transporter", () => {
 
   it("a node finishes stopping even if its connection is lost while closing", async () => {
     const transporter = createTransporter();
-    const node = await start(uniquePrefix(), "a", transporter);
+    const node = await start(createUniquePrefix(), "a", transporter);
     const { connection } = transporter;
     const close = connection.close.bind(connection);
     connection.close = () => {
@@ -119,11 +126,11 @@ describe("AMQP transporter", () => {
       return closing;
     };
     const stopping = node.stop().then(() => true);
-    expect(await within(20_000, stopping)).toBe(true);
+    expect(await withDeadline(20_000, stopping)).toBe(true);
   });
 
   it("a call to a dead node fails without waiting for a timeout, and succeeds after the node returns", async () => {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const { proxy, transporter } = await createProxiedTransporter();
     const [caller] = await Promise.all([
       start(namespace, "a", createTransporter()),
@@ -143,7 +150,7 @@ describe("AMQP transporter", () => {
   });
 
   it("an established connection fails over to the next host without Moleculer's reconnect", async () => {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const { proxy } = await createProxiedTransporter();
     const url = [proxy.through(vhost.amqpUrl), vhost.amqpUrl];
     const transporter = new AtMostOnceTransporter({ url, socketOptions: {} });
@@ -157,7 +164,7 @@ describe("AMQP transporter", () => {
   });
 
   it("a restarted node waits until RabbitMQ has dropped its previous connection, and then joins", async () => {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const { proxy, transporter } = await createProxiedTransporter();
     await start(namespace, "b", transporter);
     proxy.swallow();
@@ -173,7 +180,7 @@ describe("AMQP transporter", () => {
   });
 
   it("works with nodes of earlier releases, and takes over their node ids in a rolling update", async () => {
-    const namespace = uniquePrefix();
+    const namespace = createUniquePrefix();
     const [earlier, replaced] = await Promise.all([
       start(namespace, "a", earlierTransporter()),
       start(namespace, "b", earlierTransporter()),

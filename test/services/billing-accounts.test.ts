@@ -2,7 +2,10 @@
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
+import {
+  findAccountFaults,
+  loadLedgerAccounts,
+} from "../../proof/world/payer-accounts.ts";
 import { ANN } from "../support/bank-files.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -210,8 +213,8 @@ it("the fault tests' account checker detects a missing posting, a missing alloca
     amount: -800,
     day,
   });
-  const books = await readAccounts(billing.db);
-  const faults = (changed) => accountFaults({ ...books, ...changed }).join();
+  const books = await loadLedgerAccounts(billing.db);
+  const faults = (changed) => findAccountFaults({ ...books, ...changed }).join();
   const postings = books.postings.filter(({ cause }) => !cause.startsWith("opening."));
   expect(faults({ postings })).toMatch(/more than the account/);
   expect(faults({ allocations: books.allocations.slice(1) })).toMatch(

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
 import { findDailyFaults } from "../../proof/world/daily-books.ts";
-import { readAccounts } from "../../proof/world/payer-accounts.ts";
+import { loadLedgerAccounts } from "../../proof/world/payer-accounts.ts";
 import { RUNS, type RunDoc } from "../../services/billing/house-fees/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { correctBalances } from "../../services/billing/ledger/rebuild-balances.ts";
@@ -85,7 +85,7 @@ describe("reversals", () => {
       .inTransaction((tx) => correctBalances(tx, id));
     await asManager("billing.closePeriod", { id, until: day(-10) });
     expect(await balances(day(-1))).toMatchObject({ cash: 250_700 });
-    expect(findDailyFaults(await readAccounts(billing.db))).toContain(
+    expect(findDailyFaults(await loadLedgerAccounts(billing.db))).toContain(
       `${early.id} moves receivable on ${day()} by 700, which is not its day.`,
     );
     const [today, before] = [await balances(), await postings.countDocuments()];

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { workTime } from "../../proof/world/market.ts";
+import { buildWorkSlot } from "../../proof/world/market.ts";
 import { allocateNumbers } from "../../services/billing/invoices/number.ts";
 import { newActor } from "../support/services/actors.ts";
 import { setUpBilling } from "../support/services/billing.ts";
@@ -88,7 +88,7 @@ it("publishes invoice.overdue when an unpaid invoice reaches its reminder day", 
 it("initiates a payment for a new booking that has a price", async () => {
   const { id: buildingId } = await billing.openHouse();
   const [bookingId, userId] = [newId(), newId()];
-  const { from, to } = workTime(billing.clock());
+  const { from, to } = buildWorkSlot(billing.clock());
   await billing.deliver("booking.created", {
     bookingId,
     resourceId: newId(),

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
-import { line, workTime } from "../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "../../proof/world/market.ts";
 import schema from "../../services/marketplace/marketplace.service.ts";
 import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";
@@ -48,8 +48,8 @@ it("concurrent direct requests create one provider profile, and accepting an off
   expect((await asManager("marketplace.listListings", { buildingId })).items).toEqual([]);
   await market.as(pat)("marketplace.makeOffer", {
     id,
-    lines: line(8_000),
-    ...workTime(market.clock(), 48),
+    lines: buildOfferLines(8_000),
+    ...buildWorkSlot(market.clock(), 48),
   });
   const { jobId } = await asManager("marketplace.acceptQuote", {
     id,

@@ -1,7 +1,11 @@
 /** Tests the marketplace service: accepted offers, their payments, and listings. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
-import { line, WINDOWS, workTime } from "../../proof/world/market.ts";
+import {
+  buildOfferLines,
+  buildWorkSlot,
+  WINDOW_CLEANING,
+} from "../../proof/world/market.ts";
 import schema from "../../services/marketplace/marketplace.service.ts";
 import { newActor, newResident, newUser } from "../support/services/actors.ts";
 import { paymentSucceeded } from "../support/services/events.ts";
@@ -27,7 +31,7 @@ await asPat("marketplace.submitProvider", { id: provider.id });
 await market.as(newActor("manager", buildingId))("marketplace.verifyProvider", {
   id: provider.id,
 });
-const listing = await asPat("marketplace.createListing", WINDOWS);
+const listing = await asPat("marketplace.createListing", WINDOW_CLEANING);
 
 async function acceptOffer(inHours: number): Promise<string> {
   const { id } = await asAnn("marketplace.createQuote", {
@@ -36,8 +40,8 @@ async function acceptOffer(inHours: number): Promise<string> {
   });
   await asPat("marketplace.makeOffer", {
     id,
-    lines: line(8_000),
-    ...workTime(market.clock(), inHours),
+    lines: buildOfferLines(8_000),
+    ...buildWorkSlot(market.clock(), inHours),
   });
   await asAnn("marketplace.acceptQuote", { id, offerVersion: 1 });
   return id;
@@ -84,7 +88,8 @@ it("accepts a listing while billing is down, in the currency that the building h
   const originalAnswer = market.answers["billing.currenciesOf"];
   market.answers["billing.currenciesOf"] = () =>
     Promise.reject(new UnavailableError("billing is down."));
-  const list = (more = {}) => asPat("marketplace.createListing", { ...WINDOWS, ...more });
+  const list = (more = {}) =>
+    asPat("marketplace.createListing", { ...WINDOW_CLEANING, ...more });
   expect(await list()).toMatchObject({ currency: "EUR" });
   await expect(list({ currency: "UAH" })).rejects.toMatchObject({
     code: "CURRENCY_OF_ANOTHER_BUILDING",

@@ -1,8 +1,11 @@
 /** Measures how much MongoDB reads for a request, using the profiler on the test's databases. */
 import type { Db, Document } from "mongodb";
 import type { World } from "../../proof/world/cluster.ts";
-import { databasesOf } from "../../proof/world/databases.ts";
-import { collectionsOf, MACHINERY } from "../../proof/world/history/stock.ts";
+import { listDatabases } from "../../proof/world/databases.ts";
+import {
+  listDataCollections,
+  TECHNICAL_COLLECTIONS,
+} from "../../proof/world/history/stock.ts";
 
 export interface Read {
   /** The collection's name as `service.collection`. */
@@ -29,7 +32,7 @@ export async function profileReads(
   world: World,
   requests: readonly (() => Promise<unknown>)[],
 ): Promise<Read[][]> {
-  const databases = await databasesOf(world.client, world.env.DB_PREFIX);
+  const databases = await listDatabases(world.client, world.env.DB_PREFIX);
   const startTimes: number[] = [];
   let entries: Document[];
   try {
@@ -46,7 +49,8 @@ export async function profileReads(
   for (const { ts, ns, keysExamined, docsExamined, ...entry } of entries) {
     const collection = ns.slice(world.env.DB_PREFIX.length + 1);
     if (collection === OUTBOXES) continue;
-    if (MACHINERY.test(collection.slice(collection.indexOf(".") + 1))) continue;
+    if (TECHNICAL_COLLECTIONS.test(collection.slice(collection.indexOf(".") + 1)))
+      continue;
     reads[startTimes.findLastIndex((at) => at <= ts.getTime())]?.push({
       collection,
       examined: Math.max(keysExamined, docsExamined),
@@ -63,7 +67,7 @@ export async function profileReads(
  * ten times worse.
  */
 export async function clearPlanCaches(world: World): Promise<void> {
-  for (const { dbName, collectionName } of await collectionsOf(world))
+  for (const { dbName, collectionName } of await listDataCollections(world))
     await world.client.db(dbName).command({ planCacheClear: collectionName });
 }
 

@@ -1,5 +1,8 @@
 /** The requests that test/system/growth.test.ts allows to read more as data grow, each with its reason. */
-import { nameOf, type Question } from "../../proof/world/history/questions.ts";
+import {
+  describeRequest,
+  type ReadRequest,
+} from "../../proof/world/history/questions.ts";
 
 /**
  * How a query can scale badly: it reads more with more buildings or with more years of data, scans a whole collection,
@@ -221,13 +224,13 @@ export const UNANSWERED: readonly string[] = [
  * an in-memory sort, but a full scan must be listed explicitly.
  */
 export const isExcused = (
-  question: Question,
+  question: ReadRequest,
   collection: string,
   fault: Fault,
 ): boolean =>
   EXCEPTIONS.some(
     ({ asked, reads, growsWith }) =>
-      asked.test(nameOf(question)) &&
+      asked.test(describeRequest(question)) &&
       collection.startsWith(reads) &&
       (fault === "sort" || growsWith.includes(fault)),
   );

@@ -1,6 +1,6 @@
 /** Finds out what MongoDB's TTL indexes delete, by putting a very old document into every collection. */
 import type { Collection, Db, MongoClient } from "mongodb";
-import { databasesOf } from "../../proof/world/databases.ts";
+import { listDatabases } from "../../proof/world/databases.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 
 const LONG_AGO = new Date("1990-01-01");
@@ -34,7 +34,7 @@ export async function findExpiringCollections(
       insertedDocs.push(...docs.map(({ _id }) => ({ collection, _id })));
     }
   };
-  await Promise.all((await databasesOf(client, prefix)).map(insertOldDocs));
+  await Promise.all((await listDatabases(client, prefix)).map(insertOldDocs));
   await waitForTtlPasses(client);
   const gone = insertedDocs.map(async ({ collection, _id }) =>
     (await collection.findOne({ _id })) ? [] : [_id],

@@ -6,10 +6,10 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
 import { createWorld } from "../../proof/world/cluster.ts";
-import { operate } from "../../proof/world/operate.ts";
+import { runOperatorCommand } from "../../proof/world/operate.ts";
 import {
   ADMIN,
-  type Answer,
+  type ApiResponse,
   type Body,
   type Rest,
   startProduct,
@@ -35,7 +35,7 @@ const rest = await setUp(async (defer) => {
   defer(() => world.dispose());
   const { DB_PREFIX } = world.env;
   const settings = { MONGO_URL: testServers().mongoUrl, DB_PREFIX };
-  await operate(settings, "restore", "--from", BACKUPS);
+  await runOperatorCommand(settings, "restore", "--from", BACKUPS);
   const { rest } = await startProduct(world);
   return rest;
 });
@@ -54,7 +54,7 @@ describe("data restored from an earlier version", () => {
       client: Rest,
       operation: Operation,
       path: string,
-    ): Promise<Answer> => {
+    ): Promise<ApiResponse> => {
       const answer = await client.get(path.slice(PREFIX.length));
       const fault = findContractViolation(operation, answer);
       if (fault) faults.push(`${path}: ${fault}`);
@@ -114,7 +114,7 @@ describe("data restored from an earlier version", () => {
  */
 function findContractViolation(
   operation: Operation,
-  { status, body }: Answer,
+  { status, body }: ApiResponse,
 ): string | undefined {
   const content = operation.responses.get(status);
   if (status >= 500 || !content) return `${status} ${JSON.stringify(body)}`;

@@ -5,11 +5,11 @@
 import { expect, it } from "@jest/globals";
 import { startHistory } from "../../proof/world/history/history.ts";
 import {
-  ask,
-  nameOf,
-  type Question,
-  questionsOf,
+  describeRequest,
+  discoverRequests,
   READING_ROUTES,
+  type ReadRequest,
+  sendRequest,
 } from "../../proof/world/history/questions.ts";
 import { createProductWorld } from "../../proof/world/product.ts";
 import { clearPlanCaches, profileReads, type Read } from "../support/examined.ts";
@@ -39,7 +39,7 @@ const countExamined = (reads: readonly Read[], name: string): number =>
   reads.reduce((sum, read) => sum + (read.collection === name ? read.examined : 0), 0);
 
 function findProblems(
-  question: Question,
+  question: ReadRequest,
   grown: Fault,
   before: readonly Read[],
   after: readonly Read[],
@@ -57,7 +57,7 @@ function findProblems(
         : []),
     ];
     const query = JSON.stringify(command.filter ?? command.pipeline);
-    const text = `${nameOf(question)}: ${countBefore}, then ${countAfter} of ${collection}; ${plan} for ${query}`;
+    const text = `${describeRequest(question)}: ${countBefore}, then ${countAfter} of ${collection}; ${plan} for ${query}`;
     return faults
       .filter((fault) => !isExcused(question, collection, fault))
       .map((fault) => ({ fault, text }));
@@ -76,17 +76,19 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
   const pause = { service: "search", reason: "A drill." };
   for (const path of ["/ops/pauses", "/ops/pauses/resume"])
     await rest.ok(200, rest.as(await rest.admin()).post(path, pause));
-  const questions = await questionsOf(history, PAGE);
-  const measure = (some: readonly Question[]): Promise<Read[][]> =>
+  const questions = await discoverRequests(history, PAGE);
+  const measure = (some: readonly ReadRequest[]): Promise<Read[][]> =>
     profileReads(
       world,
-      some.map((question) => () => history.till.rest.ok(200, ask(history, question))),
+      some.map(
+        (question) => () => history.till.rest.ok(200, sendRequest(history, question)),
+      ),
     );
-  const reads = new Map<Question, Read[]>();
+  const reads = new Map<ReadRequest, Read[]>();
   const measureAll = async (): Promise<void> => {
     await clearPlanCaches(world);
     for (const [n, found] of (await measure(questions)).entries())
-      reads.set(questions[n] as Question, found);
+      reads.set(questions[n] as ReadRequest, found);
   };
   const sizes = [history.size()];
   const findings: Finding[] = [];
@@ -95,7 +97,7 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
     await add();
     sizes.push(history.size());
     await measureAll();
-    const checkQuestion = (question: Question): Finding[] =>
+    const checkQuestion = (question: ReadRequest): Finding[] =>
       findProblems(question, what, before.get(question) ?? [], reads.get(question) ?? []);
     const suspects = () =>
       questions.filter((question) => checkQuestion(question).length > 0);
@@ -104,7 +106,7 @@ const { questions, findings, sizes } = await setUp(async (defer) => {
     for (let retry = 0; retry < 2 && suspects().length > 0; retry++) {
       const suspectQuestions = suspects();
       for (const [n, found] of (await measure(suspectQuestions)).entries())
-        reads.set(suspectQuestions[n] as Question, found);
+        reads.set(suspectQuestions[n] as ReadRequest, found);
     }
     findings.push(...questions.flatMap(checkQuestion));
   };

@@ -1,9 +1,9 @@
 /** Tests that each action sends each person at most one e-mail, and that this e-mail has all the information. */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { testClock } from "../../proof/world/clock.ts";
-import { line, Market, workTime } from "../../proof/world/market.ts";
-import { startTill } from "../../proof/world/paying.ts";
+import { createTestClock } from "../../proof/world/clock.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
+import { startProductWithPayments } from "../../proof/world/paying.ts";
 import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { GATHER_WINDOW_MS } from "../../services/notifications/planning/gather.ts";
@@ -15,10 +15,10 @@ const APP = "https://app.example.com";
 
 const { clock, till, rest, admin, buildingId, unitId, manager, ann, pat } = await setUp(
   async (defer) => {
-    const clock = testClock();
+    const clock = createTestClock();
     const world = await createProductWorld({ APP_URL: APP });
     defer(() => world.dispose());
-    const till = await startTill(world, { clock });
+    const till = await startProductWithPayments(world, { clock });
     defer(() => till.close());
     const { rest } = till;
     const admin = await rest.admin();
@@ -371,7 +371,7 @@ describe("e-mails about marketplace jobs", () => {
 
   it("each step of a job sends one e-mail, with the price, time or deadline", async () => {
     const offered = await captureMails(() =>
-      market.offered(ann, pat, listing, workTime(clock(), 200)),
+      market.offered(ann, pat, listing, buildWorkSlot(clock(), 200)),
     );
     expectOne(offered.toPat, "> Six windows.", "Building: Lime, 1 Lime Street");
     expectOne(offered.toAnn, "€80.00", "When: ", "The offer is valid until");
@@ -396,7 +396,7 @@ describe("e-mails about marketplace jobs", () => {
   ])(
     "a cancellation by the %s sends one e-mail that also mentions the refund",
     async (_, who, inHours) => {
-      const job = await market.booked(ann, pat, listing, workTime(clock(), inHours));
+      const job = await market.booked(ann, pat, listing, buildWorkSlot(clock(), inHours));
       const { toAnn } = await captureMails(async () => {
         await market.ok(200, market.step(who(), job.id, "cancelled", "I am ill."));
         await waitForRefund(job.quoteId);
@@ -406,7 +406,7 @@ describe("e-mails about marketplace jobs", () => {
   );
 
   it("deciding a dispute sends one e-mail with the reason and the invoice", async () => {
-    const job = await market.booked(ann, pat, listing, workTime(clock(), 500));
+    const job = await market.booked(ann, pat, listing, buildWorkSlot(clock(), 500));
     await market.ok(200, market.step(pat, job.id, "delivered"));
     await market.ok(200, market.step(ann, job.id, "disputed", "Still dirty."));
     const { toAnn } = await captureMails(() =>
@@ -419,7 +419,7 @@ describe("e-mails about marketplace jobs", () => {
     const sent = { unitId, category: "other", title: "Skylight", description: "Dull." };
     const { id: ticketId } = await post(manager, "/tickets", sent);
     const quote = await market.ok(201, market.request(manager, listing, { ticketId }));
-    const offer = { lines: line(1_000), ...workTime(clock(), 600) };
+    const offer = { lines: buildOfferLines(1_000), ...buildWorkSlot(clock(), 600) };
     await post(pat, `/quotes/${quote.id}/offers`, offer);
     const { jobId } = await market.ok(200, market.accept(manager, quote));
     await market.paid(manager, { quoteId: quote.id });

@@ -12,8 +12,8 @@ import { BIN_DIR } from "../../cli/installation/folders.ts";
 import type { RunFile } from "../../cli/installation/run-file.ts";
 import { prepareLogin } from "../../cli/servers/mongod-login.ts";
 import { claimRandomPort, findFreePort } from "../../cli/system/ports.ts";
-import { READY_MS } from "../../proof/world/node-process.ts";
-import type { Started } from "../../proof/world/npm-start.ts";
+import { NODE_READY_TIMEOUT_MS } from "../../proof/world/node-process.ts";
+import type { StartedProcess } from "../../proof/world/npm-start.ts";
 import { type Person, Rest } from "../../proof/world/product.ts";
 import { waitFor } from "../../proof/world/waits.ts";
 import { contracts } from "../../services/contracts.ts";
@@ -54,14 +54,14 @@ async function succeed(command: ReturnType<typeof run>): Promise<string> {
   return output;
 }
 
-let service: Started;
+let service: StartedProcess;
 let admin: Person;
 let resident: Person;
 let unitId: string;
 
 async function startService(): Promise<void> {
   service = startUnit("residents.service");
-  await service.said(/^ready /m, READY_MS);
+  await service.said(/^ready /m, NODE_READY_TIMEOUT_MS);
 }
 
 async function moveIn(): Promise<void> {

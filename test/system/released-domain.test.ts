@@ -12,7 +12,7 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { createWorld, urlOf } from "../../proof/world/cluster.ts";
+import { createWorld, getGatewayUrl } from "../../proof/world/cluster.ts";
 import { Rest } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -84,7 +84,9 @@ async function startDomain(tree: string, defer: Defer): Promise<Rest> {
   const world = await createWorld();
   defer(() => world.dispose());
   return new Rest(
-    urlOf(await world.startBroker({ contracts: [...contracts, parcels], services })),
+    getGatewayUrl(
+      await world.startBroker({ contracts: [...contracts, parcels], services }),
+    ),
   );
 }
 

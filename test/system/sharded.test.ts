@@ -13,8 +13,8 @@ import { abortOrphanedTransactions } from "../../mixins/mongo/orphans.ts";
 import { readClusterMembers } from "../../mixins/mongo/sharding.ts";
 import { HINT_EVENT } from "../../mixins/outbox/commit-hints.ts";
 import { createWorld } from "../../proof/world/cluster.ts";
-import { operate } from "../../proof/world/operate.ts";
-import { producer } from "../../proof/world/probe-domain.ts";
+import { runOperatorCommand } from "../../proof/world/operate.ts";
+import { producerContract } from "../../proof/world/probe-domain.ts";
 import { testServers } from "../../proof/world/servers.ts";
 import { startShardedMongo } from "../../proof/world/sharded-mongo.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -180,10 +180,10 @@ describe("startup on a sharded cluster", () => {
   it("the product fails to start if any of its collections is sharded", async () => {
     const world = await createWorld({}, servers);
     defer(world.dispose);
-    const shardCollection = `${world.env.DB_PREFIX}_${producer.service}.counters`;
+    const shardCollection = `${world.env.DB_PREFIX}_${producerContract.service}.counters`;
     await cluster.admin({ shardCollection, key: { year: 1 } });
     await expect(
-      world.startBroker({ contracts: [producer], services: [] }),
+      world.startBroker({ contracts: [producerContract], services: [] }),
     ).rejects.toThrow(`${shardCollection} must not be sharded`);
   });
 });
@@ -196,8 +196,18 @@ it("backup and restore cover the databases on both shards", async () => {
     await things(`kept_${service}`).insertOne({ service });
   }
   const to = join(folder, "backups");
-  await operate({ MONGO_URL: cluster.url, DB_PREFIX: "kept" }, "backup", "--to", to);
-  await operate({ MONGO_URL: cluster.url, DB_PREFIX: "copy" }, "restore", "--from", to);
+  await runOperatorCommand(
+    { MONGO_URL: cluster.url, DB_PREFIX: "kept" },
+    "backup",
+    "--to",
+    to,
+  );
+  await runOperatorCommand(
+    { MONGO_URL: cluster.url, DB_PREFIX: "copy" },
+    "restore",
+    "--from",
+    to,
+  );
   for (const service of services)
     expect(await things(`copy_${service}`).find().toArray()).toMatchObject([{ service }]);
 });

@@ -6,10 +6,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
-import { createWorld, urlOf } from "../../proof/world/cluster.ts";
+import { createWorld, getGatewayUrl } from "../../proof/world/cluster.ts";
 import { findDailyFaults } from "../../proof/world/daily-books.ts";
-import { accountFaults, readAccounts } from "../../proof/world/payer-accounts.ts";
-import { paidAt, SECRET } from "../../proof/world/paying.ts";
+import {
+  findAccountFaults,
+  loadLedgerAccounts,
+} from "../../proof/world/payer-accounts.ts";
+import { buildSandboxSettings, SANDBOX_SECRET } from "../../proof/world/paying.ts";
 import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
 import { ROOT } from "../../proof/world/root.ts";
 import { waitFor } from "../../proof/world/waits.ts";
@@ -43,9 +46,9 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
   const time = { now: Date.parse(recording.at) };
   const clock = (): Date => new Date(time.now);
   opened.defer(travelTo(clock()));
-  const sandbox = await startSandbox({ secret: SECRET, clock });
+  const sandbox = await startSandbox({ secret: SANDBOX_SECRET, clock });
   opened.defer(() => sandbox.close());
-  const world = await createWorld(paidAt(sandbox));
+  const world = await createWorld(buildSandboxSettings(sandbox));
   opened.defer(() => world.dispose());
   const { AMQP_URL, DB_PREFIX } = world.env;
   await Promise.all([
@@ -82,7 +85,7 @@ async function open(recording: Recording, opened: AsyncDisposableStack) {
     );
   }
   return {
-    rest: new Rest(urlOf(broker)),
+    rest: new Rest(getGatewayUrl(broker)),
     checkPayments,
     letEventsGo,
     time,
@@ -214,9 +217,9 @@ describe.each(recordedFormats())("upgrade from stored format %i", (format) => {
 
   if (format >= 3)
     it("the payer accounts agree with the ledger and the bank statements", async () => {
-      const books = await readAccounts(product.billing);
+      const books = await loadLedgerAccounts(product.billing);
       expect(books.transfers.length).toBeGreaterThan(0);
-      expect(accountFaults(books)).toEqual([]);
+      expect(findAccountFaults(books)).toEqual([]);
       expect(findDailyFaults(books)).toEqual([]);
     });
 
@@ -283,7 +286,7 @@ describe.each(recordedFormats())("upgrade from stored format %i", (format) => {
       expect((await login.get("/invoices")).body.items).toMatchObject([
         { total: 4_000, status: "paid" },
       ]);
-      expect(accountFaults(await readAccounts(billing))).toEqual([]);
+      expect(findAccountFaults(await loadLedgerAccounts(billing))).toEqual([]);
     });
 
   it("old refresh tokens and passwords still work", async () => {

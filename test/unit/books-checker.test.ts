@@ -1,6 +1,6 @@
 /** Tests that the fault suite's ledger checker finds lost, duplicated and unexplained money. */
 import { describe, expect, it } from "@jest/globals";
-import { type Books, bookFaults } from "../../proof/world/books.ts";
+import { type Books, findBookFaults } from "../../proof/world/books.ts";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
 import { newRefund } from "../../services/billing/card-settlement/refund.ts";
 
@@ -55,8 +55,8 @@ const expired = { bookings: [{ _id: "b", status: "expired" }] };
 
 describe("ledger checker of the fault suite", () => {
   it("reports nothing for a correct payment or a correct refund", () => {
-    expect(bookFaults(books)).toEqual([]);
-    expect(bookFaults({ ...books, ...refunded, ...expired })).toEqual([]);
+    expect(findBookFaults(books)).toEqual([]);
+    expect(findBookFaults({ ...books, ...refunded, ...expired })).toEqual([]);
   });
 
   it.each<[string, Partial<Books>, RegExp]>([
@@ -92,6 +92,8 @@ describe("ledger checker of the fault suite", () => {
       /not paid/,
     ],
   ])("reports %s", (_, overrides, expectedMessage) => {
-    expect(bookFaults({ ...books, ...overrides }).join("\n")).toMatch(expectedMessage);
+    expect(findBookFaults({ ...books, ...overrides }).join("\n")).toMatch(
+      expectedMessage,
+    );
   });
 });

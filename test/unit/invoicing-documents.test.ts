@@ -1,7 +1,7 @@
 /** Tests invoice documents: the PDF by reading its text back, and the XML against the rules of EN 16931. */
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
-import { issued, line, NOW } from "../../proof/world/invoice.ts";
+import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
 import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
   applyPayment,
@@ -28,7 +28,9 @@ describe("invoice PDF", () => {
   it.each(["en", "de", "uk"] as const)(
     "renders in the language %s, including Cyrillic names and umlauts",
     async (language) => {
-      const [page] = await readPdfPages(issued([line(12_345)], { language }));
+      const [page] = await readPdfPages(
+        buildIssuedInvoice([buildLine(12_345)], { language }),
+      );
       const text = page?.replaceAll(/\s/g, " ");
       for (const part of [
         ...expected[language],
@@ -43,13 +45,17 @@ describe("invoice PDF", () => {
 
   it("the same invoice always renders to identical bytes", async () => {
     const [firstPdf, secondPdf] = await Promise.all(
-      [1, 2].map(() => renderPdf({ invoice: issued([line(100)]), timeZone })),
+      [1, 2].map(() =>
+        renderPdf({ invoice: buildIssuedInvoice([buildLine(100)]), timeZone }),
+      ),
     );
     expect(firstPdf?.equals(secondPdf ?? Buffer.alloc(0))).toBe(true);
   });
 
   it("a long invoice continues on numbered pages", async () => {
-    const pages = await readPdfPages(issued(Array.from({ length: 60 }, () => line(100))));
+    const pages = await readPdfPages(
+      buildIssuedInvoice(Array.from({ length: 60 }, () => buildLine(100))),
+    );
     expect(pages.length).toBeGreaterThan(1);
     pages.forEach((page, index) => {
       expect(page).toContain(`Seite ${index + 1} von ${pages.length}`);
@@ -58,7 +64,11 @@ describe("invoice PDF", () => {
 
   it("a paid invoice shows the payment and no IBAN", async () => {
     const [page] = await readPdfPages(
-      applyPayment(issued([line(1_000)], { paymentDays: null }), 1_000, NOW),
+      applyPayment(
+        buildIssuedInvoice([buildLine(1_000)], { paymentDays: null }),
+        1_000,
+        NOW,
+      ),
     );
     expect(page).toContain("Bezahlt: 10,00");
     expect(page).not.toContain("IBAN");
@@ -66,44 +76,52 @@ describe("invoice PDF", () => {
 
   it("shows yen without decimals, and dinars with three", async () => {
     expect(
-      (await readPdfPages(issued([line(1_500)], { currency: "JPY", language: "en" })))[0],
+      (
+        await readPdfPages(
+          buildIssuedInvoice([buildLine(1_500)], { currency: "JPY", language: "en" }),
+        )
+      )[0],
     ).toMatch(/JPY\s1,500\b(?!\.)/);
     expect(
-      (await readPdfPages(issued([line(1_500)], { currency: "KWD", language: "en" })))[0],
+      (
+        await readPdfPages(
+          buildIssuedInvoice([buildLine(1_500)], { currency: "KWD", language: "en" }),
+        )
+      )[0],
     ).toMatch(/KWD\s1\.500/);
   });
 });
 
 describe("invoice XML", () => {
   const invoices: Record<string, InvoiceDoc> = {
-    "two rates and part of one": issued([
-      line(10),
-      line(10),
-      line(10),
-      line(9_999, 700, { quantity: 333 }),
+    "two rates and part of one": buildIssuedInvoice([
+      buildLine(10),
+      buildLine(10),
+      buildLine(10),
+      buildLine(9_999, 700, { quantity: 333 }),
     ]),
-    "no tax": issued([line(25_000, 0)], {
+    "no tax": buildIssuedInvoice([buildLine(25_000, 0)], {
       period: { from: "2026-12-01", to: "2026-12-31" },
     }),
-    "what is outside of the scope of tax": issued([
-      line(25_000, 0, { taxCategory: "O" }),
+    "what is outside of the scope of tax": buildIssuedInvoice([
+      buildLine(25_000, 0, { taxCategory: "O" }),
     ]),
     "what was paid before": applyPayment(
-      issued([line(1_000)], { paymentDays: null }),
+      buildIssuedInvoice([buildLine(1_000)], { paymentDays: null }),
       1_000,
       NOW,
     ),
-    "reverse charge": issued([line(25_000, 0, { taxCategory: "AE" })], {
+    "reverse charge": buildIssuedInvoice([buildLine(25_000, 0, { taxCategory: "AE" })], {
       buyer: { name: "Bau GmbH", address: "Ring 2", country: "AT", taxId: "ATU12345678" },
     }),
-    yen: issued([line(1_000)], { currency: "JPY" }),
+    yen: buildIssuedInvoice([buildLine(1_000)], { currency: "JPY" }),
   };
   it.each(Object.keys(invoices))("satisfies all rules of EN 16931: %s", (name) => {
     expect(findBrokenRules(ublOf(invoices[name] as InvoiceDoc, timeZone))).toEqual([]);
   });
 
   it("a credit note satisfies the rules and refers to its invoice", () => {
-    const invoice = issued([line(1_000), line(500, 700)]);
+    const invoice = buildIssuedInvoice([buildLine(1_000), buildLine(500, 700)]);
     const note = issue(
       newCreditNote(invoice, { id: "id", amount: 700, text: "Goodwill" }, NOW),
       "ROSE-CN-2026-1",
@@ -116,15 +134,22 @@ describe("invoice XML", () => {
   });
 
   it("the rule checker detects a wrong total", () => {
-    const xml = ublOf({ ...issued([line(1_000)]), total: 999 }, timeZone);
+    const xml = ublOf(
+      { ...buildIssuedInvoice([buildLine(1_000)]), total: 999 },
+      timeZone,
+    );
     expect(findBrokenRules(xml)).toContainEqual(expect.stringContaining("BR-CO-15"));
   });
 
   it("no XML is offered for a currency with three decimals or a buyer without a country", () => {
-    expect(isElectronic(issued([line(1)], { currency: "KWD" }))).toBe(false);
-    const { buyer } = issued([line(1)]);
-    expect(isElectronic(issued([line(1)], { buyer: { ...buyer, country: null } }))).toBe(
+    expect(isElectronic(buildIssuedInvoice([buildLine(1)], { currency: "KWD" }))).toBe(
       false,
     );
+    const { buyer } = buildIssuedInvoice([buildLine(1)]);
+    expect(
+      isElectronic(
+        buildIssuedInvoice([buildLine(1)], { buyer: { ...buyer, country: null } }),
+      ),
+    ).toBe(false);
   });
 });

@@ -2,7 +2,12 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import type { Actor } from "#shared/actor";
-import { draft, issued, line, NOW } from "../../proof/world/invoice.ts";
+import {
+  buildDraft,
+  buildIssuedInvoice,
+  buildLine,
+  NOW,
+} from "../../proof/world/invoice.ts";
 import { isIban, normalizeIban } from "../../services/billing/basics/iban.ts";
 import {
   buildReference,
@@ -45,7 +50,11 @@ it.each([
 
 describe("invoice totals", () => {
   it("rounds the tax once on the sum of the lines, not per line", () => {
-    const { lines, taxes, net, tax, total } = draft([line(10), line(10), line(10)]);
+    const { lines, taxes, net, tax, total } = buildDraft([
+      buildLine(10),
+      buildLine(10),
+      buildLine(10),
+    ]);
     expect({ net, tax, total }).toEqual({ net: 25, tax: 5, total: 30 });
     expect(taxes).toEqual([{ category: "S", rate: 1900, gross: 30, net: 25, tax: 5 }]);
     expect(lines.map((invoiceLine) => invoiceLine.net)).toEqual([9, 8, 8]);
@@ -63,9 +72,9 @@ describe("invoice totals", () => {
     fc.assert(
       fc.property(lines, fc.constantFrom("EUR", "JPY", "KWD"), (rows, currency) => {
         const invoiceLines = rows.map(({ unitPrice, taxRate, quantity }) =>
-          line(unitPrice, taxRate, { quantity }),
+          buildLine(unitPrice, taxRate, { quantity }),
         );
-        const invoice = draft([...invoiceLines, line(1)], { currency });
+        const invoice = buildDraft([...invoiceLines, buildLine(1)], { currency });
         const sum = (values: readonly number[]) =>
           values.reduce((total, value) => total + value, 0);
         expect(invoice.net + invoice.tax).toBe(invoice.total);
@@ -81,20 +90,20 @@ describe("invoice totals", () => {
   });
 
   it("rejects a total of zero, too large a total, and a tax category that doesn't match its rate", () => {
-    expect(() => draft([line(0)])).toThrow(
+    expect(() => buildDraft([buildLine(0)])).toThrow(
       expect.objectContaining({ code: "INVOICE_EMPTY", status: 422 }),
     );
-    expect(() => draft([line(99_999_999), line(1)])).toThrow(
+    expect(() => buildDraft([buildLine(99_999_999), buildLine(1)])).toThrow(
       expect.objectContaining({ code: "AMOUNT_TOO_LARGE" }),
     );
     const invalidLineSets = [
-      [line(100, 0, { taxCategory: "S" })],
-      [line(100, 1900, { taxCategory: "E" })],
-      [line(100, 0, { taxCategory: "AE" })],
-      [line(100, 0, { taxCategory: "O" }), line(100)],
+      [buildLine(100, 0, { taxCategory: "S" })],
+      [buildLine(100, 1900, { taxCategory: "E" })],
+      [buildLine(100, 0, { taxCategory: "AE" })],
+      [buildLine(100, 0, { taxCategory: "O" }), buildLine(100)],
     ];
     for (const lines of invalidLineSets)
-      expect(() => draft(lines)).toThrow(
+      expect(() => buildDraft(lines)).toThrow(
         expect.objectContaining({ code: "TAX_CATEGORY" }),
       );
   });
@@ -108,10 +117,10 @@ describe("invoice lifecycle", () => {
       country: "DE",
       taxId: "30/123/45678",
     };
-    const lines = [line(100), line(100, 0, { taxCategory: "AE" })];
-    expect(() => issued(lines, { buyer })).toThrow(/line 2 .* no VAT id/);
+    const lines = [buildLine(100), buildLine(100, 0, { taxCategory: "AE" })];
+    expect(() => buildIssuedInvoice(lines, { buyer })).toThrow(/line 2 .* no VAT id/);
     const older = {
-      ...issued(lines, { buyer: { ...buyer, taxId: "DE123456789" } }),
+      ...buildIssuedInvoice(lines, { buyer: { ...buyer, taxId: "DE123456789" } }),
       buyer,
     };
     const note = newCreditNote(older, { id: "id", amount: 200, text: "Wrong" }, NOW);
@@ -119,7 +128,7 @@ describe("invoice lifecycle", () => {
   });
 
   it("issuing sets the number, reference and due date, and an issued invoice can't be reissued or discarded", () => {
-    const invoice = issued([line(1_000)]);
+    const invoice = buildIssuedInvoice([buildLine(1_000)]);
     expect(invoice).toMatchObject({
       status: "issued",
       number: "ROSE-2026-17",
@@ -138,7 +147,7 @@ describe("invoice lifecycle", () => {
   });
 
   it("the status follows payments and time: partly paid, overdue, and paid even if overpaid", () => {
-    const invoice = issued([line(1_000)]);
+    const invoice = buildIssuedInvoice([buildLine(1_000)]);
     const partlyPaid = applyPayment(invoice, 400, NOW);
     expect([partlyPaid.status, computeOutstanding(partlyPaid)]).toEqual([
       "partly_paid",
@@ -152,7 +161,7 @@ describe("invoice lifecycle", () => {
   });
 
   it("rejects a credit above the remaining amount with 409, and states that amount", () => {
-    const partlyCredited = applyCredit(issued([line(1_000)]), 700, NOW);
+    const partlyCredited = applyCredit(buildIssuedInvoice([buildLine(1_000)]), 700, NOW);
     expect([partlyCredited.status, computeOutstanding(partlyCredited)]).toEqual([
       "issued",
       300,
@@ -166,13 +175,13 @@ describe("invoice lifecycle", () => {
       }),
     );
     expect(applyCredit(partlyCredited, 300, NOW).status).toBe("void");
-    expect(() => applyCredit(draft([line(1_000)]), 1, NOW)).toThrow(
+    expect(() => applyCredit(buildDraft([buildLine(1_000)]), 1, NOW)).toThrow(
       expect.objectContaining({ code: "INVOICE_NOT_ISSUED" }),
     );
   });
 
   it("visible to the building's managers, and once issued to the payer and the selling provider, but not to others", () => {
-    const { payerId, buildingId } = draft([line(1)]);
+    const { payerId, buildingId } = buildDraft([buildLine(1)]);
     const actor = (
       userId: string,
       role?: "manager" | "staff",
@@ -183,19 +192,26 @@ describe("invoice lifecycle", () => {
       memberships: [],
       roles: role ? [{ role, buildingId: roleBuildingId }] : [],
     });
-    expect(canSee(actor(payerId ?? ""), draft([line(1)]))).toBe(false);
-    expect(canSee(actor(payerId ?? ""), issued([line(1)]))).toBe(true);
-    expect(canSee(actor("x", "manager"), draft([line(1)]))).toBe(true);
-    expect(canSee(actor("x", "manager", "another"), issued([line(1)]))).toBe(false);
-    expect(canSee(actor("x", "staff"), issued([line(1)]))).toBe(false);
+    expect(canSee(actor(payerId ?? ""), buildDraft([buildLine(1)]))).toBe(false);
+    expect(canSee(actor(payerId ?? ""), buildIssuedInvoice([buildLine(1)]))).toBe(true);
+    expect(canSee(actor("x", "manager"), buildDraft([buildLine(1)]))).toBe(true);
+    expect(
+      canSee(actor("x", "manager", "another"), buildIssuedInvoice([buildLine(1)])),
+    ).toBe(false);
+    expect(canSee(actor("x", "staff"), buildIssuedInvoice([buildLine(1)]))).toBe(false);
     const soldBy = { providerId: "bright", userId: "pat" };
-    expect(canSee(actor("pat"), issued([line(1)], { soldBy }))).toBe(true);
+    expect(canSee(actor("pat"), buildIssuedInvoice([buildLine(1)], { soldBy }))).toBe(
+      true,
+    );
   });
 });
 
 describe("reminder fees", () => {
   it("charges the fee set for the level, but not to a payer without an account or on another fee", () => {
-    const [rent, settings] = [issued([line(1_000)]), { reminderFees: [0, 250] }];
+    const [rent, settings] = [
+      buildIssuedInvoice([buildLine(1_000)]),
+      { reminderFees: [0, 250] },
+    ];
     expect([1, 2, 3].map((level) => getReminderFee(settings, rent, level))).toEqual([
       0, 250, 0,
     ]);
@@ -211,7 +227,7 @@ describe("credit notes", () => {
       fc.property(
         fc.array(fc.integer({ min: 1, max: 500 }), { minLength: 1, maxLength: 12 }),
         (amounts) => {
-          let invoice = issued([line(1_234), line(777, 700)]);
+          let invoice = buildIssuedInvoice([buildLine(1_234), buildLine(777, 700)]);
           const creditedByRate = new Map<number, number>();
           const credit = (amount: number) => {
             const note = newCreditNote(invoice, { id: "id", amount, text: "Back" }, NOW);
@@ -273,7 +289,7 @@ describe("payment references (ISO 11649)", () => {
 
 it("the status transitions of invoices are exactly those in the state table", () => {
   const observedTransitions = new Set(["draft issued", "draft void"]);
-  const fresh = issued([line(300)]);
+  const fresh = buildIssuedInvoice([buildLine(300)]);
   for (const [then, now] of [
     [NOW, NOW],
     [NOW, later(99)],

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { requirePackage } from "#shared/flow/lazy";
 import { pack } from "#shared/workers/packed";
-import { issued, line, NOW } from "../../proof/world/invoice.ts";
+import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
 import { applyPayment, type InvoiceDoc } from "../../services/billing/invoices/model.ts";
 import {
   type Letter,
@@ -52,7 +52,7 @@ const extractPages = async (pdf: Buffer): Promise<string[]> =>
   );
 
 describe("payment QR code on an invoice", () => {
-  const invoice = issued([line(12_345)]);
+  const invoice = buildIssuedInvoice([buildLine(12_345)]);
 
   it("encodes a SEPA transfer of the outstanding amount, with the reference", async () => {
     expect(await scan(applyPayment(invoice, 2_340, NOW))).toEqual([
@@ -98,7 +98,10 @@ describe("payment QR code on an invoice", () => {
 
 it("prints the previous balance separately from the invoice's own amount", async () => {
   const renderText = async (overrides: Partial<Letter["invoice"]>) => {
-    const invoice = { ...issued([line(10_000)], { language: "en" }), ...overrides };
+    const invoice = {
+      ...buildIssuedInvoice([buildLine(10_000)], { language: "en" }),
+      ...overrides,
+    };
     return (await extractPages(await renderPdf({ invoice, timeZone }))).join();
   };
   const inDebt = await renderText({ previousBalance: 25_000 });
@@ -112,7 +115,7 @@ it("prints the previous balance separately from the invoice's own amount", async
 
 it("a combined PDF of several invoices has the same pages as their separate PDFs", async () => {
   const invoices = [1, 40, 2].map((count) =>
-    issued(Array.from({ length: count }, () => line(100))),
+    buildIssuedInvoice(Array.from({ length: count }, () => buildLine(100))),
   );
   const separatePages = await Promise.all(
     invoices.map(async (invoice) => extractPages(await renderPdf({ invoice, timeZone }))),

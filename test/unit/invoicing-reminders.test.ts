@@ -1,6 +1,6 @@
 /** Tests when an invoice becomes overdue, and when its payer is reminded. */
 import { describe, expect, it } from "@jest/globals";
-import { draft, line } from "../../proof/world/invoice.ts";
+import { buildDraft, buildLine } from "../../proof/world/invoice.ts";
 import {
   applyPayment,
   issue,
@@ -28,7 +28,7 @@ describe("due date", () => {
     "an invoice with %s days to pay, issued at %s, is not overdue until after %s",
     (paymentDays, issuedAt, inTime, overdueAt) => {
       const invoice = issue(
-        draft([line(100)], { paymentDays }),
+        buildDraft([buildLine(100)], { paymentDays }),
         "A-1",
         at(issuedAt),
         ZONE,

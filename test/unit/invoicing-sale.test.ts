@@ -1,6 +1,6 @@
 /** Tests invoices for marketplace jobs: seller, buyer, tax and partial refunds. */
 import { describe, expect, it } from "@jest/globals";
-import { content, NOW } from "../../proof/world/invoice.ts";
+import { buildContent, NOW } from "../../proof/world/invoice.ts";
 import {
   buildInvoiceLines,
   buildJobSale,
@@ -44,7 +44,7 @@ describe("invoice for a marketplace job", () => {
   const draftInvoice = newDraft(
     "id",
     {
-      ...content([]),
+      ...buildContent([]),
       ...sale,
       lines: buildInvoiceLines({ lines }, 10_000),
       paymentDays: null,

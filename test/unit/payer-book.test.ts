@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { issued, line, NOW } from "../../proof/world/invoice.ts";
-import { allocationFaults } from "../../proof/world/payer-accounts.ts";
+import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
+import { findAllocationFaults } from "../../proof/world/payer-accounts.ts";
 import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
 import { splitTransfer } from "../../services/billing/bank-matching/matching.ts";
 import {
@@ -38,7 +38,7 @@ describe("AccountBook", () => {
     amount: fc.integer({ min: 1, max: 900 }),
     pick: fc.nat(),
   });
-  const sample = issued([line(1)]);
+  const sample = buildIssuedInvoice([buildLine(1)]);
 
   it("random operations never create or lose money, or move it between accounts or currencies", () => {
     const history = fc.property(
@@ -97,7 +97,7 @@ describe("AccountBook", () => {
         }
         const [invoices, items] = [book.invoices.all, book.items.all];
         expect(
-          allocationFaults({ invoices, items, allocations: book.allocations.all }),
+          findAllocationFaults({ invoices, items, allocations: book.allocations.all }),
         ).toEqual([]);
         for (const invoice of invoices) post(invoice, -computeOutstanding(invoice));
         for (const entry of items)

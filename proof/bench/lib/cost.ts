@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { typedKeys } from "#backbone/basics";
-import { management } from "../../world/servers.ts";
+import { callManagementApi } from "../../world/servers.ts";
 
 export const COST_UNITS = {
   inserted: "documents",
@@ -102,8 +102,8 @@ export class CostMeter {
   async #readCounters(): Promise<Cost> {
     const [status, overview, nodes] = await Promise.all([
       this.#client.db("admin").command({ serverStatus: 1 }),
-      management("GET", "/api/overview"),
-      management("GET", "/api/nodes"),
+      callManagementApi("GET", "/api/overview"),
+      callManagementApi("GET", "/api/nodes"),
     ]);
     const { document } = status.metrics;
     const [{ os_pid }] = nodes;

@@ -10,14 +10,14 @@ import type { Env } from "#shared/settings/env";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import type { World } from "../../world/cluster.ts";
-import { consumerContract, producer } from "../../world/probe-domain.ts";
+import { defineConsumerContract, producerContract } from "../../world/probe-domain.ts";
 import { openWorld } from "./world.ts";
 
 export const QUEUE = "search.q";
 export const probeContracts: readonly Contract[] = [
-  producer,
+  producerContract,
   relay,
-  consumerContract("search"),
+  defineConsumerContract("search"),
 ];
 
 export interface Fixture {

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
-import { management, testServers } from "../../world/servers.ts";
+import { callManagementApi, testServers } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 
 /**
@@ -56,7 +56,7 @@ export async function loadServerVersions(): Promise<Record<string, string>> {
   const mongodb = debug ? `${version} (debug build)` : version;
   // The request is retried, because RabbitMQ may respond with status 500 just after it has started.
   const { rabbitmq_version, erlang_version } = await waitFor(
-    () => management("GET", "/api/overview").catch(() => undefined),
+    () => callManagementApi("GET", "/api/overview").catch(() => undefined),
     { message: "RabbitMQ's overview" },
   );
   return { mongodb, rabbitmq: rabbitmq_version, erlang: erlang_version };

@@ -2,7 +2,7 @@
  * Formats benchmark results as text for the terminal, and as Markdown for docs/contributors/performance.md. The
  * functions have no side effects.
  */
-import { nameRelease } from "../../world/releases.ts";
+import { findReleaseName } from "../../world/releases.ts";
 import { formatNumber } from "./number.ts";
 import type { BenchResult, Verdict } from "./summary.ts";
 
@@ -148,10 +148,12 @@ export function labelWithReleases(result: SavedResult): SavedResult {
   // If both commits belong to the same release, the other commit keeps its id as its label, so that the two labels
   // differ.
   const isSameRelease =
-    otherCommit !== undefined && nameRelease(otherCommit) === nameRelease(run.commit);
+    otherCommit !== undefined &&
+    findReleaseName(otherCommit) === findReleaseName(run.commit);
   const otherName =
-    otherCommit && !isSameRelease ? nameRelease(otherCommit) : otherCommit;
-  const ownName = otherCommit === run.commit ? "this commit" : nameRelease(run.commit);
+    otherCommit && !isSameRelease ? findReleaseName(otherCommit) : otherCommit;
+  const ownName =
+    otherCommit === run.commit ? "this commit" : findReleaseName(run.commit);
   const rename = (label: string): string =>
     (otherName
       ? label.replace(COMMIT_ID, otherName).replace("the other commit", otherName)
@@ -187,7 +189,9 @@ export function formatAsMarkdown(results: readonly SavedResult[]): string {
 }
 
 const describeCode = ({ commit }: Run): string =>
-  nameRelease(commit) === commit ? `commit ${commit}` : `release ${nameRelease(commit)}`;
+  findReleaseName(commit) === commit
+    ? `commit ${commit}`
+    : `release ${findReleaseName(commit)}`;
 
 function summarize(results: readonly SavedResult[]): string[] {
   const joinDistinct = (describe: (run: Run) => string): string =>

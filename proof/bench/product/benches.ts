@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { lazy } from "#shared/flow/lazy";
-import { rssOf } from "../../world/figures.ts";
+import { readRssMb } from "../../world/figures.ts";
 import type { Bench, Figures } from "../lib/bench.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE } from "./checkout.ts";
@@ -185,7 +185,7 @@ export const memory: Bench = {
     const measureMaxRss = async (count: number): Promise<Figures> => {
       let maxRss = 0;
       const sampler = setInterval(() => {
-        maxRss = Math.max(maxRss, rssOf(workload.installation.pid));
+        maxRss = Math.max(maxRss, readRssMb(workload.installation.pid));
       }, 100);
       await workload.reportBurst(count).finally(() => clearInterval(sampler));
       return { "most RSS": maxRss };

@@ -13,7 +13,7 @@ import { createWorld, type World } from "../../world/cluster.ts";
 import { type NodeProcess, startNode } from "../../world/node-process.ts";
 import type { Rest } from "../../world/product.ts";
 import { ROOT } from "../../world/root.ts";
-import { management } from "../../world/servers.ts";
+import { callManagementApi } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "../lib/bench.ts";
 import { registerCleanup } from "../lib/cleanups.ts";
@@ -82,7 +82,7 @@ export class Installation {
       throw error;
     });
     const { pid } = await world.client.db("admin").command({ serverStatus: 1 });
-    const [{ os_pid }] = await management("GET", "/api/nodes", undefined, servers);
+    const [{ os_pid }] = await callManagementApi("GET", "/api/nodes", undefined, servers);
     return new Installation(world, node, {
       mongod: Number(pid),
       RabbitMQ: Number(os_pid),

@@ -5,7 +5,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { within } from "../../world/waits.ts";
+import { withDeadline } from "../../world/waits.ts";
 import type { BenchSetup, Figures } from "../lib/bench.ts";
 import { registerCleanup } from "../lib/cleanups.ts";
 import { DEBEZIUM, openDebezium } from "../lib/debezium.ts";
@@ -144,7 +144,7 @@ async function startShop(
     await ended;
   });
   const receiveMessage = async (): Promise<ShopMeasurement & { placed: number }> => {
-    const [message] = await within(
+    const [message] = await withDeadline(
       DEADLINE_MS,
       Promise.race([once(shop, "message"), ended.then(() => [])]),
     );

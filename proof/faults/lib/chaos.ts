@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { percentile } from "../../world/figures.ts";
-import { paidAt } from "../../world/paying.ts";
+import { buildSandboxSettings } from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { type ChaosKind, type ChaosStep, planFaults } from "./chaos-plan.ts";
 import { formatVerdict, isClean } from "./checker.ts";
@@ -126,7 +126,7 @@ export class Chaos {
 
   /** Starts two nodes for each group of services, and returns the two gateway nodes. */
   async #startAll(): Promise<FaultNode[]> {
-    const env = paidAt(await this.#lab.openSandbox());
+    const env = buildSandboxSettings(await this.#lab.openSandbox());
     const start = (name: string, services: string[]) =>
       this.#lab.start(name, { services, restart: true, env });
     const gateways = await Promise.all(

@@ -5,10 +5,10 @@ import { createWriteStream } from "node:fs";
 import { getCompileCacheDir, PRELOAD_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import { claimRandomPort } from "../../../cli/system/ports.ts";
 import { IMAGE_ENV, IMAGE_FLAGS } from "../../world/deployed.ts";
-import { commandOn, type Machine } from "../../world/machine.ts";
-import { READY_MS } from "../../world/node-process.ts";
+import { buildMachineCommand, type Machine } from "../../world/machine.ts";
+import { NODE_READY_TIMEOUT_MS } from "../../world/node-process.ts";
 import { ROOT } from "../../world/root.ts";
-import { signal } from "../../world/signals.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { MEMORY_REQUEST, type MemoryReply } from "../probe/live-memory.ts";
 
 export interface NodeOptions {
@@ -109,7 +109,7 @@ export class FaultNode {
       ...env,
     };
     if (this.#isStopped) return;
-    const { file, args } = commandOn(this.#options.machine, process.execPath, [
+    const { file, args } = buildMachineCommand(this.#options.machine, process.execPath, [
       ...IMAGE_FLAGS,
       ...PRELOAD_FLAGS,
       program,
@@ -154,7 +154,10 @@ export class FaultNode {
     });
     const fail = (reason: string) => () =>
       ready.reject(new Error(`${this.name} ${reason}:\n${this.#output.slice(-2_000)}`));
-    const timer = setTimeout(fail(`was not ready after ${READY_MS} ms`), READY_MS);
+    const timer = setTimeout(
+      fail(`was not ready after ${NODE_READY_TIMEOUT_MS} ms`),
+      NODE_READY_TIMEOUT_MS,
+    );
     void this.#exited.then(fail("died before it was ready"));
     this.#ready = ready.promise.finally(() => clearTimeout(timer));
     this.#ready.catch(() => {});
@@ -168,19 +171,19 @@ export class FaultNode {
 
   /** Sends SIGKILL and waits for the exit. */
   async kill(): Promise<Exit> {
-    signal(this.pid, "SIGKILL");
+    sendSignal(this.pid, "SIGKILL");
     return this.#exited;
   }
   hang(): void {
-    signal(this.pid, "SIGSTOP");
+    sendSignal(this.pid, "SIGSTOP");
   }
   wake(): void {
-    signal(this.pid, "SIGCONT");
+    sendSignal(this.pid, "SIGCONT");
   }
   /** Stops the process gracefully with SIGTERM, and doesn't restart it. */
   async stop(): Promise<Exit> {
     this.#isStopped = true;
-    signal(this.pid, "SIGTERM");
+    sendSignal(this.pid, "SIGTERM");
     return this.#exited;
   }
   /** Kills the process with SIGKILL, even if it is frozen, and doesn't restart it. */

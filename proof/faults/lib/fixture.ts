@@ -3,17 +3,22 @@
  * tradesperson.
  */
 import type { Sandbox } from "../../../sandbox/server.ts";
-import { type Court, openCourt } from "../../world/court.ts";
+import { type CourtFixture, createCourtFixture } from "../../world/court.ts";
 import { Market } from "../../world/market.ts";
-import { paidAt, type Till, tillOf, webhooksOf } from "../../world/paying.ts";
+import {
+  buildSandboxSettings,
+  createPaymentClient,
+  getWebhookUrl,
+  type PaymentClient,
+} from "../../world/paying.ts";
 import { allServices, type Body, type Person, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";
 
 export interface BuildingFixture {
-  checkout: Till;
-  house: Court;
+  checkout: PaymentClient;
+  house: CourtFixture;
   market: Market;
   /** The user who lives in the building, and who books, orders and pays. */
   resident: Person;
@@ -27,8 +32,8 @@ export interface BuildingFixture {
 /** Creates the test building and its users through the REST API. A relay must be running, because this needs events. */
 export async function createFixture(rest: Rest): Promise<BuildingFixture> {
   await waitFor(() => rest.admin().catch(() => undefined), { message: "a log-in" });
-  const checkout = tillOf(rest);
-  const house = await openCourt(checkout);
+  const checkout = createPaymentClient(rest);
+  const house = await createCourtFixture(checkout);
   const resident = await house.moveIn("Olga");
   const tradesperson = await rest.newPerson(house.admin, "Pat");
   const market = new Market(checkout);
@@ -88,7 +93,10 @@ async function startProduct(
   { extraServices = [], isExclusive = false, requestTimeoutMs = 60_000 }: NodeLayout,
 ): Promise<RunningProduct> {
   const sandbox = await lab.openSandbox();
-  const env = { REQUEST_TIMEOUT_MS: String(requestTimeoutMs), ...paidAt(sandbox) };
+  const env = {
+    REQUEST_TIMEOUT_MS: String(requestTimeoutMs),
+    ...buildSandboxSettings(sandbox),
+  };
   const excludedServices = isExclusive ? extraServices.flat() : [];
   const services = allServices.filter((name) => !excludedServices.includes(name));
   const mainNode = await lab.start("house", { services, restart: true, env });
@@ -97,7 +105,7 @@ async function startProduct(
     extraNodes.push(
       await lab.start(`other-${index + 1}`, { services: names, restart: true, env }),
     );
-  sandbox.webhooks.url = webhooksOf(mainNode);
+  sandbox.webhooks.url = getWebhookUrl(mainNode);
   const gateways = [
     mainNode,
     ...extraNodes.filter((_, index) => extraServices[index]?.includes("gateway")),

@@ -13,12 +13,16 @@ import type { Contract } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { createTransporter } from "#shared/node/transporter";
 import { type Sandbox, startSandbox } from "../../../sandbox/server.ts";
-import { readBooks } from "../../world/books.ts";
+import { loadBookFaults } from "../../world/books.ts";
 import { createWorld, type World } from "../../world/cluster.ts";
 import { countUnpublished } from "../../world/outbox.ts";
-import { paidAt, SECRET, webhooksOf } from "../../world/paying.ts";
+import {
+  buildSandboxSettings,
+  getWebhookUrl,
+  SANDBOX_SECRET,
+} from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
-import { management, type TestServers, testServers } from "../../world/servers.ts";
+import { callManagementApi, type TestServers, testServers } from "../../world/servers.ts";
 import { waitFor } from "../../world/waits.ts";
 import { SHARED } from "../probe/documents.ts";
 import { type Domain, selectContracts } from "../probe/domains.ts";
@@ -285,7 +289,7 @@ export class Lab {
       this.start("home", {
         services,
         restart: true,
-        env: paidAt(await this.openSandbox()),
+        env: buildSandboxSettings(await this.openSandbox()),
       }),
       this.start("settling", { services: ["relay"] }),
     ]);
@@ -315,7 +319,7 @@ export class Lab {
    * use it.
    */
   async openSandbox(host = "127.0.0.1"): Promise<Sandbox> {
-    this.#sandbox = await startSandbox({ host, secret: SECRET, lateMs: 500 });
+    this.#sandbox = await startSandbox({ host, secret: SANDBOX_SECRET, lateMs: 500 });
     // Limits the delay between webhook retries, which would otherwise grow to a minute during an outage.
     this.#sandbox.webhooks.longestPauseMs = 2_000;
     return this.#sandbox;
@@ -324,7 +328,7 @@ export class Lab {
   /** Adds a simulated user who books a sports court and pays for it. Call `openSandbox` first. */
   addCourtBooker(fixture: BuildingFixture, getUrl: () => string): CourtBooker {
     if (!this.#sandbox) throw new Error("Nobody can pay: open the sandbox first.");
-    this.#sandbox.webhooks.url = webhooksOf({ url: getUrl() });
+    this.#sandbox.webhooks.url = getWebhookUrl({ url: getUrl() });
     const booker = new CourtBooker(this.#sandbox, fixture, getUrl);
     this.#users.push(booker);
     return booker;
@@ -379,8 +383,12 @@ export class Lab {
   }
 
   /** Sends a request to RabbitMQ's management API. */
-  management(method: string, path: string, body?: object): ReturnType<typeof management> {
-    return management(method, path, body, this.#addresses);
+  management(
+    method: string,
+    path: string,
+    body?: object,
+  ): ReturnType<typeof callManagementApi> {
+    return callManagementApi(method, path, body, this.#addresses);
   }
 
   /** Returns the number of ready and unacknowledged messages in each of the services' queues. */
@@ -577,7 +585,7 @@ export class Lab {
       this.database("marketplace"),
     ];
     return [
-      ...(await readBooks(billing, booking)),
+      ...(await loadBookFaults(billing, booking)),
       ...(await checkDeals(billing, marketplace)),
       ...((await this.#treasurer?.findErrors(billing)) ?? []),
     ];

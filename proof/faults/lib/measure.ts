@@ -1,6 +1,6 @@
 /** Measurements and assertions for scenarios, about interruptions of work, memory use, HTTP statuses and dead letters. */
 import { setTimeout as delay } from "node:timers/promises";
-import { rssOf } from "../../world/figures.ts";
+import { readRssMb } from "../../world/figures.ts";
 import { countUnpublished } from "../../world/outbox.ts";
 import { waitFor } from "../../world/waits.ts";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
@@ -70,7 +70,7 @@ export function findLongestGap(
 export function watchMemory(pid: () => number): { end: () => number } {
   let peakMb = 0;
   const sample = (): void => {
-    const currentMb = rssOf(pid());
+    const currentMb = readRssMb(pid());
     if (currentMb > peakMb) peakMb = currentMb;
   };
   sample();

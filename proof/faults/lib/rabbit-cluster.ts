@@ -17,7 +17,7 @@ import {
 import { stopLeftovers } from "../../../cli/system/leftovers.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
 import { isAlive, requirePid } from "../../../cli/system/processes.ts";
-import { signal } from "../../world/signals.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { OwnServers } from "./scenario.ts";
 
@@ -50,15 +50,15 @@ export class RabbitNode {
   /** Sends SIGKILL to the node's whole process group, which is the Erlang VM and its helper processes. */
   async kill(): Promise<void> {
     if (this.#pid === 0) return;
-    signal(-this.#pid, "SIGKILL");
+    sendSignal(-this.#pid, "SIGKILL");
     await waitFor(() => !isAlive(this.#pid), { message: "the end of RabbitMQ" });
   }
   /** Freezes the node with SIGSTOP, so that it keeps its connections but stops responding. */
   hang(): void {
-    signal(-this.#pid, "SIGSTOP");
+    sendSignal(-this.#pid, "SIGSTOP");
   }
   wake(): void {
-    signal(-this.#pid, "SIGCONT");
+    sendSignal(-this.#pid, "SIGCONT");
   }
 
   ctl(...args: string[]): Promise<string> {

@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { machine } from "../../world/figures.ts";
-import { nameRelease } from "../../world/releases.ts";
+import { describeMachine } from "../../world/figures.ts";
+import { findReleaseName } from "../../world/releases.ts";
 import { ROOT } from "../../world/root.ts";
 import type { Measurement, Result } from "./scenario.ts";
 
@@ -44,7 +44,7 @@ export interface MutantResult {
 type WithCommit<T> = T & { commit?: string };
 
 export interface FaultReport {
-  machine: ReturnType<typeof machine>;
+  machine: ReturnType<typeof describeMachine>;
   results: WithCommit<Result>[];
   chaos: WithCommit<ChaosResult>[];
   mutants: WithCommit<MutantResult>[];
@@ -71,7 +71,7 @@ export function saveReport(newResults: NewResults, run: RunInfo): void {
   const report = mergeRun(oldReport, newResults, run);
   if (JSON.stringify(report) === JSON.stringify(oldReport)) return;
   // The results that this run doesn't replace may have been measured on another CPU, so the old CPU names are kept.
-  const thisMachine = machine();
+  const thisMachine = describeMachine();
   const cpus = new Set([
     ...(run.isWhole && newResults.results ? [] : oldReport.machine.cpu.split(" or ")),
     thisMachine.cpu,
@@ -175,9 +175,9 @@ const listCommits = (results: readonly WithCommit<object>[]): string =>
   [...new Set(results.map(({ commit }) => commit ?? UNKNOWN_COMMIT))].join(", ");
 
 const listReleases = (results: readonly WithCommit<object>[]): string =>
-  [...new Set(results.map(({ commit }) => nameRelease(commit ?? UNKNOWN_COMMIT)))].join(
-    ", ",
-  );
+  [
+    ...new Set(results.map(({ commit }) => findReleaseName(commit ?? UNKNOWN_COMMIT))),
+  ].join(", ");
 
 function summarize({ results, chaos, mutants }: FaultReport): string {
   const total = (
@@ -303,7 +303,7 @@ function renderChaosRuns(chaos: readonly WithCommit<ChaosResult>[]): string[] {
         ...[run.minutes, run.kills, run.accepted, run.events].map(formatCount),
         formatSeconds(run.healedMs),
         toVerdict(run.passed),
-        nameRelease(run.commit ?? ""),
+        findReleaseName(run.commit ?? ""),
       ]),
     ),
   ];

@@ -1,7 +1,7 @@
 /** Runs one scenario, checks afterwards that no event was lost or applied twice, and returns the result. */
 import { availableParallelism, loadavg } from "node:os";
 import { messageOfError } from "#backbone/support";
-import { within } from "../../world/waits.ts";
+import { withDeadline } from "../../world/waits.ts";
 import { formatVerdict, isClean, type Verdict } from "./checker.ts";
 import { Lab, type LabOptions } from "./lab.ts";
 import { formatMeasurement } from "./report.ts";
@@ -61,7 +61,10 @@ export async function runScenario(
   try {
     lab = await labPromise;
     if (aloneReason === undefined) users = await lab.addProduct();
-    Object.assign(result, await within(deadlineMs * timeoutFactor, scenario.run(lab)));
+    Object.assign(
+      result,
+      await withDeadline(deadlineMs * timeoutFactor, scenario.run(lab)),
+    );
     result.verdict = await lab.check();
   } catch (error) {
     result.error = messageOfError(error);

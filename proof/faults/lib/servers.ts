@@ -15,7 +15,7 @@ import {
 import { isAlive, requirePid, stopProcess } from "../../../cli/system/processes.ts";
 import { ROOT } from "../../world/root.ts";
 import { useServers } from "../../world/servers.ts";
-import { signal } from "../../world/signals.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 
 /** A server that can be killed, frozen, and started again with the same port and data. */
@@ -94,8 +94,8 @@ async function startBreakableMongo(
       return pid;
     },
     kill: async () => void (await stopProcess(pid, 10_000, "SIGKILL")),
-    hang: () => signal(pid, "SIGSTOP"),
-    wake: () => signal(pid, "SIGCONT"),
+    hang: () => sendSignal(pid, "SIGSTOP"),
+    wake: () => sendSignal(pid, "SIGCONT"),
     start: async () => {
       server = await startMongod({ dataDir, binDir: BIN_DIR, port, forTests: true });
       pid = server.pid as number;
@@ -103,7 +103,7 @@ async function startBreakableMongo(
         throw new Error(`mongod came back at ${server.url}, not at ${url}.`);
     },
     end: async () => {
-      signal(pid, "SIGCONT");
+      sendSignal(pid, "SIGCONT");
       await server.stop();
     },
   };
@@ -129,22 +129,22 @@ async function startBreakableRabbit(dataDir: string): Promise<BreakableRabbit> {
     kill: async () => {
       // Kills the Erlang VM's process group, including its helpers. Erlang's port mapper (epmd) is not in that group,
       // and survives.
-      signal(-pid, "SIGKILL");
+      sendSignal(-pid, "SIGKILL");
       await waitFor(() => !isAlive(pid), {
         deadlineMs: 10_000,
         message: "the end of RabbitMQ",
         everyMs: 10,
       });
     },
-    hang: () => signal(-pid, "SIGSTOP"),
-    wake: () => signal(-pid, "SIGCONT"),
+    hang: () => sendSignal(-pid, "SIGSTOP"),
+    wake: () => sendSignal(-pid, "SIGCONT"),
     start: async () => {
       pid = requirePid(spawnRabbit(spec));
       await waitForRabbit(spec, pid);
     },
     control: (...args) => rabbitmqctl(spec, args),
     end: async () => {
-      signal(-pid, "SIGCONT");
+      sendSignal(-pid, "SIGCONT");
       await stopProcess(pid, 12_000);
       await server.stop();
     },

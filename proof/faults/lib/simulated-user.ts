@@ -3,8 +3,8 @@
  * final response.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { type Answer, type Person, Rest } from "../../world/product.ts";
-import { within } from "../../world/waits.ts";
+import { type ApiResponse, type Person, Rest } from "../../world/product.ts";
+import { withDeadline } from "../../world/waits.ts";
 import type { BuildingFixture } from "./fixture.ts";
 
 /** The pause between two actions of a user, in which the system can finish the work that the first action caused. */
@@ -68,11 +68,11 @@ export class SimulatedUser {
    * @returns the first final response, or undefined if there was none by the deadline that `stop` has set
    */
   protected async sendWithRetries(
-    send: (rest: Rest) => Promise<Answer>,
+    send: (rest: Rest) => Promise<ApiResponse>,
     person = this.#fixture.resident,
-  ): Promise<Answer | undefined> {
+  ): Promise<ApiResponse | undefined> {
     for (;;) {
-      const response = await within(
+      const response = await withDeadline(
         REQUEST_TIMEOUT_MS,
         send(new Rest(this.#getUrl()).as(person)),
       ).catch(() => undefined);
@@ -116,7 +116,7 @@ export class SimulatedUser {
  * Returns whether a response is final. 5xx, 401 (expired token), 408, 429 and an idempotency key that is still in use
  * are temporary, so the request should be retried.
  */
-export const isFinalResponse = ({ status, body }: Answer): boolean =>
+export const isFinalResponse = ({ status, body }: ApiResponse): boolean =>
   status < 500 &&
   ![401, 408, 429].includes(status) &&
   body?.code !== "IDEMPOTENCY_KEY_IN_USE";

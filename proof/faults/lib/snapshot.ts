@@ -4,7 +4,7 @@
  */
 import type { Db, Document } from "mongodb";
 import type { Contract } from "#shared/contract";
-import { unpublished } from "../../world/outbox.ts";
+import { listUnpublishedIds } from "../../world/outbox.ts";
 import {
   type ConsumerFacts,
   type DeadLetterFacts,
@@ -43,7 +43,7 @@ export async function readRows(
     contracts.map(async ({ service }) => {
       const db = database(service);
       const rows = await db.collection("outbox").find(EVENT_ROW_FILTER).toArray();
-      const unpublishedIds = new Set(await unpublished(db));
+      const unpublishedIds = new Set(await listUnpublishedIds(db));
       return rows.map((row) =>
         toRowFacts(row, service, !unpublishedIds.has(String(row._id))),
       );

@@ -13,7 +13,7 @@ import {
   isOutboxInsert,
   OUTBOX_ROW_FILTER,
 } from "../../../mixins/relay/change-stream-reader.ts";
-import { unpublished } from "../../world/outbox.ts";
+import { listUnpublishedIds } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";
 import type { GetDatabase } from "./snapshot.ts";
 
@@ -53,7 +53,7 @@ async function findUnpublishedIds(
   const idsByService = await Promise.all(
     contracts.map(({ service }) =>
       // Rows with `waits` are excluded, because the relay retries them in its periodic sweep, whatever the token is.
-      unpublished(database(service), { waits: { $exists: false } }),
+      listUnpublishedIds(database(service), { waits: { $exists: false } }),
     ),
   );
   return idsByService.flat();

@@ -8,7 +8,7 @@ import { invoices } from "../../../services/billing/invoices/repository.ts";
 import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import { CARD } from "../../world/paying.ts";
-import type { Answer, Body, Rest } from "../../world/product.ts";
+import type { ApiResponse, Body, Rest } from "../../world/product.ts";
 import type { BuildingFixture } from "./fixture.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 
@@ -238,7 +238,7 @@ export class Treasurer extends SimulatedUser {
    * @returns the body, or undefined if the request was rejected or got no response
    */
   async #sendAsManager(
-    send: (rest: Rest) => Promise<Answer>,
+    send: (rest: Rest) => Promise<ApiResponse>,
     isFinal: (body: Body) => boolean = () => true,
   ): Promise<Body> {
     const finalResponse = await this.sendWithRetries(async (rest) => {

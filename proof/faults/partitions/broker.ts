@@ -10,10 +10,10 @@ import {
   runProgram,
   startServer,
 } from "../../../cli/system/processes.ts";
-import { commandOn, type Machine } from "../../world/machine.ts";
+import { buildMachineCommand, type Machine } from "../../world/machine.ts";
 import { ROOT } from "../../world/root.ts";
-import { management } from "../../world/servers.ts";
-import { signal } from "../../world/signals.ts";
+import { callManagementApi } from "../../world/servers.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 
 const PORTS = { amqp: 5_672, management: 15_672, distribution: 25_672, epmd: 4_369 };
@@ -95,7 +95,7 @@ export class Broker {
   /** Starts the broker with its existing data, and waits until it has booted. */
   async launch(): Promise<void> {
     const log = `${this.#dir}.log`;
-    const command = commandOn(this.machine, this.#rabbit.server, []);
+    const command = buildMachineCommand(this.machine, this.#rabbit.server, []);
     this.#pid = requirePid(startServer({ ...command, env: this.#env, log }));
     const listenerCheckPath = `/api/health/checks/port-listener/${PORTS.amqp}`;
     await waitFor(() => this.get(listenerCheckPath).catch(() => false), {
@@ -107,13 +107,13 @@ export class Broker {
   }
 
   async kill(): Promise<void> {
-    signal(-this.#pid, "SIGKILL");
+    sendSignal(-this.#pid, "SIGKILL");
     await waitFor(() => !isAlive(this.#pid), { message: `the end of ${this.name}` });
   }
 
   /** Sends a GET request to this broker's management API. */
   get<T>(path: string): Promise<T> {
-    return management("GET", path, undefined, { mongoUrl: "", ...this.urls });
+    return callManagementApi("GET", path, undefined, { mongoUrl: "", ...this.urls });
   }
 
   /**
@@ -130,7 +130,7 @@ export class Broker {
   /** Runs a RabbitMQ command-line tool, such as `rabbitmqctl`, on this broker's machine, and returns its output. */
   async run(tool: string, ...toolArgs: string[]): Promise<string> {
     const program = join(dirname(this.#rabbit.server), tool);
-    const { file, args } = commandOn(this.machine, program, toolArgs);
+    const { file, args } = buildMachineCommand(this.machine, program, toolArgs);
     const { code, output } = await runProgram(file, args, { env: this.#env });
     if (code !== 0) throw new Error(`${tool} ${toolArgs.join(" ")}: ${output.trim()}`);
     return output;

@@ -16,7 +16,7 @@ import {
 } from "#shared/contract";
 import { oneOf } from "#shared/fields";
 import { relay } from "../../../services/relay/contract.ts";
-import { consumerContract, probeFields } from "../../world/probe-domain.ts";
+import { defineConsumerContract, probeFields } from "../../world/probe-domain.ts";
 
 const fields = {
   /**
@@ -72,7 +72,7 @@ export const alpha = defineContract({
   actions: {},
 });
 
-export const beta = consumerContract("beta", [PROBE_EVENT, ECHO_EVENT]);
+export const beta = defineConsumerContract("beta", [PROBE_EVENT, ECHO_EVENT]);
 
 export const BULK_EVENT = "bulk.filled";
 export const SLOW_EVENT = "bulk.slow";
@@ -89,7 +89,7 @@ export const bulk = defineContract({
 });
 
 /** A consumer for large backlogs. Its handlers store nothing, so each event leaves only an inbox entry. */
-export const gamma = consumerContract("gamma", ["bulk.*"]);
+export const gamma = defineConsumerContract("gamma", ["bulk.*"]);
 
 /** The contracts of the smallest test setup, which has three test services and the relay. */
 export const probeContracts: readonly Contract[] = [probe, alpha, beta, relay];

@@ -3,10 +3,10 @@ import type { ServiceSchema } from "moleculer";
 import { newId } from "#backbone/basics";
 import { domainOf } from "#shared/domain/domain";
 import {
-  handler,
+  buildHandlers,
+  createPublishingAction,
   type LooseTx,
   type ProbeHandle,
-  publishing,
 } from "../../world/probe-domain.ts";
 import {
   alpha,
@@ -24,7 +24,7 @@ import {
 import { EFFECTS, type EffectDoc } from "./documents.ts";
 import { misbehave } from "./misbehave.ts";
 
-const write = publishing<FaultPayload & { blobBytes?: number }>(
+const write = createPublishingAction<FaultPayload & { blobBytes?: number }>(
   "probe.write",
   PROBE_EVENT,
   ({ blobBytes, ...payload }) => ({
@@ -54,16 +54,16 @@ const createEffectHandler =
   };
 
 const publishEcho = (tx: LooseTx, n: number): void => void tx.publish(ECHO_EVENT, { n });
-const alphaHandlers = handler(createEffectHandler("alpha", publishEcho), {
+const alphaHandlers = buildHandlers(createEffectHandler("alpha", publishEcho), {
   pattern: PROBE_EVENT,
 });
 const betaHandlers = {
-  ...handler(createEffectHandler("beta"), { pattern: PROBE_EVENT }),
-  ...handler(createEffectHandler("beta"), { pattern: ECHO_EVENT, pure: true }),
+  ...buildHandlers(createEffectHandler("beta"), { pattern: PROBE_EVENT }),
+  ...buildHandlers(createEffectHandler("beta"), { pattern: ECHO_EVENT, pure: true }),
 };
 const gammaHandlers = {
-  ...handler(async () => {}, { pattern: BULK_EVENT }),
-  ...handler(({ payload }) => delay((payload as FaultPayload).waitMs), {
+  ...buildHandlers(async () => {}, { pattern: BULK_EVENT }),
+  ...buildHandlers(({ payload }) => delay((payload as FaultPayload).waitMs), {
     pattern: SLOW_EVENT,
     batch: false,
   }),

@@ -2,7 +2,7 @@
  * A service is killed inside its transaction, and again between the commit and the response. A retry with the same
  * idempotency key must result in exactly one ticket.
  */
-import { type Answer, allServices, Rest } from "../../world/product.ts";
+import { type ApiResponse, allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
@@ -43,7 +43,7 @@ export default scenario({
   },
 });
 
-const createTicket = (rest: Rest, unitId: string, key: string): Promise<Answer> =>
+const createTicket = (rest: Rest, unitId: string, key: string): Promise<ApiResponse> =>
   rest.post(
     "/tickets",
     { unitId, category: "other", title: `Tap ${key}`, description: "It drips." },
@@ -54,7 +54,7 @@ async function killAt(
   lab: Lab,
   node: FaultNode,
   point: string,
-  post: (key: string) => Promise<Answer>,
+  post: (key: string) => Promise<ApiResponse>,
 ) {
   await node.stop();
   await node.start(point);

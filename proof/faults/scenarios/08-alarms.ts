@@ -3,7 +3,7 @@
  * and the node's memory must stay bounded.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { unpublished as unpublishedIn } from "../../world/outbox.ts";
+import { listUnpublishedIds as unpublishedIn } from "../../world/outbox.ts";
 import { waitFor } from "../../world/waits.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {

@@ -2,7 +2,7 @@
  * The relay's change stream fails with errors that it can't resume from, and then its saved resume token is corrupted.
  * All events must still be published.
  */
-import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
+import { CHANGE_STREAM_COMMANDS, withFailCommand } from "../../world/fail-point.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { waitUntilPublished } from "../lib/measure.ts";
@@ -53,7 +53,7 @@ export default scenario({
  */
 async function breakChangeStream(lab: Lab, errorCode: number): Promise<number> {
   const appName = `${lab.prefix}-relay`;
-  const data = { ...CHANGE_STREAM, errorCode, appName };
+  const data = { ...CHANGE_STREAM_COMMANDS, errorCode, appName };
   const startedAt = performance.now();
   await withFailCommand(lab.client, { times: 2 }, data, async () => {
     for (let n = 0; n < 50; n++) await lab.events.write();

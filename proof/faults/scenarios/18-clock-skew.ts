@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { IMAGE_ENV } from "../../world/deployed.ts";
 import { ROOT } from "../../world/root.ts";
-import { signal } from "../../world/signals.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
@@ -36,7 +36,7 @@ export default scenario({
     const slowNode = await start("slow", -HOUR_MS);
     const writtenIds = [...(await writeAlternately(lab, [fastNode, slowNode]))];
     const leaseBefore = await readLeaseHolder(lab);
-    signal((leaseBefore.name === "fast" ? fastNode : slowNode).pid, "SIGUSR2");
+    sendSignal((leaseBefore.name === "fast" ? fastNode : slowNode).pid, "SIGUSR2");
     writtenIds.push(...(await writeAlternately(lab, [fastNode, slowNode])));
     const leaseAfter = await readLeaseHolder(lab);
     await lab.checkResumeToken();

@@ -3,7 +3,7 @@
  * the API must stay fast.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { memoryOf } from "../../world/deployed.ts";
+import { readMemorySettings } from "../../world/deployed.ts";
 import { percentile } from "../../world/figures.ts";
 import { waitFor } from "../../world/waits.ts";
 import { BULK_DOMAIN, countHandledByGamma, createBacklog } from "../lib/bulk.ts";
@@ -37,7 +37,7 @@ export default scenario({
     const startedAt = performance.now();
     const gamma = await lab.start("gamma", {
       services: ["gamma"],
-      env: memoryOf("reactions"),
+      env: readMemorySettings("reactions"),
     });
     const memory = watchMemory(() => gamma.pid);
     await waitFor(

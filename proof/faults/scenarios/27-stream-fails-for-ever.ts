@@ -4,7 +4,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { CHANGE_STREAM, withFailCommand } from "../../world/fail-point.ts";
+import { CHANGE_STREAM_COMMANDS, withFailCommand } from "../../world/fail-point.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { assertNoDeadLetters, findLongestGap, readEffectTimes } from "../lib/measure.ts";
@@ -25,7 +25,7 @@ export default scenario({
     const load = lab.startLoad(20, () => lab.events.write());
     const startedAt = Date.now();
     const data = {
-      ...CHANGE_STREAM,
+      ...CHANGE_STREAM_COMMANDS,
       errorCode: UNKNOWN_ERROR_CODE,
       appName: `${lab.prefix}-relay`,
     };

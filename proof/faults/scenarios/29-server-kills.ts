@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { npmStart, type Started } from "../../world/npm-start.ts";
+import { npmStart, type StartedProcess } from "../../world/npm-start.ts";
 import { Rest } from "../../world/product.ts";
-import { signal } from "../../world/signals.ts";
+import { sendSignal } from "../../world/signals.ts";
 import { waitFor } from "../../world/waits.ts";
 import { createFixture } from "../lib/fixture.ts";
 import { ADMIN_PASSWORD, type Lab } from "../lib/lab.ts";
@@ -25,7 +25,7 @@ const ENV = {
   ADMIN_PASSWORD,
 };
 
-let product: Started;
+let product: StartedProcess;
 const killCounts = { mongod: 0, RabbitMQ: 0, nodes: 0 };
 
 export default scenario({
@@ -81,7 +81,7 @@ export default scenario({
   },
 });
 
-function readRunFile(): NonNullable<ReturnType<Started["run"]>> {
+function readRunFile(): NonNullable<ReturnType<StartedProcess["run"]>> {
   const runFile = product.run();
   if (!runFile) throw new Error(`There is no run.json:\n${product.output()}`);
   return runFile;
@@ -107,7 +107,7 @@ async function killNext(turn: number): Promise<void> {
     message: "somebody to kill",
   });
   killCounts[name]++;
-  signal(pid, "SIGKILL");
+  sendSignal(pid, "SIGKILL");
   await waitFor(() => !JSON.stringify(readRunFile().pids).includes(String(pid)), {
     deadlineMs: 1_000,
     message: `run.json to be true again after the end of ${name}`,

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoSet } from "../../world/mongo-set.ts";
-import { uniquePrefix } from "../../world/servers.ts";
+import { createUniquePrefix } from "../../world/servers.ts";
 import { type ShardedMongo, startShardedMongo } from "../../world/sharded-mongo.ts";
 import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
@@ -32,7 +32,7 @@ export default scenario({
   deadlineMs: 180_000,
   async startServers(dataDir) {
     cluster = await startShardedMongo(join(dataDir, "shards"), [3, 1]);
-    const DB_PREFIX = uniquePrefix();
+    const DB_PREFIX = createUniquePrefix();
     for (const [shard, services] of SERVICES_BY_SHARD.entries())
       for (const service of services)
         await cluster.place(`${DB_PREFIX}_${service}`, shard);

@@ -2,7 +2,7 @@
  * Three nodes concurrently accept 200 offers for the same time slot of one tradesperson. Exactly one offer may be
  * booked and charged.
  */
-import { workTime } from "../../world/market.ts";
+import { buildWorkSlot } from "../../world/market.ts";
 import { withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 
@@ -25,7 +25,7 @@ export default scenario({
           resident,
           tradesperson,
           listing,
-          workTime(new Date()),
+          buildWorkSlot(new Date()),
         );
         const ids = await market.copies(lab.world, id, OFFER_COUNT);
         const responses = await Promise.all(

@@ -1,6 +1,6 @@
 /** A customer and a tradesperson perform thousands of random marketplace actions concurrently, across three nodes. */
-import { line, workTime } from "../../world/market.ts";
-import type { Answer, Person, Rest } from "../../world/product.ts";
+import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
+import type { ApiResponse, Person, Rest } from "../../world/product.ts";
 import { createRandom } from "../lib/chaos-plan.ts";
 import { expireUnpaidJobs, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
@@ -29,7 +29,7 @@ export default scenario({
         const nextRandom = createRandom(28);
         const randomInt = (limit: number): number => Math.floor(nextRandom() * limit);
         const slots = Array.from({ length: SLOT_COUNT }, (_, index) =>
-          workTime(new Date(), 48 + index),
+          buildWorkSlot(new Date(), 48 + index),
         );
         const { id } = await market.offered(
           resident,
@@ -39,15 +39,15 @@ export default scenario({
         );
         const ids = await market.copies(lab.world, id, QUOTE_COUNT);
         const randomQuotePath = (): string => `/quotes/${ids[randomInt(QUOTE_COUNT)]}`;
-        const counterOffer = (rest: (person: Person) => Rest): Promise<Answer> =>
+        const counterOffer = (rest: (person: Person) => Rest): Promise<ApiResponse> =>
           rest(resident).post(`${randomQuotePath()}/counter`, { amount: 900 });
         const randomExpiry = (): object =>
           randomInt(4) === 0
             ? { expiresAt: new Date(Date.now() + SHORT_OFFER_MS).toISOString() }
             : {};
-        const offer = (rest: (person: Person) => Rest): Promise<Answer> =>
+        const offer = (rest: (person: Person) => Rest): Promise<ApiResponse> =>
           rest(tradesperson).post(`${randomQuotePath()}/offers`, {
-            lines: line(1_000),
+            lines: buildOfferLines(1_000),
             ...slots[randomInt(SLOT_COUNT)],
             ...randomExpiry(),
           });
@@ -55,14 +55,14 @@ export default scenario({
          * Reads a random quote and accepts its latest offer. A concurrent action has often replaced that offer in
          * between.
          */
-        const accept = async (rest: (person: Person) => Rest): Promise<Answer> => {
+        const accept = async (rest: (person: Person) => Rest): Promise<ApiResponse> => {
           const path = randomQuotePath();
           const { body } = await rest(resident).get(path);
           return rest(resident).post(`${path}/accept`, {
             offerVersion: body.offers?.length ?? 1,
           });
         };
-        const pay = async (rest: (person: Person) => Rest): Promise<Answer> => {
+        const pay = async (rest: (person: Person) => Rest): Promise<ApiResponse> => {
           const { items: openPayments } = (
             await rest(resident).get("/payments?status=initiated")
           ).body;
@@ -73,7 +73,7 @@ export default scenario({
           if (confirmed.body.payUrl) await checkout.pay(confirmed.body.payUrl);
           return confirmed;
         };
-        const cancel = async (rest: (person: Person) => Rest): Promise<Answer> => {
+        const cancel = async (rest: (person: Person) => Rest): Promise<ApiResponse> => {
           const { items } = (await rest(resident).get("/jobs?status=booked")).body;
           if (items.length === 0) return counterOffer(rest);
           const person = randomInt(2) === 0 ? resident : tradesperson;
@@ -84,7 +84,7 @@ export default scenario({
           );
         };
         /** Withdraws a quote and replaces it with a new one. */
-        const withdraw = async (rest: (person: Person) => Rest): Promise<Answer> => {
+        const withdraw = async (rest: (person: Person) => Rest): Promise<ApiResponse> => {
           const index = randomInt(QUOTE_COUNT);
           const response = await rest(randomInt(2) === 0 ? resident : tradesperson).post(
             `/quotes/${ids[index]}/withdraw`,

@@ -3,7 +3,7 @@
  * tradesperson is suspended while customers pay.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { line, workTime } from "../../world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
 import { waitFor } from "../../world/waits.ts";
 import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
@@ -28,7 +28,7 @@ export default scenario({
         resident,
         tradesperson,
         listing,
-        workTime(new Date()),
+        buildWorkSlot(new Date()),
       );
       const expirySummary = await raceWithExpiry(
         product,
@@ -51,8 +51,8 @@ async function raceWithExpiry(
   const expiresAt = new Date(Date.now() + OFFER_LIFETIME_MS);
   const offers = ids.map((id, index) => {
     const offer = {
-      lines: line(1_000),
-      ...workTime(new Date(), 72 + 3 * index),
+      lines: buildOfferLines(1_000),
+      ...buildWorkSlot(new Date(), 72 + 3 * index),
       expiresAt: expiresAt.toISOString(),
     };
     return market.ok(
@@ -129,7 +129,7 @@ async function suspendDuringPayments(product: RunningProduct): Promise<string> {
       resident,
       tradesperson,
       listing,
-      workTime(new Date(), 240 + 3 * index),
+      buildWorkSlot(new Date(), 240 + 3 * index),
     );
     const { jobId } = await market.ok(200, market.accept(resident, quote));
     const { id } = await checkout.paymentOf(resident, quote.id);

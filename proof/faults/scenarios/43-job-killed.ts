@@ -2,8 +2,8 @@
  * The marketplace and billing services are killed at every step of a tradesperson's job. A retry or the restarted
  * process must complete each step.
  */
-import { line, workTime } from "../../world/market.ts";
-import type { Answer } from "../../world/product.ts";
+import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
+import type { ApiResponse } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
@@ -85,9 +85,9 @@ async function armCrash(node: FaultNode, point: string): Promise<() => Promise<v
 /** Repeats a request until it succeeds, and returns the response's body. `send` must reuse its idempotency key. */
 async function retryUntilOk(
   description: string,
-  send: () => Promise<Answer>,
-): Promise<Answer["body"]> {
-  let lastResponse: Answer | undefined;
+  send: () => Promise<ApiResponse>,
+): Promise<ApiResponse["body"]> {
+  let lastResponse: ApiResponse | undefined;
   const describeFailure = () =>
     `${description}: ${lastResponse?.status} ${JSON.stringify(lastResponse?.body)}`;
   const attempt = async () => {
@@ -113,7 +113,7 @@ async function runJobWithCrashes(
   let kills = 0;
   const sendWithCrash = async (
     description: string,
-    send: (key: Record<string, string>) => Promise<Answer>,
+    send: (key: Record<string, string>) => Promise<ApiResponse>,
   ) => {
     const waitForRestart = await armCrash(marketplace, onRequest);
     const body = await retryUntilOk(description, () =>
@@ -128,8 +128,8 @@ async function runJobWithCrashes(
     customer.post("/quotes", { listingId: listing.id, description: "Six windows." }, key),
   );
   const offer = {
-    lines: line(8_000),
-    ...workTime(new Date(), onRequest === CRASH_POINTS[0].onRequest ? 48 : 72),
+    lines: buildOfferLines(8_000),
+    ...buildWorkSlot(new Date(), onRequest === CRASH_POINTS[0].onRequest ? 48 : 72),
   };
   await sendWithCrash("offer", (key) =>
     provider.post(`/quotes/${id}/offers`, offer, key),
@@ -178,7 +178,7 @@ async function abandonJob({
   // The request is retried, because the gateway may not yet have discovered the restarted marketplace.
   const requestOffer = () =>
     market
-      .offered(resident, tradesperson, listing, workTime(new Date(), 96))
+      .offered(resident, tradesperson, listing, buildWorkSlot(new Date(), 96))
       .catch(() => undefined);
   const quote = await waitFor(requestOffer, {
     deadlineMs: WAIT_TIMEOUT_MS,

@@ -5,7 +5,7 @@
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { dropDatabases } from "../../world/databases.ts";
-import { operate } from "../../world/operate.ts";
+import { runOperatorCommand } from "../../world/operate.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
@@ -48,7 +48,7 @@ export default scenario({
     await runUnderLoad(() => delay(WRITE_PHASE_MS));
     const writesBeforeBackup = lab.writeLog.writes.length;
     const backupDir = join(lab.servers.dataDir, `${lab.prefix}-backups`);
-    await runUnderLoad(() => operate(settings, "backup", "--to", backupDir));
+    await runUnderLoad(() => runOperatorCommand(settings, "backup", "--to", backupDir));
     const writesAfterBackup = lab.writeLog.writes.length;
     await runUnderLoad(() => delay(WRITE_PHASE_MS));
     const lostCount = lab.writeLog.writes.length - writesAfterBackup;
@@ -56,7 +56,7 @@ export default scenario({
     await Promise.all(nodes.map((node) => node.kill()));
     await dropDatabases(lab.client, lab.prefix);
     const startedAt = performance.now();
-    await operate(settings, "restore", "--from", backupDir);
+    await runOperatorCommand(settings, "restore", "--from", backupDir);
     lab.writeLog.recordRestore({ begun: writesBeforeBackup, ended: writesAfterBackup });
     for (const node of nodes) await node.start();
     const healedMs = performance.now() - startedAt;
@@ -65,7 +65,7 @@ export default scenario({
     await lab.requireQuiet(QUIET_TIMEOUT_MS);
 
     await consumerNode.stop();
-    await operate(
+    await runOperatorCommand(
       settings,
       "restore",
       "--from",

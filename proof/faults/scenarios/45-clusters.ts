@@ -7,11 +7,11 @@ import { join } from "node:path";
 import { inspect } from "node:util";
 import { newId } from "#backbone/basics";
 import { MongoSet } from "../../world/mongo-set.ts";
-import { paidAt } from "../../world/paying.ts";
-import { type Answer, allServices, Rest } from "../../world/product.ts";
+import { buildSandboxSettings } from "../../world/paying.ts";
+import { type ApiResponse, allServices, Rest } from "../../world/product.ts";
 import { TcpProxy } from "../../world/proxy.ts";
-import { ticketJourney } from "../../world/ticket-journey.ts";
-import { waitFor, within } from "../../world/waits.ts";
+import { createTicketJourney } from "../../world/ticket-journey.ts";
+import { waitFor, withDeadline } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
 import type { Lab } from "../lib/lab.ts";
@@ -66,7 +66,7 @@ export default scenario({
       lab.addCourtBooker(fixture, getUrl),
       lab.addQuoteCustomer(fixture, getUrl),
     ];
-    const journey = ticketJourney(rest, await rest.admin());
+    const journey = createTicketJourney(rest, await rest.admin());
     await journey.register();
     await journey.claim();
     await Promise.all([gateway.kill(), domainNode.kill()]);
@@ -90,7 +90,7 @@ export default scenario({
 async function startNodes(
   lab: Lab,
 ): Promise<{ gateway: FaultNode; domainNode: FaultNode }> {
-  const env = paidAt(await lab.openSandbox());
+  const env = buildSandboxSettings(await lab.openSandbox());
   const start = (name: string, services: readonly string[]): Promise<FaultNode> =>
     lab.start(name, { services, restart: true, env });
   // The nodes start one after another, because in parallel on two cores they would exceed the startup timeout.
@@ -122,13 +122,13 @@ class RetryingRest extends Rest {
     path: string,
     body?: unknown,
     headers: Record<string, string> = {},
-  ): Promise<Answer> {
+  ): Promise<ApiResponse> {
     const key = method === "GET" ? {} : { "idempotency-key": newId() };
     let lastOutcome: unknown;
-    const attempt = async (): Promise<Answer | undefined> => {
+    const attempt = async (): Promise<ApiResponse | undefined> => {
       try {
         const request = super.call(method, path, body, { ...key, ...headers });
-        const response = await within(REQUEST_TIMEOUT_MS, request);
+        const response = await withDeadline(REQUEST_TIMEOUT_MS, request);
         lastOutcome = response.body;
         return isFinalResponse(response) ? response : undefined;
       } catch (error) {

@@ -13,8 +13,8 @@ import { findBulk } from "../../../mixins/operations/bulk/repository.ts";
 import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { toBulkView } from "../../../mixins/operations/bulk/views.ts";
 import { createAsk } from "../../../repl/command.ts";
-import { openLetter } from "../../world/dead-letters.ts";
-import { memoryOf } from "../../world/deployed.ts";
+import { buildOpenDeadLetter } from "../../world/dead-letters.ts";
+import { readMemorySettings } from "../../world/deployed.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { watchMemory } from "../lib/measure.ts";
@@ -36,7 +36,10 @@ export default scenario({
   deadlineMs: 2 * WAIT_TIMEOUT_MS,
   async run(lab) {
     const db = lab.database("beta");
-    const nodeOptions = { services: ["ops", "beta"], env: memoryOf("reactions") };
+    const nodeOptions = {
+      services: ["ops", "beta"],
+      env: readMemorySettings("reactions"),
+    };
     await lab.start("relay", { services: ["relay", "probe", "alpha"] });
     let node = await lab.start("first", nodeOptions);
     for (let n = 0; n < DEAD_LETTER_COUNT; n += INSERT_BATCH_SIZE)
@@ -78,7 +81,7 @@ export default scenario({
 /** Inserts a batch of dead letters directly, because each would otherwise need six failed attempts. */
 async function insertDeadLetters(db: Db, firstNumber: number): Promise<void> {
   const deadLetters = Array.from({ length: INSERT_BATCH_SIZE }, (_, index) =>
-    openLetter("beta", "BROKEN", {
+    buildOpenDeadLetter("beta", "BROKEN", {
       eventId: newId(),
       eventType: PROBE_EVENT,
       version: "v1",

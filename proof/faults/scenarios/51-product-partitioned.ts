@@ -5,7 +5,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { LeaseDoc } from "../../../mixins/relay/lease-rules.ts";
 import type { Machine } from "../../world/machine.ts";
-import { paidAt, webhooksOf } from "../../world/paying.ts";
+import { buildSandboxSettings, getWebhookUrl } from "../../world/paying.ts";
 import { allServices, Rest } from "../../world/product.ts";
 import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
@@ -39,7 +39,7 @@ export default partitionScenario({
   async run(lab, site) {
     const { network, machines, mongo } = site;
     const sandbox = await lab.openSandbox(ROUTER_ADDRESS);
-    const env = paidAt(sandbox);
+    const env = buildSandboxSettings(sandbox);
     const nodes: FaultNode[] = [];
     for (const machine of machines)
       nodes.push(await startNodeOn(lab, machine, SERVICES, env));
@@ -65,7 +65,7 @@ export default partitionScenario({
       gateway = nodes[
         machines.findIndex((candidate) => candidate !== machine)
       ] as FaultNode;
-      sandbox.webhooks.url = webhooksOf(gateway);
+      sandbox.webhooks.url = getWebhookUrl(gateway);
       network.cut(machine, cutOptions);
       const downtimeMs = await measureDowntime(lab, gateway);
       lab.expectWithin(

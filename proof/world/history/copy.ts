@@ -1,74 +1,96 @@
-/** Copies of a stored document for another building or an earlier month. They go by the form of values, not by field names. */
+/**
+ * Copies a stored document so that the copy belongs to another building or an earlier month. Ids and dates are
+ * recognised by the form of their values, so no field names need to be known.
+ */
 import type { Document } from "mongodb";
 import { DAY_MS, UUID } from "#backbone/basics";
 
-export interface Move {
-  /** Tells these copies from all others of the same documents. Below 2^24. */
+export interface CopyShift {
+  /** A number below 2^24 that is mixed into the copied ids, so that they differ from the ids of all other copies. */
   readonly mark: number;
   readonly monthsBack: number;
-  /** These ids stay, because they name what the copy shares with its original. */
+  /**
+   * The ids that are not changed, because the copy and its original refer to the same thing, such as the same building.
+   */
   readonly shared: ReadonlySet<string>;
 }
 
-const IDS = new RegExp(UUID, "g");
-/** An id, a day, a month, or milliseconds since 1970. */
-const MOVABLE = new RegExp(`${UUID}|\\b\\d{4}-\\d\\d(?:-\\d\\d)?|\\b\\d{13}\\b`, "g");
-const DAYS_A_MONTH = 365.25 / 12;
+const UUID_PATTERN = new RegExp(UUID, "g");
+/** Matches the values that a copy changes: a UUID, a day, a month, or a time in milliseconds since 1970. */
+const SHIFTABLE_PATTERN = new RegExp(
+  `${UUID}|\\b\\d{4}-\\d\\d(?:-\\d\\d)?|\\b\\d{13}\\b`,
+  "g",
+);
+const DAYS_PER_MONTH = 365.25 / 12;
 
-export const idsIn = (value: unknown): string[] => JSON.stringify(value).match(IDS) ?? [];
+export const extractIds = (value: unknown): string[] =>
+  JSON.stringify(value).match(UUID_PATTERN) ?? [];
 
-/** @param unique the fields of each unique index */
-export function copyOf(
+/**
+ * Returns a copy of the document with new ids and shifted dates.
+ * @param uniqueIndexes the fields of each unique index, which the copy must not violate
+ */
+export function copyDocument(
   original: Document,
-  move: Move,
-  unique: readonly (readonly string[])[],
+  shift: CopyShift,
+  uniqueIndexes: readonly (readonly string[])[],
 ): Document {
-  const copy = moved(original, move) as Document;
-  for (const fields of unique) {
-    const last = fields.at(-1) ?? "";
+  const copy = shiftValue(original, shift) as Document;
+  for (const fields of uniqueIndexes) {
+    const lastField = fields.at(-1) ?? "";
     if (fields.some((field) => String(copy[field]) !== String(original[field]))) continue;
-    // Numbers of tickets and invoices, and e-mail addresses.
-    if (typeof copy[last] === "number") copy[last] += move.mark * 1_000;
-    if (typeof copy[last] === "string") copy[last] = `${move.mark}.${copy[last]}`;
+    // The copy would violate this unique index, so its last field is changed. Examples are ticket numbers and e-mail
+    // addresses.
+    if (typeof copy[lastField] === "number") copy[lastField] += shift.mark * 1_000;
+    if (typeof copy[lastField] === "string")
+      copy[lastField] = `${shift.mark}.${copy[lastField]}`;
   }
   return copy;
 }
 
-const backMs = ({ monthsBack }: Move): number =>
-  Math.round(monthsBack * DAYS_A_MONTH) * DAY_MS;
+const toShiftMs = ({ monthsBack }: CopyShift): number =>
+  Math.round(monthsBack * DAYS_PER_MONTH) * DAY_MS;
 
-function moved(value: unknown, move: Move): unknown {
+function shiftValue(value: unknown, shift: CopyShift): unknown {
   if (typeof value === "string")
-    return value.replace(MOVABLE, (part) => movedPart(part, move));
-  if (typeof value === "number") return movedTime(value, move);
-  if (value instanceof Date) return new Date(movedTime(value.getTime(), move));
-  if (Array.isArray(value)) return value.map((one) => moved(one, move));
+    return value.replace(SHIFTABLE_PATTERN, (match) => shiftMatch(match, shift));
+  if (typeof value === "number") return shiftTime(value, shift);
+  if (value instanceof Date) return new Date(shiftTime(value.getTime(), shift));
+  if (Array.isArray(value)) return value.map((item) => shiftValue(item, shift));
   if (typeof value !== "object" || value === null || "_bsontype" in value) return value;
   return Object.fromEntries(
-    Object.entries(value).map(([key, one]) => [moved(key, move), moved(one, move)]),
+    Object.entries(value).map(([key, fieldValue]) => [
+      shiftValue(key, shift),
+      shiftValue(fieldValue, shift),
+    ]),
   );
 }
 
-/** Numbers and dates outside of 2001 to 2286 are no times, or stand for "always" and "never". */
-const movedTime = (ms: number, move: Move): number =>
-  ms >= 1e12 && ms < 1e13 ? ms - backMs(move) : ms;
+/**
+ * Moves a time in milliseconds into the past. A value outside the years 2001 to 2286 is not changed, because it is not
+ * a time, or stands for "always" or "never".
+ */
+const shiftTime = (ms: number, shift: CopyShift): number =>
+  ms >= 1e12 && ms < 1e13 ? ms - toShiftMs(shift) : ms;
 
-function movedPart(part: string, move: Move): string {
-  if (part.length === 36) return move.shared.has(part) ? part : movedId(part, move);
-  if (move.monthsBack === 0) return part;
-  if (!part.includes("-")) return String(movedTime(Number(part), move)).padStart(13, "0");
-  const date = new Date(part);
-  if (Number.isNaN(date.getTime())) return part;
-  if (part.length === 7) date.setUTCMonth(date.getUTCMonth() - move.monthsBack);
-  else date.setTime(movedTime(date.getTime(), move));
-  return date.toISOString().slice(0, part.length);
+function shiftMatch(match: string, shift: CopyShift): string {
+  if (match.length === 36) return shift.shared.has(match) ? match : shiftId(match, shift);
+  if (shift.monthsBack === 0) return match;
+  if (!match.includes("-"))
+    return String(shiftTime(Number(match), shift)).padStart(13, "0");
+  const date = new Date(match);
+  if (Number.isNaN(date.getTime())) return match;
+  if (match.length === 7) date.setUTCMonth(date.getUTCMonth() - shift.monthsBack);
+  else date.setTime(shiftTime(date.getTime(), shift));
+  return date.toISOString().slice(0, match.length);
 }
 
-/** Lists are in the order of their ids, so the time in a UUIDv7 moves too. */
-function movedId(id: string, move: Move): string {
-  const hex = (value: number, digits: number) => value.toString(16).padStart(digits, "0");
-  const born = Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
-  const time = hex(id[14] === "7" ? movedTime(born, move) : born, 12);
-  const tail = hex(Number.parseInt(id.slice(-6), 16) ^ move.mark, 6);
+/** Returns the copy's id. The timestamp in a UUIDv7 is shifted too, because lists are sorted by id. */
+function shiftId(id: string, shift: CopyShift): string {
+  const toHex = (value: number, digits: number) =>
+    value.toString(16).padStart(digits, "0");
+  const createdAtMs = Number.parseInt(id.slice(0, 8) + id.slice(9, 13), 16);
+  const time = toHex(id[14] === "7" ? shiftTime(createdAtMs, shift) : createdAtMs, 12);
+  const tail = toHex(Number.parseInt(id.slice(-6), 16) ^ shift.mark, 6);
   return `${time.slice(0, 8)}-${time.slice(8)}${id.slice(13, -6)}${tail}`;
 }

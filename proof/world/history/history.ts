@@ -1,79 +1,90 @@
 /**
- * An installation with years of history in many buildings. One building lives through one month by the API, and what
- * that stored is copied. So the history has the product's present formats, whatever they are.
+ * Builds an installation with years of data in many buildings. One month of activity in one building is played through
+ * the API, and the stored documents are then copied. So the data always has the product's current formats.
  */
-import { testClock } from "../clock.ts";
+import { createTestClock } from "../clock.ts";
 import type { World } from "../cluster.ts";
-import { startTill } from "../paying.ts";
-import { type Home, liveAMonth, moveIn } from "./month.ts";
+import { startProductWithPayments } from "../paying.ts";
+import { type DemoBuilding, seedDemoBuilding, simulateMonth } from "./month.ts";
 import {
-  addedSince,
-  copiesOf,
-  idsOf,
-  type Stock,
-  sizeOf,
-  store,
-  takeStock,
+  collectIds,
+  copySnapshot,
+  countDocuments,
+  findAddedDocuments,
+  insertSnapshot,
+  type Snapshot,
+  takeSnapshot,
 } from "./stock.ts";
 
-export interface History extends Home {
+export interface History extends DemoBuilding {
   readonly now: () => Date;
-  /** Gives the home building a past of so many months in all. */
+  /** Copies the demo building's month into the past, until the building has `months` months of data in total. */
   reachBack(months: number): Promise<void>;
-  /** Adds buildings with people of their own, and with the past that the home building has now. */
+  /**
+   * Adds copies of the demo building. Each copy has its own people, and as many months of data as the demo building has
+   * now.
+   */
   addBuildings(count: number): Promise<void>;
-  /** The number of documents, without those of the backbone. */
+  /** Returns the number of stored documents, without technical collections such as outboxes and jobs. */
   size(): number;
   close(): Promise<void>;
 }
 
-/** Marks of months are below it, those of buildings its multiples. */
-const BUILDING_MARK = 1_024;
+/**
+ * Each copy has a unique number, its `mark`. Copies of a month use numbers below this value, and copies of a building
+ * use multiples of it.
+ */
+const MARK_STEP_PER_BUILDING = 1_024;
 
-export const numbers = (from: number, to: number): number[] =>
-  Array.from({ length: to - from }, (_, n) => from + n);
+export const range = (from: number, to: number): number[] =>
+  Array.from({ length: to - from }, (_, offset) => from + offset);
 
-/** Starts the product in an empty world. */
+/** Starts the product, and plays one month of activity in the demo building. The world's databases must be empty. */
 export async function startHistory(world: World): Promise<History> {
-  const clock = testClock();
-  const till = await startTill(world, { clock });
+  const clock = createTestClock();
+  const paymentClient = await startProductWithPayments(world, { clock });
   await world.settled();
-  const platform = await takeStock(world);
-  const home = await moveIn(till);
-  const lasting = await takeStock(world);
-  await liveAMonth(home, clock);
+  const platformSnapshot = await takeSnapshot(world);
+  const demoBuilding = await seedDemoBuilding(paymentClient);
+  const setupSnapshot = await takeSnapshot(world);
+  await simulateMonth(demoBuilding, clock);
   await world.settled();
-  const present = await takeStock(world);
-  const month = addedSince(lasting, present);
-  const building: Stock[] = [addedSince(platform, present)];
-  const [ofPlatform, ofBuilding] = [idsOf(platform), idsOf(lasting)];
-  const made = { months: 1, buildings: 1, documents: sizeOf(present) };
-  const add = (stock: Stock): Promise<void> => {
-    made.documents += sizeOf(stock);
-    return store(stock);
+  const finalSnapshot = await takeSnapshot(world);
+  const monthDocuments = findAddedDocuments(setupSnapshot, finalSnapshot);
+  const buildingSnapshots: Snapshot[] = [
+    findAddedDocuments(platformSnapshot, finalSnapshot),
+  ];
+  const [platformIds, setupIds] = [
+    collectIds(platformSnapshot),
+    collectIds(setupSnapshot),
+  ];
+  const totals = { months: 1, buildings: 1, documents: countDocuments(finalSnapshot) };
+  const add = (snapshot: Snapshot): Promise<void> => {
+    totals.documents += countDocuments(snapshot);
+    return insertSnapshot(snapshot);
   };
   return {
-    ...home,
+    ...demoBuilding,
     now: clock,
     async reachBack(months) {
-      const moves = numbers(made.months, months).map((monthsBack) => ({
+      const shifts = range(totals.months, months).map((monthsBack) => ({
         mark: monthsBack,
         monthsBack,
-        shared: ofBuilding,
+        shared: setupIds,
       }));
-      const past = copiesOf(month, moves, clock());
-      made.months = months;
-      building.push(past);
-      await add(past);
+      const pastDocuments = copySnapshot(monthDocuments, shifts, clock());
+      totals.months = months;
+      buildingSnapshots.push(pastDocuments);
+      await add(pastDocuments);
     },
     async addBuildings(count) {
-      for (let n = 0; n < count; n++) {
-        const mark = BUILDING_MARK * made.buildings++;
-        const move = { mark, monthsBack: 0, shared: ofPlatform };
-        await add(copiesOf(building.flat(), [move], clock()));
+      for (let i = 0; i < count; i++) {
+        const mark = MARK_STEP_PER_BUILDING * totals.buildings++;
+        const shift = { mark, monthsBack: 0, shared: platformIds };
+        await add(copySnapshot(buildingSnapshots.flat(), [shift], clock()));
       }
     },
-    size: () => made.documents,
-    close: till.close,
+    size: () => totals.documents,
+    close: paymentClient.close,
   };
 }

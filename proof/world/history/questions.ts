@@ -1,40 +1,55 @@
-/** What people ask of a history: every GET route of the contracts, plain, with each of its filters, and its second page. */
+/**
+ * Finds the read requests that can be sent to an installation with years of data. It tries every GET route of the
+ * contracts without a filter, with each of its filters, and for its second page.
+ */
 import { DAY_MS } from "#backbone/basics";
 import { contracts } from "../../../services/contracts.ts";
 import { buildRoutes, type Route } from "../../../services/gateway/routes.ts";
-import type { Answer, Body } from "../product.ts";
+import type { ApiResponse, Body } from "../product.ts";
 import type { History } from "./history.ts";
 
-const ASKERS = ["resident", "manager", "provider", "admin"] as const;
-type Asker = (typeof ASKERS)[number];
+const CALLER_ROLES = ["resident", "manager", "provider", "admin"] as const;
+type CallerRole = (typeof CALLER_ROLES)[number];
 
-export interface Question {
+export interface ReadRequest {
   readonly route: Route;
-  readonly asker: Asker;
-  /** `status=open` for a choice, `unitId` for other values, `cursor` for the second page, or nothing. */
+  readonly asker: CallerRole;
+  /**
+   * A label for the request's variant: `status=open` for an enum filter, `unitId` for any other filter, `cursor` for
+   * the second page, or an empty string for no filter.
+   */
   readonly filter: string;
   readonly path: string;
 }
 
-/** Streams and files are read by their key, and public routes by a secret. */
+/**
+ * The GET routes to try. Downloads, the change stream and public routes are left out, because they only look up a key
+ * or a secret.
+ */
 export const READING_ROUTES: readonly Route[] = buildRoutes(contracts).filter(
   ({ method, def, download, eventStream }) =>
     method === "GET" && def.access !== "public" && !download && eventStream !== "changes",
 );
 
-/** Routes whose ids come from a list of another name. */
-const LISTED_IN: Record<string, string> = { sagas: "events" };
+/**
+ * A route normally takes its id from the list with the same name. These are the exceptions: `sagas` uses an id from
+ * `events`.
+ */
+const LIST_NAME_ALIASES: Record<string, string> = { sagas: "events" };
 
-export const nameOf = ({ route, filter, asker }: Question): string =>
-  `${route.path}${filter && `?${filter}`} as ${asker}`;
+export const describeRequest = ({
+  route,
+  filter,
+  asker: callerRole,
+}: ReadRequest): string => `${route.path}${filter && `?${filter}`} as ${callerRole}`;
 
-export const ask = (
-  { till, people }: History,
-  { asker, path }: Question,
-): Promise<Answer> => till.rest.as(people[asker]).get(path);
+export const sendRequest = (
+  { till: paymentClient, people }: History,
+  { asker: callerRole, path }: ReadRequest,
+): Promise<ApiResponse> => paymentClient.rest.as(people[callerRole]).get(path);
 
-/** The value of each parameter that is no choice. Periods are the last month. */
-function valuesOf(history: History): Record<string, string> {
+/** Returns a sample value for each parameter that is not an enum or a boolean. Date ranges cover the last month. */
+function buildParamValues(history: History): Record<string, string> {
   const { buildingId, unitId, resourceId, people, listing } = history;
   const now = history.now();
   const [from, to] = [
@@ -53,7 +68,7 @@ function valuesOf(history: History): Record<string, string> {
     actorId: people.admin.id,
     ids: people.resident.id,
     buildingIds: buildingId,
-    // Ids that nothing has: a search for them ends only where an index ends it.
+    // These ids match nothing on purpose. Without a suitable index, such a query has to scan all documents.
     subjectId: unitId,
     ticketId: unitId,
     requestId: unitId,
@@ -86,104 +101,129 @@ function valuesOf(history: History): Record<string, string> {
   };
 }
 
-const choicesOf = (schema: Body): string[] =>
+const listChoices = (schema: Body): string[] =>
   schema.type === "boolean"
     ? ["true"]
     : (schema.enum ?? schema.items?.enum ?? schema.anyOf?.[0]?.enum ?? []);
 
 /**
- * Asks everything once, and keeps what is answered with 200.
- * @param limit the size of a page
+ * Tries every request once for each role, and returns those that get the status 200.
+ * @param limit the page size
  */
-export async function questionsOf(history: History, limit: number): Promise<Question[]> {
-  const questions: Question[] = [];
-  for (const asker of ASKERS) questions.push(...(await askedBy(history, asker, limit)));
-  return questions;
+export async function discoverRequests(
+  history: History,
+  limit: number,
+): Promise<ReadRequest[]> {
+  const requests: ReadRequest[] = [];
+  for (const callerRole of CALLER_ROLES)
+    requests.push(...(await discoverForRole(history, callerRole, limit)));
+  return requests;
 }
 
-async function askedBy(
+async function discoverForRole(
   history: History,
-  asker: Asker,
+  callerRole: CallerRole,
   limit: number,
-): Promise<Question[]> {
-  const values = valuesOf(history);
-  const questions: Question[] = [];
-  /** An item of each list, by the last segment of its path. */
-  const seen = new Map<string, Body>([["buildings", { id: history.buildingId }]]);
-  const waiting = new Set(
-    // The administrator has built every building, and so has the sessions of all copies.
+): Promise<ReadRequest[]> {
+  const values = buildParamValues(history);
+  const requests: ReadRequest[] = [];
+  /**
+   * The first item of each list, by the last segment of the list's path. Routes such as `/tickets/{id}` take their id
+   * from it.
+   */
+  const sampleItems = new Map<string, Body>([["buildings", { id: history.buildingId }]]);
+  const untriedRoutes = new Set(
+    // The administrator's `/users/me` routes are skipped. The administrator has created every building, so each copy of
+    // a building has added sessions to that user.
     READING_ROUTES.filter(
-      ({ path }) => asker !== "admin" || !path.startsWith("/users/me"),
+      ({ path }) => callerRole !== "admin" || !path.startsWith("/users/me"),
     ),
   );
-  const byDepth = [...waiting].sort((a, b) => a.inPath.length - b.inPath.length);
-  // A list may come after the routes of its items.
-  for (const route of [...byDepth, ...byDepth]) {
-    const place = waiting.has(route) && placeOf(route, seen, values);
-    if (!place) continue;
-    waiting.delete(route);
-    const queries = queriesOf(route, asker, values, limit);
-    const { answered, item } = await tryRoute(history, { route, asker }, place, queries);
-    questions.push(...answered);
+  const sortedRoutes = [...untriedRoutes].sort(
+    (a, b) => a.inPath.length - b.inPath.length,
+  );
+  // Two passes are needed, because a route such as `/tickets/{id}` may come before the list that provides its id.
+  for (const route of [...sortedRoutes, ...sortedRoutes]) {
+    const filledPath = untriedRoutes.has(route) && fillPath(route, sampleItems, values);
+    if (!filledPath) continue;
+    untriedRoutes.delete(route);
+    const queries = buildQueries(route, callerRole, values, limit);
+    const { answered: successfulRequests, item } = await tryRoute(
+      history,
+      { route, asker: callerRole },
+      filledPath,
+      queries,
+    );
+    requests.push(...successfulRequests);
     const name = route.path.slice(route.path.lastIndexOf("/") + 1);
-    if (item && !seen.has(name)) seen.set(name, item);
+    if (item && !sampleItems.has(name)) sampleItems.set(name, item);
   }
-  return questions;
+  return requests;
 }
 
-/** @returns the questions that were answered, and the first item of the list */
+/**
+ * Sends the route's request without a filter, for its second page, and with each filter.
+ * @returns the requests that got the status 200, and the first item of the list
+ */
 async function tryRoute(
   history: History,
-  who: Pick<Question, "route" | "asker">,
-  place: string,
-  { plain, filters }: Queries,
-): Promise<{ answered: Question[]; item?: Body }> {
-  const answered: Question[] = [];
+  target: Pick<ReadRequest, "route" | "asker">,
+  filledPath: string,
+  { plain: baseQuery, filters }: Queries,
+): Promise<{ answered: ReadRequest[]; item?: Body }> {
+  const successfulRequests: ReadRequest[] = [];
   const tryWith = async (filter: string, query: Query): Promise<Body> => {
-    const path = `${place}?${new URLSearchParams({ ...plain, ...query })}`;
-    const { status, body } = await ask(history, { ...who, filter, path });
+    const path = `${filledPath}?${new URLSearchParams({ ...baseQuery, ...query })}`;
+    const { status, body } = await sendRequest(history, { ...target, filter, path });
     if (status >= 500) throw new Error(`${path}: ${JSON.stringify(body)}`);
     if (status !== 200) return undefined;
-    answered.push({ ...who, filter, path });
+    successfulRequests.push({ ...target, filter, path });
     return body;
   };
-  const first = await tryWith("", {});
-  // Most lists hold nothing for a provider.
-  if (first === undefined || (who.asker === "provider" && first.items?.length === 0))
-    return { answered };
-  if (first.nextCursor) await tryWith("cursor", { cursor: first.nextCursor });
+  const firstPage = await tryWith("", {});
+  // Most lists are empty for a provider, so their filters are not worth trying.
+  if (
+    firstPage === undefined ||
+    (target.asker === "provider" && firstPage.items?.length === 0)
+  )
+    return { answered: successfulRequests };
+  if (firstPage.nextCursor) await tryWith("cursor", { cursor: firstPage.nextCursor });
   for (const [filter, query] of filters) await tryWith(filter, query);
-  return { answered, item: first.items?.[0] };
+  return { answered: successfulRequests, item: firstPage.items?.[0] };
 }
 
-/** @returns the path with its parameter filled in, if a list has shown a value for it */
-function placeOf(
+/** Returns the route's path with its parameter filled in, or undefined if no value for the parameter is known yet. */
+function fillPath(
   { path, inPath: [name] }: Route,
-  seen: ReadonlyMap<string, Body>,
+  sampleItems: ReadonlyMap<string, Body>,
   values: Readonly<Record<string, string>>,
 ): string | undefined {
   if (name === undefined) return path;
-  const list = path.split("/{")[0]?.split("/").at(-1) ?? "";
-  const value = seen.get(LISTED_IN[list] ?? list)?.[name] ?? values[name];
+  const listName = path.split("/{")[0]?.split("/").at(-1) ?? "";
+  const value =
+    sampleItems.get(LIST_NAME_ALIASES[listName] ?? listName)?.[name] ?? values[name];
   return value && path.replace(`{${name}}`, encodeURIComponent(value));
 }
 
 type Query = Record<string, string>;
 interface Queries {
   plain: Query;
-  /** By the name that `Question.filter` gets. */
+  /** The filters to try, each as a pair of a label (such as `status=open`) and the query parameters. */
   filters: [string, Query][];
 }
 
-/** Managers filter within their building, as the portal does. Administrators filter only the operators' lists. */
-function queriesOf(
+/**
+ * Builds the queries to try on a route. Managers add their building to each filter, as the portal does. Administrators
+ * use filters only on the routes for operators.
+ */
+function buildQueries(
   { def, inQuery }: Route,
-  asker: Asker,
+  callerRole: CallerRole,
   values: Readonly<Query>,
   limit: number,
 ): Queries {
   const { properties, required = [] } = def.params as Body;
-  const given = (...names: string[]): Query =>
+  const pickValues = (...names: string[]): Query =>
     Object.fromEntries(
       names.flatMap((name) => {
         const value = name === "limit" ? String(limit) : values[name];
@@ -191,27 +231,33 @@ function queriesOf(
         return [[name, properties[name].format === "date" ? value.slice(0, 10) : value]];
       }),
     );
-  const plain = given("limit", ...required);
-  const isOperators = ["admin", "observer"].includes(def.access);
-  // An export has the filters of its list.
-  if ((asker === "admin" && !isOperators) || def.rest?.file)
-    return { plain, filters: [] };
-  const within = asker === "manager" ? given("buildingId") : {};
+  const baseQuery = pickValues("limit", ...required);
+  const isOperatorRoute = ["admin", "observer"].includes(def.access);
+  // An export is tried without filters, because it has the same filters as its list.
+  if ((callerRole === "admin" && !isOperatorRoute) || def.rest?.file)
+    return { plain: baseQuery, filters: [] };
+  const buildingQuery = callerRole === "manager" ? pickValues("buildingId") : {};
   const filters = inQuery
-    .filter((name) => !(name in plain))
+    .filter((name) => !(name in baseQuery))
     .flatMap((name): [string, Query][] => {
-      const all = choicesOf(properties[name]);
-      // Statuses differ in how they pile up. Of other long enumerations, two stand for all.
-      const isSampled = all.length > 6 && !["status", "sort"].includes(name);
-      const choices = isSampled ? all.slice(0, 1).concat(all.slice(-1)) : all;
+      const allChoices = listChoices(properties[name]);
+      // Of an enum with more than six values, only the first and last are tried. All values of `status` and `sort` are
+      // tried, because their costs differ: some statuses collect far more documents than others.
+      const isSampled = allChoices.length > 6 && !["status", "sort"].includes(name);
+      const choices = isSampled
+        ? allChoices.slice(0, 1).concat(allChoices.slice(-1))
+        : allChoices;
       if (choices.length > 0)
-        return choices.map((one) => [`${name}=${one}`, { ...within, [name]: one }]);
-      return name in values ? [[name, { ...within, ...given(name) }]] : [];
+        return choices.map((choice) => [
+          `${name}=${choice}`,
+          { ...buildingQuery, [name]: choice },
+        ]);
+      return name in values ? [[name, { ...buildingQuery, ...pickValues(name) }]] : [];
     });
-  // A desk is sorted within the first status, which is that of new work.
-  const [status] = properties.status ? choicesOf(properties.status) : [];
-  const sorted = filters.flatMap(([filter, query]): [string, Query][] =>
+  // Each sort order is also tried together with the first status, such as `open`, because staff sort their new work.
+  const [status] = properties.status ? listChoices(properties.status) : [];
+  const sortedFilters = filters.flatMap(([filter, query]): [string, Query][] =>
     query.sort && status ? [[`status=${status}&${filter}`, { ...query, status }]] : [],
   );
-  return { plain, filters: [...filters, ...sorted] };
+  return { plain: baseQuery, filters: [...filters, ...sortedFilters] };
 }

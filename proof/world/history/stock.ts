@@ -1,95 +1,117 @@
-/** The documents of a world at one moment, and writing copies of them. */
+/** Takes a snapshot of all documents in a test environment, and writes copies of those documents. */
 import { type Collection, type Document, MongoBulkWriteError } from "mongodb";
 import type { World } from "../cluster.ts";
-import { databasesOf } from "../databases.ts";
-import { copyOf, idsIn, type Move } from "./copy.ts";
+import { listDatabases } from "../databases.ts";
+import { type CopyShift, copyDocument, extractIds } from "./copy.ts";
 
-/** Copies of these would be carried out as work, or are only ever read by their key. */
-export const MACHINERY =
+/**
+ * Matches the collections that are not copied. Copies of their documents would be executed as work (outbox rows, jobs),
+ * or would not affect any query because they are only read by their key.
+ */
+export const TECHNICAL_COLLECTIONS =
   /^(outbox|inbox|jobs|attempts|idempotency|leases|migrations|rate_limits|system\.)|\.chunks$/;
 const DUPLICATE_KEY = 11_000;
 
-interface Shelf {
+interface CollectionSnapshot {
   readonly collection: Collection;
   readonly documents: readonly Document[];
   readonly unique: readonly (readonly string[])[];
   readonly expiring: readonly { field: string; afterMs: number }[];
 }
-export type Stock = readonly Shelf[];
+export type Snapshot = readonly CollectionSnapshot[];
 
-export async function collectionsOf({ client, env }: World): Promise<Collection[]> {
-  const databases = await databasesOf(client, env.DB_PREFIX);
-  const all = await Promise.all(
+export async function listDataCollections({ client, env }: World): Promise<Collection[]> {
+  const databases = await listDatabases(client, env.DB_PREFIX);
+  const collectionLists = await Promise.all(
     databases.map((db) => db.collections({ nameOnly: true })),
   );
-  return all.flat().filter(({ collectionName }) => !MACHINERY.test(collectionName));
+  return collectionLists
+    .flat()
+    .filter(({ collectionName }) => !TECHNICAL_COLLECTIONS.test(collectionName));
 }
 
-export async function takeStock(world: World): Promise<Stock> {
-  const shelves: Shelf[] = [];
-  for (const collection of await collectionsOf(world)) {
+export async function takeSnapshot(world: World): Promise<Snapshot> {
+  const snapshot: CollectionSnapshot[] = [];
+  for (const collection of await listDataCollections(world)) {
     const documents = await collection.find({}, { promoteLongs: false }).toArray();
     if (documents.length === 0) continue;
     const indexes = await collection.indexes();
-    const unique = indexes.filter((one) => one.unique).map(({ key }) => Object.keys(key));
+    const unique = indexes
+      .filter((index) => index.unique)
+      .map(({ key }) => Object.keys(key));
     const expiring = indexes.flatMap(({ key, expireAfterSeconds: seconds }) =>
       seconds === undefined
         ? []
         : [{ field: Object.keys(key)[0] ?? "", afterMs: Number(seconds) * 1_000 }],
     );
-    shelves.push({ collection, documents, unique, expiring });
+    snapshot.push({ collection, documents, unique, expiring });
   }
-  return shelves;
+  return snapshot;
 }
 
-export const idsOf = (stock: Stock): Set<string> =>
-  new Set(stock.flatMap(({ documents }) => idsIn(documents)));
+export const collectIds = (snapshot: Snapshot): Set<string> =>
+  new Set(snapshot.flatMap(({ documents }) => extractIds(documents)));
 
-export const sizeOf = (stock: Stock): number =>
-  stock.reduce((sum, { documents }) => sum + documents.length, 0);
+export const countDocuments = (snapshot: Snapshot): number =>
+  snapshot.reduce((sum, { documents }) => sum + documents.length, 0);
 
-export function addedSince(before: Stock, after: Stock): Stock {
-  const keyOf = ({ namespace }: Collection, { _id }: Document) =>
+export function findAddedDocuments(before: Snapshot, after: Snapshot): Snapshot {
+  const toKey = ({ namespace }: Collection, { _id }: Document) =>
     `${namespace} ${JSON.stringify(_id)}`;
-  const old = new Set(
+  const oldKeys = new Set(
     before.flatMap(({ collection, documents }) =>
-      documents.map((one) => keyOf(collection, one)),
+      documents.map((doc) => toKey(collection, doc)),
     ),
   );
-  return after.map((shelf) => ({
-    ...shelf,
-    documents: shelf.documents.filter((one) => !old.has(keyOf(shelf.collection, one))),
+  return after.map((source) => ({
+    ...source,
+    documents: source.documents.filter(
+      (doc) => !oldKeys.has(toKey(source.collection, doc)),
+    ),
   }));
 }
 
-/** Leaves out what the copies share with their originals, such as counters, and what has expired by `now`. */
-export function copiesOf(stock: Stock, moves: readonly Move[], now: Date): Stock {
-  return stock.map((shelf) => {
+/**
+ * Returns one copy of each document for each shift. It leaves out copies that keep the original's `_id`, such as
+ * counters, and copies of past months that a TTL index would have deleted by `now`.
+ */
+export function copySnapshot(
+  snapshot: Snapshot,
+  shifts: readonly CopyShift[],
+  now: Date,
+): Snapshot {
+  return snapshot.map((source) => {
     const isExpired = (copy: Document): boolean =>
-      shelf.expiring.some(
+      source.expiring.some(
         ({ field, afterMs }) =>
           copy[field] instanceof Date && copy[field].getTime() + afterMs < now.getTime(),
       );
-    const documents = moves.flatMap((move) =>
-      shelf.documents.flatMap((original) => {
-        const copy = copyOf(original, move, shelf.unique);
+    const documents = shifts.flatMap((shift) =>
+      source.documents.flatMap((original) => {
+        const copy = copyDocument(original, shift, source.unique);
         const isShared = JSON.stringify(copy._id) === JSON.stringify(original._id);
-        return isShared || (move.monthsBack > 0 && isExpired(copy)) ? [] : [copy];
+        return isShared || (shift.monthsBack > 0 && isExpired(copy)) ? [] : [copy];
       }),
     );
-    return { ...shelf, documents };
+    return { ...source, documents };
   });
 }
 
-/** A document whose key is taken stays out: the totals of a day are one document, however many months touch that day. */
-export async function store(stock: Stock): Promise<void> {
-  const filled = stock.filter(({ documents }) => documents.length > 0);
+/**
+ * Inserts the documents, and skips those whose key already exists. For example, the copies of two months may both
+ * contain the totals of the same day.
+ */
+export async function insertSnapshot(snapshot: Snapshot): Promise<void> {
+  const nonEmptyCollections = snapshot.filter(({ documents }) => documents.length > 0);
   await Promise.all(
-    filled.map(({ collection, documents }) =>
+    nonEmptyCollections.map(({ collection, documents }) =>
       collection.insertMany(documents, { ordered: false }).catch((error: unknown) => {
-        const refusals =
+        const writeErrors =
           error instanceof MongoBulkWriteError ? [error.writeErrors].flat() : [];
-        if (refusals.length === 0 || refusals.some(({ code }) => code !== DUPLICATE_KEY))
+        if (
+          writeErrors.length === 0 ||
+          writeErrors.some(({ code }) => code !== DUPLICATE_KEY)
+        )
           throw error;
       }),
     ),

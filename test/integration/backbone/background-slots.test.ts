@@ -5,11 +5,11 @@ import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MAX_SLOT_WAIT_MS } from "../../../mixins/util/process/background-slots.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
@@ -23,29 +23,32 @@ const { promise: hanging, resolve: release } = Promise.withResolvers<void>();
 const broker = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const note = handler(
+  const note = buildHandlers(
     async ({ payload }) => void handledAt.set(payload.n, performance.now()),
   );
-  const hang = handler(async ({ payload }) =>
+  const hang = buildHandlers(async ({ payload }) =>
     payload.mode === "hang" ? hanging : undefined,
   );
-  const show = handler(async ({ payload }) => void handledInteractively.add(payload.n), {
-    interactive: true,
-  });
+  const show = buildHandlers(
+    async ({ payload }) => void handledInteractively.add(payload.n),
+    {
+      interactive: true,
+    },
+  );
   const broker = await world.startBroker({
     contracts: [
-      producer,
+      producerContract,
       relayContract,
-      consumerContract("search"),
-      consumerContract("analytics"),
-      consumerContract("ai"),
+      defineConsumerContract("search"),
+      defineConsumerContract("analytics"),
+      defineConsumerContract("ai"),
     ],
     services: [
-      producerService(),
+      createProducerService(),
       relayService,
-      consumerService("search", [note]),
-      consumerService("analytics", [hang]),
-      consumerService("ai", [show]),
+      createConsumerService("search", [note]),
+      createConsumerService("analytics", [hang]),
+      createConsumerService("ai", [show]),
     ],
   });
   return broker;

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { Subscription } from "#backbone/operations";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { bestOf, waitFor } from "../../../proof/world/waits.ts";
+import { measureWithRetries, waitFor } from "../../../proof/world/waits.ts";
 import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";
 
 const {
@@ -140,7 +140,7 @@ describe("event consumer", () => {
       expect(failures).toHaveLength(6);
       return Math.max(...latenessesMs);
     };
-    expect(await bestOf(1_000, measureLateness)).toBeLessThanOrEqual(1_000);
+    expect(await measureWithRetries(1_000, measureLateness)).toBeLessThanOrEqual(1_000);
   });
 
   it("retries immediately after the first failure, without using a retry queue", async () => {

@@ -7,7 +7,7 @@ import { createIdLoader } from "#shared/mongo/by-id";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { BacklogAge } from "../../../mixins/relay/backlog-age.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 interface Thing {
@@ -18,7 +18,7 @@ interface Thing {
 const commands: string[] = [];
 const { client, db } = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
-  const db = client.db(`${uniquePrefix()}_things`);
+  const db = client.db(`${createUniquePrefix()}_things`);
   defer(() => db.dropDatabase().then(() => client.close()));
   client.on("commandStarted", ({ commandName }) => commands.push(commandName));
   const numbered = Array.from({ length: 150 }, (_, n) => ({ _id: `${n}`, n }));

@@ -5,10 +5,10 @@ import { newId } from "#backbone/basics";
 import type { ConsumingService } from "../../../mixins/consumer.mixin.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
+  buildHandlers,
+  createConsumerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
@@ -22,12 +22,16 @@ const handledIds: string[] = [];
 const { world, broker, channel } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const note = handler(async ({ eventId }) => void handledIds.push(eventId), {
+  const note = buildHandlers(async ({ eventId }) => void handledIds.push(eventId), {
     pattern: WILDCARD,
   });
   const broker = await world.startBroker({
-    contracts: [producer, analytics, consumerContract("search", [WILDCARD])],
-    services: [analyticsService, consumerService("search", [note], [WILDCARD])],
+    contracts: [
+      producerContract,
+      analytics,
+      defineConsumerContract("search", [WILDCARD]),
+    ],
+    services: [analyticsService, createConsumerService("search", [note], [WILDCARD])],
   });
   const connection = await amqp.connect(world.env.AMQP_URL);
   defer(() => connection.close());

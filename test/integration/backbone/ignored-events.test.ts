@@ -5,14 +5,14 @@ import { INBOX, type InboxEntry } from "#backbone/operations";
 import { readPublicationTimes } from "../../../mixins/outbox/receipts.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
   type LooseTx,
   type ProbeHandle,
   type ProbePayload,
-  producer,
-  producerService,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";
@@ -26,17 +26,17 @@ const when = ({ mode }: ProbePayload): boolean => {
   return mode !== "foreign";
 };
 const handlers = [
-  handler(recordEvent, { when }),
-  handler(recordEvent, { pattern: "ticket.closed", lingerMs: HOUR_MS }),
+  buildHandlers(recordEvent, { when }),
+  buildHandlers(recordEvent, { pattern: "ticket.closed", lingerMs: HOUR_MS }),
 ];
 const world = await createWorld({ CONSUMER_PREFETCH: PREFETCH });
 afterAll(world.dispose);
 const { backbone } = await world.startBroker({
-  contracts: [producer, relay, consumerContract("search", ["ticket.*"])],
+  contracts: [producerContract, relay, defineConsumerContract("search", ["ticket.*"])],
   services: [
-    producerService(),
+    createProducerService(),
     relayService,
-    consumerService("search", handlers, ["ticket.*"]),
+    createConsumerService("search", handlers, ["ticket.*"]),
   ],
 });
 

@@ -7,9 +7,9 @@ import { RateGate } from "#backbone/support";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  producer,
-  producerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -24,8 +24,8 @@ const broker = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
   const broker = await world.startBroker({
-    contracts: [producer, consumerContract("search")],
-    services: [producerService()],
+    contracts: [producerContract, defineConsumerContract("search")],
+    services: [createProducerService()],
   });
   return broker;
 });

@@ -5,7 +5,7 @@ import { domainOf, fewestMigrations } from "#shared/domain/domain";
 import { createTransporter } from "#shared/node/transporter";
 import { MIGRATIONS, type MigrationState } from "../../../mixins/mongo/migrations.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { consumerContract } from "../../../proof/world/probe-domain.ts";
+import { defineConsumerContract } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -95,7 +95,7 @@ describe("migrations", () => {
   });
 
   it("a service runs its declared migrations, and its nodes see how many the oldest node has", async () => {
-    const contract = consumerContract("things", []);
+    const contract = defineConsumerContract("things", []);
     const contracts = [contract];
     const node = (nodeID: string, migrations: Migration[]) =>
       world.startBroker({

@@ -10,14 +10,14 @@ import {
   minuteMetrics,
 } from "#shared/metrics/minute-recorder";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";
 
 const toDate = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);
 
 describe("per-minute metrics of a cluster", () => {
   const client = new MongoClient(testServers().mongoUrl);
-  const db = client.db(uniquePrefix());
+  const db = client.db(createUniquePrefix());
   const time = { now: toDate("00:05") };
   const createNode = (name: string) => {
     const metrics = new PrometheusMetrics(name, buildMetricOptions([]));

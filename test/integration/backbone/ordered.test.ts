@@ -6,10 +6,10 @@ import { newId, UnavailableError } from "#backbone/basics";
 import { HEADER } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
+  buildHandlers,
+  createConsumerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -33,7 +33,7 @@ const { world, connection } = await setUp(async (defer) => {
   defer(() => world.dispose());
   let failureCount = 0;
   for (const node of [0, 1]) {
-    const search = handler(async ({ payload: { n }, meta }, tx) => {
+    const search = buildHandlers(async ({ payload: { n }, meta }, tx) => {
       handledBy[n] = node;
       // The delay gives another node time to overtake this event.
       if (n % 10 === 0) await new Promise((resolve) => setTimeout(resolve, 50));
@@ -48,8 +48,8 @@ const { world, connection } = await setUp(async (defer) => {
     });
     nodes.push(
       await world.startBroker({
-        contracts: [producer, consumerContract("search")],
-        services: [consumerService("search", [search])],
+        contracts: [producerContract, defineConsumerContract("search")],
+        services: [createConsumerService("search", [search])],
       }),
     );
   }

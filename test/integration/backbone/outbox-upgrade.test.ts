@@ -9,11 +9,11 @@ import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { arePublished } from "../../../proof/world/outbox.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay } from "../../../services/relay/contract.ts";
@@ -54,13 +54,13 @@ it("after an upgrade, the relay sends an old outbox's unpublished rows once and 
   await outbox.insertMany([...marked, ...waiting]);
 
   const effects: string[] = [];
-  const recordEffect = handler(async ({ eventId }) => void effects.push(eventId));
+  const recordEffect = buildHandlers(async ({ eventId }) => void effects.push(eventId));
   await world.startBroker({
-    contracts: [producer, relay, consumerContract("search")],
+    contracts: [producerContract, relay, defineConsumerContract("search")],
     services: [
-      producerService(),
+      createProducerService(),
       relayService,
-      consumerService("search", [recordEffect]),
+      createConsumerService("search", [recordEffect]),
     ],
   });
   const ids = waiting.map(({ _id }) => _id);

@@ -5,25 +5,25 @@ import type { Tx } from "#backbone";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import type { Relay } from "../../../mixins/relay/relay.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { arePublished, unpublished } from "../../../proof/world/outbox.ts";
+import { arePublished, listUnpublishedIds } from "../../../proof/world/outbox.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
-const contracts = [producer, relayContract, consumerContract("search")];
+const contracts = [producerContract, relayContract, defineConsumerContract("search")];
 
 const { world, broker } = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const writeEffect = handler(
+  const writeEffect = buildHandlers(
     async (event, tx) =>
       void (await tx
         .collection<{ _id: string; n: number }>("effects")
@@ -31,7 +31,11 @@ const { world, broker } = await setUp(async (defer) => {
   );
   const broker = await world.startBroker({
     contracts,
-    services: [producerService(), relayService, consumerService("search", [writeEffect])],
+    services: [
+      createProducerService(),
+      relayService,
+      createConsumerService("search", [writeEffect]),
+    ],
   });
   return { world, broker };
 });
@@ -96,7 +100,7 @@ describe("outbox and relay", () => {
       },
     );
     await world.settled();
-    expect(await unpublished(broker.backbone.database("tickets"))).toHaveLength(0);
+    expect(await listUnpublishedIds(broker.backbone.database("tickets"))).toHaveLength(0);
   });
 
   it("the sweep publishes a row that the change stream has missed", async () => {

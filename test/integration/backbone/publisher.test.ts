@@ -5,7 +5,10 @@ import { buildTopology, EventConnection } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
 import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
 import { assertTopology, TopologyMismatchError } from "../../../mixins/amqp/topology.ts";
-import { consumerContract, producer } from "../../../proof/world/probe-domain.ts";
+import {
+  defineConsumerContract,
+  producerContract,
+} from "../../../proof/world/probe-domain.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { createVhost } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -187,7 +190,7 @@ describe("publishing with confirms", () => {
 
   it("a queue with different arguments fails the start with its name, the difference and a remedy, and is kept", async () => {
     const topology = buildTopology(
-      createRegistry([producer, consumerContract("search")]),
+      createRegistry([producerContract, defineConsumerContract("search")]),
     );
     const retry = topology.queues.find(({ name }) => name === "search.retry.1s");
     await channel.assertQueue("search.retry.1s", {

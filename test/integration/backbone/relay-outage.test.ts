@@ -2,7 +2,7 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, it } from "@jest/globals";
-import { unpublished } from "../../../proof/world/outbox.ts";
+import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, openLab } from "../../support/fixtures/relay.ts";
@@ -20,7 +20,7 @@ const { lab, proxy } = await setUp(async (defer) => {
 
 describe("relay during a RabbitMQ outage", () => {
   const isAllPublished = async (): Promise<boolean> =>
-    (await unpublished(databaseOf(lab.world))).length === 0;
+    (await listUnpublishedIds(databaseOf(lab.world))).length === 0;
 
   it("writes succeed while RabbitMQ is down, and each event takes effect once after it returns", async () => {
     const before = await many(20, lab.create);

@@ -8,8 +8,11 @@ import { Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
-import { CHANGE_STREAM, withFailCommand } from "../../../proof/world/fail-point.ts";
-import { unpublished } from "../../../proof/world/outbox.ts";
+import {
+  CHANGE_STREAM_COMMANDS,
+  withFailCommand,
+} from "../../../proof/world/fail-point.ts";
+import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
@@ -70,7 +73,7 @@ describe("relay change stream and sweep", () => {
   it("publishes through the sweep while the change stream keeps failing", async () => {
     await waitFor(isHolder, { message: "the lease" });
     const failing = {
-      ...CHANGE_STREAM,
+      ...CHANGE_STREAM_COMMANDS,
       errorCode: 8,
       appName: lab.broker.nodeID,
     };
@@ -144,7 +147,7 @@ describe("relay change stream and sweep", () => {
       const ids = await many(20, lab.create);
       await waitFor(() => published(ids), { message: "the neighbours' marks" });
     });
-    await waitFor(async () => (await unpublished(search)).length === 0, {
+    await waitFor(async () => (await listUnpublishedIds(search)).length === 0, {
       deadlineMs: 60_000,
       message: "the marks of the one",
     });
@@ -253,7 +256,7 @@ describe("relay change stream and sweep", () => {
   /** Runs `work` while this node's next attempt to open a change stream fails with ChangeStreamHistoryLost. */
   const withHistoryLost = (work: () => Promise<void>): Promise<void> => {
     const failing = {
-      ...CHANGE_STREAM,
+      ...CHANGE_STREAM_COMMANDS,
       failCommands: ["aggregate"],
       errorCode: 286,
       appName: lab.broker.nodeID,

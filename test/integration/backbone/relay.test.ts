@@ -8,7 +8,7 @@ import { newId } from "#backbone/basics";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { ReceiptWriter } from "../../../mixins/relay/receipt-writer.ts";
-import { bestOf, waitFor } from "../../../proof/world/waits.ts";
+import { measureWithRetries, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 /** The duration of the relay's lease. It is short, because these tests let the lease expire. */
@@ -58,7 +58,9 @@ describe("relay lease and unsendable rows", () => {
       });
       return tookMs;
     };
-    expect(await bestOf(2 * LEASE_MS, takeover)).toBeLessThanOrEqual(2 * LEASE_MS);
+    expect(await measureWithRetries(2 * LEASE_MS, takeover)).toBeLessThanOrEqual(
+      2 * LEASE_MS,
+    );
   });
 
   it("a former lease holder can't renew, save a resume token, or clear a newer request to publish a row", async () => {

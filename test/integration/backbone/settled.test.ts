@@ -3,14 +3,14 @@ import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { settled } from "#backbone/testing";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { testClock } from "../../../proof/world/clock.ts";
+import { createTestClock } from "../../../proof/world/clock.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
@@ -19,7 +19,7 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 import { toolsFor } from "../../support/tools.ts";
 
 const MINUTE = 60_000;
-const clock = testClock();
+const clock = createTestClock();
 /** Gates by name. A handler or job stops at its gate until the test opens it. */
 const gates = new Map();
 const failuresLeft = new Map();
@@ -43,10 +43,10 @@ const { world, channel, brokers, relaying, create, effects } = await setUp(
   async (defer) => {
     const world = await createWorld();
     defer(() => world.dispose());
-    const contracts = [producer, consumerContract("search"), relay];
+    const contracts = [producerContract, defineConsumerContract("search"), relay];
     const start = (service) =>
       world.startBroker({ contracts, services: [service], clock });
-    const schedules = handler(
+    const schedules = buildHandlers(
       async ({ payload: { n, mode } }, tx) => {
         await waitAtGate(`handler ${n}`);
         const left = failuresLeft.get(n) ?? 0;
@@ -57,8 +57,8 @@ const { world, channel, brokers, relaying, create, effects } = await setUp(
       },
       { batch: false, lingerMs: 60 * MINUTE },
     );
-    const publishing = await start(producerService());
-    const consuming = await start(consumerService("search", [schedules]));
+    const publishing = await start(createProducerService());
+    const consuming = await start(createConsumerService("search", [schedules]));
     const relaying = await start(relayService);
     const { backbone } = consuming;
     const tools = toolsFor(consuming, consuming.logger);

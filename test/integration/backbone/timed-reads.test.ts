@@ -6,13 +6,13 @@ import { withTimedReads } from "../../../mixins/mongo/timed-reads.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { isServerUnreachable } from "../../../mixins/util/errors/failure.ts";
 import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 
 describe("default time limit of database reads", () => {
   const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });
-  const things = withTimedReads(client.db(uniquePrefix())).collection<{ _id: string }>(
-    "things",
-  );
+  const things = withTimedReads(client.db(createUniquePrefix())).collection<{
+    _id: string;
+  }>("things");
   afterAll(() => client.close());
 
   it.each([
@@ -51,7 +51,12 @@ it("a lease renewal times out on the client if MongoDB does not respond", async 
   const client = await MongoClient.connect(proxy.through(testServers().mongoUrl), {
     directConnection: true,
   });
-  const lease = new Lease({ client, database: uniquePrefix(), holder: "a", leaseMs: 50 });
+  const lease = new Lease({
+    client,
+    database: createUniquePrefix(),
+    holder: "a",
+    leaseMs: 50,
+  });
   proxy.swallow();
   const error = await lease.renew(undefined).catch((error) => error);
   proxy.restore();

@@ -12,7 +12,7 @@ import { createWorld } from "../../../proof/world/cluster.ts";
 import {
   type LooseTx,
   type ProbePayload,
-  producer,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -60,7 +60,7 @@ const { broker, channel } = await setUp(async (defer) => {
     { lingerMs: LINGER_MS },
   );
   const broker = await world.startBroker({
-    contracts: [producer, contract],
+    contracts: [producerContract, contract],
     services: [
       domainOf(contract, {
         handlers: {

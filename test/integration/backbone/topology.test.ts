@@ -12,7 +12,11 @@ import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
 import { assertTopology, describeQueueUpgrade } from "../../../mixins/amqp/topology.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
+import {
+  callManagementApi,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
@@ -134,7 +138,7 @@ describe("RabbitMQ topology", () => {
     const remainingBindings: {
       destination: string;
       source: string;
-    }[] = await management("GET", `/api/bindings/${vhost.name}`);
+    }[] = await callManagementApi("GET", `/api/bindings/${vhost.name}`);
     const boundQueues = remainingBindings
       .filter(({ source }) => source === "app.events")
       .map(({ destination }) => destination);

@@ -3,12 +3,12 @@ import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
   type LooseTx,
-  producer,
-  producerService,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import relay from "../../../services/relay/relay.service.ts";
@@ -26,22 +26,22 @@ const { collector, broker } = await setUp(async (defer) => {
     CONSUMER_PREFETCH: BATCH,
   });
   defer(() => world.dispose());
-  const search = handler(async ({ payload: { n, mode } }) => {
+  const search = buildHandlers(async ({ payload: { n, mode } }) => {
     const isFirst = !seen.has(n);
     seen.add(n);
     if (mode === "fail" || (mode === "once" && isFirst))
       throw new TypeError("Olga's tap does not work");
   });
   // This handler waits until the prefetch is full, however slowly the events arrive.
-  const inBatches = handler(async () => {}, {
+  const inBatches = buildHandlers(async () => {}, {
     pattern: "ticket.closed",
     lingerMs: HOUR_MS,
   });
   const broker = await world.startBroker({
-    contracts: [producer, consumerContract("search", ["ticket.*"])],
+    contracts: [producerContract, defineConsumerContract("search", ["ticket.*"])],
     services: [
-      producerService(),
-      consumerService("search", [search, inBatches], ["ticket.*"]),
+      createProducerService(),
+      createConsumerService("search", [search, inBatches], ["ticket.*"]),
       relay,
     ],
   });

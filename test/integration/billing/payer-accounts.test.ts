@@ -7,7 +7,10 @@ import fc from "fast-check";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
+import {
+  findAccountFaults,
+  loadLedgerAccounts,
+} from "../../../proof/world/payer-accounts.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { transfers } from "../../../services/billing/bank-files/repository.ts";
 import { TransferBooker } from "../../../services/billing/bank-matching/transfer-booker.ts";
@@ -63,7 +66,7 @@ const { client, db, transact, house } = await setUp(async (defer) => {
   return { client, db, ...(await billingOn(client, db)) };
 });
 const findViolations = async (): Promise<string[]> =>
-  accountFaults(await readAccounts(db));
+  findAccountFaults(await loadLedgerAccounts(db));
 const loadBalance = async (buildingId: string, account: string): Promise<number> =>
   (await loadTrialBalance(db, buildingId)).find((line) => line.account === account)
     ?.balance ?? 0;

@@ -4,7 +4,7 @@ import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { paidAt, SECRET } from "../../../proof/world/paying.ts";
+import { buildSandboxSettings, SANDBOX_SECRET } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { startSandbox } from "../../../sandbox/server.ts";
 import billing from "../../../services/billing/billing.service.ts";
@@ -20,10 +20,13 @@ const roles: Actor["roles"] = [{ role: "admin", buildingId: null }];
 const meta = { actor: { userId: newId(), sessionId: "s", roles, memberships: [] } };
 
 const { world, sandbox, brokers, payment } = await setUp(async (defer) => {
-  const [world, sandbox] = [await createWorld(), await startSandbox({ secret: SECRET })];
+  const [world, sandbox] = [
+    await createWorld(),
+    await startSandbox({ secret: SANDBOX_SECRET }),
+  ];
   defer(() => world.dispose());
   defer(() => sandbox.close());
-  const env = { ...paidAt(sandbox), REQUEST_TIMEOUT_MS: 120_000 };
+  const env = { ...buildSandboxSettings(sandbox), REQUEST_TIMEOUT_MS: 120_000 };
   const start = () => world.startBroker({ contracts, services: [billing], env });
   const brokers: readonly [ServiceBroker, ServiceBroker] = [await start(), await start()];
   const providerPayment = sandbox.book.create(

@@ -4,7 +4,7 @@ import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
 import { inTransaction, OUTBOX } from "#backbone/operations";
 import { createRegistry } from "#shared/domain/registry";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import {
   ensureWebhookIndexes,
   storeWebhook,
@@ -19,7 +19,7 @@ const { client, db } = await setUp(async (defer) => {
     readConcernLevel: "majority",
   });
   defer(() => client.close());
-  const db = client.db(`${uniquePrefix()}_billing`);
+  const db = client.db(`${createUniquePrefix()}_billing`);
   defer(() => db.dropDatabase());
   await ensureWebhookIndexes(db);
   return { client, db };

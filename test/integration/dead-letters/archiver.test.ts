@@ -7,7 +7,7 @@ import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support
 import { MOVE_AFTER_DELIVERIES } from "../../../mixins/dead-letters/archiver.ts";
 import { checkErasedInTransaction } from "../../../mixins/outbox/erased-people.ts";
 import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { management } from "../../../proof/world/servers.ts";
+import { callManagementApi } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { type DeadLetterDetails, envelope } from "./lab.ts";
@@ -90,8 +90,8 @@ describe("RabbitMQ's delivery limit on the dead-letter queue", () => {
   const limitDeliveries = async (limit: number | null): Promise<void> => {
     const vhost = new URL(lab.world.env.AMQP_URL).pathname.slice(1);
     const path = `/api/policies/${vhost}/impatient`;
-    if (limit === null) return void (await management("DELETE", path));
-    await management("PUT", path, {
+    if (limit === null) return void (await callManagementApi("DELETE", path));
+    await callManagementApi("PUT", path, {
       pattern: "^lab\\.dlq$",
       definition: { "delivery-limit": limit },
       "apply-to": "queues",

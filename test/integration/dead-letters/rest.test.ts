@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
 import { action, defineContract } from "#shared/contract";
-import { urlOf } from "../../../proof/world/cluster.ts";
+import { getGatewayUrl } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -40,7 +40,7 @@ const { lab, base } = await setUp(async (defer) => {
     { and: { contracts: [iam], services: [iamService, gateway as ServiceSchema] } },
   );
   defer(() => lab.dispose());
-  const base = `${urlOf(lab.broker)}/api/v1`;
+  const base = `${getGatewayUrl(lab.broker)}/api/v1`;
   return { lab, base };
 });
 

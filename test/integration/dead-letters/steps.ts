@@ -1,6 +1,6 @@
 /** Helpers for the operator's steps in the dead-letter tests, most of which call the `ops` service. */
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
-import { openLetter } from "../../../proof/world/dead-letters.ts";
+import { buildOpenDeadLetter } from "../../../proof/world/dead-letters.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { type DeadLetterDetails, envelope, type Lab } from "./lab.ts";
 
@@ -31,7 +31,7 @@ export async function insertDeadLetters(
   payload: object,
 ): Promise<string[]> {
   const letters = Array.from({ length: count }, () =>
-    openLetter("lab", code, envelope(payload)),
+    buildOpenDeadLetter("lab", code, envelope(payload)),
   );
   await lab.db.collection<DeadLetter>(DEAD_LETTERS).insertMany(letters);
   return letters.map(({ _id }) => _id);

@@ -5,7 +5,7 @@ import { request } from "node:http";
 import { connect } from "node:net";
 import { describe, expect, it, jest } from "@jest/globals";
 import { RateLimitedError } from "#backbone/basics";
-import { urlOf } from "../../../proof/world/cluster.ts";
+import { getGatewayUrl } from "../../../proof/world/cluster.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import {
   type CounterDoc,
@@ -137,7 +137,7 @@ describe("health endpoints", () => {
     allowServerErrors(503);
     const [, , gateway] = gatewayServices();
     const broker = await world.startBroker({ contracts, services: [gateway, relay] });
-    const ready = await fetch(`${urlOf(broker)}/health/ready`);
+    const ready = await fetch(`${getGatewayUrl(broker)}/health/ready`);
     expect([ready.status, (await ready.json()).status]).toEqual([503, "unavailable"]);
     await broker.stop();
   });
@@ -149,7 +149,7 @@ describe("health endpoints", () => {
       contracts,
       services: [iam, gateway] as never,
     });
-    const ready = await fetch(`${urlOf(broker)}/health/ready`);
+    const ready = await fetch(`${getGatewayUrl(broker)}/health/ready`);
     expect(ready.status).toBe(200);
     expect(await ready.json()).toMatchObject({
       status: "degraded",
@@ -158,7 +158,7 @@ describe("health endpoints", () => {
       ]),
       dependencies: { services: { things: { state: "down" }, iam: { state: "up" } } },
     });
-    const response = await api("/things", {}, urlOf(broker));
+    const response = await api("/things", {}, getGatewayUrl(broker));
     expect([response.status, response.headers.get("retry-after") !== null]).toEqual([
       503,
       true,
@@ -193,7 +193,7 @@ describe("graceful shutdown", () => {
       contracts,
       services: [iam, slow, gateway] as never,
     });
-    const base = urlOf(broker);
+    const base = getGatewayUrl(broker);
     const pending = api("/things", {}, base);
     await inside;
     const stopped = broker.stop();
@@ -210,7 +210,7 @@ describe("graceful shutdown", () => {
 describe("running behind a proxy", () => {
   it("keeps idle connections open for 620 s, and closes them at shutdown", async () => {
     const broker = await world.startBroker({ contracts, services: gatewayServices() });
-    const socket = connect(Number(new URL(urlOf(broker)).port), "127.0.0.1");
+    const socket = connect(Number(new URL(getGatewayUrl(broker)).port), "127.0.0.1");
     socket.write("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n");
     expect(String(await once(socket, "data"))).toContain("Keep-Alive: timeout=620\r\n");
     await Promise.all([broker.stop(), once(socket, "close")]);
@@ -247,7 +247,7 @@ describe("shutdown with a drain notice", () => {
       services: [...gatewayServices(), relay],
       env: { DRAIN_NOTICE_MS: noticeMs },
     });
-    const base = urlOf(broker);
+    const base = getGatewayUrl(broker);
     const waitForReadyStatus = (status: number) =>
       waitFor(async () => (await fetch(`${base}/health/ready`)).status === status, {
         message: `ready: ${status}`,

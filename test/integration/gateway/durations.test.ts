@@ -8,7 +8,7 @@ import { action, defineContract } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import { readAll } from "#shared/files/stream";
 import { buildTableBody } from "#shared/tables/schemas";
-import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
+import { createWorld, getGatewayUrl } from "../../../proof/world/cluster.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
@@ -69,7 +69,7 @@ const post = await setUp(async (defer) => {
     env: { REQUEST_TIMEOUT_MS },
   });
   return (path, type, body) =>
-    fetch(`${urlOf(broker)}/api/v1${path}`, {
+    fetch(`${getGatewayUrl(broker)}/api/v1${path}`, {
       method: "POST",
       headers: { "content-type": type },
       body,

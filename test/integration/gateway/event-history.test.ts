@@ -1,12 +1,12 @@
 /** Tests the REST routes for the event log and an event's history, with the real relay, RabbitMQ and consumers. */
 import { describe, expect, it } from "@jest/globals";
-import { createWorld, urlOf } from "../../../proof/world/cluster.ts";
+import { createWorld, getGatewayUrl } from "../../../proof/world/cluster.ts";
 import {
-  consumerContract,
-  consumerService,
-  handler,
-  producer,
-  producerService,
+  buildHandlers,
+  createConsumerService,
+  createProducerService,
+  defineConsumerContract,
+  producerContract,
 } from "../../../proof/world/probe-domain.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
@@ -26,17 +26,17 @@ const contracts = [
   ...gatewayContracts,
   relayContract,
   analytics,
-  producer,
-  consumerContract("search"),
-  consumerContract("billing"),
-  consumerContract("ai"),
+  producerContract,
+  defineConsumerContract("search"),
+  defineConsumerContract("billing"),
+  defineConsumerContract("ai"),
 ];
 
 const broker = await setUp(async (defer) => {
   const world = await createWorld();
   defer(() => world.dispose());
-  const done = handler(async () => {});
-  const flaky = handler(async (event) => {
+  const done = buildHandlers(async () => {});
+  const flaky = buildHandlers(async (event) => {
     if (flakyHandler.fails && event.payload.mode === "fail")
       throw Object.assign(new Error("boom"), { code: "BOOM" });
   });
@@ -46,9 +46,9 @@ const broker = await setUp(async (defer) => {
       ...gatewayServices(),
       relay,
       analyticsService,
-      producerService(),
-      consumerService("search", [done]),
-      consumerService("billing", [flaky]),
+      createProducerService(),
+      createConsumerService("search", [done]),
+      createConsumerService("billing", [flaky]),
     ],
   });
   return broker;
@@ -58,7 +58,7 @@ const getOps = async (
   path: string,
   token = "admin",
 ): Promise<{ status: number; body: ResponseBody }> => {
-  const response = await fetch(`${urlOf(broker)}/api/v1/ops${path}`, {
+  const response = await fetch(`${getGatewayUrl(broker)}/api/v1/ops${path}`, {
     headers: { authorization: `Bearer ${token}` },
   });
   return { status: response.status, body: await response.json() };
@@ -193,7 +193,7 @@ describe("event log", () => {
     expect((await getOps("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(
       503,
     );
-    const ai = broker.createService(consumerService("ai", []));
+    const ai = broker.createService(createConsumerService("ai", []));
     await broker.waitForServices("ai", 5_000, 20);
     expect((await getOps("/events/01932b6e-7c00-7000-8000-000000000001")).status).toBe(
       404,

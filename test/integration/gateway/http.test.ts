@@ -1,7 +1,7 @@
 /** Tests the gateway's HTTP behaviour: responses, headers, access, CORS, and errors from local and remote services. */
 
 import { describe, expect, it } from "@jest/globals";
-import { urlOf } from "../../../proof/world/cluster.ts";
+import { getGatewayUrl } from "../../../proof/world/cluster.ts";
 import {
   bodyOf,
   contracts,
@@ -185,7 +185,7 @@ describe("CORS", () => {
       env: { CORS_ORIGINS: ["https://app.example.com"], HSTS_SECONDS: 600 },
     });
     const getAllowedOrigin = async (origin: string) =>
-      (await api("/things", { headers: { origin } }, urlOf(broker))).headers.get(
+      (await api("/things", { headers: { origin } }, getGatewayUrl(broker))).headers.get(
         "access-control-allow-origin",
       );
     expect(await getAllowedOrigin("https://app.example.com")).toBe(
@@ -199,7 +199,9 @@ describe("CORS", () => {
     ])
       expect(await getAllowedOrigin(origin)).toBeNull();
     expect(
-      (await api("/things", {}, urlOf(broker))).headers.get("strict-transport-security"),
+      (await api("/things", {}, getGatewayUrl(broker))).headers.get(
+        "strict-transport-security",
+      ),
     ).toContain("max-age=600");
     await broker.stop();
   });

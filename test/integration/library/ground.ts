@@ -6,7 +6,7 @@ import { ServiceBroker } from "moleculer";
 import { MongoClient } from "mongodb";
 import { backbone } from "#backbone";
 import { settled } from "#backbone/testing";
-import { newGround } from "../../../proof/world/ground.ts";
+import { createResources } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import {
   createWhenSettled,
@@ -22,7 +22,7 @@ import {
 export async function libraryGround(defer, servers = testServers()) {
   const client = new MongoClient(servers.mongoUrl, { readConcernLevel: "majority" });
   defer(() => client.close());
-  const { prefix, amqpUrl, release } = await newGround(client, servers);
+  const { prefix, amqpUrl, release } = await createResources(client, servers);
   defer(release);
   const options = {
     mongoUrl: servers.mongoUrl,

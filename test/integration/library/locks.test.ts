@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
-import { within } from "../../../proof/world/waits.ts";
+import { withDeadline } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 
@@ -252,7 +252,7 @@ it("nested transactions with different keys run concurrently, and each only once
       transaction(async (tx) => {
         await tx.lock(`article ${n}`);
         if (++holders === PEOPLE.length) allLocked.resolve();
-        await within(4_000, allLocked.promise);
+        await withDeadline(4_000, allLocked.promise);
       }),
     ),
   );

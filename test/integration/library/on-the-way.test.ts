@@ -8,7 +8,7 @@ import Type from "typebox";
 import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, olderVersion, versionedEvent } from "#backbone/contracts";
 import { createRegistry } from "../../../mixins/contracts/registry.ts";
-import { management, testServers } from "../../../proof/world/servers.ts";
+import { callManagementApi, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
@@ -189,7 +189,7 @@ describe("startup diagnostics", () => {
   it("the start fails with a remedy if the vhost's queue limit is reached", async () => {
     const ground = await libraryGround(defer);
     const vhost = new URL(ground.options.amqpUrl).pathname.slice(1);
-    await management(
+    await callManagementApi(
       "PUT",
       `/api/vhost-limits/${vhost}/max-queues`,
       { value: 3 },

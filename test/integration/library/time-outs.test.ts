@@ -3,7 +3,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import { expect, it, jest } from "@jest/globals";
 import { Collection } from "mongodb";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
-import { testClock } from "../../../proof/world/clock.ts";
+import { createTestClock } from "../../../proof/world/clock.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { runDueJobs, whilePaused } from "../../support/fixtures/pauses.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
@@ -14,7 +14,7 @@ const HOUR = 3_600_000;
 
 async function startShop({ awaited = {}, kind = {}, onDeadLetter, ...options } = {}) {
   const ground = await libraryGround(defer);
-  const clock = testClock();
+  const clock = createTestClock();
   const release = { isBroken: false };
   const end = (tx, _id, status) =>
     tx

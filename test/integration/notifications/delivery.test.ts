@@ -3,7 +3,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { moveAllIn, neighbours, publishEvents } from "../../../proof/world/crowd.ts";
+import {
+  publishEvents,
+  publishMoveIns,
+  publishNewUsers,
+} from "../../../proof/world/crowd.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";
 import { findJobs } from "../../support/find-jobs.ts";
@@ -120,8 +124,8 @@ describe("e-mail delivery", () => {
 
   it("emergency e-mails respect the provider's rate limit, and a password reset does not wait for all of them", async () => {
     const buildingId = newId();
-    const residents = await neighbours(broker, 150);
-    await moveAllIn(broker, residents, buildingId);
+    const residents = await publishNewUsers(broker, 150);
+    await publishMoveIns(broker, residents, buildingId);
     const { id } = await broker.call<{ id: string }, object>("iam.register", {
       email: "forgetful@example.com",
       password: "four words in a row",

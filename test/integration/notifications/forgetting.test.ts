@@ -6,7 +6,11 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { type Neighbour, neighbours, publishEvents } from "../../../proof/world/crowd.ts";
+import {
+  type FakeUser,
+  publishEvents,
+  publishNewUsers,
+} from "../../../proof/world/crowd.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { recordOutcome } from "../../../services/notifications/delivery/outcomes.ts";
 import type {
@@ -31,8 +35,8 @@ describe("erasing a deleted person's notifications", () => {
   const people = () => db().collection<{ _id: string; deleted: boolean }>("people");
   const jobs = () => db().collection<JobDoc>(JOBS);
 
-  async function createDeletedPerson(): Promise<Neighbour> {
-    const [person] = (await neighbours(broker, 1)) as [Neighbour];
+  async function createDeletedPerson(): Promise<FakeUser> {
+    const [person] = (await publishNewUsers(broker, 1)) as [FakeUser];
     await world.whenSettled(() => people().findOne({ _id: person.id }), "the person");
     await publishEvents(broker, "iam", "user.deleted", [
       { userId: person.id, version: 2 },

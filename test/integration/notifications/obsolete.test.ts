@@ -7,10 +7,10 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { insertJobs } from "../../../mixins/outbox/job-row.ts";
 import {
-  moveAllIn,
-  type Neighbour,
-  neighbours,
+  type FakeUser,
   publishEvents,
+  publishMoveIns,
+  publishNewUsers,
 } from "../../../proof/world/crowd.ts";
 import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
 import {
@@ -209,9 +209,9 @@ it("a comment whose removal event arrives first notifies nobody, while one on a 
 });
 
 it("a post that expires while its e-mail is queued is not e-mailed", async () => {
-  const [reader] = (await neighbours(broker, 1)) as [Neighbour];
+  const [reader] = (await publishNewUsers(broker, 1)) as [FakeUser];
   const buildingId = newId();
-  await moveAllIn(broker, [reader], buildingId);
+  await publishMoveIns(broker, [reader], buildingId);
   const expiring = (ms: number) =>
     post(buildingId, { expiresAt: new Date(Date.now() + ms).toISOString() });
   const posts = [await expiring(-1), await expiring(3_600_000)];
@@ -231,9 +231,9 @@ it("a post that expires while its e-mail is queued is not e-mailed", async () =>
 });
 
 it("a resident who has moved out gets neither the digest nor the rest of a broadcast", async () => {
-  const [stays, leaves] = (await neighbours(broker, 2)) as [Neighbour, Neighbour];
+  const [stays, leaves] = (await publishNewUsers(broker, 2)) as [FakeUser, FakeUser];
   const buildingId = newId();
-  await moveAllIn(broker, [stays, leaves], buildingId);
+  await publishMoveIns(broker, [stays, leaves], buildingId);
   const { event } = await post(buildingId);
   await world.settled();
   expect(await of(event, "email")).toHaveLength(2);

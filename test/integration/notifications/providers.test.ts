@@ -4,12 +4,12 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, HOUR_MS, MINUTE_MS, newId } from "#backbone/basics";
-import { testClock } from "../../../proof/world/clock.ts";
-import type { Neighbour } from "../../../proof/world/crowd.ts";
+import { createTestClock } from "../../../proof/world/clock.ts";
+import type { FakeUser } from "../../../proof/world/crowd.ts";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";
 import type { Sms, SmsOutcome } from "../../support/peers/twilio.ts";
 
-const clock = testClock();
+const clock = createTestClock();
 const { smtp, twilio, broker, ask, someone, assign, told, factsOf } =
   await setUpDelivery(clock);
 const countedMetrics: unknown[] = [];
@@ -23,7 +23,7 @@ async function statusAfter(ms: number, event: string, channel: string): Promise<
   const reason = (await factsOf(doc?._id ?? ""))[0]?.[2];
   return [doc?.status, reason].filter(Boolean).join(" ");
 }
-const loadAddressState = async (person: Neighbour, channel: string): Promise<string> =>
+const loadAddressState = async (person: FakeUser, channel: string): Promise<string> =>
   (await ask(person, "getPreferences")).addresses[channel].state;
 const expectCounted = (channel: string, outcome: string): void =>
   expect(countedMetrics).toContainEqual(["channel.attempts.total", { channel, outcome }]);

@@ -4,7 +4,7 @@
  */
 import { expect } from "@jest/globals";
 import { DateTime } from "luxon";
-import { line, workTime } from "../../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import {
   type House,
@@ -242,7 +242,10 @@ const order: Step = async (stage) => {
     `/buildings/${buildingId}/quotes`,
     request,
   );
-  const offer = { lines: line(8_000), ...workTime(new Date(), 48 + 3 * number) };
+  const offer = {
+    lines: buildOfferLines(8_000),
+    ...buildWorkSlot(new Date(), 48 + 3 * number),
+  };
   await stage.ask(provider, "POST", `/quotes/${quote.id}/offers`, offer);
   const { jobId } = await stage.ask(
     pickManager(stage, provider),

@@ -7,7 +7,7 @@ import { once } from "node:events";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "../../../cli/system/processes.ts";
-import { commandOn, type Machine } from "../../../proof/world/machine.ts";
+import { buildMachineCommand, type Machine } from "../../../proof/world/machine.ts";
 
 const COMMAND_MS = 600_000;
 
@@ -58,7 +58,7 @@ export class Host {
     this.#filter("flush ruleset");
     const script = `hostname ${this.name}; for path in /etc /srv /var/lib /var/log; do mount --bind $(basename $path) $path; done; echo; sleep infinity & wait`;
     const options = ["--uts", "--pid", "--mount-proc", "--fork", "--kill-child"];
-    const { file, args } = commandOn(this.#machine, "unshare", [
+    const { file, args } = buildMachineCommand(this.#machine, "unshare", [
       ...options,
       "bash",
       "-ec",
@@ -112,7 +112,7 @@ export class Host {
   }
 
   #filter(rules: string): void {
-    const { file, args } = commandOn(this.#machine, "nft", ["--file", "-"]);
+    const { file, args } = buildMachineCommand(this.#machine, "nft", ["--file", "-"]);
     execFileSync(file, args, { input: `${rules}\n` });
   }
 }

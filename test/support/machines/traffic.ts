@@ -6,7 +6,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { matches } from "#backbone/support";
 import type { Rest } from "../../../proof/world/product.ts";
-import { within } from "../../../proof/world/waits.ts";
+import { withDeadline } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { until } from "./servers.ts";
 
@@ -54,7 +54,7 @@ export class Traffic {
       let pendingRequest: { key: string; since: number } | undefined;
       for (let count = 0; count < MAX_REQUESTS && (pendingRequest || !isOver); count++) {
         pendingRequest ??= { key: crypto.randomUUID(), since: Date.now() };
-        const { status, body } = await within(
+        const { status, body } = await withDeadline(
           RESPONSE_TIMEOUT_MS,
           rest.post("/tickets", ticket, { "idempotency-key": pendingRequest.key }),
         ).catch((error: Error) => ({ status: error.message, body: undefined }));

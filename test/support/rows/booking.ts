@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: resources, bookings, series, waiting lists and calendar feeds. */
 
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
 import {
   building,
@@ -18,7 +18,7 @@ const SAUNA = {
   unit: "hour",
   openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }],
 };
-const sauna = async ({ as, buildingId }: House, rules: object = {}) =>
+const sauna = async ({ as, buildingId }: MatrixFixture, rules: object = {}) =>
   (
     await as("managerA").post(`/buildings/${buildingId}/resources`, {
       ...SAUNA,
@@ -34,7 +34,7 @@ const SOON = {
 /** A resident makes the booking in a new sauna, so that bookings do not collide. */
 export const booked =
   (rules: object = {}) =>
-  async (house: House) => {
+  async (house: MatrixFixture) => {
     const { id: resourceId } = await sauna(house, rules);
     return (await house.as("residentA").post("/bookings", { resourceId, ...SOON })).body;
   };
@@ -45,23 +45,23 @@ const OWN: Outcomes = { ok: ["residentA"], others: 404 };
 /** A resident makes the series. */
 const series =
   (rules: object = {}) =>
-  async (house: House): Promise<{ id: string }> => {
+  async (house: MatrixFixture): Promise<{ id: string }> => {
     const { id: resourceId } = await sauna(house, rules);
     const asked = { resourceId, ...SOON, every: "day", count: 2 };
     return (await house.as("residentA").post("/booking-series", asked)).body;
   };
-const takenSauna = async (house: House): Promise<{ id: string }> => {
+const takenSauna = async (house: MatrixFixture): Promise<{ id: string }> => {
   const { id } = await sauna(house);
   await house.as("managerA").post("/bookings", { resourceId: id, ...SOON });
   return { id };
 };
-const place = async (house: House): Promise<{ id: string }> =>
+const place = async (house: MatrixFixture): Promise<{ id: string }> =>
   (
     await house
       .as("residentA")
       .post(`/resources/${(await takenSauna(house)).id}/waiting`, SOON)
   ).body;
-const feed = async ({ as }: House): Promise<{ id: string; url: string }> =>
+const feed = async ({ as }: MatrixFixture): Promise<{ id: string; url: string }> =>
   (await as("residentA").post("/calendar-feeds", {})).body;
 
 export const bookingRows: Record<string, Row> = {

@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: posts, notices, moderation and conversations. */
 
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import {
   idOf,
   MANAGER,
@@ -29,7 +29,7 @@ const NOT_AUTHOR: Outcomes = {
   others: 404,
 };
 const IN_CONVERSATION: Outcomes = { ok: ["residentA", "staffA"], others: 404 };
-const post = async ({ as, buildingId }: House) =>
+const post = async ({ as, buildingId }: MatrixFixture) =>
   (
     await as("residentA").post("/posts", {
       buildingId,
@@ -37,33 +37,36 @@ const post = async ({ as, buildingId }: House) =>
       body: "The cellar is full.",
     })
   ).body;
-const comment = async (house: House) =>
+const comment = async (house: MatrixFixture) =>
   (
     await house
       .as("residentA")
       .post(`/posts/${(await post(house)).id}/comments`, { body: "Mine too." })
   ).body;
-const flag = async (house: House) =>
+const flag = async (house: MatrixFixture) =>
   (
     await house
       .as("staffA")
       .post(`/posts/${(await post(house)).id}/flags`, { reason: "spam" })
   ).body;
-const conversation = async ({ as, buildingId, staffId }: House) =>
+const conversation = async ({ as, buildingId, staffId }: MatrixFixture) =>
   (
     await as("residentA").post("/conversations", {
       buildingId,
       participantIds: [staffId],
     })
   ).body;
-const message = async (house: House) => {
+const message = async (house: MatrixFixture) => {
   const { id } = await conversation(house);
   return (
     await house.as("residentA").post(`/conversations/${id}/messages`, { body: "Hello." })
   ).body;
 };
 
-const announcement = async ({ as, buildingId }: House): Promise<{ id: string }> => {
+const announcement = async ({
+  as,
+  buildingId,
+}: MatrixFixture): Promise<{ id: string }> => {
   const sent = {
     buildingId,
     kind: "announcement",
@@ -76,7 +79,7 @@ const announcement = async ({ as, buildingId }: House): Promise<{ id: string }> 
 const TOMORROW = new Date(Date.now() + 24 * 3_600_000).toISOString();
 let known: Promise<string> | undefined;
 /** The neighbour is created once, and is none of the callers. */
-const neighbour = (house: House): Promise<string> => {
+const neighbour = (house: MatrixFixture): Promise<string> => {
   known ??= house.another("residentA").then(async ({ id, email }) => {
     const path = `/members?buildingId=${house.buildingId}&q=${email.split("@")[0]}`;
     await house.rest.whenSettled(

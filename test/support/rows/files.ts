@@ -1,14 +1,14 @@
 /** Rows of the authorization matrix: files of content and of tickets. */
 
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
 import { type Asked, MANAGER, NEIGHBOUR, type Outcomes, type Row, SELF } from "./row.ts";
 
 const OWN: Outcomes = { ok: ["residentA"], others: 404 };
 
-const file = async ({ as }: House): Promise<{ id: string; url: string }> =>
+const file = async ({ as }: MatrixFixture): Promise<{ id: string; url: string }> =>
   (await as("residentA").call("POST", "/files?name=a.png", PNG)).body;
-const attachment = async ({ as, unitId }: House): Promise<Asked> => {
+const attachment = async ({ as, unitId }: MatrixFixture): Promise<Asked> => {
   const sent = { unitId, category: "other", title: "A tap", description: "It drips." };
   const { id } = (await as("residentA").post("/tickets", sent)).body;
   const { body } = await as("residentA").call(
@@ -21,7 +21,7 @@ const attachment = async ({ as, unitId }: House): Promise<Asked> => {
 const tokenOf = ({ url }: { url: string }): string | undefined => url.split("/").at(-1);
 
 /** House rules, with the link to their file. */
-const rules = async ({ as, buildingId }: House): Promise<Asked> => {
+const rules = async ({ as, buildingId }: MatrixFixture): Promise<Asked> => {
   const path = `/buildings/${buildingId}/documents?title=Rules&kind=house_rules&tell=false&name=a.png`;
   const { body } = await as("managerA").call("POST", path, PNG);
   return { id: body.id, token: tokenOf(body.file), title: "House rules" };

@@ -1,16 +1,16 @@
 /** Rows of the authorization matrix: deputies of managers, and the time zone of a building. */
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { building, idOf, MANAGER, type Outcomes, type Row } from "./row.ts";
 
 const NEXT_WEEK = new Date(Date.now() + 7 * 24 * 3_600_000).toISOString();
 const SEES: Outcomes = { ok: ["managerA", "admin"], others: 404 };
 
-const named = async ({ another, buildingId }: House) => ({
+const named = async ({ another, buildingId }: MatrixFixture) => ({
   userId: (await another("staffA")).id,
   buildingIds: [buildingId],
   to: NEXT_WEEK,
 });
-const deputy = async (house: House): Promise<{ id: string }> =>
+const deputy = async (house: MatrixFixture): Promise<{ id: string }> =>
   (await house.as("managerA").post("/deputies", await named(house))).body;
 
 export const houseRows: Record<string, Row> = {

@@ -1,14 +1,14 @@
 /** Rows of the authorization matrix: API keys and webhooks. */
 
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { idOf, MANAGER, type Row, SELF } from "./row.ts";
 
 const KEY = { name: "Lift monitor", scopes: ["tickets:read"] };
-const apiKey = async ({ as, buildingId }: House) =>
+const apiKey = async ({ as, buildingId }: MatrixFixture) =>
   (await as("managerA").post("/api-keys", { ...KEY, buildingIds: [buildingId] })).body;
 const HOOK = { url: "https://example.com/hooks", eventTypes: ["ticket.created"] };
-const hook = async ({ as, buildingId }: House) =>
+const hook = async ({ as, buildingId }: MatrixFixture) =>
   (
     await as("managerA").post("/webhook-endpoints", {
       ...HOOK,

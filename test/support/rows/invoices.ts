@@ -1,18 +1,18 @@
 /** Rows of the authorization matrix: invoices, house fees, bank statements, books. */
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { camt, IBAN } from "../camt.ts";
 import { building, idOf, MANAGER, PAYER_OR_MANAGER, PUBLIC, type Row } from "./row.ts";
 
-const newInvoice = ({ buildingId, residentId }: House) => ({
+const newInvoice = ({ buildingId, residentId }: MatrixFixture) => ({
   buildingId,
   payerId: residentId,
   lines: [{ text: "Key", unitPrice: 100 }],
 });
 const billing = new Map<string, Promise<unknown>>();
 /** Sets up billing for building A, once. */
-export const canBill = ({ as, buildingId }: House): Promise<unknown> => {
+export const canBill = ({ as, buildingId }: MatrixFixture): Promise<unknown> => {
   const settings = { currency: "EUR", iban: IBAN, country: "DE" };
   const set =
     billing.get(buildingId) ??
@@ -21,11 +21,11 @@ export const canBill = ({ as, buildingId }: House): Promise<unknown> => {
   return set;
 };
 /** The invoice is addressed to residentA. */
-const invoice = async (house: House) => {
+const invoice = async (house: MatrixFixture) => {
   await canBill(house);
   return (await house.as("managerA").post("/invoices", newInvoice(house))).body;
 };
-export const issued = async (house: House) =>
+export const issued = async (house: MatrixFixture) =>
   (await house.as("managerA").post(`/invoices/${(await invoice(house)).id}/issue`)).body;
 const HOUSE_FEE = {
   name: "House fee",
@@ -34,7 +34,7 @@ const HOUSE_FEE = {
   interval: "month",
   from: "2026-01-01",
 };
-const plan = async (house: House) => {
+const plan = async (house: MatrixFixture) => {
   await canBill(house);
   return (
     await house
@@ -42,18 +42,18 @@ const plan = async (house: House) => {
       .post(`/buildings/${house.buildingId}/charge-plans`, HOUSE_FEE)
   ).body;
 };
-const run = async (house: House) =>
+const run = async (house: MatrixFixture) =>
   (
     await house
       .as("managerA")
       .post(`/charge-plans/${(await plan(house)).id}/runs`, { period: "2026-01" })
   ).body;
-const billed = async (house: House) => {
+const billed = async (house: MatrixFixture) => {
   await canBill(house);
   return building(house);
 };
 /** An issued run whose payer has no login and no e-mail address. */
-const printable = async (house: House) => {
+const printable = async (house: MatrixFixture) => {
   const manager = house.as("managerA");
   await manager.call("PUT", `/buildings/${house.buildingId}/fee-units`, {
     units: [{ unitId: house.unitId, holders: [{ name: "Olga" }] }],
@@ -66,7 +66,7 @@ const printable = async (house: House) => {
   return { id };
 };
 /** A statement with one transfer of a stranger, which waits for a decision. */
-const imported = async (house: House) => {
+const imported = async (house: MatrixFixture) => {
   await canBill(house);
   const [manager, path] = [house.as("managerA"), `/buildings/${house.buildingId}`];
   const file = camt([{ amount: "1.00", text: newId() }]);
@@ -84,7 +84,7 @@ const imported = async (house: House) => {
 };
 
 /** The payment is recorded by hand. */
-export const received = async (house: House) =>
+export const received = async (house: MatrixFixture) =>
   (
     await house
       .as("managerA")

@@ -1,8 +1,8 @@
 /** The marketplace's rows of the authorization matrix. */
 
 import { newId } from "#backbone/basics";
-import { WINDOWS, workTime } from "../../../proof/world/market.ts";
-import type { House } from "../../../proof/world/matrix.ts";
+import { buildWorkSlot, WINDOW_CLEANING } from "../../../proof/world/market.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { type Body, type Person, PNG } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { ADMIN, building, failingWith, MANAGER, type Outcomes, SELF } from "./row.ts";
@@ -15,7 +15,7 @@ interface Firm {
 const firms = new Map<string, Promise<Firm>>();
 
 /** Creates a provider of building A once per name. All but "applicant" are verified and have a listing. */
-async function firmOf(house: House, name: string): Promise<Firm> {
+async function firmOf(house: MatrixFixture, name: string): Promise<Firm> {
   const { rest, admin, buildingId } = house;
   const found = async (): Promise<Firm> => {
     const person = await rest.newPerson(admin, `${name}-${newId().slice(-12)}`);
@@ -28,7 +28,10 @@ async function firmOf(house: House, name: string): Promise<Firm> {
       200,
       rest.as(admin).post(`/providers/${body.id}/admit`, { buildingId }),
     );
-    const listing = await rest.ok(201, rest.as(person).post("/listings", WINDOWS));
+    const listing = await rest.ok(
+      201,
+      rest.as(person).post("/listings", WINDOW_CLEANING),
+    );
     return { person, providerId: body.id, listingId: listing.body.id };
   };
   const known = firms.get(name) ?? found();
@@ -36,45 +39,47 @@ async function firmOf(house: House, name: string): Promise<Firm> {
   return known;
 }
 
-const provider = async (house: House) => ({
+const provider = async (house: MatrixFixture) => ({
   id: (await firmOf(house, "firm")).providerId,
 });
-const listing = async (house: House) => ({ id: (await firmOf(house, "firm")).listingId });
+const listing = async (house: MatrixFixture) => ({
+  id: (await firmOf(house, "firm")).listingId,
+});
 /** These three helpers restore the provider's state, because the previous caller may have changed it. */
-const suspended = async (house: House) => {
+const suspended = async (house: MatrixFixture) => {
   const { providerId: id } = await firmOf(house, "other");
   await house.rest.as(house.admin).post(`/providers/${id}/suspend`, { reason: "So." });
   return { id };
 };
-const verified = async (house: House) => {
+const verified = async (house: MatrixFixture) => {
   const { providerId: id } = await firmOf(house, "other");
   await house.rest.as(house.admin).post(`/providers/${id}/verify`);
   return { id, reason: "So." };
 };
-const waiting = async (house: House) => {
+const waiting = async (house: MatrixFixture) => {
   const { person, providerId: id } = await firmOf(house, "applicant");
   await house.rest.as(person).post(`/providers/${id}/submit`);
   return { id, reason: "So." };
 };
 
 /** residentA asks for the quote. */
-async function quote(house: House): Promise<Body> {
+async function quote(house: MatrixFixture): Promise<Body> {
   const { listingId } = await firmOf(house, "firm");
   const asked = house.as("residentA").post("/quotes", { listingId, description: "Six." });
   return (await house.rest.ok(201, asked)).body;
 }
 let days = 1;
-const offered = async (house: House) => {
+const offered = async (house: MatrixFixture) => {
   const [{ id }, { person }] = [await quote(house), await firmOf(house, "firm")];
   const offer = {
     lines: [{ text: "Work", amount: 100 }],
-    ...workTime(new Date(), 24 * ++days),
+    ...buildWorkSlot(new Date(), 24 * ++days),
   };
   await house.rest.ok(200, house.rest.as(person).post(`/quotes/${id}/offers`, offer));
   return { id };
 };
 /** managerA orders it for the building. */
-async function orderedOnAccount(house: House) {
+async function orderedOnAccount(house: MatrixFixture) {
   const { rest, buildingId } = house;
   const [manager, { listingId, person }] = [
     house.as("managerA"),
@@ -84,7 +89,7 @@ async function orderedOnAccount(house: House) {
   const { id } = (await rest.ok(201, asked)).body;
   const offer = {
     lines: [{ text: "Work", amount: 100 }],
-    ...workTime(new Date(), 24 * ++days),
+    ...buildWorkSlot(new Date(), 24 * ++days),
   };
   await rest.ok(200, rest.as(person).post(`/quotes/${id}/offers`, offer));
   const order = manager.post(`/quotes/${id}/accept`, {
@@ -102,7 +107,7 @@ async function orderedOnAccount(house: House) {
   return { id: jobId };
 }
 /** The job is not paid yet. */
-const job = async (house: House) => {
+const job = async (house: MatrixFixture) => {
   const { id } = await offered(house);
   return {
     id: (await house.as("residentA").post(`/quotes/${id}/accept`, { offerVersion: 1 }))
@@ -110,14 +115,14 @@ const job = async (house: House) => {
   };
 };
 /** A document is visible only to its provider and to those who decide on the provider. */
-const document = async (house: House) => {
+const document = async (house: MatrixFixture) => {
   const { person, providerId: id } = await firmOf(house, "firm");
   const path = `/providers/${id}/documents?kind=insurance`;
   const made = await house.rest.ok(201, house.rest.as(person).call("POST", path, PNG));
   const { id: documentId } = made.body;
   return { id, documentId };
 };
-const photo = async (house: House) => {
+const photo = async (house: MatrixFixture) => {
   const { person, listingId: id } = await firmOf(house, "firm");
   const made = await house.rest
     .as(person)
@@ -125,7 +130,7 @@ const photo = async (house: House) => {
   const { id: photoId = newId(), url = "" } = made.body;
   return { id, photoId, token: url.split("/").at(-1) };
 };
-const inBuilding = ({ buildingId }: House) => ({ buildingId });
+const inBuilding = ({ buildingId }: MatrixFixture) => ({ buildingId });
 
 /** Residents and staff of the building are allowed. */
 const NEIGHBOUR: Outcomes = {
@@ -147,7 +152,7 @@ export const marketRows = {
   "marketplace.createProvider": {
     gets: SELF,
     ends: true as const,
-    asks: ({ buildingId }: House) => ({
+    asks: ({ buildingId }: MatrixFixture) => ({
       name: "New",
       categories: ["other"],
       buildingIds: [buildingId],
@@ -157,7 +162,7 @@ export const marketRows = {
   "marketplace.getProvider": { gets: NEIGHBOUR, asks: provider },
   "marketplace.updateProvider": {
     gets: OWNER,
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       ...(await provider(house)),
       description: "Better.",
     }),
@@ -168,21 +173,21 @@ export const marketRows = {
   "marketplace.suspendProvider": { gets: MANAGER, asks: verified },
   "marketplace.admitProvider": {
     gets: MANAGER,
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       ...inBuilding(house),
       id: (await verified(house)).id,
     }),
   },
   "marketplace.dismissProvider": {
     gets: MANAGER,
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       ...inBuilding(house),
       id: (await verified(house)).id,
     }),
   },
   "marketplace.createDocument": {
     gets: { 403: ["managerA", "admin"], others: 404 },
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       ...(await provider(house)),
       kind: "insurance",
       file: PNG,
@@ -206,22 +211,22 @@ export const marketRows = {
   },
   "marketplace.updatePlace": {
     gets: MANAGER,
-    asks: (house: House) => ({ ...building(house), commissionRate: 900 }),
+    asks: (house: MatrixFixture) => ({ ...building(house), commissionRate: 900 }),
   },
   // No caller has a provider's profile.
   "marketplace.createListing": {
     gets: failingWith(409, SELF),
-    asks: () => WINDOWS,
+    asks: () => WINDOW_CLEANING,
   },
   "marketplace.listListings": { gets: NEIGHBOUR, asks: inBuilding },
   "marketplace.getListing": { gets: NEIGHBOUR, asks: listing },
   "marketplace.updateListing": {
     gets: OWNER,
-    asks: async (house: House) => ({ ...(await listing(house)), priceFrom: 1 }),
+    asks: async (house: MatrixFixture) => ({ ...(await listing(house)), priceFrom: 1 }),
   },
   "marketplace.createPhoto": {
     gets: OWNER,
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       ...(await listing(house)),
       name: "a.png",
       file: PNG,
@@ -237,14 +242,14 @@ export const marketRows = {
   },
   "marketplace.createQuote": {
     gets: NEIGHBOUR,
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       listingId: (await listing(house)).id,
       description: "Six.",
     }),
   },
   "marketplace.createDirectQuote": {
     gets: MANAGER,
-    asks: async (house: House) => {
+    asks: async (house: MatrixFixture) => {
       const { person } = await firmOf(house, "firm");
       await house.rest.settled();
       return {
@@ -257,28 +262,31 @@ export const marketRows = {
   },
   "marketplace.listQuotePhotos": {
     gets: CUSTOMER,
-    asks: async (house: House) => ({ id: (await quote(house)).id }),
+    asks: async (house: MatrixFixture) => ({ id: (await quote(house)).id }),
   },
   "marketplace.listQuotes": { gets: SELF },
   "marketplace.getQuote": {
     gets: CUSTOMER,
-    asks: async (house: House) => ({ id: (await quote(house)).id }),
+    asks: async (house: MatrixFixture) => ({ id: (await quote(house)).id }),
   },
   "marketplace.makeOffer": {
     gets: failingWith(403, CUSTOMER),
-    asks: async (house: House) => ({
+    asks: async (house: MatrixFixture) => ({
       id: (await quote(house)).id,
       lines: [{ text: "Work", amount: 100 }],
-      ...workTime(new Date()),
+      ...buildWorkSlot(new Date()),
     }),
   },
   "marketplace.counterQuote": {
     gets: CUSTOMER,
-    asks: async (house: House) => ({ ...(await offered(house)), amount: 90 }),
+    asks: async (house: MatrixFixture) => ({ ...(await offered(house)), amount: 90 }),
   },
   "marketplace.acceptQuote": {
     gets: CUSTOMER,
-    asks: async (house: House) => ({ ...(await offered(house)), offerVersion: 1 }),
+    asks: async (house: MatrixFixture) => ({
+      ...(await offered(house)),
+      offerVersion: 1,
+    }),
   },
   "marketplace.declineQuote": { gets: CUSTOMER, asks: offered },
   "marketplace.withdrawQuote": { gets: CUSTOMER, asks: offered },
@@ -289,12 +297,15 @@ export const marketRows = {
   "marketplace.getJob": { gets: PARTY, asks: job },
   "marketplace.transitionJob": {
     gets: { ok: ["residentA"], 409: ["managerA", "admin"], others: 404 },
-    asks: async (house: House) => ({ ...(await job(house)), to: "cancelled" }),
+    asks: async (house: MatrixFixture) => ({ ...(await job(house)), to: "cancelled" }),
   },
   // The job is not paid yet.
   "marketplace.moveJob": {
     gets: { 409: ["residentA", "managerA", "admin"], others: 404 },
-    asks: async (house: House) => ({ ...(await job(house)), ...workTime(new Date()) }),
+    asks: async (house: MatrixFixture) => ({
+      ...(await job(house)),
+      ...buildWorkSlot(new Date()),
+    }),
   },
   "marketplace.previewJobCancellation": {
     gets: { ok: ["residentA"], 409: ["managerA", "admin"], others: 404 },
@@ -302,7 +313,7 @@ export const marketRows = {
   },
   "marketplace.createReview": {
     gets: { 403: ["managerA", "admin"], 409: ["residentA"], others: 404 },
-    asks: async (house: House) => ({ ...(await job(house)), stars: 5 }),
+    asks: async (house: MatrixFixture) => ({ ...(await job(house)), stars: 5 }),
   },
   "marketplace.listJobReviews": { gets: PARTY, asks: job },
   "marketplace.listProviderReviews": { gets: NEIGHBOUR, asks: provider },

@@ -1,6 +1,6 @@
 /** Rows of the authorization matrix: payer accounts, and decisions about transfers. */
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import type { Body } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { camt } from "../camt.ts";
@@ -16,23 +16,26 @@ import {
 } from "./row.ts";
 
 const day = "2026-01-31";
-const post = async (house: House, path: string, body: object = {}): Promise<Body> =>
-  (await house.as("managerA").post(path, body)).body;
+const post = async (
+  house: MatrixFixture,
+  path: string,
+  body: object = {},
+): Promise<Body> => (await house.as("managerA").post(path, body)).body;
 
 /** The account of residentA. */
-const own = async (house: House) => ({ id: (await issued(house)).accountId });
+const own = async (house: MatrixFixture) => ({ id: (await issued(house)).accountId });
 /** An account of its own for each call, so that its credit pays no invoice of another row. */
-const fresh = async (house: House): Promise<Body> => {
+const fresh = async (house: MatrixFixture): Promise<Body> => {
   await canBill(house);
   return post(house, `/buildings/${house.buildingId}/payer-accounts`, { name: newId() });
 };
-const receipt = async (house: House, way = "cash"): Promise<Body> =>
+const receipt = async (house: MatrixFixture, way = "cash"): Promise<Body> =>
   post(house, `/payer-accounts/${(await fresh(house)).id}/receipts`, {
     way,
     day,
     amount: 100,
   });
-const allocation = async (house: House): Promise<Body> => {
+const allocation = async (house: MatrixFixture): Promise<Body> => {
   const { id, accountId } = await receipt(house);
   await post(house, `/payer-accounts/${accountId}/opening-balance`, { day, amount: 100 });
   const path = `/payer-accounts/${accountId}/allocations?itemId=${id}`;
@@ -40,7 +43,7 @@ const allocation = async (house: House): Promise<Body> => {
 };
 
 /** A stranger's credit and a debit of the same amount. */
-async function entries(house: House): Promise<{ credit: Body; debit: Body }> {
+async function entries(house: MatrixFixture): Promise<{ credit: Body; debit: Body }> {
   await canBill(house);
   const [manager, path] = [house.as("managerA"), `/buildings/${house.buildingId}`];
   const entry = { amount: "1.00", day, text: newId() };
@@ -57,7 +60,8 @@ async function entries(house: House): Promise<{ credit: Body; debit: Body }> {
     { message: "the entries to be booked" },
   );
 }
-const credit = async (house: House): Promise<Body> => (await entries(house)).credit;
+const credit = async (house: MatrixFixture): Promise<Body> =>
+  (await entries(house)).credit;
 
 export const payerRows: Record<string, Row> = {
   "billing.listPayerAccounts": { gets: MANAGER, asks: building },

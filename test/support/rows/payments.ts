@@ -1,8 +1,8 @@
 /** Rows of the authorization matrix: payments and refunds. */
 
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
-import type { startTill } from "../../../proof/world/paying.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { startProductWithPayments } from "../../../proof/world/paying.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { booked } from "./booking.ts";
 import {
@@ -17,19 +17,22 @@ import {
   SELF,
 } from "./row.ts";
 
-export type Till = Awaited<ReturnType<typeof startTill>>;
+export type Till = Awaited<ReturnType<typeof startProductWithPayments>>;
 
 export function paymentRows(till: Till): Record<string, Row> {
   /** These payments are for bookings of residentA. They are made once, because no caller uses them up. */
   const payments = new Map<boolean, Promise<{ id: string }>>();
   const payment =
     (isPaid = false) =>
-    (house: House): Promise<{ id: string }> => {
+    (house: MatrixFixture): Promise<{ id: string }> => {
       const made = payments.get(isPaid) ?? asksToPay(house, isPaid);
       payments.set(isPaid, made);
       return made;
     };
-  async function asksToPay(house: House, isPaid: boolean): Promise<{ id: string }> {
+  async function asksToPay(
+    house: MatrixFixture,
+    isPaid: boolean,
+  ): Promise<{ id: string }> {
     const booking = await booked({ price: 500 })(house);
     const { id } = await till.paymentOf(house.residentA, booking.id);
     if (!isPaid) return { id };

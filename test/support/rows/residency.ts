@@ -1,18 +1,18 @@
 /** Rows of the authorization matrix: buildings, units, contacts and residencies. */
 
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { ADMIN, building, failingWith, idOf, MANAGER, type Row, SELF } from "./row.ts";
 
-const code = async ({ as, unitId }: House) =>
+const code = async ({ as, unitId }: MatrixFixture) =>
   (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
 /** A claim of somebody who waits for the manager. */
-const claim = async ({ rest, another, unitId }: House) => {
+const claim = async ({ rest, another, unitId }: MatrixFixture) => {
   const person = await another("provider");
   return (await rest.as(person).post("/residencies", { unitId, relation: "tenant" }))
     .body;
 };
-const verified = async ({ rest, as, admin, unitId }: House) => {
+const verified = async ({ rest, as, admin, unitId }: MatrixFixture) => {
   const person = await rest.newPerson(admin, `tenant-${newId().slice(-12)}`);
   const { code: secret } = (await as("managerA").post(`/units/${unitId}/codes`, {})).body;
   return (
@@ -21,9 +21,9 @@ const verified = async ({ rest, as, admin, unitId }: House) => {
       .post("/residencies", { unitId, relation: "family", code: secret })
   ).body;
 };
-const unit = async ({ as, buildingId }: House) =>
+const unit = async ({ as, buildingId }: MatrixFixture) =>
   (await as("managerA").post(`/buildings/${buildingId}/units`, { name: newId() })).body;
-const contact = async ({ as, unitId }: House) =>
+const contact = async ({ as, unitId }: MatrixFixture) =>
   (
     await as("managerA").post(`/units/${unitId}/contacts`, {
       email: `${newId()}@example.com`,

@@ -1,5 +1,5 @@
 /** A row of the authorization matrix: what each kind of caller gets for a well-formed request about building A. */
-import type { ActorName, House } from "../../../proof/world/matrix.ts";
+import type { ActorName, MatrixFixture } from "../../../proof/world/matrix.ts";
 
 export interface Asked {
   /** Each field goes into the path, the query or the body, as the route defines. */
@@ -19,7 +19,7 @@ export interface Outcomes {
 export interface Row {
   gets: Outcomes | typeof PUBLIC;
   /** It is made anew for each caller who may use up its object. */
-  asks?: (house: House) => Asked | Promise<Asked>;
+  asks?: (house: MatrixFixture) => Asked | Promise<Asked>;
   /** The action changes the caller's account or session, so each call needs a new person. */
   ends?: true;
 }
@@ -61,11 +61,11 @@ export function findOutcome({ others, ...named }: Outcomes, actor: ActorName): O
   return status === "ok" ? status : Number(status);
 }
 
-export const building = ({ buildingId }: House) => ({ id: buildingId });
+export const building = ({ buildingId }: MatrixFixture) => ({ id: buildingId });
 /** Builds a request from an object's id and the fields in `more`. */
 export const idOf =
   (
-    make: (house: House) => Promise<{ id: string }>,
-    more: (house: House) => Asked = () => ({}),
+    make: (house: MatrixFixture) => Promise<{ id: string }>,
+    more: (house: MatrixFixture) => Asked = () => ({}),
   ) =>
-  async (house: House) => ({ id: (await make(house)).id, ...more(house) });
+  async (house: MatrixFixture) => ({ id: (await make(house)).id, ...more(house) });

@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: tickets and the service desk. */
 
 import { newId } from "#backbone/basics";
-import type { House } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "../../../proof/world/matrix.ts";
 import { PNG } from "../../../proof/world/product.ts";
 import { building, idOf, MANAGER, MEMBER, type Outcomes, type Row, SELF } from "./row.ts";
 
@@ -19,7 +19,7 @@ const SEES_TICKETS: Outcomes = {
   ok: ["residentA", "staffA", "managerA", "admin"],
   others: 404,
 };
-const ticket = async ({ as, unitId }: House) =>
+const ticket = async ({ as, unitId }: MatrixFixture) =>
   (
     await as("residentA").post("/tickets", {
       unitId,
@@ -28,15 +28,15 @@ const ticket = async ({ as, unitId }: House) =>
       description: "It drips.",
     })
   ).body;
-const view = async ({ as }: House) =>
+const view = async ({ as }: MatrixFixture) =>
   (await as("staffA").post("/ticket-views", { name: "Mine" })).body;
-const area = async ({ as, buildingId }: House) =>
+const area = async ({ as, buildingId }: MatrixFixture) =>
   (await as("managerA").post(`/buildings/${buildingId}/common-areas`, { name: newId() }))
     .body;
-const team = async ({ as, buildingId }: House) =>
+const team = async ({ as, buildingId }: MatrixFixture) =>
   (await as("managerA").post(`/buildings/${buildingId}/teams`, { name: "Night" })).body;
 const OUTAGE = { title: "No power", text: "We are looking for the fault." };
-const incident = async ({ as, buildingId }: House) =>
+const incident = async ({ as, buildingId }: MatrixFixture) =>
   (await as("staffA").post(`/buildings/${buildingId}/incidents`, OUTAGE)).body;
 
 export const ticketRows: Record<string, Row> = {

@@ -7,7 +7,10 @@ import type { CallingOptions } from "moleculer";
 import { newId } from "#backbone/basics";
 import type { ParamsOf, ResultOf } from "#shared/contract";
 import { findDailyFaults } from "../../../proof/world/daily-books.ts";
-import { accountFaults, readAccounts } from "../../../proof/world/payer-accounts.ts";
+import {
+  findAccountFaults,
+  loadLedgerAccounts,
+} from "../../../proof/world/payer-accounts.ts";
 import schema from "../../../services/billing/billing.service.ts";
 import { camt, type Entry } from "../camt.ts";
 import { newActor } from "./actors.ts";
@@ -74,8 +77,8 @@ export async function setUpBilling(options: ServiceOptions = {}) {
   });
   const day = await startAtNoon(billing.clock);
   afterEach(async () => {
-    const books = await readAccounts(billing.db);
-    expect([...accountFaults(books), ...findDailyFaults(books)]).toEqual([]);
+    const books = await loadLedgerAccounts(billing.db);
+    expect([...findAccountFaults(books), ...findDailyFaults(books)]).toEqual([]);
   });
 
   async function openHouse() {

@@ -28,8 +28,8 @@ import { backboneOptions } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { isolateWithPrefix } from "../../../mixins/testing/isolate.ts";
-import { type TestClock, testClock } from "../../../proof/world/clock.ts";
-import { keptDatabases } from "../../../proof/world/ground.ts";
+import { createTestClock, type TestClock } from "../../../proof/world/clock.ts";
+import { acquirePooledDatabases } from "../../../proof/world/ground.ts";
 import { testServers } from "../../../proof/world/servers.ts";
 import { DEADLINE_MS } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
@@ -88,7 +88,7 @@ export const setUpService = (
   setUp(async (defer) => {
     const answers = { ...options.answers };
     const mistakes: string[] = [];
-    const clock = options.clock ?? testClock();
+    const clock = options.clock ?? createTestClock();
     const env = {
       ...readEnv({
         NODE_ENV: "test",
@@ -105,7 +105,7 @@ export const setUpService = (
       },
     });
     await using client = new MongoClient(env.MONGO_URL);
-    const { prefix, release } = await keptDatabases(client, schema.name);
+    const { prefix, release } = await acquirePooledDatabases(client, schema.name);
     defer(release);
     const service = await isolateWithPrefix(prefix, schema, {
       ...backboneOptions({ env, registry, clock }),

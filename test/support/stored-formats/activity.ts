@@ -1,7 +1,7 @@
 /** Adds data to a recording of a release's stored format, beyond the demo's data, through the REST API. */
 import { generate } from "otplib";
 import { DAY_MS, HOUR_MS } from "#backbone/basics";
-import { tillOf } from "../../../proof/world/paying.ts";
+import { createPaymentClient } from "../../../proof/world/paying.ts";
 import { type Body, type Person, PNG, type Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { MARK } from "./effects.ts";
@@ -127,7 +127,7 @@ export async function charge(house: House): Promise<void> {
   const receipt = { way: "cash", day: today, amount: 1_000 };
   await send(house, manager, `POST /invoices/${id}/receipts`, receipt);
   const booking = await book(house, "Guest room", 1_200);
-  const payment = `/payments/${await tillOf(rest).payFor(resident, booking.id)}`;
+  const payment = `/payments/${await createPaymentClient(rest).payFor(resident, booking.id)}`;
   await waitFor(
     async () =>
       (await rest.as(resident).get(`/bookings/${booking.id}`)).body.status ===

@@ -2,7 +2,7 @@
  * Adds a second building with bookkeeping data to a recording: payer accounts, bank statements, a closed period and a
  * connected account.
  */
-import { tillOf } from "../../../proof/world/paying.ts";
+import { createPaymentClient } from "../../../proof/world/paying.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
@@ -169,7 +169,7 @@ async function payByCard(
   });
   await post(`/invoices/${id}/issue`);
   await send(office, payer, `POST /invoices/${id}/pay`);
-  await tillOf(rest).payFor(payer, id);
+  await createPaymentClient(rest).payFor(payer, id);
   await quiet();
   await submit(`${sandboxUrl}/dashboard`, { do: "payOut", id: account.ref });
 }

@@ -1,6 +1,6 @@
 /** Dumps and restores the databases of a test installation, with their indexes and exact BSON types. */
 import { BSON, type Document, type IndexDescription, type MongoClient } from "mongodb";
-import { databasesOf } from "../../../proof/world/databases.ts";
+import { listDatabases } from "../../../proof/world/databases.ts";
 
 interface Contents {
   service: string;
@@ -20,7 +20,7 @@ export async function dumpDatabases(
   prefix: string,
 ): Promise<StoredCollection[]> {
   const stored: StoredCollection[] = [];
-  for (const db of await databasesOf(client, prefix))
+  for (const db of await listDatabases(client, prefix))
     for (const { name, options = {} } of await db
       .listCollections({}, { nameOnly: false })
       .toArray()) {
@@ -64,7 +64,7 @@ export async function movePublicationTimes(
   const { localTime } = await client.db("admin").command({ hello: 1 });
   const offsetMs = Date.now() - localTime.getTime();
   const fields = { outbox: "publishedAt", outbox_receipts: "at" };
-  for (const db of await databasesOf(client, prefix))
+  for (const db of await listDatabases(client, prefix))
     for (const [name, field] of Object.entries(fields))
       await db
         .collection(name)

@@ -1,6 +1,6 @@
 /** Dumps and restores the durable queues of a vhost, with their arguments, bindings and messages. */
 import amqp, { type ConfirmChannel, type Options } from "amqplib";
-import { management } from "../../../proof/world/servers.ts";
+import { callManagementApi } from "../../../proof/world/servers.ts";
 
 export interface StoredMessage {
   queue: string;
@@ -30,11 +30,11 @@ export async function readTopology(
   amqpUrl: string,
 ): Promise<Omit<StoredQueues, "messages">> {
   const vhost = new URL(amqpUrl).pathname;
-  const queues: StoredQueues["queues"] = await management(
+  const queues: StoredQueues["queues"] = await callManagementApi(
     "GET",
     `/api/queues${vhost}?columns=name,arguments,durable`,
   );
-  const bindings: StoredQueues["bindings"] = await management(
+  const bindings: StoredQueues["bindings"] = await callManagementApi(
     "GET",
     `/api/bindings${vhost}?columns=source,destination,routing_key`,
   );

@@ -5,7 +5,7 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { urlOf } from "../../../proof/world/cluster.ts";
+import { getGatewayUrl } from "../../../proof/world/cluster.ts";
 import { type Body, Rest } from "../../../proof/world/product.ts";
 import { ANN, BOB } from "../bank-files.ts";
 import { camt, IBAN } from "../camt.ts";
@@ -34,7 +34,7 @@ async function runRelease(
   const { world, start } = await openRelease(resolve(checkout));
   try {
     await loadDatabases(world.client, world.env.DB_PREFIX, before);
-    const rest = new Rest(urlOf(await start(SERVICES, {})));
+    const rest = new Rest(getGatewayUrl(await start(SERVICES, {})));
     const admin = rest.as(await rest.admin());
     await work(async (request, body) => {
       const [method, path] = request.split(" ");

@@ -8,9 +8,13 @@ import type { Db } from "mongodb";
 import { MINUTE_MS } from "#backbone/basics";
 import type { Env } from "#shared/settings/env";
 import { parseOperations } from "../../../proof/fuzz/operations.ts";
-import { urlOf, type World } from "../../../proof/world/cluster.ts";
-import { databasesOf } from "../../../proof/world/databases.ts";
-import { paidAt, SECRET, webhooksOf } from "../../../proof/world/paying.ts";
+import { getGatewayUrl, type World } from "../../../proof/world/cluster.ts";
+import { listDatabases } from "../../../proof/world/databases.ts";
+import {
+  buildSandboxSettings,
+  getWebhookUrl,
+  SANDBOX_SECRET,
+} from "../../../proof/world/paying.ts";
 import { ADMIN, type Body, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import {
@@ -59,18 +63,18 @@ async function record(release: Release, later: AsyncDisposableStack): Promise<Re
   let stoppedAt: Date | undefined;
   const clock = (): Date => new Date(stoppedAt ?? Date.now());
   const sandbox = await (await release.load("sandbox/server.ts"))?.startSandbox({
-    secret: SECRET,
+    secret: SANDBOX_SECRET,
     clock,
   });
   later.defer(() => sandbox?.close());
   const env: Partial<Env> = {
-    ...(sandbox && paidAt(sandbox)),
+    ...(sandbox && buildSandboxSettings(sandbox)),
     WEBHOOKS_TO_PRIVATE_NETWORKS: true,
   };
   const start = async (names: readonly string[]) => {
     const broker = await release.start(names, { env, clock });
-    const rest = new Rest(urlOf(broker));
-    if (sandbox) sandbox.webhooks.url = webhooksOf(rest);
+    const rest = new Rest(getGatewayUrl(broker));
+    if (sandbox) sandbox.webhooks.url = getWebhookUrl(rest);
     return { broker, rest };
   };
   const withoutRelay = services.filter((name) => name !== "relay");
@@ -309,7 +313,7 @@ const hasMessages = (amqpUrl: string): Promise<boolean> =>
 
 async function outboxIds({ client, env }: World): Promise<Set<string>> {
   const ids: string[] = [];
-  for (const db of await databasesOf(client, env.DB_PREFIX))
+  for (const db of await listDatabases(client, env.DB_PREFIX))
     ids.push(...(await db.collection("outbox").distinct("eventId")));
   return new Set(ids);
 }
@@ -321,7 +325,7 @@ async function outboxIds({ client, env }: World): Promise<Set<string>> {
 async function quiet({ client, env }: World): Promise<void> {
   const count = async (): Promise<number> => {
     let sum = 0;
-    for (const db of await databasesOf(client, env.DB_PREFIX))
+    for (const db of await listDatabases(client, env.DB_PREFIX))
       for (const name of ["outbox", "inbox"])
         sum += await db.collection(name).countDocuments({ fence: { $exists: false } });
     return sum;

@@ -8,9 +8,9 @@ import { readManifest } from "../../../cli/backup/manifest.ts";
 import { restoreServices } from "../../../cli/backup/restore.ts";
 import { runTransactionAs } from "../../../cli/installation/transaction.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
-import { begin, operate } from "../../../proof/world/operate.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
-import { takeTurn } from "../../../proof/world/turns.ts";
+import { runOperatorCommand, spawnCommand } from "../../../proof/world/operate.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
+import { acquireServerLock } from "../../../proof/world/turns.ts";
 import { allocateNumbers } from "../../../services/billing/invoices/number.ts";
 import { allocateTicketNumber } from "../../../services/tickets/repository.ts";
 import { newFolder } from "../../support/fixtures/package.ts";
@@ -20,13 +20,13 @@ const MONGO_URL = testServers().mongoUrl;
 const client = await setUp(async (defer) => {
   const client = new MongoClient(MONGO_URL);
   defer(() => client.close());
-  defer(await takeTurn(client, "backups"));
+  defer(await acquireServerLock(client, "backups"));
   return client;
 });
 const defer = deferPerTest();
 
 function newInstallation() {
-  const prefix = uniquePrefix();
+  const prefix = createUniquePrefix();
   defer(() => dropDatabases(client, prefix));
   const db = (service: string) => client.db(`${prefix}_${service}`);
   return { prefix, db, to: newFolder(defer), settings: { MONGO_URL, DB_PREFIX: prefix } };
@@ -70,11 +70,11 @@ describe("invoice and ticket numbers after a restore", () => {
     for (const service of ["ops", "billing", "tickets"])
       await db(service).createCollection("counters");
     await Promise.all([invoice("elm"), ticket()]);
-    await operate(settings, "backup", "--to", to);
+    await runOperatorCommand(settings, "backup", "--to", to);
     expect(await issueAll()).toEqual([2, 1, 2]);
 
     if (isLost) await dropDatabases(client, prefix);
-    await operate(settings, "restore", "--from", to, "--replace", ...options);
+    await runOperatorCommand(settings, "restore", "--from", to, "--replace", ...options);
     expect(await issueAll()).toEqual(expected);
   });
 });
@@ -92,13 +92,15 @@ it("a restore reports which pauses it ended, restored or kept, even after an int
       ...more,
     });
   const restore = async (...options: string[]) =>
-    (await begin(settings, "restore", ["--from", to, "--replace", ...options]).done)
-      .output;
+    (
+      await spawnCommand(settings, "restore", ["--from", to, "--replace", ...options])
+        .done
+    ).output;
   await db("tickets").createCollection("counters");
   await pause("notifications");
   await pause("ai");
   await pause("booking", { _id: "ended", resumedAt: new Date() });
-  await operate(settings, "backup", "--to", to);
+  await runOperatorCommand(settings, "backup", "--to", to);
   await pauses.deleteOne({ service: "notifications" });
   await pause("search");
 
@@ -134,9 +136,9 @@ it("a restore drill reports each problem in the data, and removes its temporary 
     amount: 5,
     at: new Date(),
   });
-  await operate(settings, "backup", "--to", to);
+  await runOperatorCommand(settings, "backup", "--to", to);
   const DATA_DIR = newFolder(defer);
-  const { code, output } = await begin({ ...settings, DATA_DIR }, "restore", [
+  const { code, output } = await spawnCommand({ ...settings, DATA_DIR }, "restore", [
     "--from",
     to,
     "--drill",

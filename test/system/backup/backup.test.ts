@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type Db, GridFSBucket, MongoClient } from "mongodb";
 import { dropDatabases } from "../../../proof/world/databases.ts";
-import { operate } from "../../../proof/world/operate.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
-import { takeTurn } from "../../../proof/world/turns.ts";
+import { runOperatorCommand } from "../../../proof/world/operate.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
+import { acquireServerLock } from "../../../proof/world/turns.ts";
 import {
   canResumeAfter,
   formatPosition,
@@ -22,7 +22,7 @@ const client = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
   // Backup tests run one at a time, because a backup changes how much snapshot history the whole server keeps.
-  defer(await takeTurn(client, "backups"));
+  defer(await acquireServerLock(client, "backups"));
   return client;
 });
 
@@ -30,7 +30,7 @@ const afterTest = deferPerTest();
 
 /** Returns two unused database prefixes and an empty folder, which are removed after the test. */
 function createTargets() {
-  const [prefix, copy] = [uniquePrefix(), uniquePrefix()];
+  const [prefix, copy] = [createUniquePrefix(), createUniquePrefix()];
   const to = mkdtempSync(join(tmpdir(), "residents-backup-"));
   afterTest(async () => {
     for (const name of [prefix, copy]) await dropDatabases(client, name);
@@ -77,8 +77,8 @@ describe("backup and restore", () => {
     file.end(Buffer.alloc(600_000, 7));
     await new Promise((resolve) => file.once("finish", resolve));
 
-    await operate(settings(prefix), "backup", "--to", to);
-    await operate(settings(copy), "restore", "--from", to);
+    await runOperatorCommand(settings(prefix), "backup", "--to", to);
+    await runOperatorCommand(settings(copy), "restore", "--from", to);
 
     const names = async (of: Db) =>
       (await of.listCollections().toArray()).map(({ name }) => name).sort();
@@ -121,11 +121,11 @@ describe("backup and restore", () => {
       for (let n = 1; !isOver; n++) await write(n);
       return;
     })();
-    await operate(settings(prefix), "backup", "--to", to).finally(() => {
+    await runOperatorCommand(settings(prefix), "backup", "--to", to).finally(() => {
       isOver = true;
     });
     await writing;
-    await operate(settings(copy), "restore", "--from", to);
+    await runOperatorCommand(settings(copy), "restore", "--from", to);
     const [first, last] = await Promise.all(
       ["ai", "tickets"].map((service) => readRawDocuments(db(copy, service), "numbers")),
     );
@@ -140,8 +140,8 @@ describe("backup and restore", () => {
     const { prefix, copy, to } = createTargets();
     const counter = { _id: "entries" as never, last: 7 };
     await db(prefix, "stream").collection("counters").insertOne(counter);
-    await operate(settings(prefix), "backup", "--to", to);
-    await operate(settings(copy), "restore", "--from", to);
+    await runOperatorCommand(settings(prefix), "backup", "--to", to);
+    await runOperatorCommand(settings(copy), "restore", "--from", to);
     const restored = db(copy, "stream");
     const last = await loadLastPosition(restored);
     for (const seen of [7, 9])
@@ -156,7 +156,7 @@ describe("backup and restore", () => {
     await db(prefix, "ai").collection("things").insertOne({});
     for (const earlier of ["2020-01-01T00-00-00Z", "2021-01-01T00-00-00Z", "notes"])
       mkdirSync(join(to, earlier));
-    await operate(settings(prefix), "backup", "--to", to, "--keep", "2");
+    await runOperatorCommand(settings(prefix), "backup", "--to", to, "--keep", "2");
     expect(readdirSync(to).sort()).toEqual([
       "2021-01-01T00-00-00Z",
       expect.stringMatching(/^20\d\d-/),

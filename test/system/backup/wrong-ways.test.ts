@@ -23,9 +23,17 @@ import {
 import { chooseBackup } from "../../../cli/backup/choose.ts";
 import { readManifest, writeManifest } from "../../../cli/backup/manifest.ts";
 import { makeFolder } from "../../../cli/system/make-folder.ts";
-import { begin, type Done, operate } from "../../../proof/world/operate.ts";
-import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
-import { takeTurn } from "../../../proof/world/turns.ts";
+import {
+  type CommandResult,
+  runOperatorCommand,
+  spawnCommand,
+} from "../../../proof/world/operate.ts";
+import {
+  createUniquePrefix,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
+import { acquireServerLock } from "../../../proof/world/turns.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -33,7 +41,7 @@ const SERVICES = ["ai", "booking", "tickets"];
 const DOCUMENTS = 3_000;
 
 /** Expects exit code 1, and an error message with a remedy but no stack trace. */
-function expectErrorWithRemedy({ code, output }: Done, sentence: RegExp): void {
+function expectErrorWithRemedy({ code, output }: CommandResult, sentence: RegExp): void {
   expect(output).toMatch(sentence);
   expect(output).toMatch(/; remedy: /);
   expect(output).not.toMatch(/\n\s+at .*\(|node:internal/);
@@ -50,8 +58,8 @@ const {
   const client = new MongoClient(testServers().mongoUrl);
   defer(() => client.close());
   // Backup tests run one at a time, because a backup changes how much snapshot history the whole server keeps.
-  defer(await takeTurn(client, "backups"));
-  const prefix = uniquePrefix();
+  defer(await acquireServerLock(client, "backups"));
+  const prefix = createUniquePrefix();
   defer(async () => {
     for (const service of [...SERVICES, "relay"])
       await client.db(`${prefix}_${service}`).dropDatabase();
@@ -68,14 +76,14 @@ const {
     await things(service).insertMany(
       Array.from({ length: DOCUMENTS }, () => ({ text: text() })),
     );
-  await operate(settings(), "backup", "--to", backupFolder);
+  await runOperatorCommand(settings(), "backup", "--to", backupFolder);
   return { client, prefix, taken: backupFolder, settings, things };
 });
 
 describe("backup and restore errors", () => {
   const to = `${backupFolder}-copy`;
   const restore = (...args: string[]) =>
-    begin(settings(), "restore", ["--from", to, ...args]).done;
+    spawnCommand(settings(), "restore", ["--from", to, ...args]).done;
   const folder = () => join(to, readdirSync(to)[0] ?? "");
 
   beforeEach(() => {
@@ -131,7 +139,7 @@ describe("backup and restore errors", () => {
       });
       const args = ["--from", to, "--replace"];
       const attempt = (more = {}) =>
-        begin({ ...settings(), AMQP_URL, ...more }, "restore", args).done;
+        spawnCommand({ ...settings(), AMQP_URL, ...more }, "restore", args).done;
       expectErrorWithRemedy(
         await attempt(),
         /belong to another installation; nothing was restored/,
@@ -171,7 +179,11 @@ describe("backup and restore errors", () => {
   });
 
   it("a killed restore prevents nodes from starting until the next run completes it", async () => {
-    const { pid, done } = begin(settings(), "restore", ["--from", to, "--replace"]);
+    const { pid, done } = spawnCommand(settings(), "restore", [
+      "--from",
+      to,
+      "--replace",
+    ]);
     const marks = unfinishedRestores(client, prefix);
     await waitFor(async () => (await marks.findOne())?.done.length, {
       message: "a first service",
@@ -204,7 +216,7 @@ describe("backup and restore errors", () => {
     await channel.consume(queue, () => {});
     const args = ["--from", to, "--replace"];
     expectErrorWithRemedy(
-      await begin({ ...settings(), AMQP_URL }, "restore", args).done,
+      await spawnCommand({ ...settings(), AMQP_URL }, "restore", args).done,
       /Nodes still run tickets/,
     );
     await connection.close();
@@ -213,7 +225,7 @@ describe("backup and restore errors", () => {
 
   it("a backup reports a full or unwritable folder, and deletes the incomplete backup", async () => {
     const other = join(to, "other");
-    const full = begin(settings(), "backup", ["--to", other], "ulimit -f 100");
+    const full = spawnCommand(settings(), "backup", ["--to", other], "ulimit -f 100");
     expectErrorWithRemedy(
       await full.done,
       /Not enough space for the backup in .*the incomplete backup was deleted/,

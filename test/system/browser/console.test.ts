@@ -4,7 +4,7 @@ import { mock } from "node:test";
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { FAILED_JOBS } from "#backbone/operations";
-import { unpublished } from "../../../proof/world/outbox.ts";
+import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
 import { ADMIN } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { newPayment } from "../../../services/billing/card-payments/model.ts";
@@ -279,7 +279,7 @@ describeInChromium("the operators' console", () => {
     const db = world.client.db(`${world.env.DB_PREFIX}_iam`);
     const outbox = db.collection("outbox");
     expect(await outbox.countDocuments({ "republish.by": admin.id })).toBeGreaterThan(0);
-    await waitFor(async () => (await unpublished(db)).length === 0, {
+    await waitFor(async () => (await listUnpublishedIds(db)).length === 0, {
       message: "all sent again",
     });
     expect(faults).toEqual([]);

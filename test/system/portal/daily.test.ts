@@ -4,7 +4,7 @@ import type { Locator, Page, Request } from "playwright-core";
 import sharp from "sharp";
 import { newId } from "#backbone/basics";
 import { MAX_LOGO_BYTES } from "#shared/firm";
-import { line } from "../../../proof/world/market.ts";
+import { buildOfferLines } from "../../../proof/world/market.ts";
 import type { Body, Person } from "../../../proof/world/product.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -234,7 +234,10 @@ describeInChromium("everyday work in the portal", () => {
         201,
         market.request(manager, listing, { ticketId: id }),
       );
-      await act(pat, `/quotes/${quote.id}/offers`, { lines: line(1_000), ...time() });
+      await act(pat, `/quotes/${quote.id}/offers`, {
+        lines: buildOfferLines(1_000),
+        ...time(),
+      });
       await market.ok(200, market.accept(manager, quote));
       await market.paid(manager, { quoteId: quote.id });
       await sees(page, `${provider.name} comes:`);

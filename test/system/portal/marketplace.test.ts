@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import sharp from "sharp";
 import { wallClock } from "../../../portal/marketplace/wall-clock.ts";
-import { line, WINDOWS } from "../../../proof/world/market.ts";
+import { buildOfferLines, WINDOW_CLEANING } from "../../../proof/world/market.ts";
 import { allServices, PNG } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
@@ -176,7 +176,7 @@ describeInChromium("the marketplace", () => {
       timezoneId: "America/New_York",
     });
     await look(providerPage, "quotes");
-    await link(providerPage, WINDOWS.title).click();
+    await link(providerPage, WINDOW_CLEANING.title).click();
     await link(providerPage, "Make an offer").click();
     const day = wallClock(time().from, timeZone).slice(0, 10);
     await providerPage.getByLabel("Item 1").fill("Six windows");
@@ -224,9 +224,9 @@ describeInChromium("the marketplace", () => {
     await page.getByLabel("Until").selectOption("11:00");
     await submit(page);
     await go(providerPage, "/jobs");
-    await link(providerPage, WINDOWS.title).waitFor();
+    await link(providerPage, WINDOW_CLEANING.title).waitFor();
     await look(providerPage, "jobs");
-    await link(providerPage, WINDOWS.title).click();
+    await link(providerPage, WINDOW_CLEANING.title).click();
     await sees(providerPage, "Olga");
     await sees(providerPage, "1 Lime Street · A1");
     await look(providerPage, "job-booked");
@@ -291,7 +291,10 @@ describeInChromium("the marketplace", () => {
       200,
       rest
         .as(sam)
-        .post(`/quotes/${quoteRequest.id}/offers`, { lines: line(12_000), ...time() }),
+        .post(`/quotes/${quoteRequest.id}/offers`, {
+          lines: buildOfferLines(12_000),
+          ...time(),
+        }),
     );
     await go(office, `/quotes/${quoteRequest.id}`);
     await act(office, "Accept the offer");
@@ -327,7 +330,7 @@ describeInChromium("the marketplace", () => {
     await act(page, "Open a dispute", { "What went wrong?": "A pane is cracked." });
 
     const office = await logIn(manager, "/app/providers", { viewport: DESK });
-    await link(office, WINDOWS.title).click();
+    await link(office, WINDOW_CLEANING.title).click();
     await sees(office, "A pane is cracked.");
     await look(office, "job-disputed");
     await act(office, "Decide for the customer", { Reason: "The photo shows it." });

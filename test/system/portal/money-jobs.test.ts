@@ -1,7 +1,7 @@
 /** Tests a manager's occasional billing tasks in the portal. Each test depends on the one before. */
 
 import { expect, it } from "@jest/globals";
-import { line } from "../../../proof/world/market.ts";
+import { buildOfferLines } from "../../../proof/world/market.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
@@ -179,7 +179,9 @@ describeInChromium("occasional billing tasks", () => {
     const quote = await market.ok(201, market.request(manager, listing, { buildingId }));
     await market.ok(
       200,
-      rest.as(pat).post(`/quotes/${quote.id}/offers`, { lines: line(9_000), ...time() }),
+      rest
+        .as(pat)
+        .post(`/quotes/${quote.id}/offers`, { lines: buildOfferLines(9_000), ...time() }),
     );
     const { jobId } = await market.ok(
       200,

@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import { openCourt } from "../../../proof/world/court.ts";
-import { CARD, startTill } from "../../../proof/world/paying.ts";
+import { createCourtFixture } from "../../../proof/world/court.ts";
+import { CARD, startProductWithPayments } from "../../../proof/world/paying.ts";
 import { createProductWorld } from "../../../proof/world/product.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { whilePaused } from "../../support/fixtures/pauses.ts";
@@ -13,10 +13,10 @@ import { setUp } from "../../support/fixtures/set-up.ts";
 const { rest, till, house, sandbox, logIn } = await setUp(async (defer) => {
   const world = await createProductWorld();
   defer(() => world.dispose());
-  const till = await startTill(world);
+  const till = await startProductWithPayments(world);
   defer(() => till.close());
   const { rest, sandbox } = till;
-  const house = await openCourt(till);
+  const house = await createCourtFixture(till);
   const settings = {
     ownerName: "Lime Street Owners",
     country: "DE",

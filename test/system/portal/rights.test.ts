@@ -1,6 +1,6 @@
 /** Tests what remains in the portal after an account is deleted or a manager leaves, and what a tradesperson can see. */
 import { expect, it } from "@jest/globals";
-import { line, workTime } from "../../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "../../../proof/world/market.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 
@@ -85,8 +85,8 @@ describeInChromium("deleted accounts and changed roles", () => {
       description: "It leaks.",
     });
     await post(joe, `/quotes/${quote.id}/offers`, {
-      lines: line(80_000),
-      ...workTime(new Date()),
+      lines: buildOfferLines(80_000),
+      ...buildWorkSlot(new Date()),
     });
     await rest.ok(
       204,

@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import type { Answer, Person, Rest } from "../../../proof/world/product.ts";
+import type { ApiResponse, Person, Rest } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { addBuffers, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
 import { type BookingDoc, RELEASED_STATUSES } from "../../../services/booking/model.ts";
@@ -146,7 +146,7 @@ describe("concurrent bookings from three processes", () => {
       }
     }
   }
-  const tally = (answers: readonly Answer[]): Record<string, number> => {
+  const tally = (answers: readonly ApiResponse[]): Record<string, number> => {
     const count: Record<string, number> = {};
     for (const { status, body } of answers) {
       const key = status < 300 ? String(status) : `${status} ${body?.code}`;
@@ -155,7 +155,7 @@ describe("concurrent bookings from three processes", () => {
     return count;
   };
 
-  const countOutcomes = (answers: readonly Answer[]): Record<string, number> => {
+  const countOutcomes = (answers: readonly ApiResponse[]): Record<string, number> => {
     const {
       "201": made,
       "409 SLOT_TAKEN": taken = 0,
@@ -197,7 +197,7 @@ describe("concurrent bookings from three processes", () => {
     const randomBelow = createRandom(20_270_301);
     /** `n` identifies the resident who made the booking. */
     const createdBookings: { id: string; n: number }[] = [];
-    const results: Record<string, Answer[]> = { create: [], move: [], cancel: [] };
+    const results: Record<string, ApiResponse[]> = { create: [], move: [], cancel: [] };
     const runRandomRequest = async (n: number): Promise<void> => {
       const dice = randomBelow(100);
       const when = span(randomBelow(60), 1 + randomBelow(3));

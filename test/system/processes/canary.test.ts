@@ -5,9 +5,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { databasesOf } from "../../../proof/world/databases.ts";
+import { listDatabases } from "../../../proof/world/databases.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
-import type { Answer, Rest } from "../../../proof/world/product.ts";
+import type { ApiResponse, Rest } from "../../../proof/world/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const secrets: Record<string, string> = {
@@ -19,7 +19,7 @@ const secrets: Record<string, string> = {
   "an internal comment": "canary of an internal comment",
   "a broken body": "canary in a broken body",
 };
-const refusals: Answer[] = [];
+const refusals: ApiResponse[] = [];
 /** Uses each secret in valid and invalid requests, and collects the error responses in `refusals`. */
 async function useSecrets(rest: Rest): Promise<void> {
   const email = "ann@example.com";
@@ -27,7 +27,7 @@ async function useSecrets(rest: Rest): Promise<void> {
     string,
     string,
   ];
-  const expectRejection = async (answer: Promise<Answer>): Promise<void> => {
+  const expectRejection = async (answer: Promise<ApiResponse>): Promise<void> => {
     const response = await answer;
     expect(response.status).toBeGreaterThanOrEqual(400);
     refusals.push(response);
@@ -154,7 +154,7 @@ describe("leaks of secrets", () => {
   });
 
   it("no database contains a secret, except the stored comment and the token in the embedded mailbox", async () => {
-    const databases = await databasesOf(world.client, world.env.DB_PREFIX);
+    const databases = await listDatabases(world.client, world.env.DB_PREFIX);
     const found: string[] = [];
     for (const db of databases)
       for (const collection of await db.collections()) {

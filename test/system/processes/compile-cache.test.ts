@@ -8,7 +8,7 @@ import { expect, it } from "@jest/globals";
 import { NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { IMAGE_FLAGS } from "../../../proof/world/deployed.ts";
-import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
+import { NODE_READY_TIMEOUT_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
@@ -68,7 +68,7 @@ it("after a node is killed in its first run, the next node reuses its compile ca
     const node = await startNode(world, { ...env, ...more }, options);
     defer(node.stop);
     await waitFor(() => node.logs().includes("started successfully"), {
-      deadlineMs: READY_MS,
+      deadlineMs: NODE_READY_TIMEOUT_MS,
       message: node.logs,
     });
     return node;

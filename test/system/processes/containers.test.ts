@@ -16,14 +16,18 @@ import { findFreePort } from "../../../cli/system/ports.ts";
 import { dropDatabases } from "../../../proof/world/databases.ts";
 import { allServices, Rest } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { management, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import {
+  callManagementApi,
+  createUniquePrefix,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { buildImage, dockerfile, stepWith } from "../../support/fixtures/image.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const image = await setUp(buildImage);
 const COMMAND: string[] = JSON.parse(/^CMD (.+)$/m.exec(dockerfile)?.[1] ?? "");
-const prefix = uniquePrefix();
+const prefix = createUniquePrefix();
 const vhosts = { EVENTS_VHOST: `${prefix}e`, TRANSPORTER_VHOST: `${prefix}t` };
 const passwords = {
   EVENTS_PASSWORD: " events/@%41#: ü€ ",
@@ -62,12 +66,12 @@ describe("containers", () => {
     const admin = client.db("admin");
     for (const suffix of ["", "-b"]) {
       for (const vhost of Object.values(vhosts))
-        await management("DELETE", `/api/users/residents-${vhost}${suffix}`);
+        await callManagementApi("DELETE", `/api/users/residents-${vhost}${suffix}`);
       for (const kind of ["node", "relay"])
         await admin.command({ dropUser: `${prefix}-${kind}${suffix}` });
     }
     for (const vhost of Object.values(vhosts))
-      await management("DELETE", `/api/vhosts/${vhost}`);
+      await callManagementApi("DELETE", `/api/vhosts/${vhost}`);
     for (const kind of ["node", "relay"])
       await admin.command({ dropRole: `${prefix}_${kind}` });
     await dropDatabases(client, prefix);

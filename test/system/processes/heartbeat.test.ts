@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
-import { management } from "../../../proof/world/servers.ts";
+import { callManagementApi } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -30,7 +30,7 @@ describe("connections to RabbitMQ", () => {
     const vhost = new URL(world.env.AMQP_URL).pathname.slice(1);
     const nodeConnections = await waitFor(
       async () => {
-        const connections: Connection[] = await management(
+        const connections: Connection[] = await callManagementApi(
           "GET",
           `/api/connections?columns=vhost,timeout,client_properties`,
         );

@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
-import { content, line } from "../../../proof/world/invoice.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { buildContent, buildLine } from "../../../proof/world/invoice.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { openFile } from "../../../services/billing/invoices/files.ts";
 import { type InvoiceDoc, newDraft } from "../../../services/billing/invoices/model.ts";
@@ -27,7 +27,7 @@ const NOW = new Date();
 /** The timeout is long, because process starts and conflicting transactions are slow on a busy machine. */
 const TEST_TIMEOUT_MS = 360_000;
 
-const name = `${uniquePrefix()}_billing`;
+const name = `${createUniquePrefix()}_billing`;
 
 const db = await setUp(async (defer) => {
   const client = new MongoClient(testServers().mongoUrl, {
@@ -58,7 +58,7 @@ describe("invoice numbers", () => {
       prefix: "ROSE",
     });
     const drafts = Array.from({ length: count }, () =>
-      newDraft(newId(), content([line(25_000, 0)], { buildingId, runId }), NOW),
+      newDraft(newId(), buildContent([buildLine(25_000, 0)], { buildingId, runId }), NOW),
     );
     await invoices(db).insertMany(drafts);
     return { buildingId, runId, ids: drafts.map(({ _id }) => _id) };

@@ -5,10 +5,14 @@ import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { READY_MS, startNode } from "../../../proof/world/node-process.ts";
+import { NODE_READY_TIMEOUT_MS, startNode } from "../../../proof/world/node-process.ts";
 import { allServices } from "../../../proof/world/product.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { createVhost, management, testServers } from "../../../proof/world/servers.ts";
+import {
+  callManagementApi,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
@@ -45,7 +49,7 @@ const {
     },
   });
   for (const vhost of [prefix, transporter.name])
-    defer(() => management("DELETE", `/api/users/residents-${vhost}`));
+    defer(() => callManagementApi("DELETE", `/api/users/residents-${vhost}`));
   const buildAmqpUrl = (vhost: string) =>
     `amqp://residents-${vhost}:${PASSWORD}@${host}/${vhost}`;
   const buildSettings = (kind: "node" | "relay", services: readonly string[]) => ({
@@ -93,7 +97,7 @@ describe("least-privilege server accounts", () => {
         /ACCESS.REFUSED|RABBITMQ_MANAGEMENT_URL/,
       );
     },
-    2 * READY_MS,
+    2 * NODE_READY_TIMEOUT_MS,
   );
 
   it(
@@ -109,7 +113,7 @@ describe("least-privilege server accounts", () => {
           () =>
             node.child.exitCode !== null ||
             /ServiceBroker with \d+ service/.test(node.logs()),
-          { deadlineMs: READY_MS, message: node.logs },
+          { deadlineMs: NODE_READY_TIMEOUT_MS, message: node.logs },
         );
         expect(mongo.refusals()).toEqual([]);
         const ttlSeconds = (await inbox.indexes()).flatMap(
@@ -119,7 +123,7 @@ describe("least-privilege server accounts", () => {
         await node.stop();
       }
     },
-    2 * READY_MS,
+    2 * NODE_READY_TIMEOUT_MS,
   );
 
   it("a node may write to several collections with one command", async () => {

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { createMongoClient } from "../../../mixins/mongo/client.ts";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 
 const CLIENT = fileURLToPath(new URL("../../../mixins/mongo/client.ts", import.meta.url));
 const DYING = `
@@ -18,7 +18,7 @@ const DYING = `
 
 describe("a transaction whose process was killed", () => {
   const { mongoUrl } = testServers();
-  const database = uniquePrefix();
+  const database = createUniquePrefix();
   // Uses the product's own client, because the search for orphaned sessions must work with its read and write concerns.
   const client = createMongoClient(mongoUrl, "orphans-test");
   const things = client.db(database).collection<{ _id: string }>("things");

@@ -9,7 +9,7 @@ import { getRetentionSettings } from "#shared/node/backbone";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { memoryOf } from "../../../proof/world/deployed.ts";
+import { readMemorySettings } from "../../../proof/world/deployed.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { countUnpublished } from "../../../proof/world/outbox.ts";
 import { DEADLINE_MS, waitFor } from "../../../proof/world/waits.ts";
@@ -58,7 +58,7 @@ describe("the relay's memory limit", () => {
     const node = await startNode(world, {
       SERVICES: "relay",
       LOG_LEVEL: "warn",
-      ...memoryOf("relay"),
+      ...readMemorySettings("relay"),
     });
     const expectAllPublished = async () => {
       let unpublished = await countUnpublished(db);

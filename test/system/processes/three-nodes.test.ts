@@ -3,9 +3,9 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { createWorld } from "../../../proof/world/cluster.ts";
 import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import { unpublished } from "../../../proof/world/outbox.ts";
+import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
 import type { Person, Rest } from "../../../proof/world/product.ts";
-import { allowedFor, waitFor } from "../../../proof/world/waits.ts";
+import { measureAccessMs, waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 
@@ -102,7 +102,7 @@ describe("a cluster of three processes", () => {
         );
       expect([name, await statuses()]).toEqual([name, [200, 200, 200]]);
       await end(person);
-      const allowedMs = await allowedFor(
+      const allowedMs = await measureAccessMs(
         async () => (await statuses()).some((status) => status !== 401),
         `the end by ${name} on every node`,
       );
@@ -142,7 +142,7 @@ describe("a cluster of three processes", () => {
       .post("/tickets", sent);
     const db = world.client.db(`${world.env.DB_PREFIX}_tickets`);
     const rows = { "meta.aggregateId": body.id };
-    await waitFor(async () => (await unpublished(db, rows)).length === 0, {
+    await waitFor(async () => (await listUnpublishedIds(db, rows)).length === 0, {
       message: "the event, published by another relay",
     });
     const after = await leases.findOne({});

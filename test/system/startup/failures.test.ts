@@ -12,17 +12,24 @@ import { findMongod } from "../../../cli/servers/mongod-binary.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
 import { startServer, stopProcess } from "../../../cli/system/processes.ts";
 import { createWorld } from "../../../proof/world/cluster.ts";
-import { READY_MS } from "../../../proof/world/node-process.ts";
-import { npmStart, type Started } from "../../../proof/world/npm-start.ts";
+import { NODE_READY_TIMEOUT_MS } from "../../../proof/world/node-process.ts";
+import { npmStart, type StartedProcess } from "../../../proof/world/npm-start.ts";
 import { ROOT } from "../../../proof/world/root.ts";
-import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import {
+  createUniquePrefix,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { createFirmSettings } from "../../support/fixtures/firm.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { isLinux, itUnless } from "../../support/linux.ts";
 
 /** Expects exit code 1, and output that matches `sentence` and has no stack trace. */
-async function expectExitWithRemedy(started: Started, sentence: RegExp): Promise<void> {
+async function expectExitWithRemedy(
+  started: StartedProcess,
+  sentence: RegExp,
+): Promise<void> {
   expect(await started.exited(40_000)).toBe(1);
   expect(started.output()).toMatch(sentence);
   expect(started.output()).not.toMatch(/\n\s+at .*\(|node:internal/);
@@ -30,7 +37,7 @@ async function expectExitWithRemedy(started: Started, sentence: RegExp): Promise
 
 const afterTest = deferPerTest();
 
-function start(...args: Parameters<typeof npmStart>): Started {
+function start(...args: Parameters<typeof npmStart>): StartedProcess {
   const started = npmStart(...args);
   afterTest(() => started.dispose());
   return started;
@@ -82,7 +89,7 @@ describe("startup errors", () => {
     const started = start({
       ...serverUrls(),
       NODE_ENV: "production",
-      DB_PREFIX: uniquePrefix(),
+      DB_PREFIX: createUniquePrefix(),
     });
     await expectExitWithRemedy(
       started,
@@ -258,7 +265,7 @@ describe("with deploy/users.mjs, run from another folder", () => {
       AMQP_URL: vhost.amqpUrl,
       PORT: "0",
     });
-    await started.said(/their events wait.+change stream/, READY_MS);
+    await started.said(/their events wait.+change stream/, NODE_READY_TIMEOUT_MS);
     expect(started.output()).not.toMatch(/^ready /m);
   });
 });

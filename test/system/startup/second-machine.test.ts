@@ -2,10 +2,14 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { READY_MS } from "../../../proof/world/node-process.ts";
+import { NODE_READY_TIMEOUT_MS } from "../../../proof/world/node-process.ts";
 import { npmStart } from "../../../proof/world/npm-start.ts";
 import { ADMIN, allServices, Rest } from "../../../proof/world/product.ts";
-import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import {
+  createUniquePrefix,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();
@@ -23,7 +27,7 @@ it("each machine starts its SERVICES under its NODE_ID, and waits for the others
   const shared = {
     MONGO_URL: testServers().mongoUrl,
     AMQP_URL: vhost.amqpUrl,
-    DB_PREFIX: uniquePrefix(),
+    DB_PREFIX: createUniquePrefix(),
     ADMIN_PASSWORD: ADMIN.password,
     PORT: "0",
     METRICS_PORT: "0",
@@ -34,14 +38,14 @@ it("each machine starts its SERVICES under its NODE_ID, and waits for the others
     return started;
   };
   const worker = start({ NODE_ID: "worker", SERVICES: "search", NODES: "2" });
-  await worker.said(/^ready http/m, READY_MS);
+  await worker.said(/^ready http/m, NODE_READY_TIMEOUT_MS);
   const front = start({ NODE_ID: "front", SERVICES: "gateway", NODES: "2" });
-  await front.said(/iam is down.+start the other machines/, READY_MS);
+  await front.said(/iam is down.+start the other machines/, NODE_READY_TIMEOUT_MS);
   expect(front.output()).not.toMatch(/^ready /m);
 
   const others = allServices.filter((name) => !["gateway", "search"].includes(name));
-  await start({ SERVICES: others.join() }).said(/^ready http/m, READY_MS);
-  await front.said(/^ready http/m, READY_MS);
+  await start({ SERVICES: others.join() }).said(/^ready http/m, NODE_READY_TIMEOUT_MS);
+  await front.said(/^ready http/m, NODE_READY_TIMEOUT_MS);
   const rest = new Rest(String(front.run()?.url));
   const { body } = await rest.as(await rest.admin()).get("/ops/nodes");
   expect(body.items.map(({ id }) => id).sort()).toEqual([

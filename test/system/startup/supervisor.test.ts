@@ -7,7 +7,11 @@ import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { isAlive } from "../../../cli/system/processes.ts";
 import { npmStart } from "../../../proof/world/npm-start.ts";
-import { createVhost, testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import {
+  createUniquePrefix,
+  createVhost,
+  testServers,
+} from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -17,7 +21,7 @@ const { started, env, taken } = await setUp(async (defer) => {
   const env: Record<string, string> = {
     MONGO_URL: testServers().mongoUrl,
     AMQP_URL: vhost.amqpUrl,
-    DB_PREFIX: uniquePrefix(),
+    DB_PREFIX: createUniquePrefix(),
     PORT: "0",
   };
   // Another program occupies the port for metrics.
@@ -119,7 +123,7 @@ describe("a supervisor that was killed", () => {
     const env = {
       MONGO_URL: testServers().mongoUrl,
       AMQP_URL: vhost.amqpUrl,
-      DB_PREFIX: uniquePrefix(),
+      DB_PREFIX: createUniquePrefix(),
       PORT: "0",
     };
     const first = npmStart(env);

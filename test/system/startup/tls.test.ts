@@ -16,7 +16,7 @@ import { waitForMongo } from "../../../mixins/mongo/wait-for-mongo.ts";
 import type { World } from "../../../proof/world/cluster.ts";
 import { startNode } from "../../../proof/world/node-process.ts";
 import { npmStart } from "../../../proof/world/npm-start.ts";
-import { testServers, uniquePrefix } from "../../../proof/world/servers.ts";
+import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { makeCertificates } from "../../support/certificates.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -159,4 +159,4 @@ describe("TLS with a private certificate authority", () => {
 
 /** Returns a stub world with this vhost and an unused database prefix. */
 const stubWorld = (AMQP_URL: string): World =>
-  ({ env: { DB_PREFIX: uniquePrefix(), AMQP_URL } }) as World;
+  ({ env: { DB_PREFIX: createUniquePrefix(), AMQP_URL } }) as World;

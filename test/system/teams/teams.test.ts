@@ -15,7 +15,7 @@ import type { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { checkConsumers } from "../../../cli/doctor/events.ts";
 import { Advice } from "../../../cli/terminal/report.ts";
 import type { Body } from "../../../proof/world/product.ts";
-import { management } from "../../../proof/world/servers.ts";
+import { callManagementApi } from "../../../proof/world/servers.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { openForTeams } from "../../support/fixtures/teams.ts";
@@ -369,9 +369,9 @@ describe("npm run team", () => {
       RABBITMQ_ROOT_URL: undefined,
     };
     const patterns = async (): Promise<string[]> =>
-      (await management("GET", `/api/bindings/${vhost}/e/app.events/q/shop.q`)).map(
-        ({ routing_key }: Body) => routing_key,
-      );
+      (
+        await callManagementApi("GET", `/api/bindings/${vhost}/e/app.events/q/shop.q`)
+      ).map(({ routing_key }: Body) => routing_key);
 
     const first = await command(
       ["shop", "--consumes=#,*.created", "--publishes=cart.*"],
