@@ -1,10 +1,10 @@
 /** Mutants: deliberate bugs that the suite must detect. Each is applied to a scratch copy of the code. */
 export interface Mutant {
   name: string;
-  /** The mistake, in a sentence. */
+  /** A sentence that describes the deliberate bug. */
   what: string;
   edits: readonly { file: string; find: string; replace: string }[];
-  /** What has to fail: a scenario, or a file of tests. */
+  /** The fault scenario or the test file that must fail when the mutant is applied. */
   noticedBy: { scenario: string } | { test: string };
 }
 
@@ -15,25 +15,25 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/consumer/attempt-runner.ts",
-        find: "      await this.#transaction([...firsts], (work) => work.state.attempts + 1);",
-        replace: `      for (const work of works) this.#options.ack(work.delivery);
-      await this.#transaction([...firsts], (work) => work.state.attempts + 1);`,
+        find: "      await this.#runTransaction([...firstCopies], (item) => item.state.attempts + 1);",
+        replace: `      for (const item of items) this.#options.ack(item.delivery);
+      await this.#runTransaction([...firstCopies], (item) => item.state.attempts + 1);`,
       },
       {
         file: "mixins/consumer/attempt-runner.ts",
-        find: `    for (const work of works) this.#ack(work, firsts.has(work) ? "handled" : "duplicate");`,
-        replace: "",
+        find: 'this.#ack(item, firstCopies.has(item) ? "handled" : "duplicate");',
+        replace: "{}",
       },
       {
         file: "mixins/consumer/attempt-runner.ts",
-        find: `      for (const work of works) if (!left.includes(work)) this.#ack(work, "duplicate");`,
-        replace: "",
+        find: 'if (!remainingItems.includes(item)) this.#ack(item, "duplicate");',
+        replace: "{}",
       },
       // Routes single messages through the batch path too.
       {
         file: "mixins/consumer/consumer.ts",
-        find: "while (left.length > 1)",
-        replace: "while (left.length > 0)",
+        find: "while (remainingItems.length > 1)",
+        replace: "while (remainingItems.length > 0)",
       },
     ],
     noticedBy: { scenario: "consumer-killed" },
@@ -44,9 +44,9 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/relay/row-publisher.ts",
-        find: "    this.publisher.publish(message, tell);",
+        find: "    this.publisher.publish(message, onOutcome);",
         replace: `    this.publisher.publish(message, () => {});
-    tell({ kind: "routed" });`,
+    onOutcome({ kind: "routed" });`,
       },
     ],
     noticedBy: { scenario: "broker-restart" },
@@ -57,12 +57,12 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/relay/stream-position.ts",
-        find: 'return isSecond ? "lost" : "open again";',
-        replace: 'return isSecond ? "open again" : "open again";',
+        find: 'return isRepeatedFailure ? "lost" : "open again";',
+        replace: 'return isRepeatedFailure ? "open again" : "open again";',
       },
       {
         file: "mixins/relay/sweep-barriers.ts",
-        find: "if (this.#stalledMs() >= STALLED_MS) barrier.resolve();",
+        find: "if (this.#stalledMs() >= STREAM_STALL_TIMEOUT_MS) barrier.resolve();",
         replace: "if (this.#stalledMs() < 0) barrier.resolve();",
       },
     ],
@@ -86,7 +86,7 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/consumer/inbox-transaction.ts",
-        find: "claim(context.db, run, entries);",
+        find: "addInboxEntries(context.db, run, entries);",
         replace: 'await context.db.collection<InboxEntry>("inbox").insertMany(entries);',
       },
     ],
@@ -98,9 +98,9 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/mongo/operation-queue.ts",
-        find: "    const { error, wasTold } = this.failure;",
+        find: "    const { error, wasTold: reachedFunction } = this.failure;",
         replace:
-          "    const { error, wasTold } = this.failure;\n    this.failure = undefined;",
+          "    const { error, wasTold: reachedFunction } = this.failure;\n    this.failure = undefined;",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
@@ -111,8 +111,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/outbox/batching/commit-queue.ts",
-        find: "if (part.length > 1 && !concernsAll(error))",
-        replace: "if (part.length > 1)",
+        find: "if (group.length > 1 && !affectsAllOperations(error))",
+        replace: "if (group.length > 1)",
       },
     ],
     noticedBy: { test: "test/integration/backbone/collected-writes.test.ts" },
@@ -123,7 +123,7 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/mongo/batching/batch.ts",
-        find: "if (writer < this.#member) this.#hasOverlap = true;",
+        find: "if (writer < this.#memberIndex) this.#hasOverlap = true;",
         replace: "if (writer < 0) this.#hasOverlap = true;",
       },
     ],
@@ -161,8 +161,8 @@ export const mutants: readonly Mutant[] = [
     edits: [
       {
         file: "mixins/consumer/next-batch.ts",
-        find: "if (mustWait(work)) heldUp.add(aggregate);",
-        replace: "if (mustWait(work)) continue;",
+        find: "if (mustWait(item)) blockedAggregates.add(aggregate);",
+        replace: "if (mustWait(item)) continue;",
       },
     ],
     noticedBy: { test: "test/unit/consumer-properties.test.ts" },
@@ -224,7 +224,10 @@ export const mutants: readonly Mutant[] = [
   },
 ];
 
-/** Returns the mutated sources. Pure. @throws Error unless each `find` text occurs exactly once */
+/**
+ * Returns the source of each file with the mutant's edits applied. It writes nothing.
+ * @throws Error unless each `find` text occurs exactly once
+ */
 export function mutatedFiles(
   { edits }: Pick<Mutant, "edits">,
   read: (file: string) => string,
@@ -235,7 +238,7 @@ export function mutatedFiles(
     const count = source.split(find).length - 1;
     if (count !== 1)
       throw new Error(
-        `${file} has the text to be changed ${count} times, not once: mend proof/faults/lib/mutants.ts`,
+        `${file} has the text to be changed ${count} times, not once: update proof/faults/lib/mutants.ts`,
       );
     files.set(
       file,
