@@ -4,17 +4,19 @@ import { locale } from "../language/language.ts";
 import type { CellValue } from "./csv.ts";
 
 export interface Column<Row> {
-  /** Stands in the address while the table is sorted by it. */
+  /** The column's id, which appears in the URL while the table is sorted by this column. */
   id: string;
   header: string;
-  /** What is sorted, filtered and exported. */
+  /** Returns the cell's plain value, which is used for sorting, filtering and exporting. */
   value: (row: Row) => CellValue;
-  /** What is shown, if it is more than the value. */
+  /** Renders the cell. Without this function, the formatted `value` is shown. */
   cell?: (row: Row) => ComponentChildren;
-  /** The value is an amount in minor units, and the column has a sum. */
+  /**
+   * Marks the values as amounts in minor units of this currency, such as cents. The table then shows the column's sum.
+   */
   currency?: string | ((row: Row) => string) | undefined;
   numeric?: true;
-  /** Left out on phones. */
+  /** Hides the column on narrow screens, such as phones. */
   wideOnly?: true;
   exportOnly?: boolean;
 }
@@ -31,7 +33,7 @@ export function formatValue<Row>(column: Column<Row>, row: Row): string {
     : value.toLocaleString(locale(), { maximumFractionDigits: 10 });
 }
 
-/** Amounts are exported in major units. */
+/** Returns a cell's value for the CSV export. Amounts are converted to major units, so 1250 cents become 12.5. */
 export function exportValue<Row>(column: Column<Row>, row: Row): CellValue {
   const [value, currency] = [column.value(row), getCurrency(column, row)];
   return currency && typeof value === "number"
@@ -39,7 +41,7 @@ export function exportValue<Row>(column: Column<Row>, row: Row): CellValue {
     : value;
 }
 
-/** One sum for each currency. */
+/** Returns the sum of a column as text, with a separate total for each currency, such as "€120.00 + $30.00". */
 export function formatSum<Row>(column: Column<Row>, rows: readonly Row[]): string {
   const sums = new Map<string, number>();
   for (const row of rows) {

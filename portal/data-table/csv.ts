@@ -1,8 +1,11 @@
-/** The same dialect as the API's exports, which spreadsheet programs open directly. */
+/** Formats CSV in the same dialect as the API's exports, which spreadsheet programs open directly. */
 export type CellValue = string | number | null | undefined;
 
-/** Spreadsheet programs run a text that begins with one of these, also in its full-width form. */
-const FORMULA = /^[=+\-@\t\r＝＋－＠]/;
+/**
+ * Matches the first characters that make spreadsheet programs run a cell as a formula, including their full-width
+ * forms. Such a cell gets a leading apostrophe.
+ */
+const FORMULA_PREFIX = /^[=+\-@\t\r＝＋－＠]/;
 
 export function formatCsv(
   records: readonly (readonly CellValue[])[],
@@ -12,7 +15,7 @@ export function formatCsv(
   function formatCell(value: CellValue): string {
     if (typeof value === "number")
       return String(value).replace(".", hasDecimalComma ? "," : ".");
-    const text = (value ?? "").replace(FORMULA, "'$&");
+    const text = (value ?? "").replace(FORMULA_PREFIX, "'$&");
     return /[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
   }
   const lines = records.map((cells) =>

@@ -1,4 +1,7 @@
-/** The staff's table. Its filter and its order live in the address, as `q` and `sort`. */
+/**
+ * The sortable, filterable table of the staff's views. The filter and the sort order are kept in the URL parameters `q`
+ * and `sort`.
+ */
 import { ArrowDown, ArrowUp, Download } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -9,27 +12,27 @@ import { ActionButton } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 import { type Column, formatSum, formatValue } from "./column.ts";
 import { saveCsv } from "./save-csv.ts";
-import { usePrinted } from "./use-printed.ts";
+import { usePrintedRows } from "./use-printed.ts";
 import { useRows } from "./use-rows.ts";
 import { t } from "./words.ts";
 
 export type { Column } from "./column.ts";
 
-const ROWS_AT_ONCE = 100;
+const ROWS_PER_PAGE = 100;
 
 interface Props<Row> {
-  /** Names the table and its exported file. */
+  /** The table's accessible name, and the name of its exported file. */
   label: string;
   rows: readonly Row[];
   rowId: (row: Row) => string;
-  /** The first one names the row. */
+  /** The first column should identify the row, because its value labels the row's checkbox. */
   columns: readonly Column<Row>[];
-  /** Buttons for the selected rows. Without it, rows can't be selected. */
-  actions?: ((selected: Row[], clear: () => void) => ComponentChildren) | undefined;
+  /** Renders the buttons for the selected rows. If this function is absent, rows can't be selected. */
+  actions?: ((selectedRows: Row[], clear: () => void) => ComponentChildren) | undefined;
   toolbar?: ComponentChildren;
-  /** A column's id, after a minus for descending order. */
+  /** The id of the column to sort by at first. A leading minus means descending order, as in "-date". */
   initialSort?: string;
-  /** The rows are one page of a list that the API filters, sorts and exports. */
+  /** Set this if `rows` is only one page of a longer list. The API then does the filtering, sorting and exporting. */
   remote?: {
     count: string;
     sortable: readonly string[];
@@ -40,16 +43,19 @@ interface Props<Row> {
   };
 }
 
-/** How many rows a table showed after "More", so that Back can return to a later row. */
-const drawnByPath = new Map<string, number>();
+/**
+ * The number of rows that the user has revealed with "More", by URL path. It lets the browser's Back button return to a
+ * row far down the table.
+ */
+const rowLimitByPath = new Map<string, number>();
 
-function useDrawnRows(path: string): [number, (rows: number) => void] {
-  const [drawn, setDrawn] = useState(drawnByPath.get(path) ?? ROWS_AT_ONCE);
-  if (drawn > ROWS_AT_ONCE) drawnByPath.set(path, drawn);
-  return [drawn, setDrawn];
+function useRowLimit(path: string): [number, (rows: number) => void] {
+  const [rowLimit, setRowLimit] = useState(rowLimitByPath.get(path) ?? ROWS_PER_PAGE);
+  if (rowLimit > ROWS_PER_PAGE) rowLimitByPath.set(path, rowLimit);
+  return [rowLimit, setRowLimit];
 }
 
-const cellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =>
+const getCellClass = <Row,>({ numeric, currency, wideOnly }: Column<Row>): string =>
   `${numeric || currency ? "numeric" : ""} ${wideOnly ? "d-none d-md-table-cell" : ""}`;
 
 export function DataTable<Row extends object>(props: Props<Row>): VNode {
@@ -61,26 +67,28 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
     ...props,
     ...(remote ? { filter: "", sort: "" } : { filter, sort }),
   });
-  const [drawn, setDrawn] = useDrawnRows(path);
+  const [rowLimit, setRowLimit] = useRowLimit(path);
   const matches = table.getRowModel().rows;
-  const found = matches.map(({ original }) => original);
-  // An action never reaches a row that the filter hides.
-  const selected = matches
+  const matchingRows = matches.map(({ original }) => original);
+  // Only rows that match the filter count as selected, so that an action never affects a hidden row.
+  const selectedRows = matches
     .filter((row) => row.getIsSelected())
     .map(({ original }) => original);
-  const isAllSelected = selected.length > 0 && selected.length === found.length;
-  const count = remote?.count ?? t.shown({ rows: found.length, total: rows.length });
+  const isAllSelected =
+    selectedRows.length > 0 && selectedRows.length === matchingRows.length;
+  const count =
+    remote?.count ?? t.shown({ rows: matchingRows.length, total: rows.length });
   const setQuery = (changes: Record<string, string>): void =>
     route(withQuery(path, { ...query, cursor: "", ...changes }), true);
 
-  const { printed, load } = usePrinted({
+  const { printed: printedRows, load } = usePrintedRows({
     rows,
-    found,
-    selected,
+    found: matchingRows,
+    selected: selectedRows,
     loadAll: remote?.loadAll,
   });
-  const hasTicks = Boolean(actions) && !printed;
-  const shown = printed ?? found.slice(0, drawn);
+  const hasCheckboxes = Boolean(actions) && !printedRows;
+  const visibleRows = printedRows ?? matchingRows.slice(0, rowLimit);
 
   return (
     <div class="data-table card mb-3">
@@ -98,10 +106,11 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
         {props.toolbar}
         <strong class="small d-none d-print-inline">{label}</strong>
         <span class="small text-body-secondary me-auto px-1" aria-live="polite">
-          {selected.length > 0 ? t.selected({ rows: selected.length }) : count}
+          {selectedRows.length > 0 ? t.selected({ rows: selectedRows.length }) : count}
         </span>
-        {selected.length > 0 && actions?.(selected, () => table.resetRowSelection(true))}
-        <ActionButton onClick={() => exportRows(props, found, selected)}>
+        {selectedRows.length > 0 &&
+          actions?.(selectedRows, () => table.resetRowSelection(true))}
+        <ActionButton onClick={() => exportRows(props, matchingRows, selectedRows)}>
           <Download aria-hidden="true" /> {t.export}
         </ActionButton>
         <PrintButton prepare={load} />
@@ -110,14 +119,14 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
         <table class="table table-sm table-hover align-middle mb-0" aria-label={label}>
           <thead>
             <tr>
-              {hasTicks && (
+              {hasCheckboxes && (
                 <td class="tick">
                   <input
                     class="form-check-input"
                     type="checkbox"
                     aria-label={t.selectAll}
                     checked={isAllSelected}
-                    indeterminate={selected.length > 0 && !isAllSelected}
+                    indeterminate={selectedRows.length > 0 && !isAllSelected}
                     onClick={() => table.toggleAllRowsSelected(!isAllSelected)}
                   />
                 </td>
@@ -137,9 +146,9 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
             </tr>
           </thead>
           <tbody>
-            {shown.map((row) => (
+            {visibleRows.map((row) => (
               <tr key={rowId(row)}>
-                {hasTicks && (
+                {hasCheckboxes && (
                   <td class="tick">
                     <input
                       class="form-check-input"
@@ -153,7 +162,7 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
                   </td>
                 )}
                 {columns.map((column) => (
-                  <td key={column.id} class={cellClass(column)}>
+                  <td key={column.id} class={getCellClass(column)}>
                     {column.cell ? column.cell(row) : formatValue(column, row)}
                   </td>
                 ))}
@@ -161,19 +170,23 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
             ))}
           </tbody>
           {!remote && (
-            <Sums columns={columns} rows={printed ?? found} hasTicks={hasTicks} />
+            <SumRow
+              columns={columns}
+              rows={printedRows ?? matchingRows}
+              hasTicks={hasCheckboxes}
+            />
           )}
         </table>
       </div>
-      <Notes
-        found={found.length}
-        isPrintPartial={remote?.isPartial === true && printed === found}
+      <TableNotice
+        found={matchingRows.length}
+        isPrintPartial={remote?.isPartial === true && printedRows === matchingRows}
       />
-      {found.length > drawn && (
+      {matchingRows.length > rowLimit && (
         <button
           type="button"
           class="btn btn-secondary m-2"
-          onClick={() => setDrawn(drawn + ROWS_AT_ONCE)}
+          onClick={() => setRowLimit(rowLimit + ROWS_PER_PAGE)}
         >
           {common.more}
         </button>
@@ -184,25 +197,28 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
 
 async function exportRows<Row>(
   { label, columns, remote }: Props<Row>,
-  found: Row[],
-  selected: Row[],
+  matchingRows: Row[],
+  selectedRows: Row[],
 ): Promise<void> {
-  if (remote && selected.length === 0) return remote.exportAll();
-  saveCsv(label, columns, selected.length > 0 ? selected : found);
+  if (remote && selectedRows.length === 0) return remote.exportAll();
+  saveCsv(label, columns, selectedRows.length > 0 ? selectedRows : matchingRows);
 }
 
-function Notes({
-  found,
+function TableNotice({
+  found: matchCount,
   isPrintPartial,
 }: {
   found: number;
   isPrintPartial: boolean;
 }): VNode | null {
-  if (found === 0) return <p class="text-body-secondary text-center my-4">{t.none}</p>;
-  return isPrintPartial ? <p class="small mt-1">{t.onlyPage({ rows: found })}</p> : null;
+  if (matchCount === 0)
+    return <p class="text-body-secondary text-center my-4">{t.none}</p>;
+  return isPrintPartial ? (
+    <p class="small mt-1">{t.onlyPage({ rows: matchCount })}</p>
+  ) : null;
 }
 
-function Sums<Row>(props: {
+function SumRow<Row>(props: {
   columns: readonly Column<Row>[];
   rows: readonly Row[];
   hasTicks: boolean;
@@ -214,7 +230,7 @@ function Sums<Row>(props: {
       <tr>
         {props.hasTicks && <td />}
         {columns.map((column, index) => (
-          <td key={column.id} class={cellClass(column)}>
+          <td key={column.id} class={getCellClass(column)}>
             {index === 0 ? t.sum : formatSum(column, rows)}
           </td>
         ))}
@@ -232,7 +248,7 @@ function Header<Row>(props: {
   const { id, header } = column;
   const order = sort === id ? "ascending" : sort === `-${id}` ? "descending" : undefined;
   return (
-    <th scope="col" class={cellClass(column)} aria-sort={order}>
+    <th scope="col" class={getCellClass(column)} aria-sort={order}>
       {onSort && header ? (
         <button type="button" onClick={() => onSort(sort === id ? `-${id}` : id)}>
           {header}

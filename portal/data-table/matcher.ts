@@ -1,15 +1,22 @@
-const fold = (text: string): string =>
+const normalize = (text: string): string =>
   text.normalize("NFKD").replace(/\p{M}/gu, "").toLowerCase().replaceAll("ß", "ss");
 
-/** "muller" and "mueller" find "Müller", and "müller" finds "Mueller". */
-const shorten = (folded: string): string => folded.replace(/([aou])e/g, "$1");
+/**
+ * Turns "ae", "oe" and "ue" into "a", "o" and "u", so that "muller" and "mueller" find "Müller", and "müller" finds
+ * "Mueller".
+ */
+const collapseUmlauts = (normalized: string): string =>
+  normalized.replace(/([aou])e/g, "$1");
 
-/** @returns whether a text has all words of the filter */
+/** Returns a function that tests whether a text contains all words of the filter. Case and accents are ignored. */
 export function toMatcher(filter: string): (text: string) => boolean {
-  const words = fold(filter).split(" ");
+  const words = normalize(filter).split(" ");
   return (text) => {
-    const whole = fold(text);
-    const short = shorten(whole);
-    return words.every((word) => whole.includes(word) || short.includes(shorten(word)));
+    const normalizedText = normalize(text);
+    const collapsedText = collapseUmlauts(normalizedText);
+    return words.every(
+      (word) =>
+        normalizedText.includes(word) || collapsedText.includes(collapseUmlauts(word)),
+    );
   };
 }

@@ -1,23 +1,31 @@
 import { useState } from "preact/hooks";
 import { useIsPrinting } from "../print/print.tsx";
 
-interface Source<Row> {
-  /** As the table got them. */
+interface RowSource<Row> {
+  /** The rows that were passed to the table, before filtering. */
   rows: readonly Row[];
   found: readonly Row[];
   selected: readonly Row[];
   loadAll: (() => Promise<readonly Row[]>) | undefined;
 }
 
-/** Paper gets the selected rows, or else all that fit the filter. `printed` is undefined on a screen. */
-export function usePrinted<Row>({ rows, found, selected, loadAll }: Source<Row>) {
+/**
+ * Returns the rows to print: the selected rows, or else all rows that match the filter. `printedRows` is undefined
+ * unless the page is being printed.
+ */
+export function usePrintedRows<Row>({
+  rows,
+  found: matchingRows,
+  selected: selectedRows,
+  loadAll,
+}: RowSource<Row>) {
   const isPrinting = useIsPrinting();
   const [loaded, setLoaded] = useState<{ all: readonly Row[]; beside: readonly Row[] }>();
-  const whole = loaded?.beside === rows ? loaded.all : found;
-  const chosen = selected.length > 0 ? selected : whole;
+  const allRows = loaded?.beside === rows ? loaded.all : matchingRows;
+  const rowsToPrint = selectedRows.length > 0 ? selectedRows : allRows;
   async function load(): Promise<void> {
-    if (loadAll && selected.length === 0)
+    if (loadAll && selectedRows.length === 0)
       setLoaded({ all: await loadAll(), beside: rows });
   }
-  return { printed: isPrinting ? chosen : undefined, load };
+  return { printed: isPrinting ? rowsToPrint : undefined, load };
 }

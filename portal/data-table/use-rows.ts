@@ -28,9 +28,9 @@ interface Options<Row> {
   rows: readonly Row[];
   columns: readonly Column<Row>[];
   rowId: (row: Row) => string;
-  /** Words that must all occur in a row. */
+  /** The filter text. A row matches if it contains all of its words. */
   filter: string;
-  /** A column's id, after a minus for descending order. */
+  /** The id of the column to sort by. A leading minus means descending order, as in "-date". */
   sort: string;
 }
 
@@ -43,10 +43,11 @@ export function useRows<Row extends object>({
 }: Options<Row>): PreactTable<typeof features, Row> {
   const { compare } = new Intl.Collator(locale(), { numeric: true });
   const matches = toMatcher(filter);
-  const sorted = columns.find(({ id }) => id === sort || `-${id}` === sort)?.id;
+  const sortColumnId = columns.find(({ id }) => id === sort || `-${id}` === sort)?.id;
   return useTable<typeof features, Row>({
     features,
-    // The table keeps the values of its rows, which other columns may compute differently.
+    // TanStack Table caches the values of each row. The array is copied when the columns change, so that the values are
+    // recomputed.
     data: useMemo(() => [...rows], [rows, columns]),
     columns: useMemo(
       () =>
@@ -55,8 +56,8 @@ export function useRows<Row extends object>({
           accessorFn: (row: Row) =>
             value(row) === "" ? undefined : (value(row) ?? undefined),
           sortUndefined: "last" as const,
-          sortFn: (one: { original: Row }, other: { original: Row }) => {
-            const [a, b] = [value(one.original), value(other.original)];
+          sortFn: (rowA: { original: Row }, rowB: { original: Row }) => {
+            const [a, b] = [value(rowA.original), value(rowB.original)];
             return typeof a === "number" && typeof b === "number"
               ? a - b
               : compare(String(a), String(b));
@@ -68,11 +69,12 @@ export function useRows<Row extends object>({
     state: useMemo(
       () => ({
         globalFilter: filter,
-        sorting: sorted ? [{ id: sorted, desc: sorted !== sort }] : [],
+        sorting: sortColumnId ? [{ id: sortColumnId, desc: sortColumnId !== sort }] : [],
       }),
-      [filter, sort, sorted],
+      [filter, sort, sortColumnId],
     ),
-    // The words may stand in different columns, so each row is tested once as a whole.
+    // The filter's words may be in different columns. So the filter runs only for the first column, and tests the text
+    // of the whole row.
     getColumnCanGlobalFilter: ({ id }) => id === columns[0]?.id,
     globalFilterFn: ({ original }) =>
       matches(columns.map((column) => formatValue(column, original)).join(" ")),

@@ -3,7 +3,7 @@ import { DeniedDangerNote } from "../danger/advice.tsx";
 import { DangerMark } from "../danger/mark.tsx";
 import { t as danger } from "../danger/words.ts";
 import type { Column } from "../data-table/data-table.tsx";
-import { wallClock } from "../marketplace/wall-clock.ts";
+import { toWallClock } from "../marketplace/wall-clock.ts";
 import { RelativeTime } from "../print/print.tsx";
 import { inBuilding } from "../shell/address.ts";
 import { TicketCover } from "../tickets/cover.tsx";
@@ -32,7 +32,7 @@ const timeColumn = (
 ): Column<Ticket> => ({
   id,
   header,
-  value: (row) => getTime(row) && wallClock(getTime(row), undefined).replace("T", " "),
+  value: (row) => getTime(row) && toWallClock(getTime(row), undefined).replace("T", " "),
   cell: (row) => (
     <span
       class={`desk-time ${id === "due" && isOverdue(row) ? "text-danger-emphasis fw-semibold" : ""}`}

@@ -3,7 +3,7 @@ import { useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api } from "../api/api.ts";
 import { useAllPages } from "../api/hooks.ts";
-import { usePlace } from "../marketplace/hooks.ts";
+import { useBuildingById } from "../marketplace/hooks.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField, Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
@@ -27,7 +27,7 @@ interface Props {
 export function DeclareIncident(props: Props): VNode {
   const { buildingId, ticketIds } = props;
   const { route } = useLocation();
-  const zone = usePlace(buildingId)?.timeZone;
+  const zone = useBuildingById(buildingId)?.timeZone;
   async function declare(values: FormValues): Promise<void> {
     const [incidentId = NEW_INCIDENT, unitIds] = [
       values.optional("incident"),

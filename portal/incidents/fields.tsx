@@ -1,6 +1,6 @@
 import type { VNode } from "preact";
 import type { Incident } from "../api/api.ts";
-import { instant, wallClock } from "../marketplace/wall-clock.ts";
+import { toInstant, toWallClock } from "../marketplace/wall-clock.ts";
 import { Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
@@ -13,7 +13,7 @@ export function readIncident(
   return {
     title: text("title"),
     text: text("text"),
-    expectedEndAt: day && time ? instant(day, time, zone) : null,
+    expectedEndAt: day && time ? toInstant(day, time, zone) : null,
   };
 }
 
@@ -39,7 +39,7 @@ export const IncidentFields = ({
       label={t.expectedEnd}
       type="datetime-local"
       max="9999-12-31T00:00"
-      initial={incident?.expectedEndAt ? wallClock(incident.expectedEndAt, zone) : ""}
+      initial={incident?.expectedEndAt ? toWallClock(incident.expectedEndAt, zone) : ""}
       optional
     />
   </>

@@ -4,7 +4,7 @@ import { api, type Incident } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
 import { patchChanges } from "../api/patch-changes.ts";
 import { formatDateTime } from "../language/format.ts";
-import { usePlace } from "../marketplace/hooks.ts";
+import { useBuildingById } from "../marketplace/hooks.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
 import { StatusBadge } from "../tickets/terms.tsx";
@@ -27,7 +27,7 @@ export default function IncidentView({ id }: { id: string }): VNode {
 
 function IncidentDetails({ of: incident }: { of: Incident }): VNode {
   const isStaff = worksIn(usePerson().me, incident.buildingId);
-  const zone = usePlace(incident.buildingId)?.timeZone;
+  const zone = useBuildingById(incident.buildingId)?.timeZone;
   const isOpen = incident.status === "open";
   return (
     <Page

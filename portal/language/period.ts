@@ -2,7 +2,7 @@
  * Helpers for calendar days. URLs name a day as `2027-03-01` and a period as `2027-03-01/2027-03-07`, while the API
  * takes timestamps.
  */
-import { instant } from "../marketplace/wall-clock.ts";
+import { toInstant } from "../marketplace/wall-clock.ts";
 import type { Period } from "./format-period.ts";
 
 /** Builds a day such as `2027-03-01`. Values out of range roll over, so day 0 is the last day of the previous month. */
@@ -38,6 +38,6 @@ export const toInstants = (
   { from, to }: Period,
   timeZone: string | undefined,
 ): Period => ({
-  from: instant(from, "00:00", timeZone),
-  to: instant(addDays(to, 1), "00:00", timeZone),
+  from: toInstant(from, "00:00", timeZone),
+  to: toInstant(addDays(to, 1), "00:00", timeZone),
 });

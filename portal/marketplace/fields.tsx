@@ -1,38 +1,38 @@
-/** Fields for the hours of work. */
+/** The form fields for the start and the end of a provider's work. */
 import type { VNode } from "preact";
 import { formatTime } from "../language/format.ts";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { InputError } from "../ui/problem.tsx";
-import { instant, wallClock } from "./wall-clock.ts";
+import { toInstant, toWallClock } from "./wall-clock.ts";
 import { terms } from "./words.ts";
 
-export interface Span {
+export interface TimeRange {
   from: string;
   to: string;
 }
 
-/** A provider's time is taken in such steps. */
-export const QUARTER_MS = 15 * 60_000;
+/** A provider's time is booked in steps of 15 minutes. */
+export const QUARTER_HOUR_MS = 15 * 60_000;
 
-const quarters = (): Choices =>
+const listQuarterHours = (): Choices =>
   Array.from({ length: 96 }, (_, index) => {
-    const at = new Date(index * QUARTER_MS).toISOString();
-    return [at.slice(11, 16), formatTime(at, "UTC")];
+    const timestamp = new Date(index * QUARTER_HOUR_MS).toISOString();
+    return [timestamp.slice(11, 16), formatTime(timestamp, "UTC")];
   });
 
 export function HoursFields(props: {
   timeZone: string | undefined;
-  initial?: Span | undefined;
+  initial?: TimeRange | undefined;
 }): VNode {
   const { timeZone, initial } = props;
   const [day, from = "09:00"] = initial
-    ? wallClock(initial.from, timeZone).split("T")
+    ? toWallClock(initial.from, timeZone).split("T")
     : [];
   const [lastDay, to = "11:00"] = initial
-    ? wallClock(initial.to, timeZone).split("T")
+    ? toWallClock(initial.to, timeZone).split("T")
     : [];
-  const choices = quarters();
+  const choices = listQuarterHours();
   return (
     <div class="row gx-3">
       <div class="col-12 col-sm-6">
@@ -57,13 +57,16 @@ export function HoursFields(props: {
   );
 }
 
-/** @throws InputError */
-export function hoursOf(
+/**
+ * Reads the start and the end of the work from the values of `HoursFields`.
+ * @throws InputError if the end is not after the start
+ */
+export function readTimeRange(
   { text, optional }: FormValues,
   timeZone: string | undefined,
-): Span {
-  const from = instant(text("day"), text("from"), timeZone);
-  const to = instant(optional("lastDay") ?? text("day"), text("to"), timeZone);
+): TimeRange {
+  const from = toInstant(text("day"), text("from"), timeZone);
+  const to = toInstant(optional("lastDay") ?? text("day"), text("to"), timeZone);
   if (to <= from) throw new InputError(terms.endsFirst);
   return { from, to };
 }

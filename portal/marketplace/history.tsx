@@ -1,26 +1,26 @@
-/** Who has done what with a building's order. */
+/** Shows the history of a building's quote or job: each step, who took it, and when. */
 import type { VNode } from "preact";
 import type { Job, Quote } from "../api/api.ts";
 import { formatDateTime } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
 import { Card } from "../ui/page.tsx";
-import { usePlace } from "./hooks.ts";
-import { dotted } from "./parts.tsx";
+import { useBuildingById } from "./hooks.ts";
+import { joinWithDots } from "./parts.tsx";
 import { terms } from "./words.ts";
 
 const steps: Readonly<Record<string, string>> = texts("marketplace/history");
 
-export function OrderHistory({ of }: { of: Quote | Job }): VNode | null {
-  const timeZone = usePlace(of.buildingId)?.timeZone;
-  if (!of.history?.length) return null;
+export function OrderHistory({ of: order }: { of: Quote | Job }): VNode | null {
+  const timeZone = useBuildingById(order.buildingId)?.timeZone;
+  if (!order.history?.length) return null;
   return (
     <Card title={terms.history}>
       <ol class="list-unstyled vstack gap-2 mb-0">
-        {of.history.map(({ at, step, actorId, actorName }) => (
+        {order.history.map(({ at, step, actorId, actorName }) => (
           <li key={`${at}/${step}`}>
             <div>{steps[step] ?? step}</div>
             <div class="small text-body-secondary">
-              {dotted(
+              {joinWithDots(
                 actorId
                   ? actorName
                   : actorName === "System"

@@ -1,11 +1,11 @@
-/** Who the reader is in the marketplace. */
+/** Helpers that find the logged-in user's provider profile, buildings and role in the marketplace. */
 import type { Building, Provider, Quote } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { usePerson } from "../shell/person.ts";
 
 export type Party = "customer" | "provider" | "manager";
 
-/** `data` is null for somebody who has no profile. */
+/** Loads the user's own provider profile. `data` is null if the user has none. */
 export function useOwnProvider(enabled = true): Loadable<Provider | null> {
   const { data, error, refetch } = useApi(
     "/providers",
@@ -15,9 +15,11 @@ export function useOwnProvider(enabled = true): Loadable<Provider | null> {
   return { data: data && (data.items[0] ?? null), error, refetch };
 }
 
-/** The reader's part in a quote or job. Whoever is on neither side sees it as a manager. */
+/**
+ * Returns the user's role in a quote or job. A user who is neither its customer nor its provider sees it as a manager.
+ */
 export const toParty = ({ side }: Pick<Quote, "side">): Party => side ?? "manager";
 
-/** undefined: the reader no longer lives or works there. */
-export const usePlace = (buildingId: string | undefined): Building | undefined =>
+/** Returns one of the user's buildings by its id, or undefined if the user doesn't live or work there. */
+export const useBuildingById = (buildingId: string | undefined): Building | undefined =>
   usePerson().buildings.find(({ id }) => id === buildingId);

@@ -6,7 +6,7 @@ import { installed } from "../shell/services.ts";
 
 const menu = texts("menu/marketplace");
 
-const isFor = ({ isProvider }: Person): boolean => isProvider;
+const isForProviders = ({ isProvider }: Person): boolean => isProvider;
 
 export const marketplace: Feature = {
   views: [
@@ -59,7 +59,7 @@ export const marketplace: Feature = {
       text: () => menu.requests,
       group: "provider",
       tab: 2,
-      isFor,
+      isFor: isForProviders,
     },
     {
       path: "/jobs",
@@ -67,21 +67,21 @@ export const marketplace: Feature = {
       text: () => menu.jobs,
       group: "provider",
       tab: 3,
-      isFor,
+      isFor: isForProviders,
     },
     {
       path: "/provider",
       icon: Store,
       text: () => menu.profile,
       group: "provider",
-      isFor,
+      isFor: isForProviders,
     },
     {
       path: "/earnings",
       icon: HandCoins,
       text: () => menu.earnings,
       group: "provider",
-      isFor: (person) => installed.billing && isFor(person),
+      isFor: (person) => installed.billing && isForProviders(person),
     },
     {
       path: "/provider",

@@ -5,10 +5,13 @@ import { formatDay } from "../language/format.ts";
 import { locale } from "../language/language.ts";
 import { usePerson } from "../shell/person.ts";
 import { Tabs } from "../ui/page.tsx";
-import type { Span } from "./fields.tsx";
+import type { TimeRange } from "./fields.tsx";
 import { terms } from "./words.ts";
 
-/** A customer has one entry in the menu for all three lists. */
+/**
+ * The tabs for services, quotes and jobs. Residents and staff need them, because their menu has one entry for all three
+ * lists.
+ */
 export function MarketTabs(): VNode | null {
   const { isResident, isStaff } = usePerson();
   if (!isResident && !isStaff) return null;
@@ -24,7 +27,10 @@ export function MarketTabs(): VNode | null {
   );
 }
 
-export const span = ({ from, to }: Span, timeZone: string | undefined): string =>
+export const formatTimeRange = (
+  { from, to }: TimeRange,
+  timeZone: string | undefined,
+): string =>
   new Intl.DateTimeFormat(locale(), {
     weekday: "short",
     day: "numeric",
@@ -34,14 +40,15 @@ export const span = ({ from, to }: Span, timeZone: string | undefined): string =
     ...(timeZone && { timeZone }),
   }).formatRange(new Date(from), new Date(to));
 
-export const dotted = (...parts: unknown[]): string => parts.filter(Boolean).join(" · ");
+export const joinWithDots = (...parts: unknown[]): string =>
+  parts.filter(Boolean).join(" · ");
 
-/** The API puts an English note in the place of contact details. */
-export const unmasked = (text: string): string =>
+/** Translates the English placeholder with which the API hides contact details in a text until a job is booked. */
+export const translateMask = (text: string): string =>
   text.replaceAll("[hidden until a job is booked]", terms.masked);
 
-export function Stars({ of }: { of: number }): VNode {
-  const number = of.toLocaleString(locale());
+export function Stars({ of: stars }: { of: number }): VNode {
+  const number = stars.toLocaleString(locale());
   return (
     <span
       class="d-inline-flex align-items-center gap-1"
@@ -54,18 +61,20 @@ export function Stars({ of }: { of: number }): VNode {
   );
 }
 
-export const Rating = ({ of }: { of: Provider["rating"] }): VNode =>
-  of.average === null ? (
+export const Rating = ({ of: rating }: { of: Provider["rating"] }): VNode =>
+  rating.average === null ? (
     <span class="text-body-secondary">{terms.noReviews}</span>
   ) : (
     <span class="d-inline-flex flex-wrap align-items-center gap-2">
-      <Stars of={of.average} />
-      <span class="text-body-secondary">({terms.reviewCount({ count: of.count })})</span>
+      <Stars of={rating.average} />
+      <span class="text-body-secondary">
+        ({terms.reviewCount({ count: rating.count })})
+      </span>
     </span>
   );
 
-/** What a customer gets back after cancelling. */
-export function policyText(tiers: Quote["cancellation"]): string {
+/** Describes a cancellation policy: what percentage a customer gets back, depending on how early they cancel. */
+export function describeCancellation(tiers: Quote["cancellation"]): string {
   const refunds = tiers
     .filter(({ refundPercent }) => refundPercent > 0)
     .sort((a, b) => b.hoursBefore - a.hoursBefore)
@@ -78,12 +87,12 @@ export function policyText(tiers: Quote["cancellation"]): string {
 }
 
 export const ProviderLink = ({
-  of,
+  of: provider,
 }: {
   of: Pick<Quote, "providerId" | "providerName">;
 }): VNode =>
-  of.providerName ? (
-    <a href={`/app/providers/${of.providerId}`}>{of.providerName}</a>
+  provider.providerName ? (
+    <a href={`/app/providers/${provider.providerId}`}>{provider.providerName}</a>
   ) : (
     <span>{terms.gone}</span>
   );
@@ -97,7 +106,7 @@ export const ReviewText = (props: {
     <div class="d-flex align-items-center gap-2">
       <Stars of={props.of.stars} />
       <span class="small text-body-secondary">
-        {dotted(props.by, formatDay(props.of.createdAt))}
+        {joinWithDots(props.by, formatDay(props.of.createdAt))}
       </span>
     </div>
     {props.of.text && <div class="prose">{props.of.text}</div>}

@@ -1,4 +1,4 @@
-/** Words that several parts of the marketplace need. */
+/** The translated texts that several parts of the marketplace share. */
 import { texts } from "../language/texts.ts";
 
 export const terms = texts("marketplace/terms");

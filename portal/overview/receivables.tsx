@@ -5,7 +5,7 @@ import { useLocation } from "preact-iso/router";
 import { api, type Building, type ResponseBody } from "../api/api.ts";
 import { type Column, DataTable } from "../data-table/data-table.tsx";
 import { formatDay } from "../language/format.ts";
-import { wallClock } from "../marketplace/wall-clock.ts";
+import { toWallClock } from "../marketplace/wall-clock.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import { useScope } from "../shell/scope.tsx";
 import { ScopeSwitch } from "../shell/scope-switch.tsx";
@@ -36,7 +36,7 @@ async function loadRows(
       ...items.map((item) => ({
         ...item,
         building,
-        dueOn: wallClock(item.dueAt, building.timeZone).slice(0, 10),
+        dueOn: toWallClock(item.dueAt, building.timeZone).slice(0, 10),
       })),
     );
     isTruncated ||= isMore;

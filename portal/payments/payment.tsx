@@ -10,7 +10,7 @@ import { api, type BegunPayment, type Payment } from "../api/api.ts";
 import { refetchAll, useApi } from "../api/hooks.ts";
 import { appendPeriod, formatDateTime, formatMoney } from "../language/format.ts";
 import { getSubjectPath } from "../notifications/subjects.ts";
-import { span } from "../rooms/parts.tsx";
+import { formatTimeRange } from "../rooms/parts.tsx";
 import { RefundTerms } from "../rooms/refund-terms.tsx";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton, Spinner } from "../ui/button.tsx";
@@ -108,7 +108,7 @@ function Purchase({
   return (
     <div class="mb-3">
       <p class="text-body-secondary mb-0">
-        {(booking && `${booking.resourceName} · ${span(booking, zone)}`) ??
+        {(booking && `${booking.resourceName} · ${formatTimeRange(booking, zone)}`) ??
           quote?.title ??
           (invoice &&
             `${appendPeriod(invoice.lines[0]?.text, invoice.period)} · ${invoice.number}`) ??

@@ -5,7 +5,7 @@ import { api, type ResponseBody } from "../api/api.ts";
 import { type Loadable, useAllPages } from "../api/hooks.ts";
 import { getToday } from "../invoices/fields.tsx";
 import { formatDay } from "../language/format.ts";
-import { instant, wallClock } from "../marketplace/wall-clock.ts";
+import { toInstant, toWallClock } from "../marketplace/wall-clock.ts";
 import { manages, useBuilding, usePerson } from "../shell/person.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { Field, Select } from "../ui/fields.tsx";
@@ -57,8 +57,10 @@ function AppointDeputy(): VNode {
         userId: text("person"),
         buildingIds: [id],
         from:
-          text("from") > firstDay ? instant(text("from"), "00:00", timeZone) : undefined,
-        to: instant(text("to"), END_OF_DAY, timeZone),
+          text("from") > firstDay
+            ? toInstant(text("from"), "00:00", timeZone)
+            : undefined,
+        to: toInstant(text("to"), END_OF_DAY, timeZone),
       },
     });
   return (
@@ -133,7 +135,7 @@ function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }):
   const changeLastDay = ({ text }: FormValues): Promise<unknown> =>
     api.patch("/deputies/{id}", {
       path,
-      body: { to: instant(text("to"), END_OF_DAY, timeZone) },
+      body: { to: toInstant(text("to"), END_OF_DAY, timeZone) },
     });
   const buttons = (
     <>
@@ -150,7 +152,7 @@ function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }):
           label={t.lastDay}
           type="date"
           max="9999-12-30"
-          initial={wallClock(to, timeZone).slice(0, 10)}
+          initial={toWallClock(to, timeZone).slice(0, 10)}
         />
       </DialogButton>
       <DialogButton

@@ -4,7 +4,7 @@ import { useLocation } from "preact-iso/router";
 import { api, download, type ResponseBody } from "../api/api.ts";
 import { useBuilding } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
-import { Faults } from "../tables/notes.tsx";
+import { FileErrors } from "../tables/notes.tsx";
 import { TableImport } from "../tables/table-import.tsx";
 import { ActionButton } from "../ui/button.tsx";
 import { FactList, Page } from "../ui/page.tsx";
@@ -26,11 +26,11 @@ function Warnings({
   return (
     <>
       {omitted[0] && (
-        <Faults of={omitted} columns={columns} intro={importing.ownerOmitted} />
+        <FileErrors of={omitted} columns={columns} intro={importing.ownerOmitted} />
       )}
       {replaced[0] && (
         <>
-          <Faults of={replaced} columns={columns} intro={importing.replaced} />
+          <FileErrors of={replaced} columns={columns} intro={importing.replaced} />
           <SamePersonQuestion question={importing.areSame} />
         </>
       )}

@@ -12,17 +12,20 @@ import { DialogButton } from "../ui/dialog.tsx";
 import { TextArea } from "../ui/fields.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page } from "../ui/page.tsx";
-import { Status, span, useTimeZone, ZoneNote } from "./parts.tsx";
+import { BookingStatus, formatTimeRange, useTimeZone, ZoneNote } from "./parts.tsx";
 import { explain, t } from "./words.ts";
 
-const OPEN: readonly Booking["status"][] = [
+const ACTIVE_STATUSES: readonly Booking["status"][] = [
   "pending_payment",
   "pending_approval",
   "confirmed",
   "checked_in",
 ];
 
-/** Turns true while the page is open. It looks every few seconds, because timers stand still while a phone sleeps. */
+/**
+ * Returns whether the booking has begun, and updates while the page is open. It checks every 5 seconds instead of
+ * setting one timer, because timers pause while a phone sleeps.
+ */
 function useHasBegun({ from }: Booking): boolean {
   const [now, setNow] = useState(Date.now());
   useEffect(() => {
@@ -32,43 +35,53 @@ function useHasBegun({ from }: Booking): boolean {
   return Date.parse(from) < now;
 }
 
-export default function OneBooking({ id }: { id: string }): VNode {
-  const found = useApi("/bookings/{id}", { path: { id } });
-  const timeZone = useTimeZone(found.data?.buildingId);
+export default function BookingPage({ id }: { id: string }): VNode {
+  const bookingQuery = useApi("/bookings/{id}", { path: { id } });
+  const timeZone = useTimeZone(bookingQuery.data?.buildingId);
   const { me } = usePerson();
-  const isPaid = useIsPaid(id, found.data?.status === "pending_payment");
+  const isPaid = useIsPaid(id, bookingQuery.data?.status === "pending_payment");
   return (
-    <Page title={found.data?.resourceName ?? t.bookings} back="/app/bookings">
-      <WhenLoaded from={found}>
-        {(one) => (
+    <Page title={bookingQuery.data?.resourceName ?? t.bookings} back="/app/bookings">
+      <WhenLoaded from={bookingQuery}>
+        {(booking) => (
           <Card>
             <FactList
               of={[
-                [t.status, <Status key="status" of={one} />],
-                [t.when, span(one, timeZone)],
-                [t.bookedUntil, one.bookedTo && formatDateTime(one.bookedTo, timeZone)],
+                [t.status, <BookingStatus key="status" of={booking} />],
+                [t.when, formatTimeRange(booking, timeZone)],
+                [
+                  t.bookedUntil,
+                  booking.bookedTo && formatDateTime(booking.bookedTo, timeZone),
+                ],
                 [
                   t.who,
-                  one.userId !== me.id &&
-                    [one.userName, one.unitName].filter(Boolean).join(", "),
+                  booking.userId !== me.id &&
+                    [booking.userName, booking.unitName].filter(Boolean).join(", "),
                 ],
-                [t.price, one.amount > 0 && formatMoney(one.amount, one.currency)],
+                [
+                  t.price,
+                  booking.amount > 0 && formatMoney(booking.amount, booking.currency),
+                ],
                 [
                   t.refund,
-                  one.refundAmount ? formatMoney(one.refundAmount, one.currency) : null,
+                  booking.refundAmount
+                    ? formatMoney(booking.refundAmount, booking.currency)
+                    : null,
                 ],
-                [t.reason, one.reasonText],
+                [t.reason, booking.reasonText],
               ]}
             />
             {isPaid && <p class="alert alert-info mt-3 mb-0">{paymentTexts.paidHelp}</p>}
-            {!isPaid && one.status === "pending_payment" && one.holdExpiresAt && (
+            {!isPaid && booking.status === "pending_payment" && booking.holdExpiresAt && (
               <p class="alert alert-warning mt-3 mb-0">
-                {(one.userId === me.id ? t.heldUntil : t.lapsesAt)({
-                  at: formatTime(one.holdExpiresAt, timeZone),
+                {(booking.userId === me.id ? t.heldUntil : t.lapsesAt)({
+                  at: formatTime(booking.holdExpiresAt, timeZone),
                 })}
               </p>
             )}
-            {OPEN.includes(one.status) && <Steps of={one} isPaid={isPaid} />}
+            {ACTIVE_STATUSES.includes(booking.status) && (
+              <BookingActions of={booking} isPaid={isPaid} />
+            )}
             <ZoneNote timeZone={timeZone} />
           </Card>
         )}
@@ -77,18 +90,27 @@ export default function OneBooking({ id }: { id: string }): VNode {
   );
 }
 
-function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
+function BookingActions({
+  of: booking,
+  isPaid,
+}: {
+  of: Booking;
+  isPaid: boolean;
+}): VNode {
   const { me } = usePerson();
-  const path = { id: of.id };
-  const isOwn = of.userId === me.id;
-  const decides = of.status === "pending_approval" && manages(me, of.buildingId);
-  const hasBegun = useHasBegun(of);
-  const isRunning = hasBegun && !of.status.startsWith("pending");
-  const mayCancel = !isRunning || worksIn(me, of.buildingId);
+  const path = { id: booking.id };
+  const isOwn = booking.userId === me.id;
+  const canDecide =
+    booking.status === "pending_approval" && manages(me, booking.buildingId);
+  const hasBegun = useHasBegun(booking);
+  const isRunning = hasBegun && !booking.status.startsWith("pending");
+  const mayCancel = !isRunning || worksIn(me, booking.buildingId);
   return (
     <div class="d-flex flex-wrap gap-2 mt-3">
-      {isOwn && !isPaid && of.status === "pending_payment" && <Pay bookingId={of.id} />}
-      {isOwn && of.status === "confirmed" && of.checkInOpensAt && (
+      {isOwn && !isPaid && booking.status === "pending_payment" && (
+        <PayButton bookingId={booking.id} />
+      )}
+      {isOwn && booking.status === "confirmed" && booking.checkInOpensAt && (
         <ActionButton
           kind="primary"
           explain={explain}
@@ -103,22 +125,22 @@ function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
           explain={explain}
           onSubmit={() => api.post("/bookings/{id}/finish", { path })}
         >
-          <p>{t.finishHelp({ hasPrice: of.amount > 0 })}</p>
+          <p>{t.finishHelp({ hasPrice: booking.amount > 0 })}</p>
         </DialogButton>
       )}
-      {of.status === "confirmed" && !isRunning && (
+      {booking.status === "confirmed" && !isRunning && (
         <ActionButton
           onClick={() => download("booking.ics", "get", "/bookings/{id}.ics", { path })}
         >
           {t.toCalendar}
         </ActionButton>
       )}
-      {!hasBegun && of.status !== "checked_in" && (
-        <a class="btn btn-secondary" href={`/app/bookings/${of.id}/move`}>
+      {!hasBegun && booking.status !== "checked_in" && (
+        <a class="btn btn-secondary" href={`/app/bookings/${booking.id}/move`}>
           {t.move}
         </a>
       )}
-      {decides ? (
+      {canDecide ? (
         <>
           <ActionButton
             kind="primary"
@@ -152,8 +174,8 @@ function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
               })
             }
           >
-            {of.amount > 0 && of.status !== "pending_payment" && (
-              <Refund bookingId={of.id} />
+            {booking.amount > 0 && booking.status !== "pending_payment" && (
+              <RefundPreview bookingId={booking.id} />
             )}
             {!isOwn && <TextArea name="reason" label={t.reason} rows={2} />}
           </DialogButton>
@@ -163,8 +185,11 @@ function Steps({ of, isPaid }: { of: Booking; isPaid: boolean }): VNode {
   );
 }
 
-/** Billing creates the payment a moment after the booking. With `?pay=1`, the page then goes on to it. */
-function Pay({ bookingId }: { bookingId: string }): VNode {
+/**
+ * The button that leads to a booking's payment. It polls for the payment, which the billing service creates shortly
+ * after the booking. With `?pay=1` in the URL, it then opens the payment automatically.
+ */
+function PayButton({ bookingId }: { bookingId: string }): VNode {
   const payment = useApi(
     "/payments",
     { query: { subjectId: bookingId } },
@@ -185,7 +210,7 @@ function Pay({ bookingId }: { bookingId: string }): VNode {
   );
 }
 
-const Refund = ({ bookingId }: { bookingId: string }): VNode => (
+const RefundPreview = ({ bookingId }: { bookingId: string }): VNode => (
   <WhenLoaded
     from={useApi("/bookings/{id}/cancellation-preview", { path: { id: bookingId } })}
   >

@@ -8,28 +8,28 @@ import { parsePeriod, toInstants } from "../language/period.ts";
 import { useBuilding, usePerson } from "../shell/person.ts";
 import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows, Tabs } from "../ui/page.tsx";
-import { BookingRows, RoomTabs, span, USING } from "./parts.tsx";
-import { t, waits } from "./words.ts";
+import { BookingRows, formatTimeRange, RoomTabs, USED_STATUSES } from "./parts.tsx";
+import { t, waitingStatuses } from "./words.ts";
 
 export default function Bookings(): VNode {
   const { id: buildingId, timeZone } = useBuilding();
   const { url, query } = useLocation();
-  // The question stays the same while a tab is open.
+  // The time is fixed until the URL changes, because a new value on each render would start a new query.
   const now = useMemo(() => new Date().toISOString(), [url]);
-  // The overview leads to the bookings that it has counted.
+  // The overview page links here with a period in the URL, to list the bookings that it has counted.
   const period = parsePeriod(query.period);
   const filter = period
-    ? { resourceId: query.room, ...toInstants(period, timeZone), statuses: USING }
+    ? { resourceId: query.room, ...toInstants(period, timeZone), statuses: USED_STATUSES }
     : query.status === "pending_approval"
       ? ({ status: "pending_approval", upcoming: true } as const)
       : query.when === "past"
         ? { to: now }
         : { upcoming: true };
   const bookings = useList("/bookings", { query: { buildingId, ...filter } });
-  const waiting = useAllPages("/waiting")
+  const waitingEntries = useAllPages("/waiting")
     .data?.filter(({ status }) => status === "waiting" || status === "offered")
     .sort((a, b) => a.from.localeCompare(b.from));
-  const toApprove = usePerson().isManager
+  const approvalTabs = usePerson().isManager
     ? [["/app/bookings?status=pending_approval", t.toApprove] as const]
     : [];
   return (
@@ -40,25 +40,25 @@ export default function Bookings(): VNode {
           label={t.bookings}
           of={[
             ["/app/bookings", t.coming],
-            ...toApprove,
+            ...approvalTabs,
             ["/app/bookings?when=past", t.past],
             ...(period ? [[url, formatPeriod(period, locale())] as const] : []),
           ]}
         />
       </div>
       <PagedList from={bookings} empty={t.noBookings}>
-        {(all) => <BookingRows of={all} />}
+        {(items) => <BookingRows of={items} />}
       </PagedList>
       <Rows>
         {!period &&
-          waiting?.map((one) => (
+          waitingEntries?.map((entry) => (
             <Row
-              key={one.id}
-              href={`/app/waiting/${one.id}`}
-              title={one.resourceName}
-              aside={<Badge tone="info">{waits[one.status]}</Badge>}
+              key={entry.id}
+              href={`/app/waiting/${entry.id}`}
+              title={entry.resourceName}
+              aside={<Badge tone="info">{waitingStatuses[entry.status]}</Badge>}
             >
-              {span(one, timeZone)}
+              {formatTimeRange(entry, timeZone)}
             </Row>
           ))}
       </Rows>

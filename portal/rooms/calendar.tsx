@@ -1,4 +1,7 @@
-/** A room's month beside the times of one day. The chosen day is in the address. */
+/**
+ * A room's calendar: a month grid, and next to it the time slots of the selected day. The selected day is kept in the
+ * URL.
+ */
 import type { VNode } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
@@ -6,86 +9,114 @@ import type { Booking, Resource } from "../api/api.ts";
 import { type Loadable, useApi } from "../api/hooks.ts";
 import { formatDayParts } from "../language/format.ts";
 import { addDays, firstOfMonth, parseDay } from "../language/period.ts";
-import { wallClock } from "../marketplace/wall-clock.ts";
+import { toWallClock } from "../marketplace/wall-clock.ts";
 import { formatPeriodName } from "../money/calendar.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import {
+  computeOccupancy,
   type Day,
-  findToday,
   firstOfWeek,
+  getToday,
   lastOfMonth,
   listMonths,
   listWeek,
   listWeeks,
-  rateDay,
 } from "./days.ts";
-import { Legend, nameDayInFull, Pager, ZoneNote } from "./parts.tsx";
+import { formatFullDay, Legend, Pager, ZoneNote } from "./parts.tsx";
 import { Slots } from "./slots.tsx";
 import { occupancies, t } from "./words.ts";
 
-/** The same day of another month, or its last one. */
-function monthsLater(date: string, months: number): string {
-  const last = lastOfMonth(firstOfMonth(date, months));
-  return date.slice(8) < last.slice(8) ? last.slice(0, 8) + date.slice(8) : last;
+/**
+ * Adds months to a date. If the resulting month is too short, its last day is returned: 31 March plus one month is 30
+ * April.
+ */
+function addMonths(date: string, months: number): string {
+  const lastDay = lastOfMonth(firstOfMonth(date, months));
+  return date.slice(8) < lastDay.slice(8) ? lastDay.slice(0, 8) + date.slice(8) : lastDay;
 }
 
-/** The keys of a date picker in the ARIA Authoring Practices. */
-const KEYS: Readonly<Record<string, (date: string) => string>> = {
+/** The day to which each key moves the focus, as the ARIA Authoring Practices define it for a date picker. */
+const KEY_MOVES: Readonly<Record<string, (date: string) => string>> = {
   ArrowLeft: (date) => addDays(date, -1),
   ArrowRight: (date) => addDays(date, 1),
   ArrowUp: (date) => addDays(date, -7),
   ArrowDown: (date) => addDays(date, 7),
   Home: firstOfWeek,
   End: (date) => addDays(firstOfWeek(date), 6),
-  PageUp: (date) => monthsLater(date, -1),
-  PageDown: (date) => monthsLater(date, 1),
+  PageUp: (date) => addMonths(date, -1),
+  PageDown: (date) => addMonths(date, 1),
 };
 
-const useMonth = ({ id }: Resource, from: string | undefined, moving?: Booking) =>
+const useMonth = ({ id }: Resource, from: string | undefined, movedBooking?: Booking) =>
   useApi(
     "/resources/{id}/availability",
     {
       path: { id },
-      query: { from, to: from && lastOfMonth(from), movedBookingId: moving?.id },
+      query: { from, to: from && lastOfMonth(from), movedBookingId: movedBooking?.id },
     },
     { enabled: Boolean(from), keepsPrevious: true },
   );
 
-/** `hasLoaded` stays true while other months load. */
+/**
+ * Loads a room's availability for the one or two visible months. `hasLoaded` turns true after the first load, and stays
+ * true while other months load.
+ */
 function useDays(
   room: Resource,
-  [first, second]: (string | undefined)[],
-  moving?: Booking,
+  [firstMonth, secondMonth]: (string | undefined)[],
+  movedBooking?: Booking,
 ): { days: Day[]; loading: Loadable<unknown>; hasLoaded: boolean } {
-  const [month, next] = [useMonth(room, first, moving), useMonth(room, second, moving)];
-  const days = [...(month.data?.days ?? []), ...((second && next.data?.days) || [])];
-  const loading = second && month.data ? next : month;
+  const [month, nextMonth] = [
+    useMonth(room, firstMonth, movedBooking),
+    useMonth(room, secondMonth, movedBooking),
+  ];
+  const days = [
+    ...(month.data?.days ?? []),
+    ...((secondMonth && nextMonth.data?.days) || []),
+  ];
+  const loading = secondMonth && month.data ? nextMonth : month;
   const hasLoaded = useRef(false);
   hasLoaded.current ||= Boolean(loading.data);
   return { days, loading, hasLoaded: hasLoaded.current };
 }
 
-export function Calendar({ room, moving }: { room: Resource; moving?: Booking }): VNode {
+export function Calendar({
+  room,
+  moving: movedBooking,
+}: {
+  room: Resource;
+  moving?: Booking;
+}): VNode {
   const { path, query, route } = useLocation();
-  const today = findToday(room.timeZone);
+  const today = getToday(room.timeZone);
   const lastDay = addDays(today, room.daysAhead);
   const clamp = (date: string): string =>
     date < today ? today : date > lastDay ? lastDay : date;
-  const asked =
+  const requestedDay =
     parseDay(query.day ?? query.from) ??
-    (moving && wallClock(moving.from, room.timeZone).slice(0, 10));
-  // Where the keys and the arrows have led. It decides which month is shown.
-  const [moved, setMoved] = useState<string>();
-  const [first, second] = listMonths(clamp(moved ?? asked ?? today), today);
-  const { days, loading, hasLoaded } = useDays(room, [first, second], moving);
-  const firstOpen = days.find(({ slots }) => slots.some(({ reason }) => reason === null));
-  // Once a day is shown, neither a neighbour's booking nor another month nor midnight replaces it.
-  const chosen = useMemo(
-    () => clamp(asked ?? firstOpen?.date ?? first),
-    [asked, hasLoaded],
+    (movedBooking && toWallClock(movedBooking.from, room.timeZone).slice(0, 10));
+  // The day that the user has reached with the keyboard or the month buttons. It decides which month is shown.
+  const [browsedDay, setBrowsedDay] = useState<string>();
+  const [firstMonth, secondMonth] = listMonths(
+    clamp(browsedDay ?? requestedDay ?? today),
+    today,
   );
-  const cursor = clamp(moved ?? chosen);
-  const choose = (date: string): void => route(`${path}?day=${date}`, true);
+  const { days, loading, hasLoaded } = useDays(
+    room,
+    [firstMonth, secondMonth],
+    movedBooking,
+  );
+  const firstFreeDay = days.find(({ slots }) =>
+    slots.some(({ reason }) => reason === null),
+  );
+  // The selected day is memoized, so that it doesn't jump when a neighbour books, another month loads, or midnight
+  // passes.
+  const selectedDay = useMemo(
+    () => clamp(requestedDay ?? firstFreeDay?.date ?? firstMonth),
+    [requestedDay, hasLoaded],
+  );
+  const focusedDay = clamp(browsedDay ?? selectedDay);
+  const selectDay = (date: string): void => route(`${path}?day=${date}`, true);
 
   const grid = useRef<HTMLDivElement>(null);
   const wantsFocus = useRef(false);
@@ -94,34 +125,34 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
       grid.current?.querySelector<HTMLElement>("[tabindex='0']")?.focus();
     wantsFocus.current = false;
   });
-  function move(event: KeyboardEvent): void {
-    const to = !event.altKey && KEYS[event.key]?.(cursor);
-    if (!to) return;
+  function onArrowKey(event: KeyboardEvent): void {
+    const targetDay = !event.altKey && KEY_MOVES[event.key]?.(focusedDay);
+    if (!targetDay) return;
     event.preventDefault();
-    wantsFocus.current = clamp(to) !== cursor;
-    setMoved(clamp(to));
+    wantsFocus.current = clamp(targetDay) !== focusedDay;
+    setBrowsedDay(clamp(targetDay));
   }
 
-  function drawDay(date: string): VNode {
+  function renderDay(date: string): VNode {
     const number = Number(date.slice(8));
     if (date !== clamp(date)) return <span class="day">{number}</span>;
-    const occupancy = rateDay(
-      days.find((one) => one.date === date),
+    const occupancy = computeOccupancy(
+      days.find((day) => day.date === date),
       room,
     );
     return (
       <button
         type="button"
         class={`day is-${occupancy}`}
-        tabIndex={date === cursor ? 0 : -1}
-        aria-label={`${nameDayInFull(date)}: ${occupancies[occupancy]}`}
-        aria-pressed={date === chosen}
+        tabIndex={date === focusedDay ? 0 : -1}
+        aria-label={`${formatFullDay(date)}: ${occupancies[occupancy]}`}
+        aria-pressed={date === selectedDay}
         aria-current={date === today ? "date" : undefined}
-        onKeyDown={move}
+        onKeyDown={onArrowKey}
         onClick={() => {
-          setMoved(date);
-          choose(date);
-          // On a phone, the times stand below the month.
+          setBrowsedDay(date);
+          selectDay(date);
+          // Scrolls to the time slots, because on a phone they are below the month grid.
           grid.current?.nextElementSibling?.scrollIntoView({ block: "nearest" });
         }}
       >
@@ -130,23 +161,28 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
     );
   }
 
-  const following = firstOfMonth(second ?? first, 1);
+  const followingMonth = firstOfMonth(secondMonth ?? firstMonth, 1);
   return (
     <div class="calendar card card-body mb-3">
       <div ref={grid}>
         <Pager
-          title={formatPeriodName(first.slice(0, 7))}
+          title={formatPeriodName(firstMonth.slice(0, 7))}
           earlier={[
             t.monthBefore,
-            first > today && (() => setMoved(firstOfMonth(first, -1))),
+            firstMonth > today && (() => setBrowsedDay(firstOfMonth(firstMonth, -1))),
           ]}
-          later={[t.monthAfter, following <= lastDay && (() => setMoved(following))]}
+          later={[
+            t.monthAfter,
+            followingMonth <= lastDay && (() => setBrowsedDay(followingMonth)),
+          ]}
         />
-        <Month from={first} draw={drawDay} />
-        {second && second <= lastDay && (
+        <Month from={firstMonth} draw={renderDay} />
+        {secondMonth && secondMonth <= lastDay && (
           <>
-            <h2 class="h6 text-center mt-3">{formatPeriodName(second.slice(0, 7))}</h2>
-            <Month from={second} draw={drawDay} />
+            <h2 class="h6 text-center mt-3">
+              {formatPeriodName(secondMonth.slice(0, 7))}
+            </h2>
+            <Month from={secondMonth} draw={renderDay} />
           </>
         )}
         <Legend />
@@ -157,12 +193,12 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
         )}
         {hasLoaded && (
           <>
-            <h2 class="h5 mb-3">{nameDayInFull(chosen)}</h2>
+            <h2 class="h5 mb-3">{formatFullDay(selectedDay)}</h2>
             <Slots
               room={room}
-              date={chosen}
-              moving={moving}
-              onChoose={() => choose(chosen)}
+              date={selectedDay}
+              moving={movedBooking}
+              onChoose={() => selectDay(selectedDay)}
             />
           </>
         )}
@@ -174,7 +210,7 @@ export function Calendar({ room, moving }: { room: Resource; moving?: Booking })
 
 const Month = ({
   from,
-  draw,
+  draw: renderDay,
 }: {
   from: string;
   draw: (date: string) => VNode;
@@ -194,7 +230,7 @@ const Month = ({
       {listWeeks(from).map((week) => (
         <tr key={week[0]}>
           {week.map((date) => (
-            <td key={date}>{date.startsWith(from.slice(0, 7)) && draw(date)}</td>
+            <td key={date}>{date.startsWith(from.slice(0, 7)) && renderDay(date)}</td>
           ))}
         </tr>
       ))}

@@ -1,4 +1,7 @@
-/** The chosen time, and the button that asks for it. The button's key clears a refusal when the choice changes. */
+/**
+ * Shows the selected time, with the button that books it or moves a booking to it. The button's `key` changes with the
+ * selection, which clears the error of an earlier attempt.
+ */
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
 import { api, type Booking, type Resource } from "../api/api.ts";
@@ -9,78 +12,90 @@ import { ActionButton } from "../ui/button.tsx";
 import { ControlledSelect } from "../ui/choice.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { isTaken, type Slot } from "./days.ts";
-import { toNextStep } from "./next-step.ts";
-import { span } from "./parts.tsx";
+import { getNewBookingPath } from "./next-step.ts";
+import { formatTimeRange } from "./parts.tsx";
 import { RefundTerms } from "./refund-terms.tsx";
 import { explain, t } from "./words.ts";
 
-export type Booker = [userId: string, choose: (userId: string) => void];
+/** The id of the user for whom the room is booked, and its setter. Staff can book for a resident. */
+export type BookerState = [userId: string, choose: (userId: string) => void];
 
-interface Chosen {
+interface SlotSelection {
   room: Resource;
   slots: Slot[];
 }
 
-const toTimes = (slots: Slot[]): { from: string; to: string } => ({
+const toTimeRange = (slots: Slot[]): { from: string; to: string } => ({
   from: slots[0]?.from ?? "",
   to: slots.at(-1)?.to ?? "",
 });
 
 export function ConfirmBooking(
-  props: Chosen & { booker: Booker; onBooked?: () => void },
+  props: SlotSelection & { booker: BookerState; onBooked?: () => void },
 ): VNode {
-  const { room, slots, booker, onBooked } = props;
+  const { room, slots, booker: bookerState, onBooked } = props;
   const { route } = useLocation();
   const { me } = usePerson();
   const { id, buildingId } = room;
-  const [userId] = booker;
+  const [userId] = bookerState;
   const isOwn = userId === me.id;
-  const times = toTimes(slots);
+  const times = toTimeRange(slots);
   const units =
     room.unit === "hour" ? (slots.length * room.slotMinutes) / 60 : slots.length;
-  const waits = slots.some(isTaken);
+  const needsWaitingList = slots.some(isTaken);
   async function book(): Promise<void> {
-    const made = await api.post("/bookings", {
+    const booking = await api.post("/bookings", {
       body: { resourceId: id, ...times, userId },
     });
     if (onBooked) onBooked();
-    else route(isOwn ? toNextStep(made) : `/app/bookings/${made.id}`);
+    else route(isOwn ? getNewBookingPath(booking) : `/app/bookings/${booking.id}`);
   }
-  async function wait(): Promise<void> {
-    const made = await api.post("/resources/{id}/waiting", { path: { id }, body: times });
-    route(`/app/waiting/${made.id}`);
+  async function joinWaitingList(): Promise<void> {
+    const entry = await api.post("/resources/{id}/waiting", {
+      path: { id },
+      body: times,
+    });
+    route(`/app/waiting/${entry.id}`);
   }
   return (
     <>
-      {worksIn(me, buildingId) && <ForWhom room={room} booker={booker} />}
+      {worksIn(me, buildingId) && <BookerSelect room={room} booker={bookerState} />}
       <div role="status">
-        <div class="fw-semibold">{span(times, room.timeZone)}</div>
-        {waits
+        <div class="fw-semibold">{formatTimeRange(times, room.timeZone)}</div>
+        {needsWaitingList
           ? t.taken
           : room.price > 0 && formatMoney(Math.round(room.price * units), room.currency)}
-        {!waits && room.price > 0 && <RefundTerms {...room} from={times.from} />}
-        {!waits && !isOwn && room.price > 0 && (
+        {!needsWaitingList && room.price > 0 && (
+          <RefundTerms {...room} from={times.from} />
+        )}
+        {!needsWaitingList && !isOwn && room.price > 0 && (
           <p class="alert alert-warning mt-2 mb-0">{t.mustPay}</p>
         )}
       </div>
-      {/* Nobody can join the waiting list for somebody else. */}
-      {(isOwn || !waits) && (
+      {/* The button is hidden if a taken time is selected for somebody else, because users can only put themselves on the waiting list. */}
+      {(isOwn || !needsWaitingList) && (
         <ActionButton
-          key={[times.from, times.to, userId, waits].join()}
+          key={[times.from, times.to, userId, needsWaitingList].join()}
           kind="primary"
           explain={explain}
-          onClick={waits ? wait : book}
+          onClick={needsWaitingList ? joinWaitingList : book}
         >
-          {waits ? t.wait : t.book}
+          {needsWaitingList ? t.wait : t.book}
         </ActionButton>
       )}
     </>
   );
 }
 
-function ForWhom({ room, booker }: { room: Resource; booker: Booker }): VNode {
+function BookerSelect({
+  room,
+  booker: bookerState,
+}: {
+  room: Resource;
+  booker: BookerState;
+}): VNode {
   const { me } = usePerson();
-  const [chosen, choose] = booker;
+  const [bookerId, setUserId] = bookerState;
   const members = useMembers(room.buildingId);
   const residents = (members.data ?? [])
     .filter(({ userId, roles }) => userId !== me.id && roles.includes("resident"))
@@ -91,8 +106,8 @@ function ForWhom({ room, booker }: { room: Resource; booker: Booker }): VNode {
       {() => (
         <ControlledSelect
           label={t.who}
-          value={chosen}
-          onChange={choose}
+          value={bookerId}
+          onChange={setUserId}
           choices={choices}
         />
       )}
@@ -100,11 +115,11 @@ function ForWhom({ room, booker }: { room: Resource; booker: Booker }): VNode {
   );
 }
 
-export function ConfirmMove(props: Chosen & { booking: Booking }): VNode {
+export function ConfirmMove(props: SlotSelection & { booking: Booking }): VNode {
   const { room, slots, booking } = props;
   const { route } = useLocation();
   const isStaff = worksIn(usePerson().me, room.buildingId);
-  const times = toTimes(slots);
+  const times = toTimeRange(slots);
   async function move(): Promise<void> {
     await api.post("/bookings/{id}/move", { path: { id: booking.id }, body: times });
     route(`/app/bookings/${booking.id}`, true);
@@ -114,7 +129,7 @@ export function ConfirmMove(props: Chosen & { booking: Booking }): VNode {
   return (
     <>
       <div role="status">
-        <div class="fw-semibold">{span(times, room.timeZone)}</div>
+        <div class="fw-semibold">{formatTimeRange(times, room.timeZone)}</div>
         {room.needsApproval && !isStaff && t.approvedAgain}
       </div>
       <ActionButton

@@ -1,4 +1,7 @@
-/** Opening hours: rows of weekdays with their times. A row without days is left out. */
+/**
+ * The form fields for a room's opening hours. Each row has weekdays, a start and an end. A row without weekdays is not
+ * saved.
+ */
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { Resource } from "../api/api.ts";
@@ -10,9 +13,9 @@ import { t } from "./words.ts";
 type Hours = Resource["openingHours"];
 
 const WEEKDAYS = [1, 2, 3, 4, 5, 6, 7];
-const MOST_ROWS = 21;
-/** 1 January 2024 was a Monday. */
-const nameOf = (day: number): string =>
+const MAX_ROWS = 21;
+/** Returns the short name of a weekday, where 1 is Monday. January 2024 is used because it began on a Monday. */
+const formatWeekday = (day: number): string =>
   new Date(2024, 0, day).toLocaleDateString(locale(), { weekday: "short" });
 
 export function HoursFields({
@@ -20,8 +23,8 @@ export function HoursFields({
 }: {
   initial?: Hours | undefined;
 }): VNode {
-  const [added, setAdded] = useState<Hours>([]);
-  const rows = [...initial, ...added];
+  const [addedRows, setAddedRows] = useState<Hours>([]);
+  const rows = [...initial, ...addedRows];
   return (
     <div class="mb-3">
       {rows.map(({ days, from, to }, row) => (
@@ -33,7 +36,7 @@ export function HoursFields({
                 key={day}
                 name={`days${row}`}
                 value={String(day)}
-                label={nameOf(day)}
+                label={formatWeekday(day)}
                 initial={days.includes(day)}
               />
             ))}
@@ -52,7 +55,9 @@ export function HoursFields({
       <button
         type="button"
         class="btn btn-sm btn-secondary"
-        onClick={() => setAdded([...added, { days: [], from: "08:00", to: "22:00" }])}
+        onClick={() =>
+          setAddedRows([...addedRows, { days: [], from: "08:00", to: "22:00" }])
+        }
       >
         {t.otherHours}
       </button>
@@ -60,8 +65,8 @@ export function HoursFields({
   );
 }
 
-export const hoursOf = ({ all, text }: FormValues): Hours =>
-  Array.from({ length: MOST_ROWS }, (_, row) => ({
+export const readOpeningHours = ({ all, text }: FormValues): Hours =>
+  Array.from({ length: MAX_ROWS }, (_, row) => ({
     days: all(`days${row}`).map(Number),
     from: text(`from${row}`),
     to: text(`to${row}`).replace("00:00", "24:00"),

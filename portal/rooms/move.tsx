@@ -1,4 +1,4 @@
-/** Another time for a booking. It keeps its length, and so its price. */
+/** The page that moves a booking to another time. The booking keeps its length, and therefore its price. */
 import type { VNode } from "preact";
 import type { Booking } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
@@ -6,11 +6,11 @@ import { usePerson } from "../shell/person.ts";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { Calendar } from "./calendar.tsx";
-import { fixLength } from "./days.ts";
-import { span } from "./parts.tsx";
+import { restrictToLength } from "./days.ts";
+import { formatTimeRange } from "./parts.tsx";
 import { t } from "./words.ts";
 
-export default function Move({ id }: { id: string }): VNode {
+export default function MoveBooking({ id }: { id: string }): VNode {
   const { me } = usePerson();
   return (
     <Page title={t.move} back={`/app/bookings/${id}`}>
@@ -27,7 +27,10 @@ export default function Move({ id }: { id: string }): VNode {
   );
 }
 
-/** A later start would win back a refund that has lapsed. */
+/**
+ * Lets the user move a paid booking only while cancelling would still give the highest refund. Otherwise, they could
+ * regain an expired refund by moving the booking to a later time and then cancelling it.
+ */
 function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
   const { id, cancellation } = booking;
   return (
@@ -45,7 +48,7 @@ function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
 
 function NewTime({ booking }: { booking: Booking }): VNode {
   const { resourceId: id, from, to } = booking;
-  const covered = useApi(
+  const availabilityQuery = useApi(
     "/resources/{id}/availability",
     { path: { id }, query: { from, to } },
     { keepsPrevious: true },
@@ -54,10 +57,15 @@ function NewTime({ booking }: { booking: Booking }): VNode {
     <WhenLoaded from={useApi("/resources/{id}", { path: { id } })}>
       {(room) => (
         <>
-          <p>{t.moveHelp({ room: room.name, when: span(booking, room.timeZone) })}</p>
-          <WhenLoaded from={covered}>
+          <p>
+            {t.moveHelp({
+              room: room.name,
+              when: formatTimeRange(booking, room.timeZone),
+            })}
+          </p>
+          <WhenLoaded from={availabilityQuery}>
             {({ days }) => (
-              <Calendar room={fixLength(room, booking, days)} moving={booking} />
+              <Calendar room={restrictToLength(room, booking, days)} moving={booking} />
             )}
           </WhenLoaded>
         </>

@@ -1,5 +1,5 @@
 import type { Booking } from "../api/api.ts";
 
-/** The address of a new booking, which leads on to its payment if one is due. */
-export const toNextStep = ({ id, status }: Booking): string =>
+/** Returns the URL of a new booking's page. If the booking must be paid, `?pay=1` makes that page open the payment. */
+export const getNewBookingPath = ({ id, status }: Booking): string =>
   `/app/bookings/${id}${status === "pending_payment" ? "?pay=1" : ""}`;

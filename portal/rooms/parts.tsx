@@ -3,18 +3,23 @@ import type { VNode } from "preact";
 import type { Booking, Resource } from "../api/api.ts";
 import { formatDayParts, formatMoney } from "../language/format.ts";
 import { locale } from "../language/language.ts";
-import { wallClock } from "../marketplace/wall-clock.ts";
+import { toWallClock } from "../marketplace/wall-clock.ts";
 import { useIsPaid } from "../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../payments/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { Badge, Row, Rows, Tabs, type Tone } from "../ui/page.tsx";
-import { occupancies, per, statuses, t } from "./words.ts";
+import { occupancies, priceUnits, statuses, t } from "./words.ts";
 
-/** Statuses in which a room is or was used, and all in which it is kept for somebody. */
-export const USING: Booking["status"][] = ["confirmed", "checked_in", "completed"];
-export const HOLDING: Booking["status"][] = [
-  ...USING,
+/** The statuses of bookings that count as use of a room, whether past or planned. */
+export const USED_STATUSES: Booking["status"][] = [
+  "confirmed",
+  "checked_in",
+  "completed",
+];
+/** The statuses of all bookings that reserve a room, including those that wait for payment or approval. */
+export const RESERVED_STATUSES: Booking["status"][] = [
+  ...USED_STATUSES,
   "pending_payment",
   "pending_approval",
 ];
@@ -37,61 +42,71 @@ export const AddRoom = (): VNode | null =>
     </a>
   ) : null;
 
-type Step = [label: string, go: (() => void) | false];
+type PagerAction = [label: string, go: (() => void) | false];
 
-/** At an end, the button stays enabled for the browser, which would otherwise drop the focus. */
-const drawStep = ([label, go]: Step, Icon: typeof ChevronLeft): VNode => (
+/**
+ * Renders the "previous" or "next" button. Without an action, the button only looks disabled, because a disabled button
+ * would lose the keyboard focus.
+ */
+const renderPagerButton = (
+  [label, onClick]: PagerAction,
+  Icon: typeof ChevronLeft,
+): VNode => (
   <button
     type="button"
-    class={`btn btn-secondary px-2 ${go ? "" : "disabled"}`}
+    class={`btn btn-secondary px-2 ${onClick ? "" : "disabled"}`}
     aria-label={label}
-    aria-disabled={!go}
-    onClick={go || undefined}
+    aria-disabled={!onClick}
+    onClick={onClick || undefined}
   >
     <Icon aria-hidden="true" />
   </button>
 );
 
-export const Pager = (props: { title: string; earlier: Step; later: Step }): VNode => (
+export const Pager = (props: {
+  title: string;
+  earlier: PagerAction;
+  later: PagerAction;
+}): VNode => (
   <div class="d-flex align-items-center justify-content-between gap-2 mb-2">
-    {drawStep(props.earlier, ChevronLeft)}
+    {renderPagerButton(props.earlier, ChevronLeft)}
     <h2 class="h6 mb-0 text-center" aria-live="polite">
       {props.title}
     </h2>
-    {drawStep(props.later, ChevronRight)}
+    {renderPagerButton(props.later, ChevronRight)}
   </div>
 );
 
 export const Legend = (): VNode => (
   <div class="legend d-flex flex-wrap justify-content-center column-gap-3 small mt-2">
-    {(["free", "partly", "full"] as const).map((one) => (
-      <span key={one} class="d-flex align-items-center gap-1">
-        <span class={`day is-${one}`} aria-hidden="true">
+    {(["free", "partly", "full"] as const).map((occupancy) => (
+      <span key={occupancy} class="d-flex align-items-center gap-1">
+        <span class={`day is-${occupancy}`} aria-hidden="true">
           <span>1</span>
         </span>{" "}
-        {occupancies[one]}
+        {occupancies[occupancy]}
       </span>
     ))}
   </div>
 );
 
-/** For a reader whose own clock differs from the building's. */
+/** Names the building's time zone if the user's own clock shows a different time. */
 export const ZoneNote = ({ timeZone }: { timeZone: string | undefined }): VNode | null =>
-  timeZone && wallClock(Date.now(), timeZone) !== wallClock(Date.now(), undefined) ? (
+  timeZone && toWallClock(Date.now(), timeZone) !== toWallClock(Date.now(), undefined) ? (
     <p class="small text-body-secondary mt-3 mb-0">{t.zone({ timeZone })}</p>
   ) : null;
 
-export const priceOf = ({ price, currency, unit }: Resource): string =>
+export const describePrice = ({ price, currency, unit }: Resource): string =>
   !installed.billing
     ? t.bookedBy({ unit })
     : price === 0
       ? t.free
-      : `${formatMoney(price, currency)} ${per[unit]}`;
+      : `${formatMoney(price, currency)} ${priceUnits[unit]}`;
 
-export const nameDayInFull = (date: string): string =>
+export const formatFullDay = (date: string): string =>
   formatDayParts(date, { weekday: "long", day: "numeric", month: "long" });
 
-export const span = (
+export const formatTimeRange = (
   { from, to }: { from: string; to: string },
   timeZone: string | undefined,
 ): string =>
@@ -114,29 +129,33 @@ const TONES: Partial<Record<Booking["status"], Tone>> = {
   checked_in: "success",
 };
 
-export function Status({ of }: { of: Pick<Booking, "id" | "status"> }): VNode {
-  return useIsPaid(of.id, of.status === "pending_payment") ? (
+export function BookingStatus({
+  of: booking,
+}: {
+  of: Pick<Booking, "id" | "status">;
+}): VNode {
+  return useIsPaid(booking.id, booking.status === "pending_payment") ? (
     <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
   ) : (
-    <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+    <Badge tone={TONES[booking.status]}>{statuses[booking.status]}</Badge>
   );
 }
 
-export function BookingRows({ of }: { of: readonly Booking[] }): VNode {
+export function BookingRows({ of: bookings }: { of: readonly Booking[] }): VNode {
   const { me } = usePerson();
-  const timeZone = useTimeZone(of[0]?.buildingId);
+  const timeZone = useTimeZone(bookings[0]?.buildingId);
   return (
     <Rows>
-      {of.map((one) => (
+      {bookings.map((booking) => (
         <Row
-          key={one.id}
-          href={`/app/bookings/${one.id}`}
-          title={one.resourceName}
-          aside={<Status of={one} />}
+          key={booking.id}
+          href={`/app/bookings/${booking.id}`}
+          title={booking.resourceName}
+          aside={<BookingStatus of={booking} />}
         >
           {[
-            span(one, timeZone),
-            ...(one.userId === me.id ? [] : [one.userName, one.unitName]),
+            formatTimeRange(booking, timeZone),
+            ...(booking.userId === me.id ? [] : [booking.userName, booking.unitName]),
           ]
             .filter(Boolean)
             .join(" · ")}

@@ -3,7 +3,10 @@ import type { Booking } from "../api/api.ts";
 import { formatDateTime } from "../language/format.ts";
 import { t } from "./words.ts";
 
-/** What a cancellation refunds until when, for a booking that begins at `from`. Deadlines that have passed are left out. */
+/**
+ * Lists the cancellation deadlines of a booking that begins at `from`, each with the percentage that is refunded.
+ * Deadlines that have passed are left out.
+ */
 export function RefundTerms(
   props: Pick<Booking, "cancellation" | "from"> & { timeZone: string | undefined },
 ): VNode {

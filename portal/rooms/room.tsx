@@ -6,20 +6,20 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { Calendar } from "./calendar.tsx";
-import { priceOf } from "./parts.tsx";
+import { describePrice } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Room({ id }: { id: string }): VNode {
-  const found = useApi("/resources/{id}", { path: { id } });
+  const roomQuery = useApi("/resources/{id}", { path: { id } });
   const { me } = usePerson();
-  const editing = found.data && manages(me, found.data.buildingId) && (
+  const editLink = roomQuery.data && manages(me, roomQuery.data.buildingId) && (
     <a class="btn btn-secondary" href={`/app/rooms/${id}/edit`}>
       {common.edit}
     </a>
   );
   return (
-    <Page title={found.data?.name ?? t.rooms} back="/app/rooms" actions={editing}>
-      <WhenLoaded from={found}>
+    <Page title={roomQuery.data?.name ?? t.rooms} back="/app/rooms" actions={editLink}>
+      <WhenLoaded from={roomQuery}>
         {(room) => (
           <>
             <div class="d-flex align-items-center gap-3 mb-3">
@@ -27,7 +27,7 @@ export default function Room({ id }: { id: string }): VNode {
               <div>
                 {room.description && <p class="prose mb-1">{room.description}</p>}
                 <p class="text-body-secondary mb-0">
-                  {priceOf(room)}
+                  {describePrice(room)}
                   {room.needsApproval && ` · ${t.needsApproval}`}
                 </p>
               </div>

@@ -5,7 +5,7 @@ import { Cover } from "../photos/cover.tsx";
 import { useBuilding } from "../shell/person.ts";
 import { PagedList } from "../ui/loaded.tsx";
 import { Badge, Page, Row, Rows } from "../ui/page.tsx";
-import { AddRoom, priceOf, RoomTabs } from "./parts.tsx";
+import { AddRoom, describePrice, RoomTabs } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Rooms(): VNode {
@@ -14,9 +14,9 @@ export default function Rooms(): VNode {
     <Page title={t.rooms} actions={<AddRoom />}>
       <RoomTabs />
       <PagedList from={rooms} empty={t.noRooms}>
-        {(all) => (
+        {(items) => (
           <Rows>
-            {all.map((room) => (
+            {items.map((room) => (
               <Row
                 key={room.id}
                 href={`/app/rooms/${room.id}`}
@@ -29,7 +29,7 @@ export default function Rooms(): VNode {
                 aside={room.status === "inactive" && <Badge>{t.closed}</Badge>}
               >
                 <div class="teaser teaser-short">{room.description}</div>
-                {priceOf(room)}
+                {describePrice(room)}
               </Row>
             ))}
           </Rows>

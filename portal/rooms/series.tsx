@@ -9,12 +9,12 @@ import { BookingRows } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export default function Series({ id }: { id: string }): VNode {
-  const found = useApi("/booking-series/{id}", { path: { id } });
+  const seriesQuery = useApi("/booking-series/{id}", { path: { id } });
   const { me } = usePerson();
-  const decides = found.data?.bookings.some(
+  const canApprove = seriesQuery.data?.bookings.some(
     ({ status, buildingId }) => status === "pending_approval" && manages(me, buildingId),
   );
-  const approving = decides && (
+  const approveButton = canApprove && (
     <ActionButton
       kind="primary"
       onClick={() => api.post("/booking-series/{id}/approve", { path: { id } })}
@@ -23,8 +23,8 @@ export default function Series({ id }: { id: string }): VNode {
     </ActionButton>
   );
   return (
-    <Page title={t.series} back="/app/bookings" actions={approving}>
-      <WhenLoaded from={found}>
+    <Page title={t.series} back="/app/bookings" actions={approveButton}>
+      <WhenLoaded from={seriesQuery}>
         {({ bookings }) => <BookingRows of={bookings} />}
       </WhenLoaded>
     </Page>

@@ -1,4 +1,4 @@
-/** A manager adds or changes a room. */
+/** The page on which a manager adds or edits a room. */
 
 import { DoorOpen } from "lucide-preact";
 import type { VNode } from "preact";
@@ -19,27 +19,27 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../ui/number-field.tsx";
 import { Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { HoursFields, hoursOf } from "./hours.tsx";
-import { explain, per, t } from "./words.ts";
+import { HoursFields, readOpeningHours } from "./hours.tsx";
+import { explain, priceUnits, t } from "./words.ts";
 
-export default function SetUp({ id }: { id?: string }): VNode {
+export default function EditRoom({ id }: { id?: string }): VNode {
   const billing = useApi(
     "/buildings/{id}/billing",
     { path: { id: useBuilding().id } },
     { enabled: installed.billing && !id },
   );
-  const found = useApi(
+  const roomQuery = useApi(
     "/resources/{id}",
     { path: { id: id ?? "" } },
     { enabled: Boolean(id) },
   );
   return (
     <Page
-      title={id ? (found.data?.name ?? t.rooms) : t.addRoom}
+      title={id ? (roomQuery.data?.name ?? t.rooms) : t.addRoom}
       back={`/app/rooms/${id ?? ""}`}
     >
       {id ? (
-        <WhenLoaded from={found}>
+        <WhenLoaded from={roomQuery}>
           {(room) => <RoomForm room={room} currency={room.currency} />}
         </WhenLoaded>
       ) : installed.billing ? (
@@ -56,10 +56,11 @@ export default function SetUp({ id }: { id?: string }): VNode {
 function RoomForm({ room, currency }: { room?: Resource; currency: string }): VNode {
   const { route } = useLocation();
   const building = useBuilding();
-  const [isAffecting, setAffecting] = useState(false);
+  const [affectsBookings, setAffectsBookings] = useState(false);
   const [picture, setPicture] = useState<PictureChange>();
-  // If only the picture was refused, the next attempt must not add the room again.
-  const [added, setAdded] = useState<Resource>();
+  // Remembers the saved room. If the picture's upload then fails, the next attempt updates this room instead of adding
+  // another.
+  const [savedRoom, setSavedRoom] = useState<Resource>();
 
   async function save(values: FormValues): Promise<void> {
     const { text, optional, has } = values;
@@ -71,30 +72,30 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
       capacity: Number(text("capacity")),
       quotaPerWeek: Number(text("quota")) || null,
       needsApproval: has("needsApproval"),
-      openingHours: hoursOf(values),
+      openingHours: readOpeningHours(values),
     };
-    const stored = room ?? added;
-    const saved = await (stored
+    const existingRoom = room ?? savedRoom;
+    const saved = await (existingRoom
       ? patchChanges("/resources/{id}", {
-          stored,
-          path: { id: stored.id },
+          stored: existingRoom,
+          path: { id: existingRoom.id },
           body: {
             ...rules,
             status: has("closed") ? "inactive" : "active",
             affected: optional("affected") as "keep" | "cancel" | undefined,
             reason: optional("reason"),
           },
-        }).then(() => ({ ...stored, ...rules }) as Resource)
+        }).then(() => ({ ...existingRoom, ...rules }) as Resource)
       : api.post("/buildings/{id}/resources", {
           path: { id: building.id },
           body: { ...rules, kind: "room", currency },
         })
     ).catch((error: unknown) => {
       if (error instanceof ApiError && error.code === "BOOKINGS_AFFECTED")
-        setAffecting(true);
+        setAffectsBookings(true);
       throw error;
     });
-    setAdded(saved);
+    setSavedRoom(saved);
     const path = { id: saved.id };
     if (picture)
       await api.put("/resources/{id}/picture", {
@@ -139,7 +140,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             name="unit"
             label={t.unit({ hasFees: installed.billing })}
             initial={room?.unit}
-            choices={Object.entries(per)}
+            choices={Object.entries(priceUnits)}
           />
           <NumberField
             name="capacity"
@@ -170,7 +171,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
             />
           )}
         </div>
-        {isAffecting && (
+        {affectsBookings && (
           <>
             <Select
               name="affected"

@@ -1,4 +1,4 @@
-/** The staff's week of all rooms. A phone has room for one of its days, which is in the address. */
+/** The staff's weekly overview of all rooms. A phone shows only one day of the week, which is kept in the URL. */
 import { Plus } from "lucide-preact";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -16,54 +16,64 @@ import { Dialog } from "../ui/dialog.tsx";
 import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { findToday, firstOfWeek, listWeek, rateDay } from "./days.ts";
-import { AddRoom, HOLDING, nameDayInFull, Pager, RoomTabs, ZoneNote } from "./parts.tsx";
+import { computeOccupancy, firstOfWeek, getToday, listWeek } from "./days.ts";
+import {
+  AddRoom,
+  formatFullDay,
+  Pager,
+  RESERVED_STATUSES,
+  RoomTabs,
+  ZoneNote,
+} from "./parts.tsx";
 import { Slots } from "./slots.tsx";
 import { statuses, t } from "./words.ts";
 
-const showOnly = (date: string, chosen: string): string =>
-  date === chosen ? "" : "d-none d-md-table-cell";
+const getDayClass = (date: string, selectedDay: string): string =>
+  date === selectedDay ? "" : "d-none d-md-table-cell";
 
 export default function Week(): VNode {
   const { id, timeZone } = useBuilding();
   const { path, query, route } = useLocation();
-  const today = findToday(timeZone);
-  const chosen = parseDay(query.day) ?? today;
-  const go = (date: string) => (): void => route(`${path}?day=${date}`, true);
-  const week = { from: firstOfWeek(chosen), to: addDays(firstOfWeek(chosen), 6) };
+  const today = getToday(timeZone);
+  const selectedDay = parseDay(query.day) ?? today;
+  const goToDay = (date: string) => (): void => route(`${path}?day=${date}`, true);
+  const week = {
+    from: firstOfWeek(selectedDay),
+    to: addDays(firstOfWeek(selectedDay), 6),
+  };
   const rooms = useAllPages("/buildings/{id}/resources", { path: { id } });
   const bookings = useAllPages("/bookings", {
-    query: { buildingId: id, ...toInstants(week, timeZone), statuses: HOLDING },
+    query: { buildingId: id, ...toInstants(week, timeZone), statuses: RESERVED_STATUSES },
   });
   return (
     <Page title={t.rooms} wide actions={<AddRoom />}>
       <RoomTabs />
       <PagedList from={rooms} empty={t.noRooms}>
-        {(all) => (
+        {(items) => (
           <div class="card card-body mb-3">
             <div class="week-head d-flex flex-wrap gap-2 mb-1">
               <Pager
                 title={formatPeriod(week, locale())}
-                earlier={[t.earlier, go(addDays(chosen, -7))]}
-                later={[t.later, go(addDays(chosen, 7))]}
+                earlier={[t.earlier, goToDay(addDays(selectedDay, -7))]}
+                later={[t.later, goToDay(addDays(selectedDay, 7))]}
               />
               <button
                 type="button"
                 class="btn btn-secondary d-none d-md-block mb-2"
-                onClick={go(today)}
+                onClick={goToDay(today)}
               >
                 {t.today}
               </button>
             </div>
             <div class="d-flex gap-1 d-md-none d-print-none mb-2">
-              {listWeek(chosen).map((date) => (
+              {listWeek(selectedDay).map((date) => (
                 <button
                   key={date}
                   type="button"
                   class="day"
-                  aria-pressed={date === chosen}
+                  aria-pressed={date === selectedDay}
                   aria-current={date === today ? "date" : undefined}
-                  onClick={go(date)}
+                  onClick={goToDay(date)}
                 >
                   <small>{formatDayParts(date, { weekday: "short" })}</small>{" "}
                   {Number(date.slice(8))}
@@ -71,16 +81,16 @@ export default function Week(): VNode {
               ))}
             </div>
             <WhenLoaded from={bookings}>
-              {(held) => (
+              {(reservations) => (
                 <table class="week table mb-0" aria-label={t.week}>
                   <thead>
                     <tr>
                       <th scope="col">{t.room}</th>
-                      {listWeek(chosen).map((date) => (
+                      {listWeek(selectedDay).map((date) => (
                         <th
                           key={date}
                           scope="col"
-                          class={showOnly(date, chosen)}
+                          class={getDayClass(date, selectedDay)}
                           aria-current={date === today ? "date" : undefined}
                         >
                           {formatDayParts(date, {
@@ -93,7 +103,7 @@ export default function Week(): VNode {
                     </tr>
                   </thead>
                   <tbody>
-                    {all
+                    {items
                       .toSorted((a, b) =>
                         a.name.localeCompare(b.name, locale(), { numeric: true }),
                       )
@@ -101,8 +111,8 @@ export default function Week(): VNode {
                         <RoomRow
                           key={room.id}
                           room={room}
-                          chosen={chosen}
-                          bookings={held}
+                          chosen={selectedDay}
+                          bookings={reservations}
                         />
                       ))}
                   </tbody>
@@ -119,7 +129,7 @@ export default function Week(): VNode {
 
 function RoomRow({
   room,
-  chosen,
+  chosen: selectedDay,
   bookings,
 }: {
   room: Resource;
@@ -127,14 +137,14 @@ function RoomRow({
   bookings: Booking[];
 }): VNode {
   const { id, name, timeZone } = room;
-  const dates = listWeek(chosen);
+  const dates = listWeek(selectedDay);
   const days = useApi("/resources/{id}/availability", {
     path: { id },
     query: { from: dates[0] },
   }).data?.days;
-  const [booking, setBooking] = useState<string>();
-  const close = (): void => setBooking(undefined);
-  const own = bookings
+  const [dialogDay, setDialogDay] = useState<string>();
+  const close = (): void => setDialogDay(undefined);
+  const roomBookings = bookings
     .filter(({ resourceId }) => resourceId === id)
     .sort((a, b) => a.from.localeCompare(b.from));
   return (
@@ -144,32 +154,32 @@ function RoomRow({
           {name}
         </a>
       </th>
-      {dates.map((date, at) => {
+      {dates.map((date, index) => {
         const { from, to } = toInstants({ from: date, to: date }, timeZone);
-        const day = days?.[at];
-        const occupancy = rateDay(day, room);
-        const nameHours = (one: Booking): string =>
-          one.from <= from && one.to >= to
+        const day = days?.[index];
+        const occupancy = computeOccupancy(day, room);
+        const formatHours = (booking: Booking): string =>
+          booking.from <= from && booking.to >= to
             ? t.allDay
-            : `${one.from < from ? "…" : formatTime(one.from, timeZone)} – ${one.to > to ? "…" : formatTime(one.to, timeZone)}`;
-        const title = `${name}, ${nameDayInFull(date)}`;
+            : `${booking.from < from ? "…" : formatTime(booking.from, timeZone)} – ${booking.to > to ? "…" : formatTime(booking.to, timeZone)}`;
+        const title = `${name}, ${formatFullDay(date)}`;
         return (
           <td
             key={date}
-            class={`${showOnly(date, chosen)} ${occupancy === "none" && day ? "bg-body-tertiary" : ""}`}
+            class={`${getDayClass(date, selectedDay)} ${occupancy === "none" && day ? "bg-body-tertiary" : ""}`}
           >
-            {own
-              .filter((one) => one.from < to && one.to > from)
-              .map((one) => (
+            {roomBookings
+              .filter((booking) => booking.from < to && booking.to > from)
+              .map((booking) => (
                 <a
-                  key={one.id}
-                  class={`entry is-${one.status}`}
-                  href={`/app/bookings/${one.id}`}
+                  key={booking.id}
+                  class={`entry is-${booking.status}`}
+                  href={`/app/bookings/${booking.id}`}
                 >
-                  <b>{nameHours(one)}</b>{" "}
-                  {[one.userName, one.unitName].filter(Boolean).join(", ")}
-                  {one.status.startsWith("pending") && (
-                    <Pending of={one} timeZone={timeZone} />
+                  <b>{formatHours(booking)}</b>{" "}
+                  {[booking.userName, booking.unitName].filter(Boolean).join(", ")}
+                  {booking.status.startsWith("pending") && (
+                    <PendingNote of={booking} timeZone={timeZone} />
                   )}
                 </a>
               ))}
@@ -183,12 +193,12 @@ function RoomRow({
                 type="button"
                 class="btn btn-sm btn-secondary border-0 w-100"
                 aria-label={`${t.book}: ${title}`}
-                onClick={() => setBooking(date)}
+                onClick={() => setDialogDay(date)}
               >
                 <Plus aria-hidden="true" />
               </button>
             )}
-            {booking === date && (
+            {dialogDay === date && (
               <Dialog title={title} onClose={close}>
                 <Slots room={room} date={date} onBooked={close} />
                 <button
@@ -207,7 +217,7 @@ function RoomRow({
   );
 }
 
-function Pending({
+function PendingNote({
   of: { id, status, holdExpiresAt },
   timeZone,
 }: {
@@ -215,9 +225,11 @@ function Pending({
   timeZone: string;
 }): VNode {
   const isPaid = useIsPaid(id, status === "pending_payment");
-  const unpaid =
+  const paymentDeadline =
     status === "pending_payment" &&
     holdExpiresAt &&
     t.payBy({ at: formatTime(holdExpiresAt, timeZone) });
-  return <> · {isPaid ? paymentTexts.paidUnconfirmed : unpaid || statuses[status]}</>;
+  return (
+    <> · {isPaid ? paymentTexts.paidUnconfirmed : paymentDeadline || statuses[status]}</>
+  );
 }

@@ -13,7 +13,7 @@ import { formatDateTime, formatTimeAgo } from "../language/format.ts";
 import { withTexts } from "../language/texts.ts";
 import { Cover } from "../photos/cover.tsx";
 import { PostTags } from "../posts/marks.tsx";
-import { Status, span, useTimeZone } from "../rooms/parts.tsx";
+import { BookingStatus, formatTimeRange, useTimeZone } from "../rooms/parts.tsx";
 import { SetupPrompt } from "../setup/prompt.tsx";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { TicketRows } from "../tickets/rows.tsx";
@@ -174,9 +174,9 @@ const NextBooking = ({
       <Row
         title={booking.resourceName}
         href={`/app/bookings/${booking.id}`}
-        aside={booking.status !== "confirmed" && <Status of={booking} />}
+        aside={booking.status !== "confirmed" && <BookingStatus of={booking} />}
       >
-        {span(booking, useTimeZone(booking.buildingId))}
+        {formatTimeRange(booking, useTimeZone(booking.buildingId))}
       </Row>
     </Rows>
   </Section>

@@ -1,28 +1,31 @@
-/** Which column is read as what, and the questions that a file raises. */
+/**
+ * The form in which the user corrects how a spreadsheet is read: which column holds which field, and the answers to
+ * questions such as the date format.
+ */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { NumberField, readFormData } from "../ui/number-field.tsx";
 import { Card } from "../ui/page.tsx";
-import { Questions, questionsOf } from "./questions.tsx";
+import { listQuestions, Questions } from "./questions.tsx";
 import {
   type Answers,
-  asParameter,
   type ColumnNames,
+  formatMapping,
+  getMapping,
   IGNORE,
+  type ImportReport,
   type Mapping,
-  mappingOf,
   type Table,
-  type Told,
 } from "./reading.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
-const NUMBERS = ["headerLine", "shareFactor"];
-const LAST_HEADER_LINE = 50;
+const NUMERIC_FIELDS = ["headerLine", "shareFactor"];
+const MAX_HEADER_LINE = 50;
 
-export function HowRead(props: {
-  told: Told;
+export function ReadingOptions(props: {
+  told: ImportReport;
   columns: ColumnNames;
   several: readonly string[];
   answers: Answers;
@@ -30,33 +33,44 @@ export function HowRead(props: {
   onEdit: () => void;
   onCheck: (answers: Answers) => void;
 }): VNode | null {
-  const { told, answers, several } = props;
-  const { table } = told;
-  const [changed, setChanged] = useState<Mapping>();
-  const mapping = changed ?? mappingOf(table);
-  const questions = questionsOf(told, answers);
+  const { told: report, answers, several: repeatableColumns } = props;
+  const { table } = report;
+  const [editedMapping, setEditedMapping] = useState<Mapping>();
+  const mapping = editedMapping ?? getMapping(table);
+  const questions = listQuestions(report, answers);
   if (!table && questions.length === 0) return null;
 
-  function map(column: string, name: string): void {
-    const rivals = Object.keys(mapping)
-      .filter((other) => mapping[other] === name && !several.includes(name))
-      .map((other) => [other, IGNORE]);
-    setChanged({ ...mapping, ...Object.fromEntries(rivals), [column]: name });
+  function mapColumn(column: string, name: string): void {
+    const displacedColumns = Object.keys(mapping)
+      .filter(
+        (otherColumn) =>
+          mapping[otherColumn] === name && !repeatableColumns.includes(name),
+      )
+      .map((otherColumn) => [otherColumn, IGNORE]);
+    setEditedMapping({
+      ...mapping,
+      ...Object.fromEntries(displacedColumns),
+      [column]: name,
+    });
   }
 
   function check(event: SubmitEvent): void {
     event.preventDefault();
-    const given = [...readFormData(event.currentTarget as HTMLFormElement)]
+    const formAnswers = [...readFormData(event.currentTarget as HTMLFormElement)]
       .filter(([, value]) => value !== "")
-      .map(([name, value]) => [name, NUMBERS.includes(name) ? Number(value) : value]);
-    const next: Answers = { ...answers, ...Object.fromEntries(given) };
-    if (changed) next.columns = asParameter(changed);
-    // Letters and lines mean something else in another sheet.
-    if (table && next.sheet && next.sheet !== table.sheet) {
-      delete next.columns;
-      delete next.headerLine;
+      .map(([name, value]) => [
+        name,
+        NUMERIC_FIELDS.includes(name) ? Number(value) : value,
+      ]);
+    const nextAnswers: Answers = { ...answers, ...Object.fromEntries(formAnswers) };
+    if (editedMapping) nextAnswers.columns = formatMapping(editedMapping);
+    // When the user picks another sheet, the column mapping and the header line are dropped, because they described the
+    // previous sheet.
+    if (table && nextAnswers.sheet && nextAnswers.sheet !== table.sheet) {
+      delete nextAnswers.columns;
+      delete nextAnswers.headerLine;
     }
-    props.onCheck(next);
+    props.onCheck(nextAnswers);
   }
 
   return (
@@ -64,16 +78,21 @@ export function HowRead(props: {
       <form onSubmit={check} onInput={props.onEdit}>
         <Questions of={questions} />
         {table && (
-          <Columns table={table} names={props.columns} mapping={mapping} onMap={map} />
+          <Columns
+            table={table}
+            names={props.columns}
+            mapping={mapping}
+            onMap={mapColumn}
+          />
         )}
-        {table && table.headerLine <= LAST_HEADER_LINE && (
+        {table && table.headerLine <= MAX_HEADER_LINE && (
           <div class="header-line">
             <NumberField
               name="headerLine"
               label={t.headerLine}
               help={t.headerLineHelp}
               initial={table.headerLine}
-              max={LAST_HEADER_LINE}
+              max={MAX_HEADER_LINE}
             />
           </div>
         )}

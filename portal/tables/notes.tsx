@@ -1,32 +1,35 @@
-/** The errors of a file, and what is left out of it. */
+/** Lists the errors in an imported file, and the parts of the file that the import skips. */
 import type { VNode } from "preact";
-import type { Coded, ColumnNames, Told } from "./reading.ts";
+import type { ColumnNames, Finding, ImportReport } from "./reading.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
-/** `line 3, column email` as "Line 3, E-mail". A parameter's name is no place. */
-function placeOf(path: string, columns: ColumnNames): string {
+/**
+ * Translates the location of an error: `line 3, column email` becomes "Line 3, E-mail". Returns "" if the path names a
+ * request parameter instead of a place in the file.
+ */
+function formatLocation(path: string, columns: ColumnNames): string {
   if (path.startsWith("/lines/")) return t.line({ count: path.slice("/lines/".length) });
   if (path.startsWith("/")) return "";
   if (path.startsWith("sheet ")) return `${t.sheet} ${path.slice("sheet ".length)}`;
-  const part = (text: string): string => {
+  const formatPart = (text: string): string => {
     const [kind, name = ""] = text.split(" ");
     if (kind === "line") return t.line({ count: name });
     return kind === "column" ? (columns[name] ?? t.column({ count: name })) : text;
   };
-  return path.split(", ").map(part).join(", ");
+  return path.split(", ").map(formatPart).join(", ");
 }
 
 function Note(
-  props: Coded & { path: string; text: string; columns: ColumnNames },
+  props: Finding & { path: string; text: string; columns: ColumnNames },
 ): VNode {
   const { path, values, columns, code, text } = props;
-  // The paths of a bank's file name only the line.
+  // For a bank's file, the path names only the line, so the column is taken from `values`.
   const column = path.startsWith("/lines/") && columns[String(values?.column)];
-  const place = [placeOf(path, columns), column].filter(Boolean).join(", ");
+  const locationText = [formatLocation(path, columns), column].filter(Boolean).join(", ");
   return (
     <li>
-      {place && <span class="fw-semibold">{place}: </span>}
+      {locationText && <span class="fw-semibold">{locationText}: </span>}
       {translateReason(props) ?? <span lang="en">{text}</span>}
       {code === "BANK_FILE_INVALID" && (
         <div class="small" lang="en">
@@ -37,18 +40,18 @@ function Note(
   );
 }
 
-export const Faults = (props: {
-  of: NonNullable<Told["rejected"]>;
+export const FileErrors = (props: {
+  of: NonNullable<ImportReport["rejected"]>;
   columns: ColumnNames;
   intro?: string;
 }): VNode => (
   <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
     <p class="mb-2">{props.intro ?? t.faults}</p>
     <ul class="mb-0">
-      {props.of.map(({ path, message, ...coded }) => (
+      {props.of.map(({ path, message, ...finding }) => (
         <Note
           key={path + message}
-          {...coded}
+          {...finding}
           path={path}
           text={message}
           columns={props.columns}
@@ -58,20 +61,26 @@ export const Faults = (props: {
   </div>
 );
 
-/** Up to this many are shown without a click. */
-const FEW = 5;
+/** The list of skipped items starts expanded if it has at most this many entries. */
+const MAX_EXPANDED_ITEMS = 5;
 
-export function LeftOut(props: { of: Told; columns: ColumnNames }): VNode | null {
+export function SkippedItems(props: {
+  of: ImportReport;
+  columns: ColumnNames;
+}): VNode | null {
   const { leftOut = [], leftOutCount = leftOut.length } = props.of;
   if (leftOutCount === 0) return null;
   return (
-    <details class="card card-body d-block mb-3" open={leftOutCount <= FEW}>
+    <details
+      class="card card-body d-block mb-3"
+      open={leftOutCount <= MAX_EXPANDED_ITEMS}
+    >
       <summary class="fw-semibold">{t.leftOut({ count: leftOutCount })}</summary>
       <ul class="mt-2 mb-0">
-        {leftOut.map(({ path, reason, ...coded }) => (
+        {leftOut.map(({ path, reason, ...finding }) => (
           <Note
             key={path + reason}
-            {...coded}
+            {...finding}
             path={path}
             text={reason}
             columns={props.columns}

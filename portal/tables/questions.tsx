@@ -1,13 +1,16 @@
-/** What only the sender can know. The API asks by the path or the code of an error. */
+/**
+ * The questions about a spreadsheet that only the user can answer, such as whether 03/04 is in March or April. A
+ * question is shown when the API returns an error with that question's path or code.
+ */
 
 import type { VNode } from "preact";
 import type { FindingCode } from "#shared/tables/finding-codes";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import { NumberField } from "../ui/number-field.tsx";
-import type { Answers, Told } from "./reading.ts";
+import type { Answers, ImportReport } from "./reading.ts";
 import { t } from "./words.ts";
 
-const NAMES = [
+const QUESTION_NAMES = [
   "sheet",
   "encoding",
   "decimalMark",
@@ -15,16 +18,16 @@ const NAMES = [
   "country",
   "shareFactor",
 ] as const;
-type Name = (typeof NAMES)[number];
+type QuestionName = (typeof QUESTION_NAMES)[number];
 
 interface Question {
-  name: Name;
+  name: QuestionName;
   initial: string;
-  /** undefined: the answer is typed. */
+  /** The possible answers. If it is undefined, the user types the answer. */
   choices: Choices | undefined;
 }
 
-const ASKED_BY: Partial<Record<Name, FindingCode>> = {
+const ERROR_CODE_BY_QUESTION: Partial<Record<QuestionName, FindingCode>> = {
   encoding: "ENCODING_UNKNOWN",
   decimalMark: "NUMBER_AMBIGUOUS",
   dateOrder: "DATE_AMBIGUOUS",
@@ -37,18 +40,22 @@ const ENCODINGS: Choices = [
   ["macintosh", "Macintosh"],
 ];
 
-function sheetsOf({ rejected = [], leftOut = [], table }: Told): string[] {
-  const offered = rejected.find(({ code }) => code === "SHEET_AMBIGUOUS")?.values?.sheets;
-  if (Array.isArray(offered)) return offered;
-  const others = leftOut.filter(({ path }) => path.startsWith("sheet "));
+function listSheets({ rejected = [], leftOut = [], table }: ImportReport): string[] {
+  const sheetNames = rejected.find(({ code }) => code === "SHEET_AMBIGUOUS")?.values
+    ?.sheets;
+  if (Array.isArray(sheetNames)) return sheetNames;
+  const skippedSheets = leftOut.filter(({ path }) => path.startsWith("sheet "));
   if (!table?.sheet) return [];
-  return [table.sheet, ...others.map(({ path }) => path.slice("sheet ".length))];
+  return [table.sheet, ...skippedSheets.map(({ path }) => path.slice("sheet ".length))];
 }
 
-/** Those that are asked, and those that were answered, so that an answer can be changed. */
-export function questionsOf(told: Told, answers: Answers): Question[] {
-  const sheets = sheetsOf(told);
-  const choices: Partial<Record<Name, Choices>> = {
+/**
+ * Returns the questions that the API has raised. Questions that are already answered are included, so that the user can
+ * change an answer.
+ */
+export function listQuestions(report: ImportReport, answers: Answers): Question[] {
+  const sheets = listSheets(report);
+  const choices: Partial<Record<QuestionName, Choices>> = {
     sheet: sheets.map((name) => [name, name]),
     encoding: ENCODINGS,
     decimalMark: [
@@ -60,22 +67,25 @@ export function questionsOf(told: Told, answers: Answers): Question[] {
       ["mdy", t.monthFirst],
     ],
   };
-  const isAsked = (name: Name): boolean =>
-    (told.rejected ?? []).some(
-      ({ path, code }) => path === `/${name}` || (code && code === ASKED_BY[name]),
+  const isAsked = (name: QuestionName): boolean =>
+    (report.rejected ?? []).some(
+      ({ path, code }) =>
+        path === `/${name}` || (code && code === ERROR_CODE_BY_QUESTION[name]),
     );
-  return NAMES.filter((name) =>
+  return QUESTION_NAMES.filter((name) =>
     name === "sheet" ? sheets.length > 1 : name in answers || isAsked(name),
   ).map((name) => ({
     name,
-    initial: String(answers[name] ?? (name === "sheet" ? (told.table?.sheet ?? "") : "")),
+    initial: String(
+      answers[name] ?? (name === "sheet" ? (report.table?.sheet ?? "") : ""),
+    ),
     choices: choices[name],
   }));
 }
 
-export const Questions = ({ of }: { of: readonly Question[] }): VNode => (
+export const Questions = ({ of: questions }: { of: readonly Question[] }): VNode => (
   <>
-    {of.map(({ name, initial, choices }) => {
+    {questions.map(({ name, initial, choices }) => {
       const field = { name, initial, label: t[name] };
       if (name === "shareFactor")
         return (

@@ -1,7 +1,7 @@
 import type { FindingCode } from "#shared/tables/finding-codes";
 import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
-import type { Coded } from "./reading.ts";
+import type { Finding } from "./reading.ts";
 import { t } from "./words.ts";
 
 type Text = string | ((values: never) => string);
@@ -10,8 +10,11 @@ const reasons: Partial<Record<string, Text>> = texts("tables/reasons") satisfies
   Text
 >;
 
-/** @returns undefined for an error without a code, such as one of a parameter */
-export function translateReason({ code = "", values }: Coded): string | undefined {
+/**
+ * Returns the translated text for an error or a remark about a file. Returns undefined if it has no known code, as with
+ * an invalid request parameter.
+ */
+export function translateReason({ code = "", values }: Finding): string | undefined {
   if (code === "UNIT_UNKNOWN" && values?.lastDay)
     return t.unitEnded({ day: formatDay(String(values.lastDay)) });
   const text = reasons[code];

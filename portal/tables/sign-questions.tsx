@@ -1,32 +1,35 @@
-/** A column with two values may say which amounts are credit. Only the sender knows. */
+/**
+ * Asks the user whether a spreadsheet column with two distinct values, such as "D" and "C", marks which amounts are
+ * credit. The server can't tell this from the file.
+ */
 import type { VNode } from "preact";
 import {
   type Answers,
-  asParameter,
-  type Coded,
+  type Finding,
+  formatMapping,
+  getMapping,
   IGNORE,
-  mappingOf,
-  type Told,
+  type ImportReport,
 } from "./reading.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
-export const listSignQuestions = ({ warnings = [] }: Told): Coded[] =>
-  warnings.filter(({ code }: Coded) => code === "SIGNS_POSSIBLE");
+export const listSignQuestions = ({ warnings = [] }: ImportReport): Finding[] =>
+  warnings.filter(({ code }: Finding) => code === "SIGNS_POSSIBLE");
 
 export function SignQuestion(props: {
-  of: Coded;
-  told: Told;
+  of: Finding;
+  told: ImportReport;
   onAnswer: (answers: Answers) => void;
 }): VNode {
   const { column, words } = props.of.values as { column: string; words: string[] };
-  function answer(credit?: string): void {
-    const name = credit === undefined ? IGNORE : "direction";
+  function answer(creditWord?: string): void {
+    const name = creditWord === undefined ? IGNORE : "direction";
     props.onAnswer({
-      columns: asParameter({ ...mappingOf(props.told.table), [column]: name }),
-      ...(credit !== undefined && {
-        creditWord: credit || undefined,
-        debtWord: words.find((word) => word !== credit) || undefined,
+      columns: formatMapping({ ...getMapping(props.told.table), [column]: name }),
+      ...(creditWord !== undefined && {
+        creditWord: creditWord || undefined,
+        debtWord: words.find((word) => word !== creditWord) || undefined,
       }),
     });
   }
@@ -34,9 +37,9 @@ export function SignQuestion(props: {
     <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
       <p>{translateReason(props.of)}</p>
       <div class="d-flex flex-wrap gap-2">
-        {[...words, undefined].map((word, at) => (
+        {[...words, undefined].map((word, index) => (
           <button
-            key={at}
+            key={index}
             type="button"
             class="btn btn-secondary"
             onClick={() => answer(word)}

@@ -1,4 +1,7 @@
-/** The import of a spreadsheet: choose a file, see how it is read, correct that, and import it. */
+/**
+ * The steps of a spreadsheet import: the user chooses a file, sees a preview of how it is read, corrects that if
+ * necessary, and imports it.
+ */
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { CheckField, Field } from "../ui/fields.tsx";
@@ -7,39 +10,42 @@ import { Loading } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { ErrorAlert, type Explanations } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { HowRead } from "./how-read.tsx";
-import { Faults, LeftOut } from "./notes.tsx";
+import { ReadingOptions } from "./how-read.tsx";
+import { FileErrors, SkippedItems } from "./notes.tsx";
 import {
   type Answers,
   type ColumnNames,
+  type ImportReport,
   type TableQuery,
-  type Told,
-  toldBy,
+  toImportReport,
 } from "./reading.ts";
 import { listSignQuestions, SignQuestion } from "./sign-questions.tsx";
 import { t } from "./words.ts";
 
-interface Props<R extends Told> {
-  /** @param values the answers to `ask`; absent in a dry run */
+interface Props<R extends ImportReport> {
+  /**
+   * Sends the file to the API, as a dry run or as the real import.
+   * @param values the values of the fields from `renderFields`. They are absent in a dry run.
+   */
   request: (file: File, query: TableQuery, values?: FormValues) => Promise<R>;
   columns: ColumnNames;
-  /** Those that several columns of the file may be read as. */
+  /** The fields that more than one column of the file may be mapped to. */
   several?: readonly string[];
-  /** Below the field for the file. */
+  /** The help text below the file field. */
   help: string;
-  /** Kinds of files; "" for any. Default: spreadsheets. */
+  /** The accepted file types, or "" for any type. By default, spreadsheets and text files are accepted. */
   accept?: string;
-  /** The text of the button that imports. */
+  /** The label of the button that starts the import. */
   submit: string;
-  /** The import knows `partial`, so rows with errors can be skipped. */
+  /** True if the import's route supports the parameter `partial`, so that the user can skip rows with errors. */
   canSkip?: boolean;
-  /** A value that `request` uses: when it changes, the file is tried again. */
+  /** A value that `request` depends on. When it changes, the dry run is repeated. */
   dependsOn?: string;
   explain?: Explanations;
-  /** Fields above the button that imports. */
+  /** Renders additional form fields above the import button. */
   ask?: (preview: R) => ComponentChildren;
   onDone: (result: R) => void;
-  /** What the import would do, from the answer of the dry run. */
+  /** Renders a preview of what the import would do, from the response of the dry run. */
   children: (preview: R) => ComponentChildren;
 }
 
@@ -47,52 +53,55 @@ interface ImportParams {
   file: File;
   answers: Answers;
 }
-interface Tried<R> extends ImportParams {
+interface DryRun<R> extends ImportParams {
   preview?: R;
   error?: unknown;
   number: number;
 }
 
-export function TableImport<R extends Told>(props: Props<R>): VNode {
+export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
   const { request, columns, explain } = props;
-  const [asked, setAsked] = useState<ImportParams>();
-  const [tried, setTried] = useState<Tried<R>>();
+  const [params, setParams] = useState<ImportParams>();
+  const [dryRun, setDryRun] = useState<DryRun<R>>();
   const [isBusy, setBusy] = useState(false);
   const [isEdited, setEdited] = useState(false);
-  const tries = useRef(0);
-  const whole = useRef<HTMLDivElement>(null);
+  const requestCount = useRef(0);
+  const container = useRef<HTMLDivElement>(null);
 
-  // Not a query, because the file must not be sent again with every change in the building.
+  // The dry run uses an effect and not a query, because a query would upload the file again after every change in the
+  // building.
   useEffect(() => {
-    if (!asked) return;
-    const number = ++tries.current;
+    if (!params) return;
+    const requestId = ++requestCount.current;
     setBusy(true);
-    void request(asked.file, { ...asked.answers, dryRun: true })
+    void request(params.file, { ...params.answers, dryRun: true })
       .then(
         (preview) => ({ preview }),
         (error: unknown) => ({ error }),
       )
       .then((outcome) => {
-        if (number !== tries.current) return;
-        setTried({ ...asked, ...outcome, number });
+        if (requestId !== requestCount.current) return;
+        setDryRun({ ...params, ...outcome, number: requestId });
         setEdited(false);
         setBusy(false);
       });
-  }, [asked, props.dependsOn]);
+  }, [params, props.dependsOn]);
 
-  // The button that has asked for the check is gone with it. The keyboard goes on at the errors, or at the preview.
+  // A new dry run re-renders the form, so the button that started it loses the focus. The focus then moves to the
+  // errors or the preview, for keyboard users.
   useEffect(() => {
     if (document.activeElement === document.body)
-      whole.current?.querySelector<HTMLElement>("[data-outcome]")?.focus();
-  }, [tried]);
+      container.current?.querySelector<HTMLElement>("[data-outcome]")?.focus();
+  }, [dryRun]);
 
-  async function choose({ currentTarget }: Event): Promise<void> {
-    const [chosen] = (currentTarget as HTMLInputElement).files ?? [];
-    if (!chosen) return;
-    // A copy, so that the import gets what the preview has shown, also if the file is edited meanwhile.
-    const file = new File([await chosen.arrayBuffer()], chosen.name, chosen);
-    setTried(undefined);
-    setAsked({ file, answers: {} });
+  async function onFileChange({ currentTarget }: Event): Promise<void> {
+    const [original] = (currentTarget as HTMLInputElement).files ?? [];
+    if (!original) return;
+    // The file is copied into memory, so that the import matches the preview even if the file is edited on disk in
+    // between.
+    const file = new File([await original.arrayBuffer()], original.name, original);
+    setDryRun(undefined);
+    setParams({ file, answers: {} });
   }
 
   async function commit(
@@ -102,17 +111,17 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
     const partial = values.has("partial");
     const query = { ...answers, dryRun: false, ...(partial && { partial }) };
     const result = await request(file, query, values);
-    setTried(undefined);
-    setAsked(undefined);
+    setDryRun(undefined);
+    setParams(undefined);
     props.onDone(result);
   }
 
-  const told: Told = tried?.preview ?? toldBy(tried?.error);
-  const faults = told.rejected ?? [];
-  const signQuestions = listSignQuestions(told);
-  const isExplained = Object(tried?.error).code in (explain ?? {});
+  const report: ImportReport = dryRun?.preview ?? toImportReport(dryRun?.error);
+  const errors = report.rejected ?? [];
+  const signQuestions = listSignQuestions(report);
+  const isExplained = Object(dryRun?.error).code in (explain ?? {});
   return (
-    <div ref={whole}>
+    <div ref={container}>
       <Card>
         <Field
           name="file"
@@ -120,68 +129,72 @@ export function TableImport<R extends Told>(props: Props<R>): VNode {
           help={props.help}
           type="file"
           accept={props.accept ?? ".xlsx,.csv,.tsv,.txt"}
-          onChange={choose}
-          // Otherwise, choosing the corrected file of the same name is no change.
+          onChange={onFileChange}
+          // Clears the field, because the browser fires no change event if a corrected file with the same name is
+          // chosen.
           onClick={({ currentTarget }) => {
             currentTarget.value = "";
           }}
         />
       </Card>
-      {tried && (
-        <div key={tried.number}>
-          {signQuestions.map((one) => (
+      {dryRun && (
+        <div key={dryRun.number}>
+          {signQuestions.map((warning) => (
             <SignQuestion
-              key={one.values?.column}
-              of={one}
-              told={told}
-              onAnswer={(more) =>
-                setAsked({ file: tried.file, answers: { ...tried.answers, ...more } })
+              key={warning.values?.column}
+              of={warning}
+              told={report}
+              onAnswer={(newAnswers) =>
+                setParams({
+                  file: dryRun.file,
+                  answers: { ...dryRun.answers, ...newAnswers },
+                })
               }
             />
           ))}
-          {faults.length > 0 && !isExplained ? (
-            <Faults of={faults} columns={columns} />
+          {errors.length > 0 && !isExplained ? (
+            <FileErrors of={errors} columns={columns} />
           ) : (
             <ErrorAlert
-              error={tried.error}
+              error={dryRun.error}
               explain={{ MALFORMED_BODY: t.unreadable, ...explain }}
             />
           )}
-          {!tried.preview && faults.length === 0 && (
+          {!dryRun.preview && errors.length === 0 && (
             <button
               type="button"
               class="btn btn-secondary mb-3"
-              onClick={() => setAsked({ file: tried.file, answers: tried.answers })}
+              onClick={() => setParams({ file: dryRun.file, answers: dryRun.answers })}
             >
               {common.again}
             </button>
           )}
-          <HowRead
-            told={told}
+          <ReadingOptions
+            told={report}
             columns={columns}
             several={props.several ?? []}
-            answers={tried.answers}
+            answers={dryRun.answers}
             isEdited={isEdited}
             onEdit={() => setEdited(true)}
-            onCheck={(answers) => setAsked({ file: tried.file, answers })}
+            onCheck={(answers) => setParams({ file: dryRun.file, answers })}
           />
-          <LeftOut of={told} columns={columns} />
+          <SkippedItems of={report} columns={columns} />
         </div>
       )}
       {isBusy && <Loading />}
-      {tried?.preview && !isBusy && !isEdited && signQuestions.length === 0 && (
-        <Card title={t.preview({ file: tried.file.name })}>
+      {dryRun?.preview && !isBusy && !isEdited && signQuestions.length === 0 && (
+        <Card title={t.preview({ file: dryRun.file.name })}>
           <div role="status" class="mb-3" tabIndex={-1} data-outcome>
-            {props.children(tried.preview)}
+            {props.children(dryRun.preview)}
           </div>
-          {(faults.length === 0 || props.canSkip) && (
+          {(errors.length === 0 || props.canSkip) && (
             <Form
               submit={props.submit}
               explain={explain}
-              onSubmit={(values) => commit(tried, values)}
+              onSubmit={(values) => commit(dryRun, values)}
             >
-              {props.ask?.(tried.preview)}
-              {faults.length > 0 && <CheckField name="partial" label={t.skip} required />}
+              {props.ask?.(dryRun.preview)}
+              {errors.length > 0 && <CheckField name="partial" label={t.skip} required />}
             </Form>
           )}
         </Card>

@@ -1,7 +1,7 @@
 /** The buttons with which the staff work on a ticket. */
 import type { VNode } from "preact";
 import { api, type Ticket } from "../api/api.ts";
-import { instant, wallClock } from "../marketplace/wall-clock.ts";
+import { toInstant, toWallClock } from "../marketplace/wall-clock.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";
 import { ActionButton } from "../ui/button.tsx";
@@ -80,7 +80,7 @@ export function MainActions({ ticket, zone }: Props): VNode {
 function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
   function save({ text, has }: FormValues): Promise<unknown> {
     const [day = "", time = ""] = text("visitAt").split("T");
-    const body = { visitAt: has("removes") || !day ? null : instant(day, time, zone) };
+    const body = { visitAt: has("removes") || !day ? null : toInstant(day, time, zone) };
     return api.patch("/tickets/{id}", { path: { id }, body });
   }
   return (
@@ -96,7 +96,7 @@ function VisitButton({ ticket: { id, visitAt }, zone }: Props): VNode {
         help={t.visitHelp}
         type="datetime-local"
         max="9999-12-31T23:59"
-        initial={visitAt ? wallClock(visitAt, zone) : undefined}
+        initial={visitAt ? toWallClock(visitAt, zone) : undefined}
       />
       {visitAt && <CheckField name="removes" label={t.removeVisit} />}
     </DialogButton>

@@ -1,7 +1,12 @@
 /** Tests the calculations behind the portal's booking calendar. */
 import { describe, expect, it } from "@jest/globals";
 import { parsePeriod, toInstants } from "../../portal/language/period.ts";
-import { listMonths, listRun, listWeeks, rateDay } from "../../portal/rooms/days.ts";
+import {
+  computeOccupancy,
+  listConsecutiveSlots,
+  listMonths,
+  listWeeks,
+} from "../../portal/rooms/days.ts";
 
 describe("month view", () => {
   it.each([
@@ -62,7 +67,7 @@ it.each([
   ["none", []],
 ])('rates a day as "%s" with the slots %j', (occupancy, slotRows) => {
   const slots = slotRows.map(([reason, free]) => ({ reason, free }));
-  expect(rateDay({ slots }, { capacity: 2 })).toBe(occupancy);
+  expect(computeOccupancy({ slots }, { capacity: 2 })).toBe(occupancy);
 });
 
 describe("possible ends of a booking", () => {
@@ -71,7 +76,7 @@ describe("possible ends of a booking", () => {
     slots: slots.map(([from, to, reason = null]) => ({ from, to, reason })),
   });
   const listEnds = (days, start, rules, ownBookingStart) =>
-    listRun(
+    listConsecutiveSlots(
       days,
       start,
       { minSlots: 1, maxSlots: 3, ...rules },

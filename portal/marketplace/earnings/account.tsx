@@ -9,38 +9,42 @@ import { Card, FactList } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
 import { explain, t } from "./words.ts";
 
-/** null: none was given yet. */
+/** Loads the provider's bank account for payouts. Returns null if the provider has not entered one yet. */
 const findAccount = () =>
   api.get("/payout-account").catch((error: unknown) => {
     if (error instanceof ApiError && error.status === 404) return null;
     throw error;
   });
 
-const inFours = (iban: string): string =>
-  [...iban].map((sign, at) => (at > 0 && at % 4 === 0 ? ` ${sign}` : sign)).join("");
+const groupInFours = (iban: string): string =>
+  [...iban]
+    .map((character, index) =>
+      index > 0 && index % 4 === 0 ? ` ${character}` : character,
+    )
+    .join("");
 
 export function PayoutAccount(): VNode {
-  const found = useQuery({ queryKey: ["/payout-account"], queryFn: findAccount });
+  const accountQuery = useQuery({ queryKey: ["/payout-account"], queryFn: findAccount });
   return (
     <Card title={t.account}>
-      <WhenLoaded from={found}>
-        {(one) => (
+      <WhenLoaded from={accountQuery}>
+        {(account) => (
           <>
-            {one ? (
+            {account ? (
               <FactList
                 of={[
-                  [t.holder, one.holder],
-                  ["IBAN", inFours(one.iban)],
+                  [t.holder, account.holder],
+                  ["IBAN", groupInFours(account.iban)],
                 ]}
               />
             ) : (
               <p class="alert alert-warning mb-0">{t.noAccount}</p>
             )}
             <DialogButton
-              title={one ? t.changeAccount : t.addAccount}
+              title={account ? t.changeAccount : t.addAccount}
               submit={common.save}
               isEditing
-              opener={one ? "secondary" : "primary"}
+              opener={account ? "secondary" : "primary"}
               class="mt-3"
               explain={explain}
               onSubmit={({ text }) =>
@@ -52,13 +56,13 @@ export function PayoutAccount(): VNode {
               <Field
                 name="holder"
                 label={t.holder}
-                initial={one?.holder}
+                initial={account?.holder}
                 maxLength={70}
               />
               <Field
                 name="iban"
                 label="IBAN"
-                initial={one?.iban}
+                initial={account?.iban}
                 maxLength={42}
                 autoComplete="off"
               />

@@ -8,10 +8,10 @@ import { Field, Select } from "../../ui/fields.tsx";
 import type { FormValues } from "../../ui/form.tsx";
 import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { Badge, Page, Row, Rows, type Tone } from "../../ui/page.tsx";
-import { dotted } from "../parts.tsx";
+import { joinWithDots } from "../parts.tsx";
 import { terms } from "../words.ts";
 import { PayoutAccount } from "./account.tsx";
-import { Transfers } from "./transfers.tsx";
+import { TransferSettings } from "./transfers.tsx";
 import { statuses, t } from "./words.ts";
 
 type Earning = ResponseBody<"get", "/earnings">["items"][number];
@@ -25,18 +25,18 @@ const TONES: Partial<Record<Earning["status"], Tone>> = {
 export default function Earnings(): VNode {
   const earnings = useList("/earnings");
   return (
-    <Page title={terms.earnings} actions={<Statement />}>
+    <Page title={terms.earnings} actions={<StatementButton />}>
       <div class="row gx-3">
-        <Sum status="payable" />
-        <Sum status="held" />
+        <TotalCard status="payable" />
+        <TotalCard status="held" />
       </div>
       <PayoutAccount />
-      <Transfers />
+      <TransferSettings />
       <PagedList from={earnings} empty={t.none}>
-        {(all) => (
+        {(items) => (
           <Rows>
-            {all.map((one) => (
-              <EarningRow key={one.id} of={one} />
+            {items.map((earning) => (
+              <EarningRow key={earning.id} of={earning} />
             ))}
           </Rows>
         )}
@@ -46,54 +46,57 @@ export default function Earnings(): VNode {
   );
 }
 
-function sums(earnings: readonly Earning[]): string {
+function formatTotals(earnings: readonly Earning[]): string {
   const totals = new Map<string, number>();
   for (const { currency, net } of earnings)
     totals.set(currency, (totals.get(currency) ?? 0) + net);
   return (
-    dotted(...[...totals].map(([currency, net]) => formatMoney(net, currency))) || "–"
+    joinWithDots(...[...totals].map(([currency, net]) => formatMoney(net, currency))) ||
+    "–"
   );
 }
 
-const Sum = ({ status }: { status: Earning["status"] }): VNode => (
+const TotalCard = ({ status }: { status: Earning["status"] }): VNode => (
   <div class="col-6 d-flex">
     <div class="card card-body mb-3">
       <div class="small text-body-secondary">{statuses[status]}</div>
       <WhenLoaded from={useAllPages("/earnings", { query: { status } })}>
-        {(all) => <div class="fs-4 fw-semibold">{sums(all)}</div>}
+        {(items) => <div class="fs-4 fw-semibold">{formatTotals(items)}</div>}
       </WhenLoaded>
     </div>
   </div>
 );
 
-const EarningRow = ({ of }: { of: Earning }): VNode => (
+const EarningRow = ({ of: earning }: { of: Earning }): VNode => (
   <Row
-    href={`/app/jobs/${of.id}`}
-    title={of.title}
+    href={`/app/jobs/${earning.id}`}
+    title={earning.title}
     aside={
       <>
-        <span class="fw-semibold">{formatMoney(of.net, of.currency)}</span>
-        <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+        <span class="fw-semibold">{formatMoney(earning.net, earning.currency)}</span>
+        <Badge tone={TONES[earning.status]}>{statuses[earning.status]}</Badge>
       </>
     }
   >
-    {dotted(
-      formatDay(of.createdAt),
-      of.commission > 0 &&
+    {joinWithDots(
+      formatDay(earning.createdAt),
+      earning.commission > 0 &&
         t.less({
-          price: formatMoney(of.amount, of.currency),
-          commission: formatMoney(of.commission, of.currency),
+          price: formatMoney(earning.amount, earning.currency),
+          commission: formatMoney(earning.commission, earning.currency),
         }),
-      of.status === "payable" && of.dueAt && t.due({ day: formatDay(of.dueAt) }),
+      earning.status === "payable" &&
+        earning.dueAt &&
+        t.due({ day: formatDay(earning.dueAt) }),
     )}
   </Row>
 );
 
-function Statement(): VNode {
+function StatementButton(): VNode {
   function save({ text, optional }: FormValues): Promise<void> {
-    const at = (name: string, time: string) =>
+    const toTimestamp = (name: string, time: string) =>
       optional(name) && new Date(`${text(name)}T${time}`).toISOString();
-    const period = { from: at("from", "00:00"), to: at("to", "24:00") };
+    const period = { from: toTimestamp("from", "00:00"), to: toTimestamp("to", "24:00") };
     return text("format") === "pdf"
       ? download("earnings.pdf", "get", "/earnings.pdf", {
           query: { ...period, language: language() },

@@ -4,6 +4,6 @@ import { ConnectedAccountCard } from "../../payments/connected-account.tsx";
 
 const t = texts("marketplace/earnings/transfers");
 
-export const Transfers = (): VNode => (
+export const TransferSettings = (): VNode => (
   <ConnectedAccountCard title={t.title} noAccountHelp={t.without} help={t} />
 );

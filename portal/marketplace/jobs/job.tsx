@@ -1,4 +1,6 @@
-/** A job, for both sides and for the manager who decides a dispute. */
+/**
+ * The page of one marketplace job. The customer and the provider use it, and so does the manager who decides a dispute.
+ */
 
 import type { VNode } from "preact";
 import type { Job } from "../../api/api.ts";
@@ -9,31 +11,31 @@ import { installed } from "../../shell/services.ts";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, FactList, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
-import { type Party, toParty, usePlace } from "../hooks.ts";
-import { dotted, ProviderLink, span } from "../parts.tsx";
+import { type Party, toParty, useBuildingById } from "../hooks.ts";
+import { formatTimeRange, joinWithDots, ProviderLink } from "../parts.tsx";
 import { terms } from "../words.ts";
-import { Proposal } from "./move.tsx";
+import { TimeProposal } from "./move.tsx";
 import { JobReviews } from "./reviews.tsx";
 import { JobStatus, useIsJobPaid } from "./rows.tsx";
-import { Steps } from "./steps.tsx";
+import { JobActions } from "./steps.tsx";
 import { hints, t } from "./words.ts";
 
-export default function OneJob({ id }: { id: string }): VNode {
-  const found = useApi(
+export default function JobPage({ id }: { id: string }): VNode {
+  const jobQuery = useApi(
     "/jobs/{id}",
     { path: { id } },
-    // Billing creates the payment a moment after the job.
+    // Polls until the job has a payment, which the billing service creates shortly after the job.
     { pollWhile: ({ status, paymentId }) => status === "payment_pending" && !paymentId },
   );
   return (
-    <Page title={found.data?.title || terms.jobs} back="/app/jobs">
-      <WhenLoaded from={found}>{(one) => <Details of={one} />}</WhenLoaded>
+    <Page title={jobQuery.data?.title || terms.jobs} back="/app/jobs">
+      <WhenLoaded from={jobQuery}>{(job) => <Details of={job} />}</WhenLoaded>
     </Page>
   );
 }
 
-/** What happens next. */
-function hintOf(
+/** Returns a text that tells the user what happens next with the job, if the job's status has such a text. */
+function describeNextStep(
   { status, payBefore, nextStepAt, from, canDecide }: Job,
   party: Party,
   timeZone: string | undefined,
@@ -51,88 +53,94 @@ function hintOf(
   return undefined;
 }
 
-function Details({ of }: { of: Job }): VNode {
-  const party = toParty(of);
-  const place = usePlace(of.buildingId);
+function Details({ of: job }: { of: Job }): VNode {
+  const party = toParty(job);
+  const building = useBuildingById(job.buildingId);
   const isProvider = party === "provider";
-  const hint = useIsJobPaid(of)
+  const hint = useIsJobPaid(job)
     ? paymentTexts.paidHelp
-    : hintOf(of, party, place?.timeZone);
-  const refund = Math.max(of.refundAmount ?? 0, of.refundedAmount);
+    : describeNextStep(job, party, building?.timeZone);
+  const refund = Math.max(job.refundAmount ?? 0, job.refundedAmount);
   return (
     <>
       <Card>
         <FactList
           of={[
-            [terms.status, <JobStatus key="status" of={of} />],
-            [terms.reason, of.reasonText && <span class="prose">{of.reasonText}</span>],
-            [terms.orderedFor, of.forBuilding && !isProvider && terms.building],
-            [terms.when, span(of, place?.timeZone)],
-            [terms.where, dotted(place?.name, place?.address, of.contact?.unitName)],
-            [terms.provider, !isProvider && <ProviderLink of={of} />],
+            [terms.status, <JobStatus key="status" of={job} />],
+            [terms.reason, job.reasonText && <span class="prose">{job.reasonText}</span>],
+            [terms.orderedFor, job.forBuilding && !isProvider && terms.building],
+            [terms.when, formatTimeRange(job, building?.timeZone)],
+            [
+              terms.where,
+              joinWithDots(building?.name, building?.address, job.contact?.unitName),
+            ],
+            [terms.provider, !isProvider && <ProviderLink of={job} />],
             [
               isProvider ? t.customer : t.contact,
-              of.contact && <Contact of={of.contact} isNamed={isProvider} />,
+              job.contact && <Contact of={job.contact} isNamed={isProvider} />,
             ],
             [
               terms.price,
-              dotted(formatMoney(of.amount, of.currency), of.onAccount && t.onAccount),
+              joinWithDots(
+                formatMoney(job.amount, job.currency),
+                job.onAccount && t.onAccount,
+              ),
             ],
             [
               t.commission,
               isProvider &&
-                of.commission > 0 &&
+                job.commission > 0 &&
                 refund === 0 &&
-                formatMoney(of.commission, of.currency),
+                formatMoney(job.commission, job.currency),
             ],
             [
-              of.onAccount ? t.notOwed : t.refund,
-              refund > 0 && formatMoney(refund, of.currency),
+              job.onAccount ? t.notOwed : t.refund,
+              refund > 0 && formatMoney(refund, job.currency),
             ],
           ]}
         />
         {hint && <p class="alert alert-info mt-3 mb-0">{hint}</p>}
-        {of.chargeback === "opened" && (
+        {job.chargeback === "opened" && (
           <p class="alert alert-warning mt-3 mb-0">{hints.chargeback}</p>
         )}
-        {of.proposal && <Proposal of={of} proposal={of.proposal} party={party} />}
-        <Steps of={of} party={party} />
+        {job.proposal && <TimeProposal of={job} proposal={job.proposal} party={party} />}
+        <JobActions of={job} party={party} />
       </Card>
-      {of.status === "completed" && <JobReviews of={of} party={party} />}
-      <OrderHistory of={of} />
-      <Papers of={of} party={party} />
+      {job.status === "completed" && <JobReviews of={job} party={party} />}
+      <OrderHistory of={job} />
+      <RelatedLinks of={job} party={party} />
     </>
   );
 }
 
 const Contact = ({
   of: { name, email, phone },
-  isNamed,
+  isNamed: showsName,
 }: {
   of: NonNullable<Job["contact"]>;
   isNamed: boolean;
 }): VNode => (
   <div class="d-flex flex-column gap-1">
-    {isNamed && name}
+    {showsName && name}
     {phone && <a href={`tel:${phone}`}>{phone}</a>}
     {email && <a href={`mailto:${email}`}>{email}</a>}
   </div>
 );
 
-/** Where the job comes from, and its invoices. */
-function Papers({ of, party }: { of: Job; party: Party }): VNode {
-  const hasEnded = of.status === "completed" || of.status === "cancelled";
+/** Shows links to the job's quote, ticket and invoices. */
+function RelatedLinks({ of: job, party }: { of: Job; party: Party }): VNode {
+  const hasEnded = job.status === "completed" || job.status === "cancelled";
   const invoices = useAllPages(
     "/invoices",
-    { query: { subjectId: of.quoteId } },
+    { query: { subjectId: job.quoteId } },
     { enabled: installed.billing && hasEnded },
   ).data;
   return (
     <div class="d-flex flex-wrap column-gap-4 row-gap-2 mb-3">
-      {party !== "manager" && <a href={`/app/quotes/${of.quoteId}`}>{t.toQuote}</a>}
-      {of.ticketId &&
-        (party !== "provider" || (!hasEnded && of.status !== "payment_pending")) && (
-          <a href={`/app/tickets/${of.ticketId}`}>{terms.toTicket}</a>
+      {party !== "manager" && <a href={`/app/quotes/${job.quoteId}`}>{t.toQuote}</a>}
+      {job.ticketId &&
+        (party !== "provider" || (!hasEnded && job.status !== "payment_pending")) && (
+          <a href={`/app/tickets/${job.ticketId}`}>{terms.toTicket}</a>
         )}
       {invoices?.map(({ id, kind, number }) => (
         <a key={id} href={`/app/invoices/${id}`}>

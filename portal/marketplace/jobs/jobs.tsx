@@ -14,9 +14,9 @@ export default function Jobs(): VNode {
   const { building, isManager } = usePerson();
   const buildingId = isManager && query.of === "building" ? building?.id : undefined;
   const isOpen = query.when !== "past" && !buildingId;
-  // All open ones, because the next one must be on top.
-  const open = useAllPages("/jobs", { query: { open: true } }, { enabled: isOpen });
-  const others = useList(
+  // Open jobs are loaded completely instead of page by page, so that the earliest can be sorted to the top.
+  const openJobs = useAllPages("/jobs", { query: { open: true } }, { enabled: isOpen });
+  const otherJobs = useList(
     "/jobs",
     { query: buildingId ? { buildingId } : { open: false } },
     { enabled: !isOpen },
@@ -34,10 +34,13 @@ export default function Jobs(): VNode {
           ]}
         />
       </div>
-      <PagedList from={isOpen ? open : others} empty={isOpen ? t.noneOpen : t.none}>
-        {(all) => (
+      <PagedList
+        from={isOpen ? openJobs : otherJobs}
+        empty={isOpen ? t.noneOpen : t.none}
+      >
+        {(jobs) => (
           <JobRows
-            of={isOpen ? [...all].sort((a, b) => a.from.localeCompare(b.from)) : all}
+            of={isOpen ? [...jobs].sort((a, b) => a.from.localeCompare(b.from)) : jobs}
           />
         )}
       </PagedList>

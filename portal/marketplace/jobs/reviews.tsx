@@ -23,29 +23,29 @@ export function JobReviews({
   return (
     <Card title={terms.reviews}>
       <WhenLoaded from={reviews}>
-        {(all) => (
+        {(items) => (
           <div class="vstack gap-3">
-            {all.map((one) => (
+            {items.map((review) => (
               <ReviewText
-                key={one.id}
-                of={one}
+                key={review.id}
+                of={review}
                 by={
-                  one.side === party
+                  review.side === party
                     ? t.you
-                    : one.side === "customer"
+                    : review.side === "customer"
                       ? t.customer
                       : terms.provider
                 }
               >
-                {one.status !== "shown" && (
+                {review.status !== "shown" && (
                   <div class="form-text">
-                    {one.status === "waiting" ? hints.reviewWaits : hints.reviewHidden}
+                    {review.status === "waiting" ? hints.reviewWaits : hints.reviewHidden}
                   </div>
                 )}
               </ReviewText>
             ))}
-            {party !== "manager" && !all.some(({ side }) => side === party) && (
-              <Write jobId={id} />
+            {party !== "manager" && !items.some(({ side }) => side === party) && (
+              <ReviewForm jobId={id} />
             )}
           </div>
         )}
@@ -54,7 +54,7 @@ export function JobReviews({
   );
 }
 
-function Write({ jobId: id }: { jobId: string }): VNode {
+function ReviewForm({ jobId: id }: { jobId: string }): VNode {
   function send({ has, text, optional }: FormValues): Promise<unknown> {
     if (!has("stars")) throw new InputError(t.noGrade);
     return api.post("/jobs/{id}/reviews", {

@@ -4,8 +4,8 @@ import { formatMoney } from "../../language/format.ts";
 import { useIsPaid } from "../../payments/use-is-paid.ts";
 import { t as paymentTexts } from "../../payments/words.ts";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
-import { toParty, usePlace } from "../hooks.ts";
-import { dotted, span } from "../parts.tsx";
+import { toParty, useBuildingById } from "../hooks.ts";
+import { formatTimeRange, joinWithDots } from "../parts.tsx";
 import { statuses } from "./words.ts";
 
 const TONES: Readonly<Record<Job["status"], Tone>> = {
@@ -22,32 +22,32 @@ const TONES: Readonly<Record<Job["status"], Tone>> = {
 export const useIsJobPaid = ({ quoteId, status }: Job): boolean =>
   useIsPaid(quoteId, status === "payment_pending");
 
-export function JobStatus({ of }: { of: Job }): VNode {
-  return useIsJobPaid(of) ? (
+export function JobStatus({ of: job }: { of: Job }): VNode {
+  return useIsJobPaid(job) ? (
     <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
   ) : (
-    <Badge tone={TONES[of.status]}>{statuses[of.status]}</Badge>
+    <Badge tone={TONES[job.status]}>{statuses[job.status]}</Badge>
   );
 }
 
-function JobRow({ of }: { of: Job }): VNode {
-  const place = usePlace(of.buildingId);
-  const party = toParty(of);
+function JobRow({ of: job }: { of: Job }): VNode {
+  const building = useBuildingById(job.buildingId);
+  const party = toParty(job);
   return (
-    <Row href={`/app/jobs/${of.id}`} title={of.title} aside={<JobStatus of={of} />}>
-      <div>{span(of, place?.timeZone)}</div>
-      {dotted(
-        party === "provider" ? place?.name : of.providerName,
-        formatMoney(of.amount, of.currency),
+    <Row href={`/app/jobs/${job.id}`} title={job.title} aside={<JobStatus of={job} />}>
+      <div>{formatTimeRange(job, building?.timeZone)}</div>
+      {joinWithDots(
+        party === "provider" ? building?.name : job.providerName,
+        formatMoney(job.amount, job.currency),
       )}
     </Row>
   );
 }
 
-export const JobRows = ({ of }: { of: readonly Job[] }): VNode => (
+export const JobRows = ({ of: jobs }: { of: readonly Job[] }): VNode => (
   <Rows>
-    {of.map((one) => (
-      <JobRow key={one.id} of={one} />
+    {jobs.map((job) => (
+      <JobRow key={job.id} of={job} />
     ))}
   </Rows>
 );

@@ -1,4 +1,4 @@
-/** What each party can do with a job now. */
+/** The buttons for what the customer, the provider or a manager can do with a job in its current status. */
 
 import type { ComponentChildren, VNode } from "preact";
 import { api, type Job } from "../../api/api.ts";
@@ -9,147 +9,173 @@ import { ActionButton, type ButtonKind, Spinner } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
-import { type Party, usePlace } from "../hooks.ts";
+import { type Party, useBuildingById } from "../hooks.ts";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
-import { Move } from "./move.tsx";
+import { MoveJobButton } from "./move.tsx";
 import { useIsJobPaid } from "./rows.tsx";
 import { hints, t } from "./words.ts";
 
 type Status = Job["status"];
 
 /** How long after its completion a job can be disputed. */
-const DISPUTE_MS = 2 * 86_400_000;
+const DISPUTE_WINDOW_MS = 2 * 86_400_000;
 
-const isIn = ({ status }: Job, ...statuses: Status[]): boolean =>
+const hasStatus = ({ status }: Job, ...statuses: Status[]): boolean =>
   statuses.includes(status);
-const become = ({ id }: Job, to: Status, reason?: string): Promise<Job> =>
+const changeStatus = ({ id }: Job, to: Status, reason?: string): Promise<Job> =>
   api.post("/jobs/{id}/transitions", { path: { id }, body: { to, reason } });
 
-export function Steps({ of, party }: { of: Job; party: Party }): VNode {
+export function JobActions({ of: job, party }: { of: Job; party: Party }): VNode {
   return (
     <div class="market-steps d-flex flex-wrap gap-2">
-      {party === "customer" && <Customer of={of} />}
-      {party === "provider" && <Provider of={of} />}
-      <Manager of={of} />
+      {party === "customer" && <CustomerActions of={job} />}
+      {party === "provider" && <ProviderActions of={job} />}
+      <ManagerActions of={job} />
     </div>
   );
 }
 
-function Customer({ of }: { of: Job }): VNode {
+function CustomerActions({ of: job }: { of: Job }): VNode {
   const { me } = usePerson();
-  const isPaid = useIsJobPaid(of);
-  const isFresh =
-    isIn(of, "completed") && Date.parse(of.completedAt ?? "") + DISPUTE_MS > Date.now();
+  const isPaid = useIsJobPaid(job);
+  const isInDisputeWindow =
+    hasStatus(job, "completed") &&
+    Date.parse(job.completedAt ?? "") + DISPUTE_WINDOW_MS > Date.now();
   return (
     <>
-      {isIn(of, "payment_pending") && !isPaid && of.customerId === me.id && (
-        <Pay paymentId={of.paymentId} />
+      {hasStatus(job, "payment_pending") && !isPaid && job.customerId === me.id && (
+        <PayButton paymentId={job.paymentId} />
       )}
-      {isIn(of, "booked") && <Move of={of} />}
-      {isIn(of, "delivered") && (
+      {hasStatus(job, "booked") && <MoveJobButton of={job} />}
+      {hasStatus(job, "delivered") && (
         <>
           <ActionButton
             kind="primary"
             explain={explain}
-            onClick={() => become(of, "completed")}
+            onClick={() => changeStatus(job, "completed")}
           >
             {t.confirm}
           </ActionButton>
-          <Step
-            of={of}
+          <TransitionButton
+            of={job}
             to="changes_requested"
             title={t.askChanges}
             reason={t.whatIsMissing}
           />
         </>
       )}
-      {(isFresh || isIn(of, "in_progress", "delivered", "changes_requested")) && (
-        <Step
-          of={of}
+      {(isInDisputeWindow ||
+        hasStatus(job, "in_progress", "delivered", "changes_requested")) && (
+        <TransitionButton
+          of={job}
           to="disputed"
           title={t.dispute}
           kind="danger"
           reason={t.whatIsWrong}
         >
           <p>{hints.disputed}</p>
-        </Step>
+        </TransitionButton>
       )}
-      {isIn(of, "payment_pending", "booked") && (
-        <Step of={of} to="cancelled" title={t.cancel} kind="danger">
-          {isIn(of, "booked") && <Refund of={of} />}
-        </Step>
+      {hasStatus(job, "payment_pending", "booked") && (
+        <TransitionButton of={job} to="cancelled" title={t.cancel} kind="danger">
+          {hasStatus(job, "booked") && <RefundPreview of={job} />}
+        </TransitionButton>
       )}
     </>
   );
 }
 
-const Provider = ({ of }: { of: Job }): VNode => (
+const ProviderActions = ({ of: job }: { of: Job }): VNode => (
   <>
-    {isIn(of, "booked") && (
+    {hasStatus(job, "booked") && (
       <ActionButton
         kind="primary"
         explain={explain}
-        onClick={() => become(of, "in_progress")}
+        onClick={() => changeStatus(job, "in_progress")}
       >
         {t.begin}
       </ActionButton>
     )}
-    {isIn(of, "booked", "in_progress", "changes_requested") && (
-      <Step
-        of={of}
+    {hasStatus(job, "booked", "in_progress", "changes_requested") && (
+      <TransitionButton
+        of={job}
         to="delivered"
         title={t.deliver}
-        opener={isIn(of, "booked") ? "secondary" : "primary"}
+        opener={hasStatus(job, "booked") ? "secondary" : "primary"}
       >
         <p>{hints.deliver}</p>
-      </Step>
+      </TransitionButton>
     )}
-    {isIn(of, "booked") && <Move of={of} />}
-    {isIn(of, "payment_pending", "booked", "in_progress") && (
-      <Step of={of} to="cancelled" title={t.cancel} kind="danger" reason={terms.reason}>
+    {hasStatus(job, "booked") && <MoveJobButton of={job} />}
+    {hasStatus(job, "payment_pending", "booked", "in_progress") && (
+      <TransitionButton
+        of={job}
+        to="cancelled"
+        title={t.cancel}
+        kind="danger"
+        reason={terms.reason}
+      >
         <p>{hints.nothingEarned}</p>
-      </Step>
+      </TransitionButton>
     )}
   </>
 );
 
-const Manager = ({ of }: { of: Job }): VNode | null =>
-  of.canDecide ? (
+const ManagerActions = ({ of: job }: { of: Job }): VNode | null =>
+  job.canDecide ? (
     <>
-      <Step of={of} to="completed" title={t.forProvider} reason={terms.reason}>
+      <TransitionButton
+        of={job}
+        to="completed"
+        title={t.forProvider}
+        reason={terms.reason}
+      >
         <p>{hints.forProvider}</p>
-      </Step>
-      <Step of={of} to="cancelled" title={t.forCustomer} reason={terms.reason}>
+      </TransitionButton>
+      <TransitionButton
+        of={job}
+        to="cancelled"
+        title={t.forCustomer}
+        reason={terms.reason}
+      >
         <p>{hints.nothingEarned}</p>
-      </Step>
+      </TransitionButton>
     </>
   ) : null;
 
-interface StepProps {
+interface TransitionProps {
   of: Job;
   to: Status;
   title: string;
   kind?: ButtonKind;
   opener?: ButtonKind;
-  /** The label of the field, if the step needs a reason. */
+  /** The label of the text field for a reason. Without a label, the dialog asks for no reason. */
   reason?: string;
   children?: ComponentChildren;
 }
 
-const Step = ({ of, to, reason, children, ...look }: StepProps): VNode => (
+const TransitionButton = ({
+  of: job,
+  to,
+  reason: reasonLabel,
+  children,
+  ...buttonProps
+}: TransitionProps): VNode => (
   <DialogButton
-    {...look}
-    draft={`job/${of.id}/${to}`}
+    {...buttonProps}
+    draft={`job/${job.id}/${to}`}
     explain={explain}
-    onSubmit={({ optional }) => become(of, to, optional("reason"))}
+    onSubmit={({ optional }) => changeStatus(job, to, optional("reason"))}
   >
     {children}
-    {reason && <TextArea name="reason" label={reason} rows={3} maxLength={1_000} />}
+    {reasonLabel && (
+      <TextArea name="reason" label={reasonLabel} rows={3} maxLength={1_000} />
+    )}
   </DialogButton>
 );
 
-const Pay = ({ paymentId }: Pick<Job, "paymentId">): VNode =>
+const PayButton = ({ paymentId }: Pick<Job, "paymentId">): VNode =>
   paymentId ? (
     <a class="btn btn-primary" href={`/app/payments/${paymentId}`}>
       {t.pay}
@@ -160,8 +186,12 @@ const Pay = ({ paymentId }: Pick<Job, "paymentId">): VNode =>
     </button>
   );
 
-function Refund({ of: { id, buildingId, amount, onAccount } }: { of: Job }): VNode {
-  const timeZone = usePlace(buildingId)?.timeZone;
+function RefundPreview({
+  of: { id, buildingId, amount, onAccount },
+}: {
+  of: Job;
+}): VNode {
+  const timeZone = useBuildingById(buildingId)?.timeZone;
   return (
     <WhenLoaded from={useApi("/jobs/{id}/cancellation-preview", { path: { id } })}>
       {({ refundAmount, currency, until }) => (

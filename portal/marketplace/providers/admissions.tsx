@@ -1,4 +1,7 @@
-/** Where a provider may work, and the managers' decisions about that. */
+/**
+ * Shows in which buildings a provider may work, and lets managers admit, dismiss, verify, reject or suspend the
+ * provider.
+ */
 import type { VNode } from "preact";
 import { api, type Provider } from "../../api/api.ts";
 import { manages, usePerson } from "../../shell/person.ts";
@@ -6,15 +9,15 @@ import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { TextArea } from "../../ui/fields.tsx";
 import { Badge, Row, Rows, type Tone } from "../../ui/page.tsx";
-import { dotted } from "../parts.tsx";
+import { joinWithDots } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
 import { useBuildingNames } from "./buildings.tsx";
 import { statuses, t } from "./words.ts";
 
-type Standing = keyof typeof statuses;
+type AdmissionStatus = keyof typeof statuses;
 
-const TONES: Partial<Record<Standing, Tone>> = {
+const TONES: Partial<Record<AdmissionStatus, Tone>> = {
   pending_review: "warning",
   applied: "warning",
   verified: "success",
@@ -23,45 +26,55 @@ const TONES: Partial<Record<Standing, Tone>> = {
   suspended: "danger",
 };
 
-export const ProviderStatus = ({ of }: { of: Standing }): VNode => (
-  <Badge tone={TONES[of]}>{statuses[of]}</Badge>
+export const ProviderStatus = ({ of: status }: { of: AdmissionStatus }): VNode => (
+  <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
-export function standingIn(
+export function getAdmissionStatus(
   { status, objections, admittedIds }: Provider,
   buildingId: string,
-): Standing {
-  const objection = objections.find((one) => one.buildingId === buildingId);
+): AdmissionStatus {
+  const objection = objections.find((entry) => entry.buildingId === buildingId);
   if (objection) return objection.status;
   if (status !== "verified") return status;
   return admittedIds.includes(buildingId) ? "admitted" : "applied";
 }
 
-export function Admissions({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
+export function Admissions({
+  of: provider,
+  isOwn,
+}: {
+  of: Provider;
+  isOwn: boolean;
+}): VNode {
   const { me } = usePerson();
-  const ids = of.buildingIds.filter((id) => isOwn || manages(me, id));
-  const places = useBuildingNames(ids);
-  // Managers see their own rejection as the status, even if another building has verified the provider.
+  const ids = provider.buildingIds.filter((id) => isOwn || manages(me, id));
+  const buildings = useBuildingNames(ids);
+  // A manager who has rejected the provider sees the status "rejected", even if another building has verified them. So
+  // a rejected provider who is admitted to some building counts as verified.
   const isVerified =
-    of.status === "verified" || (of.status === "rejected" && of.admittedIds.length > 0);
+    provider.status === "verified" ||
+    (provider.status === "rejected" && provider.admittedIds.length > 0);
   return (
     <section>
       <h2 class="h5">{t.buildings}</h2>
       <Rows>
-        {places.map(({ id, name, address }) => (
+        {buildings.map(({ id, name, address }) => (
           <Row
             key={id}
             title={name}
             aside={
               <>
-                <ProviderStatus of={standingIn(of, id)} />
-                {!isOwn && isVerified && <Admit of={of} buildingId={id} />}
+                <ProviderStatus of={getAdmissionStatus(provider, id)} />
+                {!isOwn && isVerified && (
+                  <AdmissionButton of={provider} buildingId={id} />
+                )}
               </>
             }
           >
-            {dotted(
+            {joinWithDots(
               address,
-              of.objections.find(({ buildingId }) => buildingId === id)?.reason,
+              provider.objections.find(({ buildingId }) => buildingId === id)?.reason,
             )}
           </Row>
         ))}
@@ -70,9 +83,15 @@ export function Admissions({ of, isOwn }: { of: Provider; isOwn: boolean }): VNo
   );
 }
 
-function Admit({ of, buildingId }: { of: Provider; buildingId: string }): VNode {
-  const input = { path: { id: of.id }, body: { buildingId } };
-  return standingIn(of, buildingId) === "admitted" ? (
+function AdmissionButton({
+  of: provider,
+  buildingId,
+}: {
+  of: Provider;
+  buildingId: string;
+}): VNode {
+  const input = { path: { id: provider.id }, body: { buildingId } };
+  return getAdmissionStatus(provider, buildingId) === "admitted" ? (
     <DialogButton
       title={t.dismiss}
       class="btn-sm"
@@ -94,27 +113,27 @@ function Admit({ of, buildingId }: { of: Provider; buildingId: string }): VNode 
   );
 }
 
-/** These hold in all of the manager's buildings. */
-export function Decisions({
+/** The buttons that verify, reject or suspend a provider. These decisions apply to all of the manager's buildings. */
+export function VerificationActions({
   of: { id, status, version, admittedIds },
 }: {
   of: Provider;
 }): VNode {
   const { me } = usePerson();
-  const object = (how: "reject" | "suspend"): VNode => (
+  const renderObjectionButton = (action: "reject" | "suspend"): VNode => (
     <DialogButton
-      title={t[how]}
+      title={t[action]}
       kind="danger"
-      draft={`provider/${id}/${how}`}
+      draft={`provider/${id}/${action}`}
       explain={explain}
       onSubmit={({ text }) =>
-        api.post(`/providers/{id}/${how}`, {
+        api.post(`/providers/{id}/${action}`, {
           path: { id },
           body: { reason: text("reason") },
         })
       }
     >
-      {how === "suspend" && <p>{t.noNewWork}</p>}
+      {action === "suspend" && <p>{t.noNewWork}</p>}
       <TextArea
         name="reason"
         label={terms.reason}
@@ -135,10 +154,10 @@ export function Decisions({
           {status === "suspended" ? t.lift : t.verify}
         </ActionButton>
       )}
-      {status === "pending_review" && object("reject")}
+      {status === "pending_review" && renderObjectionButton("reject")}
       {status === "verified" &&
-        admittedIds.some((one) => manages(me, one)) &&
-        object("suspend")}
+        admittedIds.some((buildingId) => manages(me, buildingId)) &&
+        renderObjectionButton("suspend")}
     </div>
   );
 }

@@ -1,4 +1,7 @@
-/** The buildings that a provider applies to. They can't read them before they are admitted, but can search for them. */
+/**
+ * Finds the buildings in which a provider applies to work. A provider may not read a building before being admitted to
+ * it, so the names come from the building search.
+ */
 import { useQuery } from "@tanstack/preact-query";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -8,35 +11,37 @@ import { usePerson } from "../../shell/person.ts";
 import { Spinner } from "../../ui/button.tsx";
 import { CheckField } from "../../ui/fields.tsx";
 import { ErrorAlert, InputError } from "../../ui/problem.tsx";
-import { dotted } from "../parts.tsx";
+import { joinWithDots } from "../parts.tsx";
 import { t } from "./words.ts";
 
-type Named = Pick<Building, "id" | "name" | "address">;
+type BuildingLabel = Pick<Building, "id" | "name" | "address">;
 
-const MOST_IDS = 20;
-const FEWEST_LETTERS = 3;
+const MAX_IDS_PER_REQUEST = 20;
+const MIN_SEARCH_LENGTH = 3;
 
-async function findAll(ids: readonly string[]): Promise<Named[]> {
+async function findBuildings(ids: readonly string[]): Promise<BuildingLabel[]> {
   if (ids.length === 0) return [];
   const { items } = await api.get("/buildings/search", {
-    query: { ids: ids.slice(0, MOST_IDS) },
+    query: { ids: ids.slice(0, MAX_IDS_PER_REQUEST) },
   });
-  return [...items, ...(await findAll(ids.slice(MOST_IDS)))];
+  return [...items, ...(await findBuildings(ids.slice(MAX_IDS_PER_REQUEST)))];
 }
 
-export function useBuildingNames(ids: readonly string[]): Named[] {
+export function useBuildingNames(ids: readonly string[]): BuildingLabel[] {
   const { buildings } = usePerson();
-  const foreign = ids.filter((id) => !buildings.some((one) => one.id === id));
-  // Read once, because the search allows few requests a minute.
+  const unknownIds = ids.filter(
+    (id) => !buildings.some((building) => building.id === id),
+  );
+  // The names are loaded once and never refreshed, because the search allows only a few requests a minute.
   const { data = [], isPending } = useQuery({
-    queryKey: ["building names", foreign],
-    queryFn: () => findAll(foreign),
+    queryKey: ["building names", unknownIds],
+    queryFn: () => findBuildings(unknownIds),
     staleTime: "static",
   });
-  const known = [...buildings, ...data];
+  const knownBuildings = [...buildings, ...data];
   return ids.map(
     (id) =>
-      known.find((one) => one.id === id) ?? {
+      knownBuildings.find((building) => building.id === id) ?? {
         id,
         name: isPending ? "…" : t.unlisted,
         address: "",
@@ -44,21 +49,31 @@ export function useBuildingNames(ids: readonly string[]): Named[] {
   );
 }
 
-/** Boxes named `buildingIds`: the chosen buildings, the reader's own, and whatever a search adds. */
-export function BuildingChoice({ chosen }: { chosen: readonly string[] }): VNode {
+/**
+ * Checkboxes for the form field `buildingIds`. They offer the selected buildings, the user's own buildings, and any
+ * search results.
+ */
+export function BuildingChoice({
+  chosen: selectedIds,
+}: {
+  chosen: readonly string[];
+}): VNode {
   const { buildings } = usePerson();
   const [q, setQ] = useState("");
-  const [found, setFound] = useState<Named[]>([]);
+  const [searchResults, setSearchResults] = useState<BuildingLabel[]>([]);
   const { run, isBusy, error } = useAction();
-  const all = new Map(
-    [...useBuildingNames(chosen), ...buildings, ...found].map((one) => [one.id, one]),
+  const buildingsById = new Map(
+    [...useBuildingNames(selectedIds), ...buildings, ...searchResults].map((building) => [
+      building.id,
+      building,
+    ]),
   );
   const search = (): Promise<boolean> =>
     run(async () => {
-      if (q.trim().length < FEWEST_LETTERS) throw new InputError(t.tooShort);
+      if (q.trim().length < MIN_SEARCH_LENGTH) throw new InputError(t.tooShort);
       const { items } = await api.get("/buildings/search", { query: { q: q.trim() } });
       if (items.length === 0) throw new InputError(t.notFound);
-      setFound([...found, ...items]);
+      setSearchResults([...searchResults, ...items]);
     });
   return (
     <fieldset class="mb-3">
@@ -85,13 +100,13 @@ export function BuildingChoice({ chosen }: { chosen: readonly string[] }): VNode
       </div>
       <ErrorAlert error={error} />
       <div aria-live="polite">
-        {[...all.values()].map(({ id, name, address }) => (
+        {[...buildingsById.values()].map(({ id, name, address }) => (
           <CheckField
             key={id}
             name="buildingIds"
             value={id}
-            label={dotted(name, address)}
-            initial={chosen.includes(id)}
+            label={joinWithDots(name, address)}
+            initial={selectedIds.includes(id)}
           />
         ))}
       </div>

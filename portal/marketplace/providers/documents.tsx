@@ -1,4 +1,4 @@
-/** What a provider shows to the managers, such as a trade licence. */
+/** Lists and uploads the documents that a provider shows to managers, such as a trade licence. */
 import type { VNode } from "preact";
 import { api, download, type ProviderDocument } from "../../api/api.ts";
 import { useAllPages } from "../../api/hooks.ts";
@@ -10,7 +10,7 @@ import type { FormValues } from "../../ui/form.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
-import { dotted } from "../parts.tsx";
+import { joinWithDots } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { kinds, t } from "./words.ts";
 
@@ -65,10 +65,10 @@ export function Documents({
         )}
       </div>
       <PagedList from={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
-        {(all) => (
+        {(items) => (
           <Rows>
-            {all.map((one) => (
-              <DocumentRow key={one.id} of={one} isOwn={isOwn} />
+            {items.map((item) => (
+              <DocumentRow key={item.id} of={item} isOwn={isOwn} />
             ))}
           </Rows>
         )}
@@ -77,18 +77,24 @@ export function Documents({
   );
 }
 
-function DocumentRow({ of, isOwn }: { of: ProviderDocument; isOwn: boolean }): VNode {
+function DocumentRow({
+  of: providerDocument,
+  isOwn,
+}: {
+  of: ProviderDocument;
+  isOwn: boolean;
+}): VNode {
   const route = "/providers/{id}/documents/{documentId}";
-  const path = { id: of.providerId, documentId: of.id };
+  const path = { id: providerDocument.providerId, documentId: providerDocument.id };
   return (
     <Row
-      title={kinds[of.kind]}
+      title={kinds[providerDocument.kind]}
       aside={
         <>
           <ActionButton
             class="btn-sm"
-            label={`${t.download}: ${of.name}`}
-            onClick={() => download(of.name, "get", route, { path })}
+            label={`${t.download}: ${providerDocument.name}`}
+            onClick={() => download(providerDocument.name, "get", route, { path })}
           >
             {t.download}
           </ActionButton>
@@ -99,15 +105,16 @@ function DocumentRow({ of, isOwn }: { of: ProviderDocument; isOwn: boolean }): V
               kind="danger"
               onSubmit={() => api.delete(route, { path })}
             >
-              <p>{of.name}</p>
+              <p>{providerDocument.name}</p>
             </DialogButton>
           )}
         </>
       }
     >
-      {dotted(
-        of.name,
-        of.expiresAt && `${t.validUntil} ${formatDay(of.expiresAt, "UTC")}`,
+      {joinWithDots(
+        providerDocument.name,
+        providerDocument.expiresAt &&
+          `${t.validUntil} ${formatDay(providerDocument.expiresAt, "UTC")}`,
       )}
     </Row>
   );

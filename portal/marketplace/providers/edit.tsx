@@ -1,4 +1,4 @@
-/** Creates or changes one's own profile. */
+/** The page on which a user creates or edits their own provider profile. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -17,19 +17,26 @@ import { BuildingChoice } from "./buildings.tsx";
 import { t } from "./words.ts";
 
 export default function EditProfile(): VNode {
-  const own = useOwnProvider();
+  const profileQuery = useOwnProvider();
   return (
-    <Page title={own.data === null ? t.create : t.edit} back="/app/provider">
-      <WhenLoaded from={own}>{(one) => <ProfileForm of={one ?? undefined} />}</WhenLoaded>
+    <Page title={profileQuery.data === null ? t.create : t.edit} back="/app/provider">
+      <WhenLoaded from={profileQuery}>
+        {(provider) => <ProfileForm of={provider ?? undefined} />}
+      </WhenLoaded>
     </Page>
   );
 }
 
-/** @throws InputError */
-function profileOf({ text, optional, all }: FormValues) {
+/**
+ * Converts the form's values into the request body for a provider profile.
+ * @throws InputError if no trade or no building is selected, or if the phone number doesn't begin with "+"
+ */
+function readProfile({ text, optional, all }: FormValues) {
   if (all("categories").length === 0) throw new InputError(t.noTrade);
   if (all("buildingIds").length === 0) throw new InputError(t.noBuilding);
-  const phone = [...text("phone")].filter((sign) => !" -/()".includes(sign)).join("");
+  const phone = [...text("phone")]
+    .filter((character) => !" -/()".includes(character))
+    .join("");
   if (phone && !phone.startsWith("+")) throw new InputError(t.phoneHelp);
   return {
     name: text("name"),
@@ -46,12 +53,16 @@ function profileOf({ text, optional, all }: FormValues) {
   };
 }
 
-function ProfileForm({ of }: { of: Provider | undefined }): VNode {
+function ProfileForm({ of: provider }: { of: Provider | undefined }): VNode {
   const { route } = useLocation();
   function save(values: FormValues): Promise<unknown> {
-    const body = profileOf(values);
-    return of
-      ? patchChanges("/providers/{id}", { stored: of, path: { id: of.id }, body })
+    const body = readProfile(values);
+    return provider
+      ? patchChanges("/providers/{id}", {
+          stored: provider,
+          path: { id: provider.id },
+          body,
+        })
       : api.post("/providers", { body });
   }
   return (
@@ -59,7 +70,7 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
       <Form
         draft="provider"
         submit={common.save}
-        isEditing={Boolean(of)}
+        isEditing={Boolean(provider)}
         explain={explain}
         onSubmit={save}
         onDone={() => route("/app/provider", true)}
@@ -67,17 +78,17 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
         <Field
           name="name"
           label={t.name}
-          initial={of?.name}
+          initial={provider?.name}
           maxLength={120}
           autoComplete="organization"
         />
         <TextArea
           name="description"
           label={terms.description}
-          initial={of?.description}
+          initial={provider?.description}
           rows={3}
           maxLength={2_000}
-          optional={!of?.description}
+          optional={!provider?.description}
         />
         <fieldset class="mb-3">
           <legend class="h5">{t.trades}</legend>
@@ -88,13 +99,13 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
                   name="categories"
                   value={value}
                   label={label}
-                  initial={of?.categories.includes(value as Category)}
+                  initial={provider?.categories.includes(value as Category)}
                 />
               </div>
             ))}
           </div>
         </fieldset>
-        <BuildingChoice chosen={of?.buildingIds ?? []} />
+        <BuildingChoice chosen={provider?.buildingIds ?? []} />
         <h2 class="h5 mt-4">{t.contact}</h2>
         <p class="form-text">{t.contactHelp}</p>
         <Field
@@ -102,28 +113,28 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
           label={t.phone}
           help={t.phoneHelp}
           type="tel"
-          initial={of?.phone ?? ""}
+          initial={provider?.phone ?? ""}
           optional
         />
         <Field
           name="email"
           label={t.email}
           type="email"
-          initial={of?.email ?? ""}
+          initial={provider?.email ?? ""}
           optional
         />
         <h2 class="h5 mt-4">{t.forInvoices}</h2>
         <Field
           name="address"
           label={t.address}
-          initial={of?.business?.address}
+          initial={provider?.business?.address}
           maxLength={300}
         />
         <Field
           name="country"
           label={t.country}
           help={t.countryHelp}
-          initial={of?.business?.country}
+          initial={provider?.business?.country}
           minLength={2}
           maxLength={2}
           autoComplete="country"
@@ -131,7 +142,7 @@ function ProfileForm({ of }: { of: Provider | undefined }): VNode {
         <Field
           name="taxId"
           label={t.taxId}
-          initial={of?.business?.taxId ?? ""}
+          initial={provider?.business?.taxId ?? ""}
           maxLength={30}
           optional
         />

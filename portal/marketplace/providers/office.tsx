@@ -1,4 +1,7 @@
-/** A manager's view of a building's providers, with whatever waits for a decision on top. */
+/**
+ * The page on which a manager sees a building's providers. Disputes, listings and providers that need a decision come
+ * first.
+ */
 
 import type { ComponentChildren, VNode } from "preact";
 import type { Provider } from "../../api/api.ts";
@@ -11,11 +14,11 @@ import { Rating } from "../parts.tsx";
 import { t as quoteTexts } from "../quotes/words.ts";
 import { ServiceCards } from "../services/cards.tsx";
 import { categories } from "../words.ts";
-import { ProviderStatus, standingIn } from "./admissions.tsx";
+import { getAdmissionStatus, ProviderStatus } from "./admissions.tsx";
 import { Invitations, useTradespeople } from "./tradespeople.tsx";
 import { t } from "./words.ts";
 
-export default function Office(): VNode {
+export default function ManageProviders(): VNode {
   const { id: buildingId } = useBuilding();
   const { isManager: enabled } = usePerson();
   const disputes = useAllPages(
@@ -23,18 +26,20 @@ export default function Office(): VNode {
     { query: { buildingId, status: "disputed" } },
     { enabled },
   );
-  const hidden = useAllPages(
+  const hiddenListings = useAllPages(
     "/listings",
     { query: { buildingId, hidden: true } },
     { enabled },
   );
-  const found = useAllPages("/providers", { query: { buildingId } });
-  const waits = (one: Provider): number =>
-    Number(["pending_review", "applied"].includes(standingIn(one, buildingId)));
-  const providers = found.data
+  const providersQuery = useAllPages("/providers", { query: { buildingId } });
+  const needsDecision = (provider: Provider): number =>
+    Number(
+      ["pending_review", "applied"].includes(getAdmissionStatus(provider, buildingId)),
+    );
+  const providers = providersQuery.data
     ?.filter(({ status }) => status !== "draft" && status !== "closed")
-    .sort((a, b) => waits(b) - waits(a) || a.name.localeCompare(b.name));
-  const joined = useTradespeople(buildingId).data?.filter(
+    .sort((a, b) => needsDecision(b) - needsDecision(a) || a.name.localeCompare(b.name));
+  const unlistedTradespeople = useTradespeople(buildingId).data?.filter(
     ({ providerId }) => !providers?.some(({ id }) => id === providerId),
   );
   return (
@@ -53,38 +58,38 @@ export default function Office(): VNode {
         )
       }
     >
-      <Waiting title={t.disputes} from={disputes}>
-        {(all) => <JobRows of={all} />}
-      </Waiting>
-      <Waiting title={t.hiddenServices} from={hidden}>
-        {(all) => <ServiceCards of={all} />}
-      </Waiting>
+      <PendingSection title={t.disputes} from={disputes}>
+        {(items) => <JobRows of={items} />}
+      </PendingSection>
+      <PendingSection title={t.hiddenServices} from={hiddenListings}>
+        {(items) => <ServiceCards of={items} />}
+      </PendingSection>
       <h2 class="h5">{t.inBuilding}</h2>
-      <PagedList from={{ ...found, data: providers }} empty={t.noProviders}>
-        {(all) => (
+      <PagedList from={{ ...providersQuery, data: providers }} empty={t.noProviders}>
+        {(items) => (
           <Rows>
-            {all.map((one) => (
+            {items.map((provider) => (
               <Row
-                key={one.id}
-                href={`/app/providers/${one.id}`}
-                title={one.name}
-                aside={<ProviderStatus of={standingIn(one, buildingId)} />}
+                key={provider.id}
+                href={`/app/providers/${provider.id}`}
+                title={provider.name}
+                aside={<ProviderStatus of={getAdmissionStatus(provider, buildingId)} />}
               >
                 <div>
-                  {one.categories.map((category) => categories[category]).join(", ")}
+                  {provider.categories.map((category) => categories[category]).join(", ")}
                 </div>
-                <Rating of={one.rating} />
+                <Rating of={provider.rating} />
               </Row>
             ))}
           </Rows>
         )}
       </PagedList>
-      {enabled && <Invitations buildingId={buildingId} joined={joined} />}
+      {enabled && <Invitations buildingId={buildingId} joined={unlistedTradespeople} />}
     </Page>
   );
 }
 
-function Waiting<T>({
+function PendingSection<T>({
   title,
   from,
   children,

@@ -5,14 +5,14 @@ import { useOwnProvider } from "../hooks.ts";
 import { Profile } from "./profile.tsx";
 import { t } from "./words.ts";
 
-export default function Own(): VNode {
-  const own = useOwnProvider();
+export default function OwnProfile(): VNode {
+  const profileQuery = useOwnProvider();
   return (
-    <Page title={own.data?.name ?? t.offerServices}>
-      <WhenLoaded from={own}>
-        {(one) =>
-          one ? (
-            <Profile of={one} />
+    <Page title={profileQuery.data?.name ?? t.offerServices}>
+      <WhenLoaded from={profileQuery}>
+        {(provider) =>
+          provider ? (
+            <Profile of={provider} />
           ) : (
             <Card>
               <ol class="vstack gap-2">

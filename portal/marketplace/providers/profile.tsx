@@ -1,4 +1,7 @@
-/** A provider as customers see them. They themselves and the managers who decide see more. */
+/**
+ * Shows a provider's profile. The provider and the managers of their buildings also see the status, documents and
+ * admissions.
+ */
 import type { VNode } from "preact";
 import { api, type Provider } from "../../api/api.ts";
 import { useAllPages, useList } from "../../api/hooks.ts";
@@ -8,61 +11,72 @@ import { ActionButton } from "../../ui/button.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Card, FactList } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
-import { dotted, Rating, ReviewText } from "../parts.tsx";
+import { joinWithDots, Rating, ReviewText } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { ServiceCards } from "../services/cards.tsx";
 import { t as serviceTexts } from "../services/words.ts";
 import { categories, terms } from "../words.ts";
-import { Admissions, Decisions, ProviderStatus } from "./admissions.tsx";
+import { Admissions, ProviderStatus, VerificationActions } from "./admissions.tsx";
 import { Documents } from "./documents.tsx";
 import { nextSteps, t } from "./words.ts";
 
-export function Profile({ of }: { of: Provider }): VNode {
+export function Profile({ of: provider }: { of: Provider }): VNode {
   const { me } = usePerson();
-  const isOwn = of.userId === me.id;
-  const decides =
-    !isOwn && of.status !== "closed" && of.buildingIds.some((id) => manages(me, id));
+  const isOwn = provider.userId === me.id;
+  const canDecide =
+    !isOwn &&
+    provider.status !== "closed" &&
+    provider.buildingIds.some((id) => manages(me, id));
   return (
     <>
-      {isOwn && <NextStep of={of} />}
-      <About of={of} isOwn={isOwn} decides={decides} />
-      {(isOwn ? of.admittedIds.length > 0 : of.status === "verified") && (
-        <Services of={of} isOwn={isOwn} />
+      {isOwn && <NextStep of={provider} />}
+      <ProfileFacts of={provider} isOwn={isOwn} decides={canDecide} />
+      {(isOwn ? provider.admittedIds.length > 0 : provider.status === "verified") && (
+        <Services of={provider} isOwn={isOwn} />
       )}
-      {(isOwn || decides) && (
+      {(isOwn || canDecide) && (
         <>
-          <Documents providerId={of.id} isOwn={isOwn} />
-          <Admissions of={of} isOwn={isOwn} />
+          <Documents providerId={provider.id} isOwn={isOwn} />
+          <Admissions of={provider} isOwn={isOwn} />
         </>
       )}
-      {decides && <HiddenReviews id={of.id} />}
-      {of.rating.count > 0 && <Reviews id={of.id} />}
+      {canDecide && <HiddenReviews id={provider.id} />}
+      {provider.rating.count > 0 && <Reviews id={provider.id} />}
     </>
   );
 }
 
-function About({
-  of,
+function ProfileFacts({
+  of: provider,
   isOwn,
-  decides,
+  decides: canDecide,
 }: {
   of: Provider;
   isOwn: boolean;
   decides: boolean;
 }): VNode {
-  const { business } = of;
+  const { business } = provider;
   return (
     <Card>
-      {of.description && <p class="prose">{of.description}</p>}
+      {provider.description && <p class="prose">{provider.description}</p>}
       <FactList
         of={[
-          [terms.status, (isOwn || decides) && <ProviderStatus of={of.status} />],
-          [terms.reason, of.objections.length === 0 && of.reason],
-          [t.trades, of.categories.map((one) => categories[one]).join(", ")],
-          [terms.reviews, <Rating key="rating" of={of.rating} />],
-          [t.phone, of.phone && <a href={`tel:${of.phone}`}>{of.phone}</a>],
-          [t.email, of.email && <a href={`mailto:${of.email}`}>{of.email}</a>],
-          [t.address, dotted(business?.address, business?.country)],
+          [terms.status, (isOwn || canDecide) && <ProviderStatus of={provider.status} />],
+          [terms.reason, provider.objections.length === 0 && provider.reason],
+          [
+            t.trades,
+            provider.categories.map((category) => categories[category]).join(", "),
+          ],
+          [terms.reviews, <Rating key="rating" of={provider.rating} />],
+          [
+            t.phone,
+            provider.phone && <a href={`tel:${provider.phone}`}>{provider.phone}</a>,
+          ],
+          [
+            t.email,
+            provider.email && <a href={`mailto:${provider.email}`}>{provider.email}</a>,
+          ],
+          [t.address, joinWithDots(business?.address, business?.country)],
           [t.taxId, business?.taxId],
         ]}
       />
@@ -71,7 +85,7 @@ function About({
           {common.edit}
         </a>
       )}
-      {decides && <Decisions of={of} />}
+      {canDecide && <VerificationActions of={provider} />}
     </Card>
   );
 }
@@ -93,7 +107,7 @@ function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
           {t.submit}
         </ActionButton>
       )}
-      {/* The menu has these only for those who may work somewhere. */}
+      {/* A suspended provider gets these links here, because the menu shows them only to providers who may work in a building. */}
       {status === "suspended" && (
         <div class="d-flex gap-3 mt-2">
           <a class="alert-link" href="/app/jobs">
@@ -110,13 +124,13 @@ function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
   );
 }
 
-function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
-  const listings = useAllPages("/listings", { query: { providerId: of.id } });
+function Services({ of: provider, isOwn }: { of: Provider; isOwn: boolean }): VNode {
+  const listings = useAllPages("/listings", { query: { providerId: provider.id } });
   return (
     <section>
       <div class="d-flex flex-wrap align-items-center justify-content-between gap-2 mb-2">
         <h2 class="h5 mb-0">{t.services}</h2>
-        {isOwn && of.status === "verified" && (
+        {isOwn && provider.status === "verified" && (
           <a class="btn btn-primary" href="/app/services/new">
             {serviceTexts.add}
           </a>
@@ -129,7 +143,7 @@ function Services({ of, isOwn }: { of: Provider; isOwn: boolean }): VNode {
         }}
         empty={isOwn ? t.noOwnServices : t.noServices}
       >
-        {(all) => <ServiceCards of={all} />}
+        {(items) => <ServiceCards of={items} />}
       </PagedList>
     </section>
   );
@@ -142,26 +156,28 @@ const Reviews = ({ id }: { id: string }): VNode => (
         from={useList("/providers/{id}/reviews", { path: { id } })}
         empty={terms.noReviews}
       >
-        {(all) => all.map((one) => <ReviewText key={one.id} of={one} />)}
+        {(items) => items.map((review) => <ReviewText key={review.id} of={review} />)}
       </PagedList>
     </div>
   </Card>
 );
 
 function HiddenReviews({ id }: { id: string }): VNode | null {
-  const hidden = useAllPages("/providers/{id}/reviews", {
+  const hiddenReviews = useAllPages("/providers/{id}/reviews", {
     path: { id },
     query: { hidden: true },
   }).data;
-  if (!hidden?.length) return null;
+  if (!hiddenReviews?.length) return null;
   return (
     <Card title={t.hiddenReviews}>
       <div class="vstack gap-3">
-        {hidden.map((one) => (
-          <ReviewText key={one.id} of={one}>
+        {hiddenReviews.map((review) => (
+          <ReviewText key={review.id} of={review}>
             <ActionButton
               class="btn-sm mt-1"
-              onClick={() => api.post("/reviews/{id}/approve", { path: { id: one.id } })}
+              onClick={() =>
+                api.post("/reviews/{id}/approve", { path: { id: review.id } })
+              }
             >
               {terms.approve}
             </ActionButton>

@@ -6,16 +6,18 @@ import { Page } from "../../ui/page.tsx";
 import { terms } from "../words.ts";
 import { Profile } from "./profile.tsx";
 
-export default function OneProvider({ id }: { id: string }): VNode {
-  const found = useApi("/providers/{id}", { path: { id } });
+export default function ProviderPage({ id }: { id: string }): VNode {
+  const providerQuery = useApi("/providers/{id}", { path: { id } });
   const { me, isManager } = usePerson();
-  const list = isManager ? "/app/providers" : "/app/services";
+  const listPath = isManager ? "/app/providers" : "/app/services";
   return (
     <Page
-      title={found.data?.name || terms.provider}
-      {...(found.data?.userId !== me.id && { back: list })}
+      title={providerQuery.data?.name || terms.provider}
+      {...(providerQuery.data?.userId !== me.id && { back: listPath })}
     >
-      <WhenLoaded from={found}>{(one) => <Profile of={one} />}</WhenLoaded>
+      <WhenLoaded from={providerQuery}>
+        {(provider) => <Profile of={provider} />}
+      </WhenLoaded>
     </Page>
   );
 }

@@ -1,4 +1,7 @@
-/** The firm's own tradespeople: invited by e-mail, and asked without a listing. */
+/**
+ * Manages the tradespeople that a property manager already works with. They are invited by e-mail, and can be asked for
+ * a quote without having a listing.
+ */
 import type { VNode } from "preact";
 import { api } from "../../api/api.ts";
 import { type Loadable, useAllPages } from "../../api/hooks.ts";
@@ -16,11 +19,13 @@ const t = texts("marketplace/tradespeople");
 export interface Tradesperson {
   userId: string;
   name: string;
-  /** Their profile, which they have from the first request on. */
+  /** The id of the person's provider profile. They have one from the time that they are first asked for a quote. */
   providerId: string | undefined;
 }
 
-/** Everybody with the role of a provider in the building. Empty for all but its managers. */
+/**
+ * Loads all users who have the role "provider" in the building. The list is empty unless the logged-in user manages it.
+ */
 export function useTradespeople(buildingId: string): Loadable<Tradesperson[]> {
   const enabled = manages(usePerson().me, buildingId);
   const staff = useAllPages(
@@ -29,37 +34,40 @@ export function useTradespeople(buildingId: string): Loadable<Tradesperson[]> {
     { enabled },
   );
   const providers = useAllPages("/providers", { query: { buildingId } }, { enabled });
-  const found = staff.data
+  const tradespeople = staff.data
     ?.filter(({ roles }) => roles.includes("provider"))
     .map(({ userId, displayName }) => {
-      const profile = providers.data?.find((one) => one.userId === userId);
+      const profile = providers.data?.find((provider) => provider.userId === userId);
       return { userId, name: profile?.name ?? displayName, providerId: profile?.id };
     });
   return {
-    data: enabled ? providers.data && found : [],
+    data: enabled ? providers.data && tradespeople : [],
     error: staff.error ?? providers.error,
     refetch: () => Promise.all([staff.refetch(), providers.refetch()]),
   };
 }
 
-/** @param joined those who have accepted, and stand in no other list of the view */
+/**
+ * Lists the open invitations of tradespeople, and lets a manager send a new one.
+ * @param tradespeople people who have accepted an invitation, and whom no other list on the page shows
+ */
 export function Invitations({
   buildingId: id,
-  joined = [],
+  joined: tradespeople = [],
 }: {
   buildingId: string;
   joined?: Tradesperson[] | undefined;
 }): VNode {
-  const sent =
+  const invitations =
     useAllPages("/buildings/{id}/staff-invitations", { path: { id } }).data?.filter(
       ({ role }) => role === "provider",
     ) ?? [];
   return (
     <Card title={t.title}>
       <p>{t.help}</p>
-      {sent.length + joined.length > 0 && (
+      {invitations.length + tradespeople.length > 0 && (
         <Rows>
-          {joined.map(({ userId, name }) => (
+          {tradespeople.map(({ userId, name }) => (
             <Row
               key={userId}
               title={name}
@@ -79,7 +87,7 @@ export function Invitations({
               <a href="/app/quotes/new">{t.ask}</a>
             </Row>
           ))}
-          {sent.map(({ id: invitationId, email }) => (
+          {invitations.map(({ id: invitationId, email }) => (
             <Row
               key={invitationId}
               title={email}

@@ -3,6 +3,6 @@ import { texts } from "../../language/texts.ts";
 export const t = texts("marketplace/providers");
 export const nextSteps = texts("marketplace/providers/nextSteps");
 
-/** A provider's status, and their standing in one building. */
+/** The labels for a provider's overall status, and for their admission status in one building. */
 export const statuses = texts("marketplace/providers/statuses");
 export const kinds = texts("marketplace/providers/kinds");

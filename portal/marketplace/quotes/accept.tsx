@@ -8,21 +8,27 @@ import { installed } from "../../shell/services.ts";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { CheckField, type Choices, Select } from "../../ui/fields.tsx";
 import type { FormValues } from "../../ui/form.tsx";
-import { QUARTER_MS } from "../fields.tsx";
-import { usePlace } from "../hooks.ts";
-import { dotted, span } from "../parts.tsx";
+import { QUARTER_HOUR_MS } from "../fields.tsx";
+import { useBuildingById } from "../hooks.ts";
+import { formatTimeRange, joinWithDots } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
 import type { Offer } from "./offer.tsx";
 import { t } from "./words.ts";
 
-export function Accept({ of, offer }: { of: Quote; offer: Offer }): VNode {
+export function AcceptOfferButton({
+  of: quote,
+  offer,
+}: {
+  of: Quote;
+  offer: Offer;
+}): VNode {
   const { route } = useLocation();
   const { me } = usePerson();
-  if (!installed.billing && !manages(me, of.buildingId)) return <p>{t.noPayments}</p>;
+  if (!installed.billing && !manages(me, quote.buildingId)) return <p>{t.noPayments}</p>;
   async function accept({ text, optional }: FormValues): Promise<void> {
     const { jobId } = await api.post("/quotes/{id}/accept", {
-      path: { id: of.id },
+      path: { id: quote.id },
       body: {
         offerVersion: Number(text("version")),
         from: optional("from"),
@@ -39,31 +45,32 @@ export function Accept({ of, offer }: { of: Quote; offer: Offer }): VNode {
       explain={explain}
       onSubmit={accept}
     >
-      <Terms of={of} offer={offer} />
+      <OrderFields of={quote} offer={offer} />
     </DialogButton>
   );
 }
 
-function Terms(props: { of: Quote; offer: Offer }): VNode {
-  // A newer offer must not take its place between reading and clicking.
+function OrderFields(props: { of: Quote; offer: Offer }): VNode {
+  // Keeps the offer that was current when the dialog opened, so that the user can't accept a newer offer that they
+  // haven't read.
   const [offer] = useState(props.offer);
   const { buildingId, forBuilding } = props.of;
-  const timeZone = usePlace(buildingId)?.timeZone;
+  const timeZone = useBuildingById(buildingId)?.timeZone;
   const { me } = usePerson();
   return (
     <>
       <input type="hidden" name="version" value={offer.version} />
       <p class="fw-semibold">
-        {dotted(
+        {joinWithDots(
           formatMoney(offer.amount, offer.currency),
-          !offer.minutes && span(offer, timeZone),
+          !offer.minutes && formatTimeRange(offer, timeZone),
         )}
       </p>
       {offer.minutes && (
         <Select
           name="from"
           label={terms.when}
-          choices={startsOf(offer, offer.minutes * 60_000, timeZone)}
+          choices={listStartTimes(offer, offer.minutes * 60_000, timeZone)}
         />
       )}
       {manages(me, buildingId) ? (
@@ -93,18 +100,22 @@ function Terms(props: { of: Quote; offer: Offer }): VNode {
   );
 }
 
-function startsOf(offer: Offer, lengthMs: number, timeZone: string | undefined): Choices {
+function listStartTimes(
+  offer: Offer,
+  lengthMs: number,
+  timeZone: string | undefined,
+): Choices {
   const starts: [string, string][] = [];
   for (
-    let at = Date.parse(offer.from);
-    at + lengthMs <= Date.parse(offer.to);
-    at += QUARTER_MS
+    let startMs = Date.parse(offer.from);
+    startMs + lengthMs <= Date.parse(offer.to);
+    startMs += QUARTER_HOUR_MS
   ) {
     const [from, to] = [
-      new Date(at).toISOString(),
-      new Date(at + lengthMs).toISOString(),
+      new Date(startMs).toISOString(),
+      new Date(startMs + lengthMs).toISOString(),
     ];
-    starts.push([from, span({ from, to }, timeZone)]);
+    starts.push([from, formatTimeRange({ from, to }, timeZone)]);
   }
   return starts;
 }

@@ -1,4 +1,7 @@
-/** One request to one or several providers: for a service that was chosen, or for a ticket. */
+/**
+ * The page on which a customer asks one or several providers for a quote, usually for a selected listing or for a
+ * ticket.
+ */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -11,60 +14,66 @@ import { Form, type FormValues } from "../../ui/form.tsx";
 import { PagedList, WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { dotted } from "../parts.tsx";
+import { joinWithDots } from "../parts.tsx";
 import { Invitations, useTradespeople } from "../providers/tradespeople.tsx";
 import { explain } from "../refusals.ts";
-import { priceOf } from "../services/cards.tsx";
+import { formatStartingPrice } from "../services/cards.tsx";
 import { isOpen, QuoteRows } from "./rows.tsx";
 import { t } from "./words.ts";
 
-const MOST_PROVIDERS = 5;
-const TITLE_LETTERS = 140;
-const MOST_LETTERS = 5_000;
+const MAX_PROVIDERS = 5;
+const MAX_TITLE_LENGTH = 140;
+const MAX_DESCRIPTION_LENGTH = 5_000;
 
-export default function Ask(): VNode {
+export default function RequestQuotes(): VNode {
   const { ticketId, listingId } = useLocation().query;
   const { id: buildingId } = useBuilding();
-  if (ticketId) return <ForTicket id={ticketId} />;
+  if (ticketId) return <TicketRequest id={ticketId} />;
   return (
     <Page title={t.ask} back={`/app/services${listingId ? `/${listingId}` : ""}`}>
-      {listingId ? <ForService id={listingId} /> : <Request buildingId={buildingId} />}
+      {listingId ? (
+        <ListingRequest id={listingId} />
+      ) : (
+        <RequestForm buildingId={buildingId} />
+      )}
     </Page>
   );
 }
 
-function ForService({ id }: { id: string }): VNode {
-  const { id: here } = useBuilding();
+function ListingRequest({ id }: { id: string }): VNode {
+  const { id: currentBuildingId } = useBuilding();
   return (
     <WhenLoaded from={useApi("/listings/{id}", { path: { id } })}>
-      {(one) => (
-        <Request
+      {(listing) => (
+        <RequestForm
           buildingId={
-            one.buildingIds.includes(here) ? here : (one.buildingIds[0] ?? here)
+            listing.buildingIds.includes(currentBuildingId)
+              ? currentBuildingId
+              : (listing.buildingIds[0] ?? currentBuildingId)
           }
-          chosen={one}
+          chosen={listing}
         />
       )}
     </WhenLoaded>
   );
 }
 
-function ForTicket({ id }: { id: string }): VNode {
+function TicketRequest({ id }: { id: string }): VNode {
   const ticket = useApi("/tickets/{id}", { path: { id } });
-  const all = useAllPages("/quotes", { query: { ticketId: id } }).data ?? [];
-  const requestId = all.find(isOpen)?.requestId;
-  const asked = all.filter((one) => one.requestId === requestId);
+  const quotes = useAllPages("/quotes", { query: { ticketId: id } }).data ?? [];
+  const requestId = quotes.find(isOpen)?.requestId;
+  const requestedQuotes = quotes.filter((quote) => quote.requestId === requestId);
   return (
     <Page title={t.handOver} back={`/app/tickets/${id}`}>
-      {asked.length > 0 && (
+      {requestedQuotes.length > 0 && (
         <>
           <h2 class="h5">{t.askedAlready}</h2>
-          <QuoteRows of={asked} />
+          <QuoteRows of={requestedQuotes} />
         </>
       )}
       <WhenLoaded from={ticket}>
         {({ buildingId, title, description, category }) => (
-          <Request
+          <RequestForm
             buildingId={buildingId}
             ticket={{
               id,
@@ -72,10 +81,10 @@ function ForTicket({ id }: { id: string }): VNode {
               text: [...new Set([title, description])]
                 .join("\n\n")
                 .trim()
-                .slice(0, MOST_LETTERS),
+                .slice(0, MAX_DESCRIPTION_LENGTH),
             }}
             requestId={requestId}
-            askedIds={asked.map(({ providerId }) => providerId)}
+            askedIds={requestedQuotes.map(({ providerId }) => providerId)}
           />
         )}
       </WhenLoaded>
@@ -85,75 +94,90 @@ function ForTicket({ id }: { id: string }): VNode {
 
 interface Props {
   buildingId: string;
-  /** Its competitors are offered beside it. */
+  /** The listing that the user came from. The form also offers other listings of the same category. */
   chosen?: CatalogueListing;
   ticket?: { id: string; category: string; text: string };
-  /** An earlier request for the same work, so that accepting one offer closes all others. */
+  /**
+   * The id of an earlier request for the same work. The new quotes join it, so that accepting one offer closes all
+   * others.
+   */
   requestId?: string | undefined;
-  /** The providers who have that request. */
+  /** The providers who have already received that earlier request. They are not offered again. */
   askedIds?: readonly string[];
 }
 
-function Request({
+function RequestForm({
   buildingId,
-  chosen,
+  chosen: selectedListing,
   ticket,
-  requestId: earlier,
-  askedIds = [],
+  requestId: earlierRequestId,
+  askedIds: askedProviderIds = [],
 }: Props): VNode {
   const { route } = useLocation();
   const { me } = usePerson();
   const listings = useAllPages("/listings", {
-    query: { buildingId, category: chosen?.category },
+    query: { buildingId, category: selectedListing?.category },
   });
-  const fits = (one: CatalogueListing): number =>
-    Number(one.id === chosen?.id || one.category === ticket?.category);
-  const own = useTradespeople(buildingId);
-  const unlisted = chosen
+  const rankListing = (listing: CatalogueListing): number =>
+    Number(listing.id === selectedListing?.id || listing.category === ticket?.category);
+  const tradespeople = useTradespeople(buildingId);
+  const unlistedTradespeople = selectedListing
     ? []
-    : own.data?.filter(
-        ({ userId }) => !listings.data?.some((one) => one.userId === userId),
+    : tradespeople.data?.filter(
+        ({ userId }) => !listings.data?.some((listing) => listing.userId === userId),
       );
-  const listed = listings.data?.toSorted((a, b) => fits(b) - fits(a));
-  const offered =
-    listed &&
-    unlisted &&
+  const sortedListings = listings.data?.toSorted(
+    (a, b) => rankListing(b) - rankListing(a),
+  );
+  const candidates =
+    sortedListings &&
+    unlistedTradespeople &&
     [
-      ...unlisted.map((one) => ({
-        ...one,
-        id: one.userId,
-        label: one.name,
+      ...unlistedTradespeople.map((person) => ({
+        ...person,
+        id: person.userId,
+        label: person.name,
         isListing: false,
       })),
-      ...listed.map((one) => ({
-        ...one,
-        label: dotted(one.providerName, one.title, priceOf(one)),
+      ...sortedListings.map((listing) => ({
+        ...listing,
+        label: joinWithDots(
+          listing.providerName,
+          listing.title,
+          formatStartingPrice(listing),
+        ),
         isListing: true,
       })),
     ].filter(
-      ({ userId, providerId = "" }) => userId !== me.id && !askedIds.includes(providerId),
+      ({ userId, providerId = "" }) =>
+        userId !== me.id && !askedProviderIds.includes(providerId),
     );
 
   async function send({ text, all, has }: FormValues): Promise<void> {
-    const ticked = offered?.filter(({ id }) => all("ids").includes(id)) ?? [];
-    const providers = new Set(ticked.map(({ userId }) => userId)).size;
-    const most = MOST_PROVIDERS - askedIds.length;
-    if (providers === 0 || providers > most || providers < ticked.length)
-      throw new InputError(t.choose({ most: MOST_PROVIDERS }));
+    const selectedCandidates =
+      candidates?.filter(({ id }) => all("ids").includes(id)) ?? [];
+    const providerCount = new Set(selectedCandidates.map(({ userId }) => userId)).size;
+    const remainingCount = MAX_PROVIDERS - askedProviderIds.length;
+    if (
+      providerCount === 0 ||
+      providerCount > remainingCount ||
+      providerCount < selectedCandidates.length
+    )
+      throw new InputError(t.choose({ most: MAX_PROVIDERS }));
     const description = text("description");
     const [firstLine = ""] = description.split(/[\r\n\t]/);
-    const title = [...firstLine].slice(0, TITLE_LETTERS).join("").trim();
-    let first: Quote | undefined;
-    for (const { id, isListing } of ticked) {
-      const asked = {
+    const title = [...firstLine].slice(0, MAX_TITLE_LENGTH).join("").trim();
+    let firstQuote: Quote | undefined;
+    for (const { id, isListing } of selectedCandidates) {
+      const commonFields = {
         description,
         ticketId: ticket?.id,
-        requestId: earlier ?? first?.requestId,
+        requestId: earlierRequestId ?? firstQuote?.requestId,
       };
       const quote: Quote = isListing
         ? await api.post("/quotes", {
             body: {
-              ...asked,
+              ...commonFields,
               buildingId,
               listingId: id,
               forBuilding: has("forBuilding"),
@@ -161,23 +185,23 @@ function Request({
           })
         : await api.post("/buildings/{id}/quotes", {
             path: { id: buildingId },
-            body: { ...asked, title, userId: id },
+            body: { ...commonFields, title, userId: id },
           });
-      first ??= quote;
+      firstQuote ??= quote;
     }
-    route(`/app/quotes/${first?.id}`, true);
+    route(`/app/quotes/${firstQuote?.id}`, true);
   }
 
   return (
     <>
       <PagedList
-        from={{ ...(own.error ? own : listings), data: offered }}
+        from={{ ...(tradespeople.error ? tradespeople : listings), data: candidates }}
         empty={t.nobody}
       >
-        {(all) => (
+        {(options) => (
           <Card>
             <Form
-              draft={`request/${ticket?.id ?? chosen?.id ?? buildingId}`}
+              draft={`request/${ticket?.id ?? selectedListing?.id ?? buildingId}`}
               submit={t.send}
               explain={explain}
               onSubmit={send}
@@ -188,33 +212,41 @@ function Request({
                 help={t.whatHelp}
                 initial={ticket?.text}
                 rows={5}
-                maxLength={MOST_LETTERS}
+                maxLength={MAX_DESCRIPTION_LENGTH}
               />
               {ticket && <TicketPhotos id={ticket.id} />}
               <fieldset class="mb-3">
                 <legend class="fs-6">{t.whom}</legend>
-                {all.map((one) => (
+                {options.map((option) => (
                   <CheckField
-                    key={one.id}
+                    key={option.id}
                     name="ids"
-                    value={one.id}
-                    label={one.label}
-                    initial={one.id === chosen?.id || all.length === 1}
+                    value={option.id}
+                    label={option.label}
+                    initial={option.id === selectedListing?.id || options.length === 1}
                   />
                 ))}
               </fieldset>
-              {!ticket && manages(me, buildingId) && all.some((one) => one.isListing) && (
-                <CheckField
-                  name="forBuilding"
-                  label={t.forBuilding}
-                  initial={!me.memberships.some((home) => home.buildingId === buildingId)}
-                />
-              )}
+              {!ticket &&
+                manages(me, buildingId) &&
+                options.some((option) => option.isListing) && (
+                  <CheckField
+                    name="forBuilding"
+                    label={t.forBuilding}
+                    initial={
+                      !me.memberships.some(
+                        (membership) => membership.buildingId === buildingId,
+                      )
+                    }
+                  />
+                )}
             </Form>
           </Card>
         )}
       </PagedList>
-      {!chosen && manages(me, buildingId) && <Invitations buildingId={buildingId} />}
+      {!selectedListing && manages(me, buildingId) && (
+        <Invitations buildingId={buildingId} />
+      )}
     </>
   );
 }

@@ -1,4 +1,7 @@
-/** A provider's offer. The number of its lines is in the address, so that a draft finds its fields after a reload. */
+/**
+ * The page on which a provider writes an offer. The number of lines is kept in the URL, so that after a reload the
+ * saved draft can be restored into all of them.
+ */
 
 import { Plus } from "lucide-preact";
 import type { VNode } from "preact";
@@ -13,28 +16,28 @@ import { WhenLoaded } from "../../ui/loaded.tsx";
 import { CurrencyField, NumberField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
-import { HoursFields, hoursOf } from "../fields.tsx";
-import { usePlace } from "../hooks.ts";
-import { unmasked } from "../parts.tsx";
+import { HoursFields, readTimeRange } from "../fields.tsx";
+import { useBuildingById } from "../hooks.ts";
+import { translateMask } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
-import { Counters, duration, type Offer } from "./offer.tsx";
+import { CounterProposals, formatDuration, type Offer } from "./offer.tsx";
 import { t } from "./words.ts";
 
-const MOST_LINES = 50;
-const MINUTES = [30, 60, 90, 120, 180, 240, 360, 480];
+const MAX_LINES = 50;
+const DURATION_MINUTES = [30, 60, 90, 120, 180, 240, 360, 480];
 
 export default function MakeOffer({ id }: { id: string }): VNode {
   return (
     <Page title={t.makeOffer} back={`/app/quotes/${id}`}>
       <WhenLoaded from={useApi("/quotes/{id}", { path: { id } })}>
-        {(one) => (
+        {(quote) => (
           <>
-            <Card title={one.title}>
-              <div class="prose">{unmasked(one.description)}</div>
-              <Counters of={one} version={one.offers.at(-1)?.version ?? 0} />
+            <Card title={quote.title}>
+              <div class="prose">{translateMask(quote.description)}</div>
+              <CounterProposals of={quote} version={quote.offers.at(-1)?.version ?? 0} />
             </Card>
-            <OfferForm of={one} />
+            <OfferForm of={quote} />
           </>
         )}
       </WhenLoaded>
@@ -42,28 +45,33 @@ export default function MakeOffer({ id }: { id: string }): VNode {
   );
 }
 
-function OfferForm({ of }: { of: Quote }): VNode {
-  const { id, buildingId, currency } = of;
+function OfferForm({ of: quote }: { of: Quote }): VNode {
+  const { id, buildingId, currency } = quote;
   const { path, query, route } = useLocation();
-  const timeZone = usePlace(buildingId)?.timeZone;
+  const timeZone = useBuildingById(buildingId)?.timeZone;
   const rate = useApi("/buildings/{id}/marketplace", { path: { id: buildingId } }).data
     ?.commissionRate;
-  const before = of.offers.at(-1);
+  const previousOffer = quote.offers.at(-1);
   const { from, to } =
-    of.counters.findLast(({ offerVersion }) => offerVersion === before?.version) ?? {};
+    quote.counters.findLast(
+      ({ offerVersion }) => offerVersion === previousOffer?.version,
+    ) ?? {};
   const length = Math.min(
-    MOST_LINES,
-    Math.max(Number(query.lines) || 1, before?.lines.length ?? 1),
+    MAX_LINES,
+    Math.max(Number(query.lines) || 1, previousOffer?.lines.length ?? 1),
   );
   const numbers = Array.from({ length }, (_, index) => index + 1);
-  const durations = new Set([...MINUTES, ...(before?.minutes ? [before.minutes] : [])]);
+  const durations = new Set([
+    ...DURATION_MINUTES,
+    ...(previousOffer?.minutes ? [previousOffer.minutes] : []),
+  ]);
 
   async function send(values: FormValues): Promise<void> {
-    const hours = hoursOf(values, timeZone);
+    const hours = readTimeRange(values, timeZone);
     const minutes = Number(values.text("minutes")) || undefined;
     if (minutes && minutes * 60_000 > Date.parse(hours.to) - Date.parse(hours.from))
       throw new InputError(t.tooLong);
-    const lines = numbers.flatMap((number) => lineOf(values, number, currency));
+    const lines = numbers.flatMap((number) => readLine(values, number, currency));
     await api.post("/quotes/{id}/offers", {
       path: { id },
       body: { lines, ...hours, minutes, message: values.optional("message") },
@@ -81,14 +89,14 @@ function OfferForm({ of }: { of: Quote }): VNode {
       >
         <h2 class="h5">{terms.price}</h2>
         {numbers.map((number) => (
-          <Line
+          <LineFields
             key={number}
             number={number}
             currency={currency}
-            of={before?.lines[number - 1]}
+            of={previousOffer?.lines[number - 1]}
           />
         ))}
-        {length < MOST_LINES && (
+        {length < MAX_LINES && (
           <button
             type="button"
             class="btn btn-secondary btn-sm mb-2"
@@ -103,15 +111,20 @@ function OfferForm({ of }: { of: Quote }): VNode {
           </p>
         ) : null}
         <h2 class="h5 mt-3">{terms.when}</h2>
-        <HoursFields timeZone={timeZone} initial={from && to ? { from, to } : before} />
+        <HoursFields
+          timeZone={timeZone}
+          initial={from && to ? { from, to } : previousOffer}
+        />
         <Select
           name="minutes"
           label={t.duration}
           help={t.durationHelp}
-          initial={String(before?.minutes ?? 0)}
+          initial={String(previousOffer?.minutes ?? 0)}
           choices={[
             ["0", t.wholeTime],
-            ...[...durations].map((one) => [String(one), duration(one)] as const),
+            ...[...durations].map(
+              (minutes) => [String(minutes), formatDuration(minutes)] as const,
+            ),
           ]}
         />
         <TextArea name="message" label={t.message} rows={3} maxLength={2_000} optional />
@@ -120,10 +133,10 @@ function OfferForm({ of }: { of: Quote }): VNode {
   );
 }
 
-const Line = ({
+const LineFields = ({
   number,
   currency,
-  of,
+  of: line,
 }: {
   number: number;
   currency: string;
@@ -134,7 +147,7 @@ const Line = ({
       <Field
         name={`text${number}`}
         label={t.line({ count: number })}
-        initial={of?.text}
+        initial={line?.text}
         maxLength={200}
         optional={number > 1}
       />
@@ -144,7 +157,7 @@ const Line = ({
         name={`price${number}`}
         label={terms.price}
         currency={currency}
-        initial={of?.amount}
+        initial={line?.amount}
         optional={number > 1}
       />
     </div>
@@ -155,14 +168,17 @@ const Line = ({
         max={50}
         places={2}
         unit="%"
-        initial={(of?.taxRate ?? 0) / 100}
+        initial={(line?.taxRate ?? 0) / 100}
       />
     </div>
   </div>
 );
 
-/** An empty line is left out. @throws InputError */
-function lineOf(values: FormValues, number: number, currency: string): Offer["lines"] {
+/**
+ * Reads one line of the offer from the form. Returns an empty list if the line is blank.
+ * @throws InputError if only the text or only the price is filled in
+ */
+function readLine(values: FormValues, number: number, currency: string): Offer["lines"] {
   const [text, price] = [values.text(`text${number}`), values.text(`price${number}`)];
   if (!text && !price) return [];
   if (!text || !price) throw new InputError(t.halfLine({ count: number }));

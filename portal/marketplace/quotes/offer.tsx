@@ -1,35 +1,40 @@
-/** What the two sides have proposed. */
+/** Shows a provider's offers and the customer's counter-proposals. */
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
 import { formatDateTime, formatMoney } from "../../language/format.ts";
 import { locale } from "../../language/language.ts";
 import { FactList } from "../../ui/page.tsx";
-import { usePlace } from "../hooks.ts";
-import { dotted, policyText, span, unmasked } from "../parts.tsx";
+import { useBuildingById } from "../hooks.ts";
+import {
+  describeCancellation,
+  formatTimeRange,
+  joinWithDots,
+  translateMask,
+} from "../parts.tsx";
 import { terms } from "../words.ts";
 import { t } from "./words.ts";
 
 export type Offer = Quote["offers"][number];
 
-export const duration = (minutes: number): string =>
+export const formatDuration = (minutes: number): string =>
   (minutes / 60).toLocaleString(locale(), {
     style: "unit",
     unit: "hour",
     unitDisplay: "long",
   });
 
-export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
-  const timeZone = usePlace(of.buildingId)?.timeZone;
-  const isOpen = of.status === "offered" || of.status === "countered";
+export function OfferTerms({ of: quote, offer }: { of: Quote; offer: Offer }): VNode {
+  const timeZone = useBuildingById(quote.buildingId)?.timeZone;
+  const isOpen = quote.status === "offered" || quote.status === "countered";
   return (
     <>
-      {offer.message && <p class="prose">{unmasked(offer.message)}</p>}
+      {offer.message && <p class="prose">{translateMask(offer.message)}</p>}
       <table class="table">
         <tbody>
           {offer.lines.map(({ text, amount, taxRate }, index) => (
             <tr key={index}>
               <th scope="row" class="fw-normal text-break ps-0">
-                {unmasked(text)}
+                {translateMask(text)}
                 {taxRate > 0 && (
                   <div class="small text-body-secondary">
                     {t.withTax({ rate: (taxRate / 100).toLocaleString(locale()) })}
@@ -53,37 +58,46 @@ export function OfferTerms({ of, offer }: { of: Quote; offer: Offer }): VNode {
       </table>
       <FactList
         of={[
-          [terms.when, span(offer, timeZone)],
-          [t.duration, offer.minutes && t.within({ hours: duration(offer.minutes) })],
+          [terms.when, formatTimeRange(offer, timeZone)],
+          [
+            t.duration,
+            offer.minutes && t.within({ hours: formatDuration(offer.minutes) }),
+          ],
           [t.validUntil, isOpen && formatDateTime(offer.expiresAt, timeZone)],
-          [terms.policy, policyText(of.cancellation)],
+          [terms.policy, describeCancellation(quote.cancellation)],
         ]}
       />
     </>
   );
 }
 
-/** The customer's answers to one offer. */
-export function Counters({ of, version }: { of: Quote; version: number }): VNode {
-  const timeZone = usePlace(of.buildingId)?.timeZone;
+/** Lists the customer's counter-proposals to one version of the offer. */
+export function CounterProposals({
+  of: quote,
+  version,
+}: {
+  of: Quote;
+  version: number;
+}): VNode {
+  const timeZone = useBuildingById(quote.buildingId)?.timeZone;
   return (
     <>
-      {of.counters
+      {quote.counters
         .filter(({ offerVersion }) => offerVersion === version)
         .map(({ amount, from, to, message, createdAt }) => {
-          const at = from ?? to;
+          const singleTime = from ?? to;
           return (
             <div key={createdAt} class="border-start border-3 ps-3 my-3">
               <div class="fw-semibold">
-                {dotted(
+                {joinWithDots(
                   t.counter,
-                  amount && formatMoney(amount, of.currency),
+                  amount && formatMoney(amount, quote.currency),
                   from && to
-                    ? span({ from, to }, timeZone)
-                    : at && formatDateTime(at, timeZone),
+                    ? formatTimeRange({ from, to }, timeZone)
+                    : singleTime && formatDateTime(singleTime, timeZone),
                 )}
               </div>
-              {message && <div class="prose">{unmasked(message)}</div>}
+              {message && <div class="prose">{translateMask(message)}</div>}
             </div>
           );
         })}
@@ -91,23 +105,23 @@ export function Counters({ of, version }: { of: Quote; version: number }): VNode
   );
 }
 
-export function History({ of }: { of: Quote }): VNode | null {
-  const timeZone = usePlace(of.buildingId)?.timeZone;
-  if (of.offers.length < 2) return null;
+export function EarlierOffers({ of: quote }: { of: Quote }): VNode | null {
+  const timeZone = useBuildingById(quote.buildingId)?.timeZone;
+  if (quote.offers.length < 2) return null;
   return (
     <details class="card card-body d-block mb-3">
       <summary>{t.history}</summary>
-      {of.offers.slice(0, -1).map((offer) => (
+      {quote.offers.slice(0, -1).map((offer) => (
         <div key={offer.version} class="mt-3">
           <div class="fw-semibold">
-            {dotted(
+            {joinWithDots(
               t.offer,
               formatMoney(offer.amount, offer.currency),
-              span(offer, timeZone),
+              formatTimeRange(offer, timeZone),
             )}
           </div>
-          {offer.message && <div class="prose">{unmasked(offer.message)}</div>}
-          <Counters of={of} version={offer.version} />
+          {offer.message && <div class="prose">{translateMask(offer.message)}</div>}
+          <CounterProposals of={quote} version={offer.version} />
         </div>
       ))}
     </details>

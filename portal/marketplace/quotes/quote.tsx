@@ -1,4 +1,4 @@
-/** A request with its offers, for both sides. */
+/** The page of one quote, with the customer's request and the provider's offers. Both parties use it. */
 
 import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
@@ -8,95 +8,100 @@ import { Gallery } from "../../photos/gallery.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, FactList, Page } from "../../ui/page.tsx";
 import { OrderHistory } from "../history.tsx";
-import { type Party, toParty, usePlace } from "../hooks.ts";
-import { dotted, ProviderLink, unmasked } from "../parts.tsx";
+import { type Party, toParty, useBuildingById } from "../hooks.ts";
+import { joinWithDots, ProviderLink, translateMask } from "../parts.tsx";
 import { terms } from "../words.ts";
-import { Counters, History, OfferTerms } from "./offer.tsx";
+import { CounterProposals, EarlierOffers, OfferTerms } from "./offer.tsx";
 import { QuoteRows, QuoteStatus } from "./rows.tsx";
-import { Steps } from "./steps.tsx";
+import { QuoteActions } from "./steps.tsx";
 import { t } from "./words.ts";
 
-export default function OneQuote({ id }: { id: string }): VNode {
-  const found = useApi("/quotes/{id}", { path: { id } });
+export default function QuotePage({ id }: { id: string }): VNode {
+  const quoteQuery = useApi("/quotes/{id}", { path: { id } });
   return (
-    <Page title={found.data?.title || terms.requests} back="/app/quotes">
-      <WhenLoaded from={found}>{(one) => <Details of={one} />}</WhenLoaded>
+    <Page title={quoteQuery.data?.title || terms.requests} back="/app/quotes">
+      <WhenLoaded from={quoteQuery}>{(quote) => <Details of={quote} />}</WhenLoaded>
     </Page>
   );
 }
 
-function hintOf({ status }: Quote, party: Party): string | undefined {
+function describeNextStep({ status }: Quote, party: Party): string | undefined {
   if (party === "provider") return status === "offered" ? t.customerDecides : undefined;
   return status === "requested" || status === "countered" ? t.providerAnswers : undefined;
 }
 
-function Details({ of }: { of: Quote }): VNode {
-  const party = toParty(of);
-  const place = usePlace(of.buildingId);
+function Details({ of: quote }: { of: Quote }): VNode {
+  const party = toParty(quote);
+  const building = useBuildingById(quote.buildingId);
   const photos = useApi(
     "/quotes/{id}/photos",
-    { path: { id: of.id } },
-    { enabled: of.ticketId !== null },
+    { path: { id: quote.id } },
+    { enabled: quote.ticketId !== null },
   );
-  const offer = of.offers.at(-1);
-  const hint = hintOf(of, party);
-  const steps = (
+  const offer = quote.offers.at(-1);
+  const hint = describeNextStep(quote, party);
+  const actions = (
     <>
       {hint && <p class="alert alert-info mt-3 mb-0">{hint}</p>}
-      <Steps of={of} party={party} />
+      <QuoteActions of={quote} party={party} />
     </>
   );
   return (
     <>
       <Card>
-        <p class="prose">{unmasked(of.description)}</p>
-        {of.ticketId && (
+        <p class="prose">{translateMask(quote.description)}</p>
+        {quote.ticketId && (
           <WhenLoaded from={photos}>{({ items }) => <Gallery of={items} />}</WhenLoaded>
         )}
         <FactList
           of={[
-            [terms.status, <QuoteStatus key="status" of={of} />],
+            [terms.status, <QuoteStatus key="status" of={quote} />],
             [
               terms.reason,
-              of.status !== "expired" && of.reasonText && unmasked(of.reasonText),
+              quote.status !== "expired" &&
+                quote.reasonText &&
+                translateMask(quote.reasonText),
             ],
-            [terms.provider, party !== "provider" && <ProviderLink of={of} />],
-            [terms.orderedFor, of.forBuilding && party !== "provider" && terms.building],
-            [terms.where, dotted(place?.name, place?.address)],
-            [t.asked, formatDateTime(of.createdAt, place?.timeZone)],
+            [terms.provider, party !== "provider" && <ProviderLink of={quote} />],
+            [
+              terms.orderedFor,
+              quote.forBuilding && party !== "provider" && terms.building,
+            ],
+            [terms.where, joinWithDots(building?.name, building?.address)],
+            [t.asked, formatDateTime(quote.createdAt, building?.timeZone)],
             [
               terms.ticket,
-              party !== "provider" && of.ticketId && (
-                <a href={`/app/tickets/${of.ticketId}`}>{terms.toTicket}</a>
+              party !== "provider" && quote.ticketId && (
+                <a href={`/app/tickets/${quote.ticketId}`}>{terms.toTicket}</a>
               ),
             ],
           ]}
         />
-        {!offer && steps}
+        {!offer && actions}
       </Card>
       {offer && (
         <Card title={t.offer}>
-          <OfferTerms of={of} offer={offer} />
-          <Counters of={of} version={offer.version} />
-          {steps}
+          <OfferTerms of={quote} offer={offer} />
+          <CounterProposals of={quote} version={offer.version} />
+          {actions}
         </Card>
       )}
-      <History of={of} />
-      <OrderHistory of={of} />
-      {party === "customer" && <Rivals of={of} />}
+      <EarlierOffers of={quote} />
+      <OrderHistory of={quote} />
+      {party === "customer" && <CompetingQuotes of={quote} />}
     </>
   );
 }
 
-function Rivals({ of }: { of: Quote }): VNode | null {
-  const others = useAllPages("/quotes", {
-    query: { requestId: of.requestId },
-  }).data?.filter(({ id }) => id !== of.id);
-  if (!others?.length) return null;
+function CompetingQuotes({ of: quote }: { of: Quote }): VNode | null {
+  const otherQuotes = useAllPages("/quotes", {
+    query: { requestId: quote.requestId },
+  }).data?.filter(({ id }) => id !== quote.id);
+  if (!otherQuotes?.length) return null;
   return (
     <>
       <h2 class="h5">{t.rivals}</h2>
-      <QuoteRows of={others} />
+      <QuoteRows of={otherQuotes} />
     </>
   );
 }

@@ -24,7 +24,7 @@ export default function Quotes(): VNode {
         />
       </div>
       <PagedList from={quotes} empty={open ? t.noneOpen : t.none}>
-        {(all) => <QuoteRows of={all} />}
+        {(items) => <QuoteRows of={items} />}
       </PagedList>
     </Page>
   );

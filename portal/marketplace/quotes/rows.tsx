@@ -2,17 +2,17 @@ import type { VNode } from "preact";
 import type { Quote } from "../../api/api.ts";
 import { formatMoney, formatTimeAgo } from "../../language/format.ts";
 import { Badge, Row, Rows } from "../../ui/page.tsx";
-import { toParty, usePlace } from "../hooks.ts";
-import { dotted, span, unmasked } from "../parts.tsx";
+import { toParty, useBuildingById } from "../hooks.ts";
+import { formatTimeRange, joinWithDots, translateMask } from "../parts.tsx";
 import { statuses, t } from "./words.ts";
 
 export const isOpen = ({ status }: Quote): boolean =>
   ["requested", "offered", "countered"].includes(status);
 
-/** Stands out when it is the reader's turn. */
-export function QuoteStatus({ of }: { of: Quote }): VNode {
-  const party = toParty(of);
-  const { status } = of;
+/** A badge with the quote's status. It is highlighted when the logged-in user has to respond. */
+export function QuoteStatus({ of: quote }: { of: Quote }): VNode {
+  const party = toParty(quote);
+  const { status } = quote;
   if (party === "customer" && status === "offered")
     return <Badge tone="warning">{t.offerArrived}</Badge>;
   if (party === "provider" && (status === "requested" || status === "countered"))
@@ -26,26 +26,32 @@ export function QuoteStatus({ of }: { of: Quote }): VNode {
   );
 }
 
-function QuoteRow({ of }: { of: Quote }): VNode {
-  const place = usePlace(of.buildingId);
-  const isCustomer = of.side === "customer";
-  const offer = of.offers.at(-1);
+function QuoteRow({ of: quote }: { of: Quote }): VNode {
+  const building = useBuildingById(quote.buildingId);
+  const isCustomer = quote.side === "customer";
+  const offer = quote.offers.at(-1);
   return (
-    <Row href={`/app/quotes/${of.id}`} title={of.title} aside={<QuoteStatus of={of} />}>
-      <div class="text-truncate">{unmasked(of.description)}</div>
-      {dotted(
-        isCustomer ? of.providerName : place?.name,
+    <Row
+      href={`/app/quotes/${quote.id}`}
+      title={quote.title}
+      aside={<QuoteStatus of={quote} />}
+    >
+      <div class="text-truncate">{translateMask(quote.description)}</div>
+      {joinWithDots(
+        isCustomer ? quote.providerName : building?.name,
         offer && formatMoney(offer.amount, offer.currency),
-        offer ? span(offer, place?.timeZone) : formatTimeAgo(of.createdAt),
+        offer
+          ? formatTimeRange(offer, building?.timeZone)
+          : formatTimeAgo(quote.createdAt),
       )}
     </Row>
   );
 }
 
-export const QuoteRows = ({ of }: { of: readonly Quote[] }): VNode => (
+export const QuoteRows = ({ of: quotes }: { of: readonly Quote[] }): VNode => (
   <Rows>
-    {of.map((one) => (
-      <QuoteRow key={one.id} of={one} />
+    {quotes.map((quote) => (
+      <QuoteRow key={quote.id} of={quote} />
     ))}
   </Rows>
 );

@@ -1,4 +1,4 @@
-/** What each side can do with a quote now. */
+/** The buttons for what the customer or the provider can do with a quote in its current status. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -10,18 +10,18 @@ import type { FormValues } from "../../ui/form.tsx";
 import { CurrencyField } from "../../ui/number-field.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
-import { HoursFields, hoursOf } from "../fields.tsx";
-import { type Party, usePlace } from "../hooks.ts";
+import { HoursFields, readTimeRange } from "../fields.tsx";
+import { type Party, useBuildingById } from "../hooks.ts";
 import { explain } from "../refusals.ts";
 import { terms } from "../words.ts";
-import { Accept } from "./accept.tsx";
+import { AcceptOfferButton } from "./accept.tsx";
 import type { Offer } from "./offer.tsx";
 import { isOpen } from "./rows.tsx";
 import { t } from "./words.ts";
 
-export function Steps({ of, party }: { of: Quote; party: Party }): VNode {
-  const { id, status, jobId } = of;
-  const offer = of.offers.at(-1);
+export function QuoteActions({ of: quote, party }: { of: Quote; party: Party }): VNode {
+  const { id, status, jobId } = quote;
+  const offer = quote.offers.at(-1);
 
   return (
     <div class="market-steps d-flex flex-wrap gap-2">
@@ -30,7 +30,7 @@ export function Steps({ of, party }: { of: Quote; party: Party }): VNode {
           {t.toJob}
         </a>
       )}
-      {isOpen(of) && party === "provider" && (
+      {isOpen(quote) && party === "provider" && (
         <>
           <a
             class={`btn btn-${status === "offered" ? "secondary" : "primary"}`}
@@ -39,30 +39,30 @@ export function Steps({ of, party }: { of: Quote; party: Party }): VNode {
             {offer ? t.changeOffer : t.makeOffer}
           </a>
           {status === "offered" ? (
-            <End id={id} how="withdraw" title={t.withdrawOffer} />
+            <EndQuoteButton id={id} how="withdraw" title={t.withdrawOffer} />
           ) : (
-            <End id={id} how="decline" title={t.decline} />
+            <EndQuoteButton id={id} how="decline" title={t.decline} />
           )}
         </>
       )}
-      {isOpen(of) &&
+      {isOpen(quote) &&
         party === "customer" &&
         (offer ? (
           <>
-            <Accept of={of} offer={offer} />
-            <Counter of={of} offer={offer} />
-            <End id={id} how="decline" title={t.decline} />
+            <AcceptOfferButton of={quote} offer={offer} />
+            <CounterProposalButton of={quote} offer={offer} />
+            <EndQuoteButton id={id} how="decline" title={t.decline} />
           </>
         ) : (
-          <End id={id} how="withdraw" title={t.withdraw} />
+          <EndQuoteButton id={id} how="withdraw" title={t.withdraw} />
         ))}
     </div>
   );
 }
 
-const End = ({
+const EndQuoteButton = ({
   id,
-  how,
+  how: action,
   title,
 }: {
   id: string;
@@ -75,7 +75,7 @@ const End = ({
     draft={`quote/${id}/end`}
     explain={explain}
     onSubmit={({ optional }) =>
-      api.post(`/quotes/{id}/${how}`, {
+      api.post(`/quotes/{id}/${action}`, {
         path: { id },
         body: { reason: optional("reason") },
       })
@@ -86,14 +86,14 @@ const End = ({
   </DialogButton>
 );
 
-function Counter({
+function CounterProposalButton({
   of: { id, buildingId, currency },
   offer,
 }: {
   of: Quote;
   offer: Offer;
 }): VNode {
-  const timeZone = usePlace(buildingId)?.timeZone;
+  const timeZone = useBuildingById(buildingId)?.timeZone;
   const [hasTime, setHasTime] = useState(false);
   function send(values: FormValues): Promise<unknown> {
     const [price, message] = [values.optional("price"), values.optional("message")];
@@ -101,7 +101,7 @@ function Counter({
     const amount = price === undefined ? undefined : toMinorUnits(price, currency);
     return api.post("/quotes/{id}/counter", {
       path: { id },
-      body: { amount, message, ...(hasTime && hoursOf(values, timeZone)) },
+      body: { amount, message, ...(hasTime && readTimeRange(values, timeZone)) },
     });
   }
   return (
@@ -115,7 +115,7 @@ function Counter({
     >
       <p>{t.counterHelp}</p>
       <CurrencyField name="price" label={terms.price} currency={currency} optional />
-      {/* Without a name, so that a draft does not tick it. */}
+      {/* The checkbox has no name, so that restoring a saved draft of the form doesn't tick it. */}
       <CheckField name="" label={t.otherTime} initial={hasTime} onChange={setHasTime} />
       {hasTime && <HoursFields timeZone={timeZone} initial={offer} />}
       <TextArea name="message" label={t.message} rows={3} maxLength={2_000} optional />

@@ -4,41 +4,47 @@ import type { CatalogueListing } from "../../api/api.ts";
 import { formatMoney } from "../../language/format.ts";
 import { Cover } from "../../photos/cover.tsx";
 import { Badge } from "../../ui/page.tsx";
-import { dotted, Rating } from "../parts.tsx";
+import { joinWithDots, Rating } from "../parts.tsx";
 import { categories } from "../words.ts";
 import { statuses, t } from "./words.ts";
 
-export const priceOf = ({ priceFrom, currency }: CatalogueListing): string =>
+export const formatStartingPrice = ({ priceFrom, currency }: CatalogueListing): string =>
   t.from({ price: formatMoney(priceFrom, currency) });
 
-/** Says why customers don't find it. */
-export function ServiceStatus({ of }: { of: CatalogueListing }): VNode | null {
-  if (of.hidden) return <Badge tone="warning">{t.waits}</Badge>;
-  return of.status === "published" ? null : <Badge>{statuses[of.status]}</Badge>;
+/** A badge that says why customers can't find a listing. Renders nothing if the listing is published and visible. */
+export function ServiceStatus({ of: listing }: { of: CatalogueListing }): VNode | null {
+  if (listing.hidden) return <Badge tone="warning">{t.waits}</Badge>;
+  return listing.status === "published" ? null : (
+    <Badge>{statuses[listing.status]}</Badge>
+  );
 }
 
-export const ServiceCards = ({ of }: { of: readonly CatalogueListing[] }): VNode => (
+export const ServiceCards = ({
+  of: listings,
+}: {
+  of: readonly CatalogueListing[];
+}): VNode => (
   <ul class="catalogue list-unstyled">
-    {of.map((one) => (
-      <li key={one.id} class="card card-body flex-row gap-3">
-        <Cover url={one.coverUrl} class="cover-lg">
+    {listings.map((listing) => (
+      <li key={listing.id} class="card card-body flex-row gap-3">
+        <Cover url={listing.coverUrl} class="cover-lg">
           <Handshake />
         </Cover>
         <div class="flex-grow-1">
           <a
             class="stretched-link fw-semibold text-body text-decoration-none"
-            href={`/app/services/${one.id}`}
+            href={`/app/services/${listing.id}`}
           >
-            {one.title}
+            {listing.title}
           </a>
           <div class="small text-body-secondary">
-            {dotted(one.providerName, categories[one.category])}
+            {joinWithDots(listing.providerName, categories[listing.category])}
           </div>
           <div class="small my-1">
-            <Rating of={one.rating} />
+            <Rating of={listing.rating} />
           </div>
-          <span class="me-2">{priceOf(one)}</span>
-          <ServiceStatus of={one} />
+          <span class="me-2">{formatStartingPrice(listing)}</span>
+          <ServiceStatus of={listing} />
         </div>
       </li>
     ))}

@@ -11,7 +11,7 @@ import { t } from "./words.ts";
 
 export default function Catalogue(): VNode {
   const { path, query, route } = useLocation();
-  const category = Object.keys(categories).find((one) => one === query.category) as
+  const category = Object.keys(categories).find((key) => key === query.category) as
     | Category
     | undefined;
   const listings = useList("/listings", {
@@ -36,7 +36,7 @@ export default function Catalogue(): VNode {
         ))}
       </select>
       <PagedList from={listings} empty={category ? t.noneOfKind : t.none}>
-        {(all) => <ServiceCards of={all} />}
+        {(items) => <ServiceCards of={items} />}
       </PagedList>
     </Page>
   );

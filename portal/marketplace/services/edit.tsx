@@ -1,4 +1,4 @@
-/** A provider describes a service. */
+/** The page on which a provider creates or edits the listing of a service. */
 
 import type { VNode } from "preact";
 import { useLocation } from "preact-iso/router";
@@ -15,7 +15,7 @@ import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
 import { useOwnProvider } from "../hooks.ts";
-import { policyText } from "../parts.tsx";
+import { describeCancellation } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { type Category, categories, terms } from "../words.ts";
 import { t } from "./words.ts";
@@ -31,32 +31,36 @@ const POLICIES = [
 ];
 
 export default function EditService({ id }: { id?: string }): VNode {
-  const own = useOwnProvider();
-  const found = useApi(
+  const profileQuery = useOwnProvider();
+  const listingQuery = useApi(
     "/listings/{id}",
     { path: { id: id ?? "" } },
     { enabled: id !== undefined },
   );
-  const [admittedId] = own.data?.admittedIds ?? [];
-  const place = useApi(
+  const [admittedBuildingId] = profileQuery.data?.admittedIds ?? [];
+  const settingsQuery = useApi(
     "/buildings/{id}/marketplace",
-    { path: { id: admittedId ?? "" } },
-    { enabled: !id && admittedId !== undefined },
+    { path: { id: admittedBuildingId ?? "" } },
+    { enabled: !id && admittedBuildingId !== undefined },
   );
   return (
     <Page title={id ? t.edit : t.add} back={id ? `/app/services/${id}` : "/app/provider"}>
-      <WhenLoaded from={own}>
+      <WhenLoaded from={profileQuery}>
         {(provider) => {
-          if (!provider || !admittedId)
+          if (!provider || !admittedBuildingId)
             return <EmptyState>{explain.PROVIDER_NOT_VERIFIED}</EmptyState>;
           return id ? (
-            <WhenLoaded from={found}>
-              {(one) => (
-                <ServiceForm provider={provider} currency={one.currency} of={one} />
+            <WhenLoaded from={listingQuery}>
+              {(listing) => (
+                <ServiceForm
+                  provider={provider}
+                  currency={listing.currency}
+                  of={listing}
+                />
               )}
             </WhenLoaded>
           ) : (
-            <WhenLoaded from={place}>
+            <WhenLoaded from={settingsQuery}>
               {({ currency }) => <ServiceForm provider={provider} currency={currency} />}
             </WhenLoaded>
           );
@@ -69,26 +73,26 @@ export default function EditService({ id }: { id?: string }): VNode {
 function ServiceForm({
   provider,
   currency,
-  of,
+  of: listing,
 }: {
   provider: Provider;
   currency: string;
   of?: CatalogueListing;
 }): VNode {
   const { route } = useLocation();
-  const places = usePerson().buildings.filter(({ id }) =>
+  const buildings = usePerson().buildings.filter(({ id }) =>
     provider.admittedIds.includes(id),
   );
-  // By their texts, so that the listing's own is offered once.
+  // The cancellation policies are keyed by their description, so that the listing's current policy isn't offered twice.
   const policies = new Map(
-    [...POLICIES, ...(of ? [of.cancellation] : [])].map((one) => [
-      policyText(one),
-      JSON.stringify(one),
+    [...POLICIES, ...(listing ? [listing.cancellation] : [])].map((policy) => [
+      describeCancellation(policy),
+      JSON.stringify(policy),
     ]),
   );
 
   async function save({ text, optional, all }: FormValues): Promise<void> {
-    const buildingIds = places.length > 1 ? all("buildingIds") : provider.admittedIds;
+    const buildingIds = buildings.length > 1 ? all("buildingIds") : provider.admittedIds;
     if (buildingIds.length === 0) throw new InputError(t.noBuilding);
     const body = {
       title: text("title"),
@@ -100,63 +104,67 @@ function ServiceForm({
       buildingIds,
       cancellation: JSON.parse(text("policy")),
     };
-    if (of)
-      await patchChanges("/listings/{id}", { stored: of, path: { id: of.id }, body });
-    const { id } = of ?? (await api.post("/listings", { body }));
+    if (listing)
+      await patchChanges("/listings/{id}", {
+        stored: listing,
+        path: { id: listing.id },
+        body,
+      });
+    const { id } = listing ?? (await api.post("/listings", { body }));
     route(`/app/services/${id}`, true);
   }
 
   return (
     <Card>
       <Form
-        draft={`service/${of?.id ?? "new"}`}
-        submit={of ? common.save : t.publish}
-        isEditing={Boolean(of)}
+        draft={`service/${listing?.id ?? "new"}`}
+        submit={listing ? common.save : t.publish}
+        isEditing={Boolean(listing)}
         explain={explain}
         onSubmit={save}
       >
-        <Field name="title" label={t.title} initial={of?.title} maxLength={140} />
+        <Field name="title" label={t.title} initial={listing?.title} maxLength={140} />
         <TextArea
           name="description"
           label={terms.description}
-          initial={of?.description}
+          initial={listing?.description}
           maxLength={5_000}
         />
         <Select
           name="category"
           label={t.category}
           choices={Object.entries(categories)}
-          initial={of?.category ?? provider.categories[0]}
+          initial={listing?.category ?? provider.categories[0]}
         />
         <CurrencyField
           name="price"
           label={t.priceFrom}
           currency={currency}
-          initial={of?.priceFrom}
+          initial={listing?.priceFrom}
         />
         <Field
           name="area"
           label={t.area}
-          initial={of?.area}
+          initial={listing?.area}
           maxLength={200}
-          optional={!of?.area}
+          optional={!listing?.area}
         />
         <Select
           name="policy"
           label={terms.policy}
           choices={[...policies].map(([text, value]) => [value, text])}
-          initial={JSON.stringify(of?.cancellation)}
+          initial={JSON.stringify(listing?.cancellation)}
         />
-        {places.length > 1 && (
+        {buildings.length > 1 && (
           <fieldset class="mb-3">
             <legend class="fs-6">{t.offeredIn}</legend>
-            {places.map(({ id, name }) => (
+            {buildings.map(({ id, name }) => (
               <CheckField
                 key={id}
                 name="buildingIds"
                 value={id}
                 label={name}
-                initial={of?.buildingIds.includes(id) ?? true}
+                initial={listing?.buildingIds.includes(id) ?? true}
               />
             ))}
           </fieldset>

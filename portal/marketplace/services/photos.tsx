@@ -24,9 +24,9 @@ export function Photos({
   return (
     <Card title={t.photos}>
       <WhenLoaded from={photos}>
-        {(all) => (
+        {(items) => (
           <Gallery
-            of={all}
+            of={items}
             size="service-photo"
             below={(photo) =>
               canChange && (
@@ -55,10 +55,10 @@ export function Photos({
 function Upload({ listingId: id }: { listingId: string }): VNode {
   const [progress, setProgress] = useState("");
   async function send({ files }: FormValues): Promise<void> {
-    const all = files("photos");
+    const photoFiles = files("photos");
     try {
-      for (const [index, file] of all.entries()) {
-        setProgress(t.sending({ at: index + 1, all: all.length }));
+      for (const [index, file] of photoFiles.entries()) {
+        setProgress(t.sending({ at: index + 1, all: photoFiles.length }));
         await api.post("/listings/{id}/photos", {
           path: { id },
           query: { name: file.name },

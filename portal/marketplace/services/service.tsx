@@ -1,4 +1,4 @@
-/** A service, for customers, for its provider, and for the manager who approves its text. */
+/** The page of one listing. Customers and its provider use it, and so does the manager who approves its text. */
 import type { VNode } from "preact";
 import { api, type CatalogueListing } from "../../api/api.ts";
 import { useApi } from "../../api/hooks.ts";
@@ -8,46 +8,46 @@ import { DialogButton } from "../../ui/dialog.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card, FactList, Page } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
-import { ProviderLink, policyText, Rating } from "../parts.tsx";
+import { describeCancellation, ProviderLink, Rating } from "../parts.tsx";
 import { explain } from "../refusals.ts";
 import { categories, terms } from "../words.ts";
-import { priceOf } from "./cards.tsx";
+import { formatStartingPrice } from "./cards.tsx";
 import { Photos } from "./photos.tsx";
 import { statuses, t } from "./words.ts";
 
 export default function Service({ id }: { id: string }): VNode {
-  const found = useApi("/listings/{id}", { path: { id } });
+  const listingQuery = useApi("/listings/{id}", { path: { id } });
   const { me } = usePerson();
-  const isOwn = found.data?.userId === me.id;
+  const isOwn = listingQuery.data?.userId === me.id;
   return (
     <Page
-      title={found.data?.title || terms.market}
+      title={listingQuery.data?.title || terms.market}
       back={isOwn ? "/app/provider" : "/app/services"}
     >
-      <WhenLoaded from={found}>
-        {(one) => (
+      <WhenLoaded from={listingQuery}>
+        {(listing) => (
           <>
             <Card>
-              {one.hidden && (
+              {listing.hidden && (
                 <p class="alert alert-warning">{isOwn ? t.hiddenOwn : t.hidden}</p>
               )}
-              <p class="prose">{one.description}</p>
+              <p class="prose">{listing.description}</p>
               <FactList
                 of={[
-                  [terms.status, isOwn && statuses[one.status]],
-                  [terms.price, priceOf(one)],
-                  [terms.provider, <ProviderLink key="provider" of={one} />],
-                  [terms.reviews, <Rating key="rating" of={one.rating} />],
-                  [t.category, categories[one.category]],
-                  [t.area, one.area],
-                  [terms.policy, policyText(one.cancellation)],
+                  [terms.status, isOwn && statuses[listing.status]],
+                  [terms.price, formatStartingPrice(listing)],
+                  [terms.provider, <ProviderLink key="provider" of={listing} />],
+                  [terms.reviews, <Rating key="rating" of={listing.rating} />],
+                  [t.category, categories[listing.category]],
+                  [t.area, listing.area],
+                  [terms.policy, describeCancellation(listing.cancellation)],
                 ]}
               />
               <div class="market-steps d-flex flex-wrap gap-2">
-                {isOwn ? <Changes of={one} /> : <Steps of={one} />}
+                {isOwn ? <OwnerActions of={listing} /> : <VisitorActions of={listing} />}
               </div>
             </Card>
-            <Photos listingId={id} canChange={isOwn && one.status !== "closed"} />
+            <Photos listingId={id} canChange={isOwn && listing.status !== "closed"} />
           </>
         )}
       </WhenLoaded>
@@ -55,8 +55,13 @@ export default function Service({ id }: { id: string }): VNode {
   );
 }
 
-function Steps({ of: { id, hidden, buildingIds } }: { of: CatalogueListing }): VNode {
-  // Besides its provider, only managers can open a hidden service.
+function VisitorActions({
+  of: { id, hidden, buildingIds },
+}: {
+  of: CatalogueListing;
+}): VNode {
+  // The approve button needs no permission check, because only managers and the provider can open a hidden listing, and
+  // the provider doesn't get this component.
   if (hidden)
     return (
       <ActionButton
@@ -76,9 +81,9 @@ function Steps({ of: { id, hidden, buildingIds } }: { of: CatalogueListing }): V
   );
 }
 
-function Changes({ of: { id, status } }: { of: CatalogueListing }): VNode | null {
+function OwnerActions({ of: { id, status } }: { of: CatalogueListing }): VNode | null {
   if (status === "closed") return null;
-  const become = (next: CatalogueListing["status"]) => () =>
+  const changeStatus = (next: CatalogueListing["status"]) => () =>
     api.patch("/listings/{id}", { path: { id }, body: { status: next } });
   const isPublished = status === "published";
   return (
@@ -89,7 +94,7 @@ function Changes({ of: { id, status } }: { of: CatalogueListing }): VNode | null
       <ActionButton
         kind={isPublished ? "secondary" : "primary"}
         explain={explain}
-        onClick={become(isPublished ? "paused" : "published")}
+        onClick={changeStatus(isPublished ? "paused" : "published")}
       >
         {isPublished ? t.pause : t.publish}
       </ActionButton>
@@ -97,7 +102,7 @@ function Changes({ of: { id, status } }: { of: CatalogueListing }): VNode | null
         title={t.close}
         kind="danger"
         explain={explain}
-        onSubmit={become("closed")}
+        onSubmit={changeStatus("closed")}
       >
         <p>{t.closeWarning}</p>
       </DialogButton>

@@ -1,7 +1,7 @@
 /** Tests the marketplace in the portal, as providers, residents and managers use it. */
 import { expect, it } from "@jest/globals";
 import sharp from "sharp";
-import { wallClock } from "../../../portal/marketplace/wall-clock.ts";
+import { toWallClock } from "../../../portal/marketplace/wall-clock.ts";
 import { buildOfferLines, WINDOW_CLEANING } from "../../../proof/world/market.ts";
 import { allServices, PNG } from "../../../proof/world/product.ts";
 import { waitFor } from "../../../proof/world/waits.ts";
@@ -178,7 +178,7 @@ describeInChromium("the marketplace", () => {
     await look(providerPage, "quotes");
     await link(providerPage, WINDOW_CLEANING.title).click();
     await link(providerPage, "Make an offer").click();
-    const day = wallClock(time().from, timeZone).slice(0, 10);
+    const day = toWallClock(time().from, timeZone).slice(0, 10);
     await providerPage.getByLabel("Item 1").fill("Six windows");
     await providerPage.getByLabel("Price").fill("80");
     await providerPage.getByLabel("VAT").fill("19");
@@ -216,8 +216,8 @@ describeInChromium("the marketplace", () => {
     const job = await market.job(olga, readIdFromUrl(page));
     expect([
       job.amount,
-      wallClock(job.from, timeZone),
-      wallClock(job.to, timeZone),
+      toWallClock(job.from, timeZone),
+      toWallClock(job.to, timeZone),
     ]).toEqual([8_000, `${day}T09:30`, `${day}T10:30`]);
 
     await button(page, "Propose another time").click();
@@ -289,12 +289,10 @@ describeInChromium("the marketplace", () => {
     expect(quoteRequest.description).toContain(report.description);
     await market.ok(
       200,
-      rest
-        .as(sam)
-        .post(`/quotes/${quoteRequest.id}/offers`, {
-          lines: buildOfferLines(12_000),
-          ...time(),
-        }),
+      rest.as(sam).post(`/quotes/${quoteRequest.id}/offers`, {
+        lines: buildOfferLines(12_000),
+        ...time(),
+      }),
     );
     await go(office, `/quotes/${quoteRequest.id}`);
     await act(office, "Accept the offer");
