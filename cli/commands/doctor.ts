@@ -39,7 +39,7 @@ import {
   listProblems,
   READY_TIMEOUT_MS,
 } from "../supervisor/readiness.ts";
-import { waitUntilReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { Advice, Report } from "../terminal/report.ts";
 import { run, StartError, say } from "../terminal/say.ts";
 

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import type { Account, Client } from "./client.ts";
-import { waitForValue } from "./repeat.ts";
+import { waitForValue } from "./retry.ts";
 
 export interface Person {
   email: string;

@@ -5,8 +5,8 @@
 
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import { renderPicture } from "./drawings.ts";
-import type { DemoContext } from "./stage.ts";
 
 const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
 const ZONE = "Europe/Berlin";

@@ -3,7 +3,7 @@
  * fail temporarily.
  */
 import type { Progress } from "./progress.ts";
-import { retry } from "./repeat.ts";
+import { retry } from "./retry.ts";
 
 // biome-ignore lint/suspicious/noExplicitAny: any response of the API
 type Json = any;

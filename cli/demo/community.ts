@@ -2,9 +2,9 @@
 
 import { drawPdf } from "#shared/documents/pdf";
 import type { Account } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import { renderPicture } from "./drawings.ts";
-import { waitForValue } from "./repeat.ts";
-import type { DemoContext } from "./stage.ts";
+import { waitForValue } from "./retry.ts";
 
 const HOUSE_RULES = `House rules
 

@@ -4,8 +4,8 @@
  */
 import { readEnv } from "../../services/settings.ts";
 import { ensureDemoPassword } from "./accounts.ts";
+import { startBackdater } from "./backdater.ts";
 import { seedDemo } from "./demo.ts";
-import { startBackdater } from "./past.ts";
 
 /** How long a request in progress may still take after a stop signal. */
 const STOP_GRACE_MS = 2_000;

@@ -5,11 +5,11 @@
 import { existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { PEOPLE, PROVIDERS } from "./accounts.ts";
+import type { Backdater } from "./backdater.ts";
 import { type Account, Client } from "./client.ts";
-import type { Backdater } from "./past.ts";
+import { createPeopleAndBuildings, loadDemoContext } from "./context.ts";
 import { Progress, type ProgressRecord, readProgress } from "./progress.ts";
-import { retry } from "./repeat.ts";
-import { createPeopleAndBuildings, loadDemoContext } from "./stage.ts";
+import { retry } from "./retry.ts";
 import { FIRST_STEPS, HISTORY_STEPS, LAST_STEP, type Step } from "./steps.ts";
 
 export const PROGRESS_FILE = "demo-progress.json";

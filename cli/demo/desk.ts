@@ -2,7 +2,7 @@
  * Sets up how the demo building handles tickets: its service hours, a team of caretakers, a common area and a shared
  * ticket view.
  */
-import type { DemoContext } from "./stage.ts";
+import type { DemoContext } from "./context.ts";
 
 export async function seedServiceDesk({
   manager,

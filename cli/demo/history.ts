@@ -4,8 +4,8 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import type { Account } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import { type House, OWNERS_WITHOUT_EMAIL } from "./houses.ts";
-import type { DemoContext } from "./stage.ts";
 
 const BUILT_ON = "2015-01-01";
 

@@ -2,9 +2,9 @@
 
 import { PROVIDERS, register } from "./accounts.ts";
 import { type Account, isPermanentRejection } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import { renderPicture } from "./drawings.ts";
-import { waitForValue } from "./repeat.ts";
-import type { DemoContext } from "./stage.ts";
+import { waitForValue } from "./retry.ts";
 
 const FIRMS = {
   provider: {

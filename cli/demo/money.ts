@@ -1,11 +1,11 @@
 /** Creates up to three months of house fees and bank statements for each of the demo's buildings. */
 import type { DateTime } from "luxon";
 import { PEOPLE } from "./accounts.ts";
+import type { Backdater } from "./backdater.ts";
 import type { Account } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import type { House } from "./houses.ts";
-import type { Backdater } from "./past.ts";
-import { waitForValue } from "./repeat.ts";
-import type { DemoContext } from "./stage.ts";
+import { waitForValue } from "./retry.ts";
 
 const PLAN = { name: "House fee", basis: "share", interval: "month", dueDay: 10 };
 

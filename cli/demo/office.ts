@@ -4,8 +4,8 @@
  */
 import { DAY_MS } from "#backbone/basics";
 import { acceptInvitation } from "./accounts.ts";
-import { waitForValue } from "./repeat.ts";
-import type { DemoContext } from "./stage.ts";
+import type { DemoContext } from "./context.ts";
+import { waitForValue } from "./retry.ts";
 
 /**
  * The tenant whom the manager bans from writing. He has an extra account, so that the demo accounts on the login page

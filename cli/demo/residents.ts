@@ -1,7 +1,7 @@
 /** Creates the first two flats of the demo building, and their residents. */
 import type { Account } from "./client.ts";
-import { waitForValue } from "./repeat.ts";
-import type { DemoContext } from "./stage.ts";
+import type { DemoContext } from "./context.ts";
+import { waitForValue } from "./retry.ts";
 
 export async function seedResidents(demo: DemoContext): Promise<void> {
   const { manager, resident, neighbour } = demo;

@@ -10,7 +10,7 @@ import { say, warn } from "../terminal/say.ts";
 import { ensureDemoPassword } from "./accounts.ts";
 import { Client } from "./client.ts";
 import { isUnfinished, PROGRESS_FILE, seedDemo } from "./demo.ts";
-import { updateLoginsFile } from "./offer.ts";
+import { updateLoginsFile } from "./logins.ts";
 
 const LOGINS_FILE = "demo-logins.json";
 

@@ -1,14 +1,15 @@
 /** The steps that fill the demo with data once its users and buildings exist, in the order in which they run. */
+
+import type { Backdater } from "./backdater.ts";
 import { seedBookings, seedCourt } from "./bookings.ts";
 import { seedCommunity } from "./community.ts";
+import type { DemoContext } from "./context.ts";
 import { seedServiceDesk } from "./desk.ts";
 import { importOwners, readNotifications } from "./history.ts";
 import { seedMarketplace, seedPaidJob } from "./market.ts";
 import { seedMoney, startReminders } from "./money.ts";
 import { seedManagerData } from "./office.ts";
-import type { Backdater } from "./past.ts";
 import { seedResidents } from "./residents.ts";
-import type { DemoContext } from "./stage.ts";
 import { seedTickets } from "./tickets.ts";
 import { seedTodaysTickets } from "./today.ts";
 

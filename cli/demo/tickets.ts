@@ -1,11 +1,11 @@
 /** Creates the tickets of the demo's history, each backdated to its day. */
 import type { DateTime } from "luxon";
 import { getField } from "#backbone/basics";
+import type { Backdater } from "./backdater.ts";
 import type { Account } from "./client.ts";
+import type { DemoContext, People } from "./context.ts";
 import { type House, LINDEN } from "./houses.ts";
-import type { Backdater } from "./past.ts";
-import { DEMO_TICKETS, type DemoTicket, STATUSES } from "./reports.ts";
-import type { DemoContext, People } from "./stage.ts";
+import { DEMO_TICKETS, type DemoTicket, STATUSES } from "./ticket-data.ts";
 import { loadPlaces } from "./today.ts";
 
 /** How many hours after its creation a demo ticket reaches each status. */

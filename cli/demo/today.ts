@@ -2,8 +2,8 @@
 
 import { DAY_MS } from "#backbone/basics";
 import type { Account } from "./client.ts";
+import type { DemoContext } from "./context.ts";
 import { renderPicture } from "./drawings.ts";
-import type { DemoContext } from "./stage.ts";
 
 /** Returns the ids of a building's flats and common areas, by name. */
 export async function loadPlaces(

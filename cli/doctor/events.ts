@@ -12,7 +12,7 @@ import { findRunningServices, findUnreadQueues } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { type Databases, runTransactionAs } from "../installation/transaction.ts";
 import { findStreamRefusal } from "../servers/mongo-check.ts";
-import { waitUntilReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { Advice } from "../terminal/report.ts";
 import { StartError, seconds } from "../terminal/say.ts";
 import { listPausedConsumers } from "./pauses.ts";

@@ -14,7 +14,7 @@ import { BIN_DIR, WORK_DIR } from "../installation/folders.ts";
 import { loadIntoEnvironment } from "../installation/load-settings.ts";
 import { refuseRoot } from "../installation/refuse-root.ts";
 import { claimDataDir, findRunning, findStartTime } from "../installation/run-file.ts";
-import { waitUntilReady } from "../system/becomes-ready.ts";
+import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { StartError, say } from "../terminal/say.ts";
 import { checkMongo } from "./mongo-check.ts";
 import { mongoFolder, startMongod } from "./mongod.ts";

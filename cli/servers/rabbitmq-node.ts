@@ -3,10 +3,10 @@
 import type { ChildProcess } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { waitUntilReady } from "../system/becomes-ready.ts";
 import { buildFolderMarker } from "../system/leftovers.ts";
 import { isListening } from "../system/ports.ts";
 import { isAlive, readLastLines, runProgram, startServer } from "../system/processes.ts";
+import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { StartError } from "../terminal/say.ts";
 import { findRabbitmqctl, type RabbitProgram } from "./rabbitmq-program.ts";
 

@@ -16,7 +16,7 @@ import type { RateLimiter } from "./access/rate-limit.ts";
 import { addTokenFromCookie, moveTokenToCookie } from "./access/session-cookie.ts";
 import { MethodNotAllowedError } from "./errors.ts";
 import type { ApiRequest } from "./requests/api-request.ts";
-import { createInputReader, splitIntoChunks } from "./requests/read-sent.ts";
+import { createInputReader, splitIntoChunks } from "./requests/read-input.ts";
 import {
   getClientIp,
   parseIdempotencyKey,

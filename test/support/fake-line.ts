@@ -1,5 +1,5 @@
 import { EventEmitter } from "node:events";
-import type { StreamOutput } from "../../services/gateway/streams/line.ts";
+import type { StreamOutput } from "../../services/gateway/streams/stream-output.ts";
 
 /** A fake HTTP response for the event stream, which records everything written to it. */
 export class FakeLine extends EventEmitter implements StreamOutput {

@@ -2,7 +2,7 @@
 import type { Actor } from "#shared/actor";
 import type { Topic } from "../../stream/contract.ts";
 import { type EndReason, endFrame, heartbeatFrame } from "./frames.ts";
-import type { StreamOutput } from "./line.ts";
+import type { StreamOutput } from "./stream-output.ts";
 
 /**
  * A stream gets a heartbeat after this time without a frame. It is long enough to let phones sleep, and short enough

@@ -9,9 +9,9 @@ import type { ParamsOf } from "#shared/contract";
 import { OVERVIEW_PARTS } from "../../ops/contract.ts";
 import { parseBearerToken } from "../requests/request.ts";
 import type { StreamHub } from "./hub.ts";
-import { createStreamOutput } from "./line.ts";
 import type { StreamClient } from "./open-stream.ts";
 import type { OverviewHub } from "./overview-hub.ts";
+import { createStreamOutput } from "./stream-output.ts";
 
 export type StreamParams = ParamsOf<"stream.missed">;
 

@@ -17,10 +17,10 @@ import { laneName } from "../planning/plan.ts";
 import { isChannelEnabled } from "../preferences/preferences.ts";
 import { assertNotQuietHours } from "../preferences/quiet-hours.ts";
 import { notifications } from "../repository.ts";
+import { joinParagraphs } from "../templates/format.ts";
 import type { MailDetails } from "../templates/mail/details.ts";
 import { getCatalogue, render } from "../templates/render.ts";
 import { TEMPLATES } from "../templates/templates.ts";
-import { joinParagraphs } from "../templates/words.ts";
 import { TOPICS, type Topic } from "../topics.ts";
 import { findObsolete } from "../withdrawal/obsolete.ts";
 import {

@@ -7,7 +7,7 @@ import { computeRetry } from "../delivery/deliver.ts";
 import { recordDirectMailFailure } from "../delivery/failures.ts";
 import { laneName } from "../planning/plan.ts";
 import { render } from "../templates/render.ts";
-import { sendDirectMail } from "./letter.ts";
+import { sendDirectMail } from "./direct-mail.ts";
 
 const JOB_KIND = "mail-new-address";
 

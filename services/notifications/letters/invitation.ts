@@ -6,7 +6,7 @@ import type { JobKind, NewJob } from "#backbone";
 import { computeRetry, type DeliverTools } from "../delivery/deliver.ts";
 import { recordDirectMailFailure } from "../delivery/failures.ts";
 import { render } from "../templates/render.ts";
-import { type DirectMail, sendDirectMail } from "./letter.ts";
+import { type DirectMail, sendDirectMail } from "./direct-mail.ts";
 
 const JOB_KIND = "mail-invitation";
 export const INVITATION_LANE = "email:invitations";

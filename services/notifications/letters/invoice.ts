@@ -11,7 +11,7 @@ import { laneName } from "../planning/plan.ts";
 import { addGreetingAndLinks } from "../templates/mail/compose.ts";
 import { getCatalogue, render } from "../templates/render.ts";
 import type { TemplateVariables } from "../templates/templates.ts";
-import { type DirectMail, sendDirectMail } from "./letter.ts";
+import { type DirectMail, sendDirectMail } from "./direct-mail.ts";
 
 const JOB_KIND = "mail-invoice";
 

@@ -3,8 +3,8 @@ import type { Firm } from "#shared/firm";
 import { messages } from "#shared/messages";
 import { escapeHtml } from "#shared/text/html";
 import type { BuildingBrand, Message } from "../channels/channel.ts";
+import { joinParagraphs } from "../templates/format.ts";
 import { resolveLanguage } from "../templates/render.ts";
-import { joinParagraphs } from "../templates/words.ts";
 import { renderHtml } from "./html.ts";
 
 interface UnbrandedMail {

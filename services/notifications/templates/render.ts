@@ -5,6 +5,7 @@ import { findLanguage, type Language } from "#shared/languages";
 import { translateReason } from "#shared/reasons";
 import type { Channel } from "../channels/schemas.ts";
 import { createCatalogue } from "./catalogue.ts";
+import { toSentence } from "./format.ts";
 import { composeMail } from "./mail/compose.ts";
 import type { MailDetails } from "./mail/details.ts";
 import type {
@@ -13,7 +14,6 @@ import type {
   TemplateText,
   TemplateVariables,
 } from "./templates.ts";
-import { toSentence } from "./words.ts";
 
 export interface RenderedMessage {
   title: string;

@@ -5,11 +5,11 @@ import type { Money } from "#shared/money";
 import { CHANNELS, type ExternalChannel } from "../channels/schemas.ts";
 import type { Topic } from "../topics.ts";
 import { DANGER_TEMPLATES, type DangerVariables } from "./danger.ts";
+import type { TimeSpan } from "./format.ts";
 import type { MailTexts } from "./mail/words.ts";
 import { MARKET_TEMPLATES, type MarketVariables } from "./market/market.ts";
 import type { TemplateDef, TemplateText } from "./template.ts";
 import { type TicketName, VISIT_TEMPLATES, type VisitVariables } from "./visits.ts";
-import type { TimeSpan } from "./words.ts";
 
 export type { TemplateText } from "./template.ts";
 

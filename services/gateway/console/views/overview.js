@@ -4,9 +4,9 @@
  */
 import { ApiError } from "../api.js";
 import { connection } from "../connection.js";
+import { renderCharts } from "../hourly-charts.js";
 import { html } from "../lit-html.js";
 import { followStream } from "../live.js";
-import { renderCharts } from "../minutes.js";
 import { section } from "../parts.js";
 import { drawFlow } from "../picture.js";
 import { drawGroups, drawHealth, drawOutbox, tile } from "../sections.js";

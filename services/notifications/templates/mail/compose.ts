@@ -1,7 +1,8 @@
 /** Composes the text of an e-mail: a greeting, what has happened, where, what to do, and a link. */
+
+import { joinParagraphs, toSentence } from "../format.ts";
 import type { Catalogue, Template, TemplateText } from "../templates.ts";
 import { TEMPLATES } from "../templates.ts";
-import { joinParagraphs, toSentence } from "../words.ts";
 import type { MailDetails } from "./details.ts";
 import { type Facts, MAIL_PARTS_BY_TEMPLATE, type MailParts } from "./parts.ts";
 import type { Label } from "./words.ts";

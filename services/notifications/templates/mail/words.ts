@@ -6,7 +6,7 @@ import {
   createMoneyFormatter,
   createPeriodFormatter,
   createTimeFormatter,
-} from "../words.ts";
+} from "../format.ts";
 
 export type Label = keyof Messages["mail/labels"];
 
