@@ -29,7 +29,7 @@ export class Lanes {
     return Object.keys(this.#weights);
   }
 
-  get anyOpen(): boolean {
+  get hasEligibleLane(): boolean {
     return this.#listEligible().size > 0;
   }
 

@@ -93,7 +93,7 @@ export class JobPool {
   }
 
   /** Whether the pool's rate limit is exhausted, so that it claims no jobs at the moment. */
-  get isShut(): boolean {
+  get isRateLimited(): boolean {
     return performance.now() < this.#blockedUntil;
   }
 
@@ -140,7 +140,8 @@ export class JobPool {
       this.#currentClaim = undefined;
       if (!this.#running) return;
       // Claim again at once if a job has been added or has finished since the last check.
-      if (hasSucceeded && this.#mayClaim() && this.#lanes.anyOpen) return this.#claim();
+      if (hasSucceeded && this.#mayClaim() && this.#lanes.hasEligibleLane)
+        return this.#claim();
       clearTimeout(this.#timer);
       this.#timer = setTimeout(() => this.#claim(), this.#nextPollDelayMs());
     });
@@ -234,7 +235,7 @@ export class JobPool {
     const work = this.#runAfter(job, inMs).finally(() => {
       this.#addToCount(lane, -1);
       this.#activeRuns.delete(work);
-      if (this.#running && this.#lanes.anyOpen) this.#claim();
+      if (this.#running && this.#lanes.hasEligibleLane) this.#claim();
     });
     this.#activeRuns.add(work);
   }

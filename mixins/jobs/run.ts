@@ -77,14 +77,14 @@ export interface RunOptions<O extends string> {
 /** The value that a job's `run` or `giveUp` has returned, with what else is needed to end the job. */
 interface RunOutcome<O extends string> {
   job: JobDoc;
-  end: unknown;
+  result: unknown;
   /**
    * The saved state of the job's copy that the application's function got. It is restored before each attempt of the
    * final transaction, because storing the result may change that copy.
    */
   checkpoint: Checkpoint;
   /** Writes the library's own records in the final transaction: the schedule's last run, or the failed job. */
-  keep?: ((tx: Tx<O>) => Promise<void>) | undefined;
+  recordOutcome?: ((tx: Tx<O>) => Promise<void>) | undefined;
   isCommitted?: boolean;
 }
 
@@ -195,7 +195,7 @@ export class JobRun<O extends string> {
       isWorkDone = true;
       await this.#commitOutcome({
         ...outcome,
-        keep: async (tx) => this.#recordRun(tx, "done"),
+        recordOutcome: async (tx) => this.#recordRun(tx, "done"),
       });
       this.hasEnded = true;
     } catch (error) {
@@ -216,7 +216,7 @@ export class JobRun<O extends string> {
   }
 
   async #mustWait(tools: JobTools<O>, suspendTimeout: SuspendTimeout): Promise<boolean> {
-    const { end: event } = await this.#callApplication((jobCopy) =>
+    const { result: event } = await this.#callApplication((jobCopy) =>
       this.#kind.waitsFor?.(jobCopy, tools),
     );
     const { isEventPending } = this.#options;
@@ -273,7 +273,7 @@ export class JobRun<O extends string> {
     const jobCopy = deepCopy(this.#job);
     try {
       const end = await callback(jobCopy as never);
-      return { job: this.#job, end, checkpoint: new Checkpoint(jobCopy) };
+      return { job: this.#job, result: end, checkpoint: new Checkpoint(jobCopy) };
     } catch (error) {
       return rethrowFromApplication(error);
     }
@@ -347,7 +347,7 @@ export class JobRun<O extends string> {
         giveUpCall,
         createEndTimeoutError,
       );
-      await this.#commitOutcome({ ...outcome, keep: recordOutcome });
+      await this.#commitOutcome({ ...outcome, recordOutcome });
     } catch (giveUpError) {
       if (giveUpError instanceof JobLostError) return;
       // After an outage or a conflict, leave the job as it is. Its lease expires, it runs again, and ending it is tried
@@ -382,15 +382,15 @@ export class JobRun<O extends string> {
       );
       for (const { tx, item } of members) {
         item.checkpoint.restore();
-        await item.keep?.(tx);
+        await item.recordOutcome?.(tx);
         tx.afterCommit(() => Object.assign(item, { isCommitted: true }));
       }
-      const ends = members.map(({ tx, item }) => ({ tx, end: item.end as never }));
+      const ends = members.map(({ tx, item }) => ({ tx, end: item.result as never }));
       // Without `endTogether`, a result that is not a function is ignored. It is just what `run` happened to return,
       // such as a mail server's response.
       const settle = async (): Promise<void> => {
         if (endTogether) await endTogether(ends);
-        else if (typeof item.end === "function") await (item.end as Settle<O>)(tx);
+        else if (typeof item.result === "function") await (item.result as Settle<O>)(tx);
       };
       await withTimeout(END_TIMEOUT_MS, settle(), createEndTimeoutError);
     };
@@ -402,7 +402,7 @@ export class JobRun<O extends string> {
     // deleted.
     await store.inTransaction(async (tx) => {
       await deleteClaimed(tx, [outcome.job]);
-      await outcome.keep?.(tx);
+      await outcome.recordOutcome?.(tx);
     });
   }
 }

@@ -202,7 +202,7 @@ export class JobRunner<O extends string> implements Worker {
   async waiting(): Promise<string | undefined> {
     for (const schedule of this.#schedules.values()) await schedule.advance();
     const isUnblocked = (lane: string, kind?: string): boolean =>
-      !this.#pools.find(lane, kind)?.isShut;
+      !this.#pools.find(lane, kind)?.isRateLimited;
     const lanes = this.#pools.lanes.filter((lane) => isUnblocked(lane));
     const kinds = [...this.#kinds.keys()].filter((kind) =>
       isUnblocked(DEFAULT_LANE, kind),

@@ -33,7 +33,7 @@ describe("job lanes", () => {
     lanes.take();
     lanes.empty("bulk");
     lanes.empty("urgent");
-    expect([lanes.take(), lanes.anyOpen]).toEqual([undefined, false]);
+    expect([lanes.take(), lanes.hasEligibleLane]).toEqual([undefined, false]);
   });
 
   it("announced jobs get one turn each, without an extra search for more", () => {
@@ -42,7 +42,12 @@ describe("job lanes", () => {
     lanes.add("a");
     const taken = [lanes.take(), lanes.take()];
     lanes.found("a");
-    expect([...taken, lanes.take(), lanes.anyOpen]).toEqual(["a", "a", undefined, false]);
+    expect([...taken, lanes.take(), lanes.hasEligibleLane]).toEqual([
+      "a",
+      "a",
+      undefined,
+      false,
+    ]);
   });
 
   it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
