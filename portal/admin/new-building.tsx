@@ -25,7 +25,7 @@ export default function NewBuilding(): VNode {
   const { building } = usePerson();
   const zone = building?.timeZone ?? Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-  async function create({ text, optional, all: getAll }: FormValues): Promise<void> {
+  async function create({ text, optional, getAll }: FormValues): Promise<void> {
     const { id } = await api.post("/buildings", {
       body: {
         name: text("name"),

@@ -21,7 +21,7 @@ export default function Server(): VNode {
         </a>
       }
     >
-      <WhenLoaded from={check}>
+      <WhenLoaded query={check}>
         {({ checkedAt, items }) =>
           checkedAt === null ? (
             <EmptyState>{t.unchecked}</EmptyState>

@@ -26,8 +26,8 @@ export default function UserView({ id }: { id: string }): VNode {
   const actions = userQuery.data && !isOwnAccount && (
     <>
       <GrantRole id={id} />
-      <ResetSecondFactor of={userQuery.data} />
-      <RemoveEverywhere of={userQuery.data} />
+      <ResetSecondFactor user={userQuery.data} />
+      <RemoveEverywhere user={userQuery.data} />
     </>
   );
   return (
@@ -36,12 +36,12 @@ export default function UserView({ id }: { id: string }): VNode {
       back="/app/admin/users"
       actions={actions}
     >
-      <WhenLoaded from={userQuery}>
+      <WhenLoaded query={userQuery}>
         {(user) => (
           <>
             <Card>
               <FactList
-                of={[
+                facts={[
                   [people.email, user.email],
                   [t.emailVerified, user.emailVerified ? people.yes : people.no],
                   [people.phone, user.phone],
@@ -50,7 +50,7 @@ export default function UserView({ id }: { id: string }): VNode {
               />
             </Card>
             <h2 class="h5 mt-4">{t.roles}</h2>
-            <Roles of={user} />
+            <Roles user={user} />
             {isOwnAccount && <p class="text-body-secondary">{t.ownRoles}</p>}
           </>
         )}
@@ -59,7 +59,7 @@ export default function UserView({ id }: { id: string }): VNode {
   );
 }
 
-function Roles({ of: user }: { of: User }): VNode {
+function Roles({ user }: { user: User }): VNode {
   const { buildings } = usePerson();
   const findName = (id: string): string =>
     buildings.find((building) => building.id === id)?.name ?? people.building;
@@ -100,7 +100,7 @@ function GrantRole({ id }: { id: string }): VNode {
       },
     });
   return (
-    <DialogButton title={t.grant} opener="primary" onSubmit={grant}>
+    <DialogButton title={t.grant} openerKind="primary" onSubmit={grant}>
       <RoleFields />
     </DialogButton>
   );
@@ -130,7 +130,11 @@ function RoleFields(): VNode {
   );
 }
 
-const ResetSecondFactor = ({ of: { id, displayName: name } }: { of: User }): VNode => (
+const ResetSecondFactor = ({
+  user: { id, displayName: name },
+}: {
+  user: User;
+}): VNode => (
   <DialogButton
     title={t.reset}
     kind="danger"

@@ -46,7 +46,7 @@ export default function Users(): VNode {
           maxLength={254}
         />
       </Form>
-      <PagedList from={users} empty={t.noUsers}>
+      <PagedList query={users} empty={t.noUsers}>
         {(items) => (
           <Rows>
             {items.map((user) => (

@@ -73,7 +73,7 @@ export interface Loadable<T> {
 }
 export interface Paged<T> extends Loadable<T[]> {
   /** Loads the next page. It is undefined if there are no more pages. */
-  more: (() => Promise<unknown>) | undefined;
+  loadMore: (() => Promise<unknown>) | undefined;
 }
 type PageItem<T> = T extends { items: (infer Item)[] } ? Item : never;
 type AnyPage = { items: unknown[]; nextCursor?: string | null };
@@ -96,7 +96,7 @@ export function useList<P extends Path<"get">>(
     data: items as never,
     error,
     refetch,
-    more: hasNextPage ? fetchNextPage : undefined,
+    loadMore: hasNextPage ? fetchNextPage : undefined,
   };
 }
 

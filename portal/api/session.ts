@@ -13,7 +13,7 @@ const RENEWAL_MARGIN_MS = 30_000;
 
 export const REFRESH_COOKIE_HEADER = { "Refresh-Token-In": "cookie" } as const;
 
-let cachedToken: { token: string; until: number } | undefined;
+let cachedToken: { token: string; renewAt: number } | undefined;
 let pendingRenewal: Promise<void> | undefined;
 
 export const isLoggedIn = (): boolean => localStorage.getItem(SESSION_FLAG_KEY) !== null;
@@ -22,7 +22,7 @@ function storeAccessToken({ accessToken, expiresIn }: Tokens): void {
   const ms = expiresIn * 1000;
   cachedToken = {
     token: accessToken,
-    until: Date.now() + Math.max(ms - RENEWAL_MARGIN_MS, ms / 2),
+    renewAt: Date.now() + Math.max(ms - RENEWAL_MARGIN_MS, ms / 2),
   };
 }
 
@@ -55,7 +55,7 @@ export async function getAccessToken(
   if (!isLoggedIn()) return undefined;
   if (
     !cachedToken ||
-    cachedToken.until < Date.now() ||
+    cachedToken.renewAt < Date.now() ||
     cachedToken.token === rejectedToken
   ) {
     // A Web Lock makes the tabs renew one after the other, because each refresh token works only once. Without HTTPS

@@ -7,10 +7,10 @@ import { t } from "./words.ts";
 const EMERGENCY_NUMBER = "112";
 
 export const SafetyAdvice = ({
-  of: danger,
+  danger,
   children,
 }: {
-  of: Omit<NonNullable<Ticket["danger"]>, "reportedAt"> | null;
+  danger: Omit<NonNullable<Ticket["danger"]>, "reportedAt"> | null;
   children?: ComponentChildren;
 }): VNode | null =>
   danger && (
@@ -31,9 +31,9 @@ export const SafetyAdvice = ({
 
 /** Shows which danger the detection rules found in a ticket whose author has answered that nobody is in danger. */
 export const DeniedDangerNote = ({
-  of: ticket,
+  ticket,
 }: {
-  of: Pick<Ticket, "deniedDanger">;
+  ticket: Pick<Ticket, "deniedDanger">;
 }): VNode | null =>
   ticket.deniedDanger ? (
     <div class="small text-warning-emphasis mb-1">{t.denied(ticket.deniedDanger)}</div>

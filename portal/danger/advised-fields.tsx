@@ -13,9 +13,9 @@ export interface TextFields {
  * keyboard would hide the advice if it were further down.
  */
 export function FieldsWithAdvice(
-  props: TextFields & { advice: VNode | null; typedIn: string | undefined },
+  props: TextFields & { advice: VNode | null; activeField: string | undefined },
 ): VNode {
-  const { title, children, advice, typedIn: activeField = "title" } = props;
+  const { title, children, advice, activeField = "title" } = props;
   const ref = useRef<HTMLDivElement>(null);
   const isUnderTitle = Boolean(title) && activeField === "title";
   useLayoutEffect(() => {

@@ -9,7 +9,7 @@ interface DangerCheck {
   text: string;
   danger: Danger;
   /** The last text that was checked successfully. `danger` is the result for this text. */
-  judged: string;
+  checkedText: string;
 }
 
 /** The pause between two checks. It keeps a user who types without a break within the route's rate limit. */
@@ -25,30 +25,30 @@ export function useDangerCheck(text: string): Omit<DangerCheck, "text"> {
   const [lastCheck, setLastCheck] = useState<DangerCheck>({
     text: "",
     danger: null,
-    judged: "",
+    checkedText: "",
   });
   const [isBusy, setBusy] = useState(false);
   useEffect(() => {
     if (isBusy || text === lastCheck.text) return;
-    if (!text) return setLastCheck({ text, danger: null, judged: text });
+    if (!text) return setLastCheck({ text, danger: null, checkedText: text });
     setBusy(true);
     void api
       .post("/danger-checks", { body: { text } })
       .then(
-        ({ danger }) => setLastCheck({ text, danger, judged: text }),
+        ({ danger }) => setLastCheck({ text, danger, checkedText: text }),
         () => setLastCheck({ ...lastCheck, text }),
       )
       .then(() => pause(CHECK_INTERVAL_MS))
       .then(() => setBusy(false));
   }, [text, lastCheck, isBusy]);
-  return { danger: text ? lastCheck.danger : null, judged: lastCheck.judged };
+  return { danger: text ? lastCheck.danger : null, checkedText: lastCheck.checkedText };
 }
 
 type TypedValues = Partial<
   Record<"title" | "description" | "body" | "urgency" | "outcome" | "internal", string>
 > & {
   /** The name of the text field in which the user typed last. */
-  typedIn?: string | undefined;
+  activeField?: string | undefined;
 };
 
 /**
@@ -74,9 +74,9 @@ export function useTypedValues(
       const values = Object.fromEntries(new FormData(form ?? undefined));
       const { name } = event.target as HTMLInputElement;
       const isUserInput = isTyping(event);
-      setTypedValues(({ typedIn: activeField }) => ({
+      setTypedValues(({ activeField }) => ({
         ...values,
-        typedIn: isUserInput ? name : activeField,
+        activeField: isUserInput ? name : activeField,
       }));
     };
     const listeners = new AbortController();

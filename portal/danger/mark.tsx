@@ -4,7 +4,7 @@ import type { Ticket } from "../api/api.ts";
 import { RelativeTime } from "../print/print.tsx";
 
 /** Shows in the staff's ticket lists which danger was reported, and how long ago. */
-export const DangerMark = ({ of }: { of: Ticket["danger"] }): VNode | null =>
+export const DangerMark = ({ danger: of }: { danger: Ticket["danger"] }): VNode | null =>
   of && (
     <div class="danger-mark small fw-semibold text-danger-emphasis">
       <TriangleAlert aria-hidden="true" /> {of.name} · <RelativeTime at={of.reportedAt} />

@@ -18,11 +18,11 @@ import { t } from "./words.ts";
  */
 export function ReportOffer({
   buildingId,
-  of: post,
+  post,
   ...fields
 }: TextFields & {
   buildingId: string;
-  of?: Record<"title" | "body", string | null>;
+  post?: Record<"title" | "body", string | null>;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   const typedValues = useTypedValues(ref);
@@ -41,7 +41,7 @@ export function ReportOffer({
   }
   const href = inBuilding(buildingId, `/app/${formPath}/new?fromPost=1`);
   const advice = danger && (
-    <SafetyAdvice of={danger}>
+    <SafetyAdvice danger={danger}>
       <div class="small my-2">{t.onlyPost}</div>
       <a class="btn btn-danger" href={href} onClick={fillReport}>
         {t.report}
@@ -50,7 +50,11 @@ export function ReportOffer({
   );
   return (
     <div ref={ref}>
-      <FieldsWithAdvice {...fields} advice={advice} typedIn={typedValues.typedIn} />
+      <FieldsWithAdvice
+        {...fields}
+        advice={advice}
+        activeField={typedValues.activeField}
+      />
     </div>
   );
 }

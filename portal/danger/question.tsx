@@ -75,7 +75,7 @@ export function DangerQuestion(fields: TextFields): VNode {
     title = "",
     description,
     urgency,
-    typedIn: activeField,
+    activeField,
   } = useTypedValues(ref, withdrawDenial);
   // Check the same text as the server will. If the description is empty, the title is sent as the description too.
   const { danger: detectedDanger } = useDangerCheck(
@@ -84,7 +84,7 @@ export function DangerQuestion(fields: TextFields): VNode {
   const danger = chooseAdvice(detectedDanger, urgency);
   const isDenied = isDenial(urgency);
   const advice = danger && (
-    <SafetyAdvice of={danger}>
+    <SafetyAdvice danger={danger}>
       <div class="small mt-2">{isDenied ? t.noAlarm : t.alarm}</div>
     </SafetyAdvice>
   );
@@ -93,7 +93,7 @@ export function DangerQuestion(fields: TextFields): VNode {
   const asksAboutDanger = Boolean(detectedDanger) || isDenied;
   return (
     <div ref={ref}>
-      <FieldsWithAdvice {...fields} advice={advice} typedIn={activeField} />
+      <FieldsWithAdvice {...fields} advice={advice} activeField={activeField} />
       <fieldset class="mb-3">
         <legend class="form-label fs-6 float-none">{t.question}</legend>
         {/* Unused options are hidden but still rendered, so that a draft can restore the chosen option while offline. */}

@@ -25,10 +25,14 @@ export const useDemoLogins = (): DemoLogin[] =>
 export const isOperator = ({ role }: DemoLogin): boolean =>
   role === "observer" || role === "admin";
 
-const ConsoleLink = (props: { icon: LucideIcon; place: string; text: string }): VNode => (
+const ConsoleLink = (props: {
+  icon: LucideIcon;
+  consolePath: string;
+  text: string;
+}): VNode => (
   <p class="d-flex gap-2 mt-3 mb-0 d-print-none">
     <props.icon class="mt-1" aria-hidden="true" />
-    <a href={`/console?demo#${props.place}`} target="_blank" rel="noreferrer">
+    <a href={`/console?demo#${props.consolePath}`} target="_blank" rel="noreferrer">
       {props.text}
     </a>
   </p>
@@ -48,10 +52,12 @@ export function EventLink({ ticketId }: { ticketId?: string }): VNode | null {
     <>
       <ConsoleLink
         icon={Route}
-        place={consolePath}
+        consolePath={consolePath}
         text={ticketId ? t.followThis : t.follow}
       />
-      {canFail && <ConsoleLink icon={Repeat} place="/failing-event" text={t.fail} />}
+      {canFail && (
+        <ConsoleLink icon={Repeat} consolePath="/failing-event" text={t.fail} />
+      )}
     </>
   );
 }

@@ -187,7 +187,7 @@ function StatusFields(): VNode {
   );
 }
 
-export function RejectionList({ of: rejections }: { of: Rejection[] }): VNode | null {
+export function RejectionList({ rejections }: { rejections: Rejection[] }): VNode | null {
   const reasons: Readonly<Record<string, string>> = { ...explain, ...rejectionMessages };
   if (rejections.length === 0) return null;
   return (

@@ -58,9 +58,9 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     value: ({ title }) => title,
     cell: (row) => (
       <div class="d-flex align-items-center gap-2">
-        <TicketCover of={row} class="cover-sm" />
+        <TicketCover ticket={row} class="cover-sm" />
         <div class="desk-title text-break">
-          <DangerMark of={row.danger} />
+          <DangerMark danger={row.danger} />
           <a
             class="fw-semibold"
             href={inBuilding(row.buildingId, `/app/tickets/${row.id}`)}
@@ -69,7 +69,7 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
           </a>
           <div class="d-flex flex-wrap align-items-baseline column-gap-1 small">
             {row.awaitsReply && <ReplyMark />}
-            <VisitMark of={row} />
+            <VisitMark ticket={row} />
           </div>
           {row.description !== row.title && (
             <div class="d-none d-print-block">{row.description}</div>
@@ -77,10 +77,10 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
           <div class="d-flex flex-wrap align-items-center gap-1 d-md-none text-body-secondary">
             {terms.numbered({ number: row.number })} ·{" "}
             {showsBuilding ? `${row.unitName}, ${row.buildingName}` : row.unitName}
-            {row.priority !== "normal" && <PriorityBadge of={row.priority} />}
+            {row.priority !== "normal" && <PriorityBadge priority={row.priority} />}
             {isOverdue(row) && <Badge tone="danger">{ticket.overdue}</Badge>}
           </div>
-          {!row.danger && <DeniedDangerNote of={row} />}
+          {!row.danger && <DeniedDangerNote ticket={row} />}
           {row.duplicates?.map((duplicate) => (
             <div key={duplicate.id} class="small text-body-secondary">
               + {describeDuplicate(duplicate)}
@@ -108,7 +108,7 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     id: "place",
     header: ticket.place,
     value: ({ unitName }) => unitName,
-    cell: (row) => <PlaceLink of={row} />,
+    cell: (row) => <PlaceLink ticket={row} />,
     wideOnly: true,
   },
   {
@@ -117,7 +117,7 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     value: ({ caller, reporterName }) => caller?.name ?? reporterName,
     cell: (row) => (
       <>
-        <ReporterLink of={row} />
+        <ReporterLink ticket={row} />
         <div class="d-none d-print-block text-nowrap">{row.caller?.phone}</div>
       </>
     ),
@@ -127,13 +127,13 @@ export const listColumns = (showsBuilding: boolean): Column<Ticket>[] => [
     id: "status",
     header: ticket.status,
     value: ({ status }) => statuses[status],
-    cell: ({ status }) => <StatusBadge of={status} />,
+    cell: ({ status }) => <StatusBadge status={status} />,
   },
   {
     id: "priority",
     header: ticket.priority,
     value: ({ priority }) => priorities[priority],
-    cell: ({ priority }) => <PriorityBadge of={priority} />,
+    cell: ({ priority }) => <PriorityBadge priority={priority} />,
     wideOnly: true,
   },
   {

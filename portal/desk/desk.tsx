@@ -89,15 +89,15 @@ export default function Desk(): VNode {
             <a class="btn btn-primary" href="/app/desk/new">
               {t.record}
             </a>
-            <ScopeSwitch belongs={worksIn} />
+            <ScopeSwitch isIncluded={worksIn} />
           </>
         )
       }
     >
       <Filters />
-      {otherDangers?.[0] && <Dangers of={otherDangers} />}
-      <RejectionList of={rejections} />
-      <WhenLoaded from={page}>
+      {otherDangers?.[0] && <Dangers tickets={otherDangers} />}
+      <RejectionList rejections={rejections} />
+      <WhenLoaded query={page}>
         {({ items }) =>
           items.length > 0 ? (
             <DataTable

@@ -7,8 +7,8 @@ const t = texts("menu/desk");
 
 export const desk: Feature = {
   views: [
-    { path: "/desk", load: () => import("./desk.tsx"), inBuilding: true },
-    { path: "/desk/new", load: () => import("./record.tsx"), inBuilding: true },
+    { path: "/desk", load: () => import("./desk.tsx"), needsBuilding: true },
+    { path: "/desk/new", load: () => import("./record.tsx"), needsBuilding: true },
   ],
   menu: [
     {
@@ -16,8 +16,8 @@ export const desk: Feature = {
       icon: Inbox,
       text: () => t.desk,
       group: "office",
-      tab: 2,
-      isFor: ({ me, buildings }) => buildings.some(({ id }) => worksIn(me, id)),
+      tabOrder: 2,
+      isVisible: ({ me, buildings }) => buildings.some(({ id }) => worksIn(me, id)),
     },
   ],
 };

@@ -22,7 +22,7 @@ export default function RecordTicket(): VNode {
   const { id } = useBuilding();
   return (
     <Page title={t.record} back="/app/desk">
-      <WhenLoaded from={usePlaces(id)}>
+      <WhenLoaded query={usePlaces(id)}>
         {(places) => <RecordForm {...places} />}
       </WhenLoaded>
     </Page>

@@ -24,12 +24,12 @@ export default function DocumentView({ id }: { id: string }): VNode {
   }
   return (
     <Page title={documentQuery.data?.title ?? t.documents} back="/app/documents">
-      <WhenLoaded from={documentQuery}>
+      <WhenLoaded query={documentQuery}>
         {(doc) => (
           <Card>
             {doc.description && <p class="prose">{doc.description}</p>}
             <FactList
-              of={[
+              facts={[
                 [t.kind, kinds[doc.kind]],
                 [t.audience, audiences[doc.audience]],
                 [t.changed, formatDay(doc.updatedAt)],
@@ -40,7 +40,7 @@ export default function DocumentView({ id }: { id: string }): VNode {
               <ActionButton kind="primary" onClick={save}>
                 <Download aria-hidden="true" /> {t.download}
               </ActionButton>
-              {manages(me, doc.buildingId) && <ManagerButtons of={doc} />}
+              {manages(me, doc.buildingId) && <ManagerButtons doc={doc} />}
             </div>
           </Card>
         )}
@@ -49,7 +49,7 @@ export default function DocumentView({ id }: { id: string }): VNode {
   );
 }
 
-function ManagerButtons({ of: doc }: { of: BuildingDocument }): VNode {
+function ManagerButtons({ doc }: { doc: BuildingDocument }): VNode {
   const { route } = useLocation();
   const path = { id: doc.id };
   async function remove(): Promise<void> {
@@ -73,7 +73,7 @@ function ManagerButtons({ of: doc }: { of: BuildingDocument }): VNode {
           })
         }
       >
-        <MetadataFields of={doc} />
+        <MetadataFields doc={doc} />
       </DialogButton>
       <DialogButton
         title={t.replace}

@@ -16,7 +16,7 @@ export const FileField = (): VNode => (
   />
 );
 
-export const MetadataFields = ({ of: doc }: { of?: BuildingDocument }): VNode => (
+export const MetadataFields = ({ doc }: { doc?: BuildingDocument }): VNode => (
   <>
     <Field name="title" label={t.title} initial={doc?.title} />
     <Select

@@ -6,10 +6,10 @@ const menu = texts("menu/documents");
 
 export const documents: Feature = {
   views: [
-    { path: "/documents", load: () => import("./list.tsx"), inBuilding: true },
+    { path: "/documents", load: () => import("./list.tsx"), needsBuilding: true },
     {
       path: "/documents/:id",
-      record: "/documents/{id}",
+      recordRoute: "/documents/{id}",
       load: () => import("./document.tsx"),
     },
   ],
@@ -19,7 +19,7 @@ export const documents: Feature = {
       icon: FileText,
       text: () => menu.documents,
       group: "home",
-      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+      isVisible: ({ isResident, isStaff }) => isResident || isStaff,
     },
   ],
 };

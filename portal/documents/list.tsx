@@ -22,14 +22,14 @@ export default function Documents(): VNode {
     return api.post("/buildings/{id}/documents", { path, query, file });
   }
   const addButton = usePerson().isManager && (
-    <DialogButton title={t.add} opener="primary" draft="document" onSubmit={add}>
+    <DialogButton title={t.add} openerKind="primary" draft="document" onSubmit={add}>
       <FileField />
       <MetadataFields />
     </DialogButton>
   );
   return (
     <Page title={t.documents} actions={addButton}>
-      <PagedList from={useList("/buildings/{id}/documents", { path })} empty={t.none}>
+      <PagedList query={useList("/buildings/{id}/documents", { path })} empty={t.none}>
         {(documents) => (
           <Rows>
             {documents.map(({ id, title, kind, audience, updatedAt }) => (

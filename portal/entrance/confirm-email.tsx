@@ -10,5 +10,5 @@ async function confirm(token: string): Promise<string> {
 }
 
 export default function ConfirmEmail(): VNode {
-  return <MailedLink title={t.newAddress} submit={t.confirm} use={confirm} />;
+  return <MailedLink title={t.newAddress} submit={t.confirm} redeemToken={confirm} />;
 }

@@ -8,7 +8,7 @@ import { explain, t } from "./words.ts";
 export default function ForgotPassword(): VNode {
   const [isSent, setSent] = useState(false);
   return (
-    <EntrancePage title={t.forgot} below={!isSent && <a href="/app/login">{t.logIn}</a>}>
+    <EntrancePage title={t.forgot} footer={!isSent && <a href="/app/login">{t.logIn}</a>}>
       {isSent ? (
         <SuccessMessage text={t.resetSent} />
       ) : (

@@ -37,7 +37,7 @@ function JoinByInvitation({ token }: { token: string }): VNode {
     api.post("/auth/show-invitation", { body: { token } }).then(setInvitation, setError);
   }, [token]);
   return (
-    <EntrancePage title={t.invitation} below={error && <a href="/app/">{t.logIn}</a>}>
+    <EntrancePage title={t.invitation} footer={error && <a href="/app/">{t.logIn}</a>}>
       {invitation && <AcceptForm token={token} invitation={invitation} />}
       {!invitation &&
         (error ? <ErrorAlert error={error} explain={explain} /> : <Loading />)}
@@ -52,7 +52,7 @@ function AcceptForm(props: { token: string; invitation: Invitation }): VNode {
   const [savedAcceptance, setSavedAcceptance] =
     useState<ResponseBody<"post", "/auth/accept-invitation">>();
 
-  async function accept({ text, exact: rawText }: FormValues): Promise<void> {
+  async function accept({ text, rawText }: FormValues): Promise<void> {
     const password = rawText("password");
     const account = hasAccount
       ? {}
@@ -120,12 +120,12 @@ function JoinByCode(): VNode {
   }
 
   return (
-    <EntrancePage title={t.join} below={isLoggedIn() && <AlternativeLinks />}>
+    <EntrancePage title={t.join} footer={isLoggedIn() && <AlternativeLinks />}>
       <Form
         submit={isLoggedIn() ? t.join : t.register}
         onSubmit={join}
         explain={explain}
-        beside={
+        extraButtons={
           !isLoggedIn() && (
             <button type="submit" name="known" class="btn btn-secondary">
               {t.haveAccount}

@@ -31,7 +31,7 @@ export default function Login(): VNode {
   async function logIn(values: FormValues): Promise<void> {
     const body = {
       email: values.text("email"),
-      password: values.exact("password"),
+      password: values.rawText("password"),
       code: values.optional("code"),
     };
     try {
@@ -49,17 +49,17 @@ export default function Login(): VNode {
         <a href="/app/join">{t.haveCode}</a>
         <a href="/app/register">{t.register}</a>
       </p>
-      <DemoLogins enter={onLogin} />
+      <DemoLogins onLogin={onLogin} />
     </>
   );
   return (
-    <EntrancePage title={t.logIn} below={footer}>
+    <EntrancePage title={t.logIn} footer={footer}>
       <Form
         draft="login"
         submit={t.logIn}
         onSubmit={logIn}
         explain={explain}
-        beside={
+        extraButtons={
           canUsePasskeys() && (
             <ActionButton
               onClick={async () => onLogin(await logInWithPasskey())}
@@ -104,11 +104,7 @@ async function logInWithPasskey(): Promise<Tokens> {
   return api.post("/auth/passkey/login", { body: { credential: credential as never } });
 }
 
-function DemoLogins({
-  enter: onLogin,
-}: {
-  enter: (tokens: Tokens) => void;
-}): VNode | null {
+function DemoLogins({ onLogin }: { onLogin: (tokens: Tokens) => void }): VNode | null {
   const logins = useDemoLogins().filter((login) => !isOperator(login));
   if (logins.length === 0) return null;
   return (

@@ -13,12 +13,12 @@ interface Props {
   title: string;
   submit: string;
   /** Sends the link's token to the server, and returns the success message to show. */
-  use: (token: string, values: FormValues) => Promise<string>;
+  redeemToken: (token: string, values: FormValues) => Promise<string>;
   children?: ComponentChildren;
 }
 
 /** The view that opens from an emailed link with a token. The token is sent only when the user clicks the button. */
-export function MailedLink({ title, submit, use: redeemToken, children }: Props): VNode {
+export function MailedLink({ title, submit, redeemToken, children }: Props): VNode {
   const [successText, setSuccessText] = useState("");
   const token = readUrlFragment("token");
   const form = token ? (

@@ -18,12 +18,12 @@ export const getBrowserSettings = (): { locale: string; timeZone: string } => ({
 /** The layout of the views that need no login: a card, with a language switcher below it. */
 export const EntrancePage = (props: {
   title: string;
-  below?: ComponentChildren;
+  footer?: ComponentChildren;
   children: ComponentChildren;
 }): VNode => (
   <Page title={props.title}>
     <Card>{props.children}</Card>
-    {props.below}
+    {props.footer}
     <div class="d-flex justify-content-center gap-1 mt-3">
       {Object.entries(LANGUAGES).map(([code, name]) => (
         <button

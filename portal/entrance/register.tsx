@@ -15,7 +15,7 @@ import { explain, t } from "./words.ts";
 
 export default function Register(): VNode {
   const [sentTo, setSentTo] = useState("");
-  async function register({ text, exact: rawText }: FormValues): Promise<void> {
+  async function register({ text, rawText }: FormValues): Promise<void> {
     const person = { email: text("email"), displayName: text("displayName") };
     await api.post("/auth/register", {
       body: { ...person, password: rawText("password"), ...getBrowserSettings() },
@@ -25,7 +25,7 @@ export default function Register(): VNode {
   return (
     <EntrancePage
       title={t.register}
-      below={!sentTo && <a href="/app/login">{t.haveAccount}</a>}
+      footer={!sentTo && <a href="/app/login">{t.haveAccount}</a>}
     >
       {sentTo ? (
         <SuccessMessage text={t.openMail({ to: sentTo })} />

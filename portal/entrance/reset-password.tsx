@@ -5,7 +5,7 @@ import { MailedLink } from "./mailed-link.tsx";
 import { NewPasswordField } from "./parts.tsx";
 import { t } from "./words.ts";
 
-async function reset(token: string, { exact: rawText }: FormValues): Promise<string> {
+async function reset(token: string, { rawText }: FormValues): Promise<string> {
   await api.post("/auth/reset-password", {
     body: { token, password: rawText("password") },
   });
@@ -14,7 +14,7 @@ async function reset(token: string, { exact: rawText }: FormValues): Promise<str
 
 export default function ResetPassword(): VNode {
   return (
-    <MailedLink title={t.choosePassword} submit={t.setPassword} use={reset}>
+    <MailedLink title={t.choosePassword} submit={t.setPassword} redeemToken={reset}>
       <NewPasswordField />
     </MailedLink>
   );

@@ -9,5 +9,5 @@ async function verify(token: string): Promise<string> {
 }
 
 export default function VerifyEmail(): VNode {
-  return <MailedLink title={t.yourAddress} submit={t.confirm} use={verify} />;
+  return <MailedLink title={t.yourAddress} submit={t.confirm} redeemToken={verify} />;
 }

@@ -37,7 +37,7 @@ export default function Help(): VNode {
     );
   }, [query]);
   if (!query.page) return <Loading />;
-  return <WhenLoaded from={pages}>{(all) => <Article pages={all} />}</WhenLoaded>;
+  return <WhenLoaded query={pages}>{(all) => <Article pages={all} />}</WhenLoaded>;
 }
 
 function Article({ pages }: { pages: HelpPage[] }): VNode {
@@ -55,7 +55,7 @@ function Article({ pages }: { pages: HelpPage[] }): VNode {
     <Page title={title}>
       <Tabs
         label={t.help}
-        of={pages.map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
+        tabs={pages.map((tab) => [`/app/help?page=${tab.name}`, tab.title])}
       />
       {/* biome-ignore lint/a11y/useKeyWithClickEvents: Enter on a link also fires a click. */}
       <article

@@ -31,7 +31,7 @@ export function DeclareIncident(props: Props): VNode {
   async function declare(values: FormValues): Promise<void> {
     const [incidentId = NEW_INCIDENT, unitIds] = [
       values.optional("incident"),
-      values.all("unitIds"),
+      values.getAll("unitIds"),
     ];
     if (values.has("some") && unitIds.length === 0) throw new InputError(t.chooseFlats);
     const { id } =
@@ -50,7 +50,7 @@ export function DeclareIncident(props: Props): VNode {
     <DialogButton
       title={ticketIds ? t.link : t.declare}
       submit={ticketIds ? common.save : t.declare}
-      opener={ticketIds ? "secondary" : "primary"}
+      openerKind={ticketIds ? "secondary" : "primary"}
       explain={explain}
       onSubmit={declare}
     >
@@ -98,7 +98,7 @@ function AffectedFlatsField({ id }: { id: string }): VNode {
     <div class="mb-3">
       <CheckField name="some" label={t.onlySome} onChange={setEnabled} />
       {enabled && (
-        <WhenLoaded from={units}>
+        <WhenLoaded query={units}>
           {(flats) => (
             <fieldset class="d-flex flex-wrap column-gap-4 ps-4" aria-label={t.affected}>
               {flats

@@ -18,10 +18,10 @@ export function readIncident(
 }
 
 export const IncidentFields = ({
-  of: incident,
+  incident,
   zone,
 }: {
-  of?: Incident;
+  incident?: Incident;
   zone: string | undefined;
 }): VNode => (
   <>

@@ -19,13 +19,13 @@ import { explain, t } from "./words.ts";
 
 export default function IncidentView({ id }: { id: string }): VNode {
   return (
-    <WhenLoaded from={useApi("/incidents/{id}", { path: { id } })}>
-      {(incident) => <IncidentDetails of={incident} />}
+    <WhenLoaded query={useApi("/incidents/{id}", { path: { id } })}>
+      {(incident) => <IncidentDetails incident={incident} />}
     </WhenLoaded>
   );
 }
 
-function IncidentDetails({ of: incident }: { of: Incident }): VNode {
+function IncidentDetails({ incident }: { incident: Incident }): VNode {
   const isStaff = worksIn(usePerson().me, incident.buildingId);
   const zone = useBuildingById(incident.buildingId)?.timeZone;
   const isOpen = incident.status === "open";
@@ -33,13 +33,13 @@ function IncidentDetails({ of: incident }: { of: Incident }): VNode {
     <Page
       title={incident.title}
       back={isStaff ? "/app/incidents" : "/app/"}
-      actions={isStaff && isOpen && <StaffButtons of={incident} zone={zone} />}
+      actions={isStaff && isOpen && <StaffButtons incident={incident} zone={zone} />}
     >
       <Card>
         <p class="prose">{incident.text}</p>
         <FactList
-          of={[
-            [ticket.status, <StatusBadge key="status" of={incident.status} />],
+          facts={[
+            [ticket.status, <StatusBadge key="status" status={incident.status} />],
             [t.affected, t.flats({ count: incident.unitIds.length })],
             [ticket.reported, formatDateTime(incident.createdAt, zone)],
             [
@@ -58,10 +58,10 @@ function IncidentDetails({ of: incident }: { of: Incident }): VNode {
 }
 
 function StaffButtons({
-  of: incident,
+  incident,
   zone,
 }: {
-  of: Incident;
+  incident: Incident;
   zone: string | undefined;
 }): VNode {
   const path = { id: incident.id };
@@ -80,11 +80,11 @@ function StaffButtons({
           })
         }
       >
-        <IncidentFields of={incident} zone={zone} />
+        <IncidentFields incident={incident} zone={zone} />
       </DialogButton>
       <DialogButton
         title={ticket.resolve}
-        opener="primary"
+        openerKind="primary"
         draft={`incident/${incident.id}`}
         explain={explain}
         onSubmit={({ text }) =>
@@ -107,12 +107,12 @@ function StaffButtons({
 }
 
 const LinkedTickets = ({ id, isOpen }: { id: string; isOpen: boolean }): VNode => (
-  <WhenLoaded from={useApi("/incidents/{id}/tickets", { path: { id } })}>
+  <WhenLoaded query={useApi("/incidents/{id}/tickets", { path: { id } })}>
     {({ items }) =>
       items.length > 0 ? (
         <>
           <h2 class="h5">{t.tickets}</h2>
-          <TicketRows of={items} />
+          <TicketRows tickets={items} />
         </>
       ) : (
         isOpen && (

@@ -18,7 +18,7 @@ export default function Incidents(): VNode {
       actions={isStaff && <DeclareIncident buildingId={id} />}
     >
       <PagedList
-        from={useList("/buildings/{id}/incidents", { path: { id } })}
+        query={useList("/buildings/{id}/incidents", { path: { id } })}
         empty={t.none}
       >
         {(incidents) => (
@@ -28,7 +28,7 @@ export default function Incidents(): VNode {
                 key={incident.id}
                 title={incident.title}
                 href={`/app/incidents/${incident.id}`}
-                aside={<StatusBadge of={incident.status} />}
+                aside={<StatusBadge status={incident.status} />}
               >
                 {formatDateTime(incident.createdAt, timeZone)}
               </Row>

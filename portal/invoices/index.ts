@@ -10,7 +10,7 @@ export const invoices: Feature = {
     { path: "/invoices/statement", load: () => import("./own-statement.tsx") },
     {
       path: "/invoices/:id",
-      record: "/invoices/{id}",
+      recordRoute: "/invoices/{id}",
       load: () => import("./invoice.tsx"),
     },
   ],
@@ -21,7 +21,7 @@ export const invoices: Feature = {
       text: () => menu.invoices,
       group: "home",
       // Users without any role see this menu entry too, because a former resident may still owe money.
-      isFor: ({ isResident, isStaff, isProvider }) =>
+      isVisible: ({ isResident, isStaff, isProvider }) =>
         isResident || !(isStaff || isProvider),
     },
   ],

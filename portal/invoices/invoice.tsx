@@ -49,7 +49,7 @@ export default function InvoicePage({ id }: { id: string }): VNode {
         )
       }
     >
-      <WhenLoaded from={invoiceQuery}>
+      <WhenLoaded query={invoiceQuery}>
         {(invoice) => (
           <>
             <Card>
@@ -81,7 +81,7 @@ function InvoiceFacts({
   const zone = useZones()(invoice.buildingId);
   return (
     <FactList
-      of={[
+      facts={[
         [t.status, <InvoiceStatus key="status" invoice={invoice} />],
         [t.due, isOwed(invoice) && dueAt && formatDay(dueAt, zone)],
         [t.date, issuedAt && formatDay(issuedAt, zone)],

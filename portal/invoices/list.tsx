@@ -19,7 +19,7 @@ export default function Invoices(): VNode {
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
-      <WhenLoaded from={accounts}>
+      <WhenLoaded query={accounts}>
         {(ownAccounts) =>
           ownAccounts.map((account) => (
             <Card key={account.id}>
@@ -34,7 +34,7 @@ export default function Invoices(): VNode {
           ))
         }
       </WhenLoaded>
-      <WhenLoaded from={unpaidInvoices}>
+      <WhenLoaded query={unpaidInvoices}>
         {(items) =>
           items.length > 0 && (
             <>
@@ -48,7 +48,7 @@ export default function Invoices(): VNode {
           )
         }
       </WhenLoaded>
-      <PagedList from={invoiceList} empty={t.none}>
+      <PagedList query={invoiceList} empty={t.none}>
         {(items) => {
           const settledInvoices = items.filter(
             (invoice) => invoice.number && !isOwed(invoice),

@@ -23,7 +23,7 @@ export function ManagerActions({ invoice }: { invoice: Invoice }): VNode {
         <>
           <DialogButton
             title={t.issue}
-            opener="primary"
+            openerKind="primary"
             explain={explain}
             onSubmit={() => api.post("/invoices/{id}/issue", { path })}
           >

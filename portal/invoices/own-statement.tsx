@@ -10,7 +10,7 @@ export default function OwnStatement(): VNode {
   return (
     <Page title={t.invoices}>
       <InvoiceTabs />
-      <PagedList from={useAllPages("/payer-accounts")} empty={t.none}>
+      <PagedList query={useAllPages("/payer-accounts")} empty={t.none}>
         {(accounts) => <Statements accounts={accounts} />}
       </PagedList>
     </Page>

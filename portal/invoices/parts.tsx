@@ -30,7 +30,7 @@ export const groupInFours = (text: string): string =>
 export const InvoiceTabs = (): VNode => (
   <Tabs
     label={t.invoices}
-    of={[
+    tabs={[
       ["/app/invoices", t.invoices],
       ["/app/invoices/statement", t.statement],
     ]}
@@ -132,7 +132,7 @@ export function Balance({ account: { balances } }: { account: PayerAccount }): V
             {describeBalance(balance + prepaid, currency)}
           </p>
           <FactList
-            of={[
+            facts={[
               [t.overdue, overdue > 0 && formatMoney(overdue, currency)],
               [t.prepaid, prepaid > 0 && formatMoney(prepaid, currency)],
             ]}

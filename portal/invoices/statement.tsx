@@ -85,7 +85,7 @@ function Statement({
           {t.pdf}
         </ActionButton>
       </div>
-      <WhenLoaded from={statementQuery}>
+      <WhenLoaded query={statementQuery}>
         {(statement) =>
           statement.lines.length === 0 && statement.closing === 0 ? (
             <p class="mb-0">{t.noLines}</p>

@@ -18,7 +18,7 @@ export function MarketTabs(): VNode | null {
   return (
     <Tabs
       label={terms.market}
-      of={[
+      tabs={[
         ["/app/services", terms.find],
         ["/app/quotes", terms.requests],
         ["/app/jobs", terms.jobs],

@@ -47,8 +47,8 @@ export default function NewConversation(): VNode {
       {management?.length !== 0 && (
         <>
           <h2 class="h5">{t.management}</h2>
-          <PagedList from={{ ...staff, data: management }} empty={t.nobody}>
-            {(items) => <RecipientList of={items} />}
+          <PagedList query={{ ...staff, data: management }} empty={t.nobody}>
+            {(items) => <RecipientList members={items} />}
           </PagedList>
         </>
       )}
@@ -62,22 +62,22 @@ export default function NewConversation(): VNode {
         onInput={({ currentTarget }) => setSearchText(currentTarget.value)}
       />
       <PagedList
-        from={{ ...members, data: neighbours?.slice(0, count), more: loadMore }}
+        query={{ ...members, data: neighbours?.slice(0, count), loadMore }}
         empty={t.nobody}
       >
-        {(items) => <RecipientList of={items} />}
+        {(items) => <RecipientList members={items} />}
       </PagedList>
       {providers?.[0] && (
         <>
           <h2 class="h5">{t.providers}</h2>
-          <RecipientList of={providers} />
+          <RecipientList members={providers} />
         </>
       )}
     </Page>
   );
 }
 
-function RecipientList({ of: members }: { of: (Member & { label?: string })[] }): VNode {
+function RecipientList({ members }: { members: (Member & { label?: string })[] }): VNode {
   const { route } = useLocation();
   const buildingId = useBuilding().id;
   async function openConversation(userId: string): Promise<void> {

@@ -27,13 +27,13 @@ import { t } from "./words.ts";
 export default function ConversationView({ id }: { id: string }): VNode {
   const conversation = useApi("/conversations/{id}", { path: { id } });
   return (
-    <WhenLoaded from={conversation}>
-      {(data) => <ConversationDetails of={data} />}
+    <WhenLoaded query={conversation}>
+      {(data) => <ConversationDetails conversation={data} />}
     </WhenLoaded>
   );
 }
 
-function ConversationDetails({ of: conversation }: { of: Conversation }): VNode {
+function ConversationDetails({ conversation }: { conversation: Conversation }): VNode {
   const { me } = usePerson();
   const path = { id: conversation.id };
   const messages = useList("/conversations/{id}/messages", { path });
@@ -64,15 +64,15 @@ function ConversationDetails({ of: conversation }: { of: Conversation }): VNode 
         partner?.userId && !secondPartner && <BlockButton userId={partner.userId} />
       }
     >
-      <LoadEarlierButton more={messages.more} />
-      <WhenLoaded from={messages}>
+      <LoadEarlierButton loadMore={messages.loadMore} />
+      <WhenLoaded query={messages}>
         {(items) => (
           <div role="log" class="d-flex flex-column gap-2 mb-3">
             {items.length === 0 && <EmptyState>{t.empty}</EmptyState>}
             {items.toReversed().map((message) => (
               <Bubble
                 key={message.id}
-                of={message}
+                message={message}
                 isOwn={message.senderId === me.id}
                 files={getFiles(message)}
               />
@@ -87,10 +87,10 @@ function ConversationDetails({ of: conversation }: { of: Conversation }): VNode 
             submit={common.send}
             onSubmit={send}
             explain={explain}
-            clears
+            resetsOnSuccess
           >
             <TextArea name="body" label={t.message} rows={2} maxLength={5_000} />
-            <PhotoPicker of={photos} />
+            <PhotoPicker photos={photos} />
           </Form>
         </Card>
       </div>
@@ -119,18 +119,18 @@ function useMarkRead({ id, unread }: Conversation, upTo: string | undefined): vo
 }
 
 const Bubble = ({
-  of: message,
+  message,
   isOwn,
   files,
 }: {
-  of: Message;
+  message: Message;
   isOwn: boolean;
   files: GalleryFile[];
 }): VNode => (
   <article
     class={`bubble rounded-3 border px-3 pt-2 pb-1 ${isOwn ? "own align-self-end" : "bg-body align-self-start"}`}
   >
-    <ContentBody of={message} files={files} />
+    <ContentBody content={message} files={files} />
     <div class="d-flex flex-wrap align-items-center column-gap-2 small text-body-secondary">
       {isOwn ? t.you : message.senderName} · {formatTimeAgo(message.createdAt)}
       {message.status === "visible" &&

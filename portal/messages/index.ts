@@ -6,11 +6,15 @@ const t = texts("menu/messages");
 
 export const messages: Feature = {
   views: [
-    { path: "/conversations", load: () => import("./list.tsx"), inBuilding: true },
-    { path: "/conversations/new", load: () => import("./begin.tsx"), inBuilding: true },
+    { path: "/conversations", load: () => import("./list.tsx"), needsBuilding: true },
+    {
+      path: "/conversations/new",
+      load: () => import("./begin.tsx"),
+      needsBuilding: true,
+    },
     {
       path: "/conversations/:id",
-      record: "/conversations/{id}",
+      recordRoute: "/conversations/{id}",
       load: () => import("./conversation.tsx"),
     },
   ],
@@ -20,9 +24,9 @@ export const messages: Feature = {
       icon: MessageCircle,
       text: () => t.messages,
       group: "home",
-      tab: 5,
+      tabOrder: 5,
       unread: "messages",
-      isFor: ({ building }) => building !== undefined,
+      isVisible: ({ building }) => building !== undefined,
     },
   ],
 };

@@ -30,7 +30,7 @@ export default function Conversations(): VNode {
       }
     >
       <PagedList
-        from={{ ...list, data: startedConversations }}
+        query={{ ...list, data: startedConversations }}
         empty={me.memberships.length > 0 ? t.none : t.noneYet}
       >
         {(items) => (
@@ -39,7 +39,7 @@ export default function Conversations(): VNode {
               <Row
                 key={conversation.id}
                 title={getConversationTitle(conversation, me.id)}
-                picture={<ConversationAvatar of={conversation} />}
+                picture={<ConversationAvatar conversation={conversation} />}
                 href={`/app/conversations/${conversation.id}`}
                 aside={
                   conversation.unread > 0 && (
@@ -47,7 +47,7 @@ export default function Conversations(): VNode {
                   )
                 }
               >
-                <LastMessage of={conversation} />
+                <LastMessage conversation={conversation} />
                 {[
                   buildings.length > 1 &&
                     buildings.find(({ id }) => id === conversation.buildingId)?.name,
@@ -65,9 +65,9 @@ export default function Conversations(): VNode {
 }
 
 function LastMessage({
-  of: { lastMessage, participants, unread },
+  conversation: { lastMessage, participants, unread },
 }: {
-  of: Conversation;
+  conversation: Conversation;
 }): VNode | null {
   const { me } = usePerson();
   if (!lastMessage) return null;
@@ -80,7 +80,7 @@ function LastMessage({
   );
 }
 
-function ConversationAvatar({ of: conversation }: { of: Conversation }): VNode {
+function ConversationAvatar({ conversation }: { conversation: Conversation }): VNode {
   const [partner, secondPartner] = listOtherParticipants(conversation, usePerson().me.id);
   if (partner && !secondPartner)
     return <Avatar name={partner.name} userId={partner.userId} />;

@@ -29,15 +29,15 @@ export default function Cases(): VNode {
     <Page title={t.moderation}>
       <Tabs
         label={t.moderation}
-        of={[
+        tabs={[
           ["/app/moderation", t.pending],
           ["/app/moderation?all=1", common.all],
         ]}
       />
-      <PagedList from={cases} empty={t.none}>
+      <PagedList query={cases} empty={t.none}>
         {(items) =>
           items.map((item) => (
-            <CaseCard key={item.id} of={item} files={getFiles(item.content)} />
+            <CaseCard key={item.id} item={item} files={getFiles(item.content)} />
           ))
         }
       </PagedList>
@@ -46,7 +46,7 @@ export default function Cases(): VNode {
   );
 }
 
-function CaseCard({ of: item, files }: { of: Case; files: GalleryFile[] }): VNode {
+function CaseCard({ item, files }: { item: Case; files: GalleryFile[] }): VNode {
   const { content, contentType, status } = item;
   const reasonLabels: Readonly<Record<string, string>> = {
     ...reasons,
@@ -80,7 +80,7 @@ function CaseCard({ of: item, files }: { of: Case; files: GalleryFile[] }): VNod
             </a>
           )}
           <div class="prose">{content.body}</div>
-          <Gallery of={files} />
+          <Gallery files={files} />
         </blockquote>
       )}
       {item.reporterNotes?.map(({ note }) => (
@@ -95,7 +95,7 @@ function CaseCard({ of: item, files }: { of: Case; files: GalleryFile[] }): VNod
         </p>
       )}
       <div class="d-flex flex-wrap gap-2">
-        {status === "pending" && <DecisionButtons of={item} />}
+        {status === "pending" && <DecisionButtons item={item} />}
         {content.authorId && status !== "approved" && (
           <SilenceButton userId={content.authorId} name={content.authorName} />
         )}
@@ -104,7 +104,7 @@ function CaseCard({ of: item, files }: { of: Case; files: GalleryFile[] }): VNod
   );
 }
 
-function DecisionButtons({ of: { id, version } }: { of: Case }): VNode {
+function DecisionButtons({ item: { id, version } }: { item: Case }): VNode {
   // Send the case's version, so that the decision is rejected if the author has changed the text since the manager read
   // it.
   const decide = (

@@ -5,14 +5,16 @@ import type { Feature } from "../shell/feature.ts";
 const t = texts("menu/moderation");
 
 export const moderation: Feature = {
-  views: [{ path: "/moderation", load: () => import("./cases.tsx"), inBuilding: true }],
+  views: [
+    { path: "/moderation", load: () => import("./cases.tsx"), needsBuilding: true },
+  ],
   menu: [
     {
       path: "/moderation",
       icon: ShieldCheck,
       text: () => t.moderation,
       group: "office",
-      isFor: ({ isManager }) => isManager,
+      isVisible: ({ isManager }) => isManager,
     },
   ],
 };

@@ -61,11 +61,13 @@ export function MoneyPage({
       title={t.money}
       printTitle={printTitle}
       wide
-      actions={<ScopeSwitch otherPath={allBuildingsView ? undefined : toPath("fees")} />}
+      actions={
+        <ScopeSwitch allBuildingsPath={allBuildingsView ? undefined : toPath("fees")} />
+      }
     >
       <Tabs
         label={t.money}
-        of={
+        tabs={
           activeAllBuildingsView
             ? ALL_BUILDINGS_TABS.map((name) => [link(toPath(name)), tabs[name]])
             : TABS.filter((name) => installed.marketplace || name !== "providers").map(
@@ -75,7 +77,7 @@ export function MoneyPage({
       />
       {activeAllBuildingsView ?? (
         <div class={wide ? "" : "page"}>
-          <WhenLoaded from={settings}>{children}</WhenLoaded>
+          <WhenLoaded query={settings}>{children}</WhenLoaded>
         </div>
       )}
     </Page>
@@ -93,7 +95,7 @@ export const WithCurrency = (props: {
   buildingId: string;
   children: (currency: string) => ComponentChildren;
 }): VNode => (
-  <WhenLoaded from={useSettings(props.buildingId)}>
+  <WhenLoaded query={useSettings(props.buildingId)}>
     {({ currency }) =>
       currency ? props.children(currency) : <SetUpFirst>{t.needsCurrency}</SetUpFirst>
     }

@@ -73,11 +73,11 @@ function Steps({ settings }: { settings: BillingSettings }): VNode {
           </a>
         </p>
       )}
-      <WhenLoaded from={overview}>
+      <WhenLoaded query={overview}>
         {({ items: [figures] }) => (
-          <WhenLoaded from={runs}>
+          <WhenLoaded query={runs}>
             {(runPage) => (
-              <WhenLoaded from={statements}>
+              <WhenLoaded query={statements}>
                 {(statementPage) =>
                   figures?.money ? (
                     <StepRows

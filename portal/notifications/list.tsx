@@ -22,11 +22,11 @@ export default function Notifications(): VNode {
         )
       }
     >
-      <PagedList from={list} empty={t.none}>
+      <PagedList query={list} empty={t.none}>
         {(items) => (
           <Rows>
             {items.map((notification) => (
-              <NotificationRow key={notification.id} of={notification} />
+              <NotificationRow key={notification.id} notification={notification} />
             ))}
           </Rows>
         )}
@@ -36,9 +36,9 @@ export default function Notifications(): VNode {
 }
 
 function NotificationRow({
-  of: { id, title, body, subject, readAt, createdAt },
+  notification: { id, title, body, subject, readAt, createdAt },
 }: {
-  of: Notification;
+  notification: Notification;
 }): VNode {
   const href = subject ? getSubjectPath(subject) : undefined;
   const markRead = (): Promise<unknown> =>

@@ -90,20 +90,25 @@ export function Activity({ figures }: { figures: Figures[] }): VNode | null {
           </Card>
         )}
         {tickets.length === figures.length && (
-          <TicketCharts all={tickets} weeks={weeks} period={period} />
+          <TicketCharts ticketStats={tickets} weeks={weeks} period={period} />
         )}
-        <Ranking title={t.roomsUsed} rows={rooms} whole={1} note={t.shareOfHours} />
+        <Ranking
+          title={t.roomsUsed}
+          rows={rooms}
+          fullBarValue={1}
+          note={t.shareOfHours}
+        />
       </div>
     </>
   );
 }
 
 function TicketCharts({
-  all: ticketStats,
+  ticketStats,
   weeks,
   period,
 }: {
-  all: NonNullable<NonNullable<Figures["activity"]>["tickets"]>[];
+  ticketStats: NonNullable<NonNullable<Figures["activity"]>["tickets"]>[];
   weeks: Period[];
   period: string;
 }): VNode {
@@ -175,7 +180,7 @@ function Ranking(props: {
   title: string;
   note?: string;
   /** The value that fills a bar's whole width. The default is the largest value in `rows`. */
-  whole?: number;
+  fullBarValue?: number;
   rows: { name: string; href: string; value: number; text?: string }[];
 }): VNode | null {
   if (props.rows.length === 0) return null;
@@ -190,7 +195,9 @@ function Ranking(props: {
           <span>{name}</span> <small>{text}</small>
           <span
             class="figure-bar"
-            style={{ width: `${(100 * value) / (props.whole ?? rows[0]?.value ?? 1)}%` }}
+            style={{
+              width: `${(100 * value) / (props.fullBarValue ?? rows[0]?.value ?? 1)}%`,
+            }}
           />
         </a>
       ))}

@@ -6,11 +6,11 @@ const t = texts("menu/overview");
 
 export const overview: Feature = {
   views: [
-    { path: "/overview", load: () => import("./overview.tsx"), inBuilding: true },
+    { path: "/overview", load: () => import("./overview.tsx"), needsBuilding: true },
     {
       path: "/overview/receivables",
       load: () => import("./receivables.tsx"),
-      inBuilding: true,
+      needsBuilding: true,
     },
   ],
   menu: [
@@ -19,8 +19,8 @@ export const overview: Feature = {
       icon: ChartColumn,
       text: () => t.overview,
       group: "office",
-      tab: 1.5,
-      isFor: ({ isManager }) => isManager,
+      tabOrder: 1.5,
+      isVisible: ({ isManager }) => isManager,
     },
   ],
 };

@@ -49,7 +49,7 @@ async function loadFigures(ids: string[], timeZone: string): Promise<Figures[]> 
 }
 
 export default function Overview(): VNode {
-  const { shown: shownBuildings } = useScope();
+  const { shownBuildings } = useScope();
   const ids = shownBuildings.map(({ id }) => id);
   // Use the current building's time zone, because the ticket desk interprets the dates in this view's links in that
   // zone too.
@@ -60,13 +60,13 @@ export default function Overview(): VNode {
   });
   return (
     <Page title={t.overview} wide actions={<ScopeSwitch />}>
-      <WhenLoaded from={figures}>{(data) => <Summary figures={data} />}</WhenLoaded>
+      <WhenLoaded query={figures}>{(data) => <Summary figures={data} />}</WhenLoaded>
     </Page>
   );
 }
 
 function Summary({ figures }: { figures: Figures[] }): VNode {
-  const { link, isEverywhere, shown: shownBuildings } = useScope();
+  const { link, isEverywhere, shownBuildings } = useScope();
   const hasMoney = figures.every((buildingFigures) => buildingFigures.money);
   const hasTickets = figures.every((buildingFigures) => buildingFigures.tickets);
   const isComplete =
@@ -91,7 +91,7 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
               label={t.overdue}
               href={link(RECEIVABLES_PATH, { currency: sums.currency, age: "overdue" })}
               value={formatMoney(sumOverdue(sums), sums.currency)}
-              isPressing={sumOverdue(sums) > 0}
+              isUrgent={sumOverdue(sums) > 0}
             />
           </>
         ))}
@@ -110,14 +110,14 @@ function Summary({ figures }: { figures: Figures[] }): VNode {
                 label={label}
                 href={link("/app/desk", TICKET_FILTERS[kind])}
                 value={count.toLocaleString(locale())}
-                isPressing={count > 0 && (kind === "overdue" || kind === "urgent")}
+                isUrgent={count > 0 && (kind === "overdue" || kind === "urgent")}
               />
             );
           })}
       </div>
       {figures.length > 1 && <BuildingTable figures={figures} />}
       {currencies.map((sums) => (
-        <Charts key={sums.currency} of={sums} />
+        <Charts key={sums.currency} totals={sums} />
       ))}
       <Activity figures={figures} />
       {hasMoney && currencies.length === 0 && (
@@ -138,20 +138,24 @@ const Tile = (props: {
   label: string;
   value: string;
   href: string;
-  isPressing?: boolean;
+  isUrgent?: boolean;
 }): VNode => (
   <a
     class="card card-body justify-content-between text-decoration-none"
     href={props.href}
   >
     <span class="small text-body-secondary">{props.label}</span>
-    <span class={`fs-5 fw-semibold ${props.isPressing ? "text-danger-emphasis" : ""}`}>
+    <span class={`fs-5 fw-semibold ${props.isUrgent ? "text-danger-emphasis" : ""}`}>
       {props.value}
     </span>
   </a>
 );
 
-function Charts({ of: { currency, arrears, months } }: { of: CurrencyTotals }): VNode {
+function Charts({
+  totals: { currency, arrears, months },
+}: {
+  totals: CurrencyTotals;
+}): VNode {
   const { link } = useScope();
   const ticks = {
     not_due: "",

@@ -24,7 +24,7 @@ type ReceivableRow = ResponseBody<
 async function loadRows(
   buildings: Building[],
   month: string | undefined,
-): Promise<{ rows: ReceivableRow[]; isCut: boolean }> {
+): Promise<{ rows: ReceivableRow[]; isTruncated: boolean }> {
   const rows: ReceivableRow[] = [];
   let isTruncated = false;
   for (const building of buildings) {
@@ -41,12 +41,12 @@ async function loadRows(
     );
     isTruncated ||= isMore;
   }
-  return { rows, isCut: isTruncated };
+  return { rows, isTruncated };
 }
 
 export default function Receivables(): VNode {
   const { month, age, currency } = useLocation().query;
-  const { shown: shownBuildings, link } = useScope();
+  const { shownBuildings, link } = useScope();
   const rowsQuery = useQuery({
     queryKey: ["receivables", shownBuildings, month],
     queryFn: () => loadRows(shownBuildings, month),
@@ -61,8 +61,8 @@ export default function Receivables(): VNode {
         .join(": ");
   return (
     <Page title={title} back={link("/app/overview")} wide actions={<ScopeSwitch />}>
-      <WhenLoaded from={rowsQuery}>
-        {({ rows, isCut: isTruncated }) => (
+      <WhenLoaded query={rowsQuery}>
+        {({ rows, isTruncated }) => (
           <>
             {isTruncated && <p class="alert alert-warning">{t.cut}</p>}
             <DataTable

@@ -73,7 +73,7 @@ export function ConnectedAccountCard({
           {renderButton(onboarding.openAccount)}
         </>
       ) : (
-        <WhenLoaded from={accountQuery}>
+        <WhenLoaded query={accountQuery}>
           {({ status, missing }) => (
             <>
               <p role="status">

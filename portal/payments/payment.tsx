@@ -54,7 +54,7 @@ export default function PaymentPage({ id }: { id: string }): VNode {
   )?.timeZone;
   return (
     <Page title={t.payment} {...(backPath && { back: backPath })}>
-      <WhenLoaded from={paymentQuery}>
+      <WhenLoaded query={paymentQuery}>
         {(payment) => (
           <Card>
             <Purchase payment={payment} zone={zone} />

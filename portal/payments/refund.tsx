@@ -22,7 +22,7 @@ const explain = texts("payments/refunding/explain");
  */
 function UpcomingRefunds({ payment: { id, currency } }: { payment: Payment }): VNode {
   return (
-    <WhenLoaded from={useApi("/payments/{id}/refund-preview", { path: { id } })}>
+    <WhenLoaded query={useApi("/payments/{id}/refund-preview", { path: { id } })}>
       {({ promised, underWay }) => (
         <>
           {promised > 0 && (
@@ -121,7 +121,7 @@ export function CardPayments({
 }): VNode {
   return (
     <WhenLoaded
-      from={useAllPages("/payments", {
+      query={useAllPages("/payments", {
         query: { subjectId: invoice.subject.id, status: "succeeded" },
       })}
     >

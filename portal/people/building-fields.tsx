@@ -3,7 +3,7 @@ import type { Building } from "../api/api.ts";
 import { Field } from "../ui/fields.tsx";
 import { t } from "./words.ts";
 
-export const BuildingFields = ({ of: building }: { of?: Building }): VNode => (
+export const BuildingFields = ({ building }: { building?: Building }): VNode => (
   <>
     <Field name="name" label={t.buildingName} initial={building?.name} maxLength={120} />
     <Field name="address" label={t.address} initial={building?.address} maxLength={300} />

@@ -21,7 +21,7 @@ import { t } from "./words.ts";
 /** Shows the building with this `id`, or the currently selected building if there is no `id`. */
 export default function BuildingView({ id }: { id?: string }): VNode {
   const { route } = useLocation();
-  const { me, building, buildings, choose: selectBuilding, isResident } = usePerson();
+  const { me, building, buildings, selectBuilding, isResident } = usePerson();
   const isUsersBuilding = buildings.some((candidate) => candidate.id === id);
   // Select the building and remove its id from the URL. If the id stayed, it would override the user's next choice of a
   // building.
@@ -38,13 +38,13 @@ export default function BuildingView({ id }: { id?: string }): VNode {
   return (
     <Page
       title={details?.name ?? t.building}
-      actions={canEdit && <EditBuilding of={details} />}
+      actions={canEdit && <EditBuilding building={details} />}
     >
-      <WhenLoaded from={buildingQuery}>
+      <WhenLoaded query={buildingQuery}>
         {({ address, contact, findable, timeZone }) => (
           <Card>
             <FactList
-              of={[
+              facts={[
                 [t.address, address],
                 [t.contact, contact ?? t.noContact],
                 [t.timeZone, canEdit && timeZone],
@@ -57,7 +57,7 @@ export default function BuildingView({ id }: { id?: string }): VNode {
       {canEdit && <CommonAreas id={details.id} />}
       {canEdit && (
         <div class="d-flex flex-wrap gap-2 my-4">
-          <CorrectTimeZone of={details} />
+          <CorrectTimeZone building={details} />
           {isAdmin(me) && <RemoveBuilding id={details.id} />}
         </div>
       )}
@@ -67,7 +67,7 @@ export default function BuildingView({ id }: { id?: string }): VNode {
   );
 }
 
-function EditBuilding({ of: building }: { of: Building }): VNode {
+function EditBuilding({ building }: { building: Building }): VNode {
   const save = ({ text, optional, has }: FormValues): Promise<unknown> =>
     patchChanges("/buildings/{id}", {
       stored: building,
@@ -82,7 +82,7 @@ function EditBuilding({ of: building }: { of: Building }): VNode {
     });
   return (
     <DialogButton title={common.edit} submit={common.save} isEditing onSubmit={save}>
-      <BuildingFields of={building} />
+      <BuildingFields building={building} />
       <CheckField name="findable" label={t.searchable} initial={building.findable} />
     </DialogButton>
   );

@@ -31,7 +31,7 @@ export default function Claim(): VNode {
   };
   return (
     <Page title={t.find} back="/app/join">
-      <Offers ask={submitClaim} />
+      <Offers submitClaim={submitClaim} />
       <Card>
         <Form
           submit={t.searchBuilding}
@@ -49,13 +49,13 @@ export default function Claim(): VNode {
           />
         </Form>
       </Card>
-      {q && <BuildingResults q={q} ask={submitClaim} />}
+      {q && <BuildingResults q={q} submitClaim={submitClaim} />}
       <OwnFlats />
     </Page>
   );
 }
 
-function Offers({ ask: submitClaim }: { ask: SubmitClaim }): VNode | null {
+function Offers({ submitClaim }: { submitClaim: SubmitClaim }): VNode | null {
   const offers = useAllPages("/residencies/offers").data;
   if (!offers?.length) return null;
   return (
@@ -86,12 +86,12 @@ function Offers({ ask: submitClaim }: { ask: SubmitClaim }): VNode | null {
 
 const BuildingResults = ({
   q,
-  ask: submitClaim,
+  submitClaim,
 }: {
   q: string;
-  ask: SubmitClaim;
+  submitClaim: SubmitClaim;
 }): VNode => (
-  <WhenLoaded from={useApi("/buildings/search", { query: { q } })}>
+  <WhenLoaded query={useApi("/buildings/search", { query: { q } })}>
     {({ items }) =>
       items.length === 0 ? (
         <EmptyState>{t.noBuilding}</EmptyState>
@@ -105,7 +105,7 @@ const BuildingResults = ({
                 <DialogButton
                   title={t.liveHere}
                   submit={common.send}
-                  opener="primary"
+                  openerKind="primary"
                   draft={`claim/${id}`}
                   explain={explain}
                   onSubmit={(values) =>

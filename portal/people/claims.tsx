@@ -12,7 +12,7 @@ export default function Claims(): VNode {
   const claims = useList("/residencies", { query: { buildingId, status: "pending" } });
   return (
     <PeoplePage>
-      <PagedList from={claims} empty={t.noClaims}>
+      <PagedList query={claims} empty={t.noClaims}>
         {(items) => (
           <Rows>
             {items.map(({ id, claimant, unitName, relation, createdAt }) => (

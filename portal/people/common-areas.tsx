@@ -42,8 +42,8 @@ export function CommonAreas({ id }: { id: string }): VNode {
       <DialogButton
         title={t.addUsualAreas}
         submit={common.save}
-        opener="primary"
-        onSubmit={({ all: getAll }) => addAreas(id, getAll("area"))}
+        openerKind="primary"
+        onSubmit={({ getAll }) => addAreas(id, getAll("area"))}
       >
         <DefaultAreasField />
       </DialogButton>
@@ -61,7 +61,7 @@ export function CommonAreas({ id }: { id: string }): VNode {
           <Field name="name" label={t.buildingName} help={t.areasHelp} maxLength={120} />
         </DialogButton>
       </Heading>
-      <PagedList from={areas} empty={empty}>
+      <PagedList query={areas} empty={empty}>
         {(items) => (
           <Rows>
             {items.map((area) => (

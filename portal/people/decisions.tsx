@@ -10,7 +10,7 @@ import { explain } from "./explain.ts";
 import { FirstDayField, LastDayField, RelationField, readRelation } from "./parts.tsx";
 import { t } from "./words.ts";
 
-export function ResidencyActions({ of: residency }: { of: Residency }): VNode | null {
+export function ResidencyActions({ residency }: { residency: Residency }): VNode | null {
   const path = { id: residency.id };
   if (residency.status === "rejected") return null;
   if (residency.status === "pending")
@@ -18,7 +18,7 @@ export function ResidencyActions({ of: residency }: { of: Residency }): VNode | 
       <>
         <DialogButton
           title={t.confirm}
-          opener="primary"
+          openerKind="primary"
           explain={explain}
           onSubmit={({ optional }) =>
             api.post("/residencies/{id}/verify", {
@@ -30,7 +30,11 @@ export function ResidencyActions({ of: residency }: { of: Residency }): VNode | 
           <p>{t.confirmHelp}</p>
           <FirstDayField />
         </DialogButton>
-        <RejectButton of={residency} title={t.reject} step="/residencies/{id}/reject" />
+        <RejectButton
+          residency={residency}
+          title={t.reject}
+          route="/residencies/{id}/reject"
+        />
       </>
     );
   if (residency.status === "ended" || residency.status === "revoked")
@@ -54,7 +58,7 @@ export function ResidencyActions({ of: residency }: { of: Residency }): VNode | 
     );
   return (
     <>
-      <MoveOut of={residency} />
+      <MoveOut residency={residency} />
       <DialogButton
         title={common.edit}
         isEditing
@@ -76,12 +80,16 @@ export function ResidencyActions({ of: residency }: { of: Residency }): VNode | 
         <FirstDayField initial={residency.from} />
         {residency.to && <CheckField name="stays" label={t.stays} />}
       </DialogButton>
-      <RejectButton of={residency} title={t.revoke} step="/residencies/{id}/revoke" />
+      <RejectButton
+        residency={residency}
+        title={t.revoke}
+        route="/residencies/{id}/revoke"
+      />
     </>
   );
 }
 
-export const MoveOut = ({ of: { id, to } }: { of: Residency }): VNode => (
+export const MoveOut = ({ residency: { id, to } }: { residency: Residency }): VNode => (
   <DialogButton
     title={t.moveOut}
     submit={common.save}
@@ -96,18 +104,18 @@ export const MoveOut = ({ of: { id, to } }: { of: Residency }): VNode => (
 );
 
 const RejectButton = (props: {
-  of: Residency;
+  residency: Residency;
   title: string;
-  step: "/residencies/{id}/reject" | "/residencies/{id}/revoke";
+  route: "/residencies/{id}/reject" | "/residencies/{id}/revoke";
 }): VNode => (
   <DialogButton
     title={props.title}
     kind="danger"
-    draft={`refusal/${props.of.id}`}
+    draft={`refusal/${props.residency.id}`}
     explain={explain}
     onSubmit={({ text }) =>
-      api.post(props.step, {
-        path: { id: props.of.id },
+      api.post(props.route, {
+        path: { id: props.residency.id },
         body: { reason: text("reason") },
       })
     }

@@ -36,11 +36,11 @@ export const Deputies = (): VNode => (
     <Heading text={t.deputies}>
       <AppointDeputy />
     </Heading>
-    <PagedList from={useDeputies()} empty={t.noDeputies}>
+    <PagedList query={useDeputies()} empty={t.noDeputies}>
       {(deputies) => (
         <Rows>
           {deputies.map((deputy) => (
-            <DeputyRow key={deputy.id} of={deputy} />
+            <DeputyRow key={deputy.id} deputy={deputy} />
           ))}
         </Rows>
       )}
@@ -115,7 +115,7 @@ function CandidateFields(): VNode {
           onChange={setBuildingId}
         />
       )}
-      <WhenLoaded from={members}>
+      <WhenLoaded query={members}>
         {() => (
           <Select
             name="person"
@@ -129,7 +129,11 @@ function CandidateFields(): VNode {
   );
 }
 
-function DeputyRow({ of: { id, displayName: name, from, to } }: { of: Deputy }): VNode {
+function DeputyRow({
+  deputy: { id, displayName: name, from, to },
+}: {
+  deputy: Deputy;
+}): VNode {
   const { timeZone } = useBuilding();
   const path = { id };
   const changeLastDay = ({ text }: FormValues): Promise<unknown> =>

@@ -31,12 +31,12 @@ const readNumber = (
   optional(name) === undefined ? undefined : Math.round(Number(optional(name)) * scale);
 
 const AreaField = ({
-  of: flat,
+  flat,
   ...field
 }: {
   name: string;
   label: string;
-  of: Household | undefined;
+  flat: Household | undefined;
 }): VNode => (
   <NumberField
     {...field}
@@ -61,7 +61,7 @@ export const ValidFromField = (
   />
 );
 
-function FlatFields({ of: flat }: { of?: Household }): VNode {
+function FlatFields({ flat }: { flat?: Household }): VNode {
   const feeShare = fromHundredths(flat?.billing?.feeShare);
   // The sum of the other flats' shares is shown as a hint of the scale. An import may have multiplied all shares, so
   // they can differ from the manager's own list.
@@ -105,7 +105,7 @@ function FlatFields({ of: flat }: { of?: Household }): VNode {
           optional
         />
       )}
-      {installed.billing && <AreaField name="area" label={t.area} of={flat} />}
+      {installed.billing && <AreaField name="area" label={t.area} flat={flat} />}
       {installed.billing && flat && <ValidFromField />}
       {installed.billing && (
         <Field
@@ -168,10 +168,10 @@ export function AddFlat(): VNode {
 }
 
 export function EditFlat({
-  of: flat,
+  flat,
   buildingId,
 }: {
-  of: Household;
+  flat: Household;
   buildingId: string;
 }): VNode {
   async function save(values: FormValues): Promise<void> {
@@ -197,12 +197,12 @@ export function EditFlat({
       onSubmit={save}
       explain={explain}
     >
-      <FlatFields of={flat} />
+      <FlatFields flat={flat} />
     </DialogButton>
   );
 }
 
-export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
+export function EnterAreas({ flats }: { flats: readonly Household[] }): VNode {
   const { id } = useBuilding();
   async function save(values: FormValues): Promise<void> {
     const units = flats.flatMap(({ unitId, billing }) => {
@@ -229,7 +229,7 @@ export function EnterAreas({ of: flats }: { of: readonly Household[] }): VNode {
             key={flat.unitId}
             name={flat.unitId}
             label={flat.unitName}
-            of={flat}
+            flat={flat}
           />
         ))}
       </div>

@@ -21,8 +21,8 @@ export function FlatRecords(flatIds: FlatIds): VNode {
     <>
       {installed.billing && <MoneyRecords {...flatIds} />}
       <Heading text={t.tickets} />
-      <PagedList from={tickets} empty={t.noTickets}>
-        {(items) => <TicketRows of={items} />}
+      <PagedList query={tickets} empty={t.noTickets}>
+        {(items) => <TicketRows tickets={items} />}
       </PagedList>
     </>
   );
@@ -39,7 +39,7 @@ function MoneyRecords(flatIds: FlatIds): VNode {
     <>
       <Payers {...flatIds} />
       <Heading text={t.invoices} />
-      <PagedList from={invoices} empty={noInvoices}>
+      <PagedList query={invoices} empty={noInvoices}>
         {(items) => <InvoiceRows invoices={items} />}
       </PagedList>
     </>
@@ -52,7 +52,7 @@ function Payers({ buildingId: id, unitId }: FlatIds): VNode {
     query: { unitId },
   });
   return (
-    <WhenLoaded from={accounts}>
+    <WhenLoaded query={accounts}>
       {(items) =>
         items.length > 0 && (
           <>

@@ -39,20 +39,20 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
     <>
       <AddPerson unitId={unitId} />
       <PrintCodes buildingId={buildingId} unitIds={[unitId]} help={t.codeHelp} />
-      <EditFlat of={flat} buildingId={buildingId} />
+      <EditFlat flat={flat} buildingId={buildingId} />
       <RemoveFlat id={unitId} lastDay={lastDay} />
     </>
   );
   return (
     <Page title={name ?? t.flat} back="/app/people" actions={actions} wide>
-      <WhenLoaded<unknown> from={isMissing ? removedUnits : flatQuery}>
+      <WhenLoaded<unknown> query={isMissing ? removedUnits : flatQuery}>
         {() =>
           name === undefined ? (
             <EmptyState>{errorMessages[404]}</EmptyState>
           ) : (
             <>
               <LostPayers
-                of={
+                payers={
                   flatQuery.data?.lostPayers.filter((payer) => payer.unitId === unitId) ??
                   []
                 }
@@ -61,7 +61,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
               {(!flat || lastDay) && (
                 <RestoreFlat id={unitId} lastDay={lastDay} isRemoved={!flat} />
               )}
-              {flat && <KeyFigures of={flat} />}
+              {flat && <KeyFigures flat={flat} />}
               <div class="row row-cols-1 row-cols-xl-2 gx-4">
                 <div>
                   <Heading text={t.people} />
@@ -70,7 +70,7 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
                       {flat.people.map((person) => (
                         <PersonRow
                           key={person.residencyId ?? person.contactId}
-                          of={person}
+                          person={person}
                         />
                       ))}
                     </Rows>
@@ -92,9 +92,9 @@ export default function Flat({ buildingId, unitId }: FlatIds): VNode {
 }
 
 function KeyFigures({
-  of: { floor, share, staircase, billing },
+  flat: { floor, share, staircase, billing },
 }: {
-  of: Household;
+  flat: Household;
 }): VNode {
   const balances = billing?.balances.map(({ balance, currency }) =>
     describeBalance(balance, currency),
@@ -147,7 +147,7 @@ function ClaimsAndFormerResidents(query: FlatIds): VNode | null {
             key={residency.id}
             title={residency.claimant?.displayName ?? t.nameless}
             href={`/app/residencies/${residency.id}`}
-            aside={<StatusBadge of={residency.status} />}
+            aside={<StatusBadge status={residency.status} />}
           >
             {describeStay(residency)}
           </Row>

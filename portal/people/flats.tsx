@@ -67,13 +67,13 @@ export default function Flats(): VNode {
   );
   return (
     <PeoplePage actions={actions}>
-      <LostPayers of={flatsQuery.data?.lostPayers ?? []} buildingId={id} />
-      <WhenLoaded from={flatsQuery}>
+      <LostPayers payers={flatsQuery.data?.lostPayers ?? []} buildingId={id} />
+      <WhenLoaded query={flatsQuery}>
         {(households) =>
           households.items.length === 0 ? (
             <EmptyState>{t.noFlats}</EmptyState>
           ) : (
-            <FlatTable of={households} />
+            <FlatTable households={households} />
           )
         }
       </WhenLoaded>
@@ -82,7 +82,11 @@ export default function Flats(): VNode {
   );
 }
 
-function FlatTable({ of: { items, totals, nextCursor } }: { of: Households }): VNode {
+function FlatTable({
+  households: { items, totals, nextCursor },
+}: {
+  households: Households;
+}): VNode {
   const { id } = useBuilding();
   const { path, query, route } = useLocation();
   const show = FILTER_NAMES.find((name) => name === query.show) ?? "allFlats";
@@ -141,7 +145,7 @@ function FlatTable({ of: { items, totals, nextCursor } }: { of: Households }): V
         toolbar={toolbar}
         actions={(selected) => (
           <>
-            {installed.billing && <EnterAreas of={selected} />}
+            {installed.billing && <EnterAreas flats={selected} />}
             <PrintCodes
               buildingId={id}
               unitIds={selected.map(({ unitId }) => unitId)}
@@ -183,7 +187,9 @@ function listColumns(
       id: "people",
       header: t.people,
       value: (flat) => listCurrentOccupants(flat).map(getOccupantName).join(", "),
-      cell: (flat) => <OccupantList of={listCurrentOccupants(flat)} href={href(flat)} />,
+      cell: (flat) => (
+        <OccupantList occupants={listCurrentOccupants(flat)} href={href(flat)} />
+      ),
     },
     {
       id: "floor",
@@ -241,10 +247,10 @@ const listMoneyColumns = (
   }));
 
 const OccupantList = ({
-  of: occupants,
+  occupants,
   href,
 }: {
-  of: Occupant[];
+  occupants: Occupant[];
   href: string;
 }): VNode => (
   <div class="d-flex flex-wrap column-gap-3">
@@ -255,7 +261,7 @@ const OccupantList = ({
           {getOccupantName(person)}
         </a>{" "}
         <span class="d-none d-md-inline">
-          <StatusBadge of={person.status} />
+          <StatusBadge status={person.status} />
         </span>
       </span>
     ))}

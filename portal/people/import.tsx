@@ -17,9 +17,9 @@ import { t } from "./words.ts";
 type ImportResult = ResponseBody<"post", "/buildings/{id}/import">;
 
 function Warnings({
-  of: warnings,
+  warnings,
 }: {
-  of: NonNullable<ImportResult["warnings"]>;
+  warnings: NonNullable<ImportResult["warnings"]>;
 }): VNode {
   const omitted = warnings.filter(({ code }) => code === "OWNER_OMITTED");
   const replaced = warnings.filter(({ code }) => code === "PERSON_REPLACED");
@@ -77,12 +77,12 @@ export default function Import(): VNode {
         help={importing.help}
         submit={importing.submit}
         canSkip
-        ask={({ warnings = [] }) => <Warnings of={warnings} />}
+        ask={({ warnings = [] }) => <Warnings warnings={warnings} />}
         onDone={onImported}
       >
         {({ units, people, residenciesChanged, shareFactor, areas }) => (
           <FactList
-            of={[
+            facts={[
               [t.flats, importing.counts(units)],
               [t.people, importing.counts(people)],
               [importing.areas, areas || undefined],

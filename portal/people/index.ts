@@ -6,22 +6,22 @@ const menu = texts("menu/people");
 
 export const people: Feature = {
   views: [
-    { path: "/people", load: () => import("./flats.tsx"), inBuilding: true },
-    { path: "/people/claims", load: () => import("./claims.tsx"), inBuilding: true },
-    { path: "/people/staff", load: () => import("./staff.tsx"), inBuilding: true },
+    { path: "/people", load: () => import("./flats.tsx"), needsBuilding: true },
+    { path: "/people/claims", load: () => import("./claims.tsx"), needsBuilding: true },
+    { path: "/people/staff", load: () => import("./staff.tsx"), needsBuilding: true },
     {
       path: "/people/removed",
       load: () => import("./removed-flats.tsx"),
-      inBuilding: true,
+      needsBuilding: true,
     },
-    { path: "/people/import", load: () => import("./import.tsx"), inBuilding: true },
+    { path: "/people/import", load: () => import("./import.tsx"), needsBuilding: true },
     { path: "/people/:buildingId/:unitId", load: () => import("./flat.tsx") },
     {
       path: "/residencies/:id",
-      record: "/residencies/{id}",
+      recordRoute: "/residencies/{id}",
       load: () => import("./residency.tsx"),
     },
-    { path: "/buildings", load: () => import("./building.tsx"), inBuilding: true },
+    { path: "/buildings", load: () => import("./building.tsx"), needsBuilding: true },
     { path: "/buildings/:id", load: () => import("./building.tsx") },
     { path: "/claim", load: () => import("./claim.tsx") },
   ],
@@ -31,14 +31,14 @@ export const people: Feature = {
       icon: Building2,
       text: () => menu.building,
       group: "home",
-      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+      isVisible: ({ isResident, isStaff }) => isResident || isStaff,
     },
     {
       path: "/people",
       icon: Users,
       text: () => menu.people,
       group: "office",
-      isFor: ({ isManager }) => isManager,
+      isVisible: ({ isManager }) => isManager,
     },
   ],
 };

@@ -12,10 +12,10 @@ import { t } from "./words.ts";
 
 export function InviteStaff({
   as: role,
-  opener: openerKind,
+  openerKind,
 }: {
   as: "staff" | "manager";
-  opener: ButtonKind;
+  openerKind: ButtonKind;
 }): VNode {
   const { id } = useBuilding();
   const invite = ({ text }: FormValues): Promise<unknown> =>
@@ -31,7 +31,7 @@ export function InviteStaff({
     <DialogButton
       title={title}
       submit={t.invite}
-      opener={openerKind}
+      openerKind={openerKind}
       draft={`invite/${id}/${role}`}
       explain={explain}
       onSubmit={invite}

@@ -16,10 +16,10 @@ interface Props {
   totals: ResponseBody<"get", "/buildings/{id}/people">["totals"];
 }
 
-const Progress = (props: { text: string; done: number; of: number }): VNode => (
+const Progress = (props: { text: string; sentCount: number; total: number }): VNode => (
   <label class="d-block fw-semibold mb-2">
     {props.text}
-    <progress class="joining d-block w-100" value={props.done} max={props.of} />
+    <progress class="joining d-block w-100" value={props.sentCount} max={props.total} />
   </label>
 );
 
@@ -27,7 +27,7 @@ export function InviteAll({
   buildingId: id,
   totals: { invited, toInvite },
 }: Props): VNode {
-  const [progress, setProgress] = useState<{ done: number; of: number }>();
+  const [progress, setProgress] = useState<{ sentCount: number; total: number }>();
   async function invite({ text, has }: FormValues): Promise<void> {
     const body = { locale: text("language"), again: toInvite === 0 || has("again") };
     let sentCount = 0;
@@ -38,7 +38,7 @@ export function InviteAll({
         api.post("/buildings/{id}/invitations", { path: { id }, body }),
       );
       sentCount += batch.invited;
-      setProgress({ done: sentCount, of: sentCount + batch.left });
+      setProgress({ sentCount, total: sentCount + batch.left });
       isFinished = batch.left === 0 || batch.invited === 0;
     }
     showToast(sentCount > 0 ? t.sent({ count: sentCount }) : t.noneSent);
@@ -46,7 +46,7 @@ export function InviteAll({
   return (
     <DialogButton
       title={toInvite > 0 ? t.inviteAll : t.remindAll}
-      opener={toInvite > 0 ? "primary" : "secondary"}
+      openerKind={toInvite > 0 ? "primary" : "secondary"}
       submit={t.sendInvitations}
       onSubmit={invite}
       onDone={() => setProgress(undefined)}
@@ -54,8 +54,8 @@ export function InviteAll({
       <p>{toInvite > 0 ? t.inviteAllHelp({ count: toInvite }) : t.remindHelp}</p>
       <LanguageField />
       {toInvite > 0 && invited > 0 && <CheckField name="again" label={t.remindToo} />}
-      {progress && progress.of > 0 && (
-        <Progress text={t.sent({ count: progress.done })} {...progress} />
+      {progress && progress.total > 0 && (
+        <Progress text={t.sent({ count: progress.sentCount })} {...progress} />
       )}
     </DialogButton>
   );

@@ -15,10 +15,10 @@ import { flatHref } from "./parts.tsx";
 import { t } from "./words.ts";
 
 export const LostPayers = ({
-  of: payers,
+  payers,
   buildingId,
 }: {
-  of: Households["lostPayers"];
+  payers: Households["lostPayers"];
   buildingId: string;
 }): VNode | null =>
   payers.length === 0 ? null : (

@@ -22,7 +22,7 @@ export function OwnFlats(): VNode | null {
             title={`${residency.unitName}, ${residency.buildingName}`}
             href={`/app/residencies/${residency.id}`}
             aside={
-              residency.status !== "verified" && <StatusBadge of={residency.status} />
+              residency.status !== "verified" && <StatusBadge status={residency.status} />
             }
           >
             {describeStay(residency)}

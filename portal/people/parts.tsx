@@ -29,7 +29,7 @@ const TONES: Partial<Record<Status, Tone>> = {
   rejected: "danger",
 };
 
-export const StatusBadge = ({ of: status }: { of: Status }): VNode => (
+export const StatusBadge = ({ status }: { status: Status }): VNode => (
   <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
@@ -57,7 +57,7 @@ export function PeoplePage(props: {
     <Page title={t.people} actions={props.actions} wide>
       <Tabs
         label={t.people}
-        of={[
+        tabs={[
           ["/app/people", t.flats],
           ["/app/people/claims", t.claims],
           ["/app/people/staff", t.staff],

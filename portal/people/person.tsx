@@ -32,7 +32,7 @@ import {
 import { readSamePerson, SamePersonQuestion } from "./same-person.tsx";
 import { t } from "./words.ts";
 
-const PersonFields = ({ of: person }: { of?: Occupant }): VNode => (
+const PersonFields = ({ person }: { person?: Occupant }): VNode => (
   <>
     <Field
       name="name"
@@ -62,7 +62,7 @@ const PersonFields = ({ of: person }: { of?: Occupant }): VNode => (
   </>
 );
 
-function EditFields({ of: person }: { of: Occupant }): VNode {
+function EditFields({ person }: { person: Occupant }): VNode {
   const [input, setInput] = useState({ name: "", from: "", dropsEmail: false });
   function readInput({ target }: Event): void {
     const data = new FormData((target as HTMLInputElement).form ?? undefined);
@@ -75,7 +75,7 @@ function EditFields({ of: person }: { of: Occupant }): VNode {
   return (
     // Listen in the capture phase, because the events that the form fires when it sets a field itself don't bubble.
     <div onInputCapture={readInput}>
-      <PersonFields of={person} />
+      <PersonFields person={person} />
       {person.name &&
         nameKey(input.name) !== nameKey(person.name) &&
         input.from > (person.from ?? "") && (
@@ -102,7 +102,7 @@ export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
   <DialogButton
     title={t.addPerson}
     submit={common.save}
-    opener="primary"
+    openerKind="primary"
     draft={`person/${id}`}
     explain={explain}
     onSubmit={(values) =>
@@ -117,14 +117,14 @@ export const AddPerson = ({ unitId: id }: { unitId: string }): VNode => (
   </DialogButton>
 );
 
-export function PersonRow({ of: person }: { of: Occupant }): VNode {
+export function PersonRow({ person }: { person: Occupant }): VNode {
   const { residencyId, contactId, email, phone, invitedAt, status, loginDeletedAt } =
     person;
   return (
     <Row
       title={
         <>
-          {getOccupantName(person)} <StatusBadge of={status} />
+          {getOccupantName(person)} <StatusBadge status={status} />
         </>
       }
       picture={<Avatar name={getOccupantName(person)} userId={person.userId} />}
@@ -146,7 +146,7 @@ export function PersonRow({ of: person }: { of: Occupant }): VNode {
       {status === "invited" && invitedAt && (
         <div>{t.invitedOn({ day: formatDay(invitedAt) })}</div>
       )}
-      {!residencyId && contactId && <ContactButtons of={person} id={contactId} />}
+      {!residencyId && contactId && <ContactButtons person={person} id={contactId} />}
     </Row>
   );
 }
@@ -158,7 +158,7 @@ const mayBeInvited = ({ email, status, invitedAt }: Occupant): boolean =>
   status !== "left" &&
   (invitedAt === null || Date.parse(invitedAt) + REINVITE_AFTER_MS < Date.now());
 
-function ContactButtons({ of: person, id }: { of: Occupant; id: string }): VNode {
+function ContactButtons({ person, id }: { person: Occupant; id: string }): VNode {
   const path = { id };
   async function invite(): Promise<void> {
     await api.post("/contacts/{id}/invite", { path, body: {} });
@@ -191,7 +191,7 @@ function ContactButtons({ of: person, id }: { of: Occupant; id: string }): VNode
         }
       >
         <p class="form-text">{t.editHelp({ hasFees: installed.billing })}</p>
-        <EditFields of={person} />
+        <EditFields person={person} />
       </DialogButton>
       <DialogButton
         class="btn-sm"

@@ -54,7 +54,7 @@ export function RemoveFlat({ id, lastDay }: FlatProps): VNode {
           />
         </>
       )}
-      <RemovalPreview among="units" id={id} />
+      <RemovalPreview collection="units" id={id} />
     </DialogButton>
   );
 }
@@ -111,24 +111,24 @@ export function RemoveBuilding({ id }: { id: string }): VNode {
       onSubmit={remove}
     >
       <p>{t.removeBuildingHelp}</p>
-      <RemovalPreview among="buildings" id={id} />
+      <RemovalPreview collection="buildings" id={id} />
     </DialogButton>
   );
 }
 
 const RemovalPreview = ({
-  among: collection,
+  collection,
   id,
 }: {
-  among: "units" | "buildings";
+  collection: "units" | "buildings";
   id: string;
 }): VNode => (
-  <WhenLoaded from={useApi(`/${collection}/{id}/retirement-preview`, { path: { id } })}>
+  <WhenLoaded query={useApi(`/${collection}/{id}/retirement-preview`, { path: { id } })}>
     {({ affected, openTickets }) => (
       <div class="mb-3">
         <input type="hidden" name="affected" value={JSON.stringify(affected)} />
         <FactList
-          of={[
+          facts={[
             [t.losingAccess, affected.residents || undefined],
             [t.losingEntry, affected.contacts || undefined],
             [t.losingClaim, affected.claims || undefined],

@@ -15,7 +15,7 @@ export default function RemovedFlats(): VNode {
   });
   return (
     <Page title={t.removedFlats} back="/app/people">
-      <PagedList from={flats} empty={t.noneRemoved}>
+      <PagedList query={flats} empty={t.noneRemoved}>
         {(items) => (
           <Rows>
             {items.map((flat) => (

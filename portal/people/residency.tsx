@@ -41,17 +41,20 @@ export default function ResidencyView({ id }: { id: string }): VNode {
   }, [data?.isContinued, back, route]);
   return (
     <Page title={data ? title : t.flat} back={back}>
-      <WhenLoaded from={residencyQuery}>
+      <WhenLoaded query={residencyQuery}>
         {(residency) => (
           <>
             <Card>
               <p role="status">
-                <StatusBadge of={residency.status} />{" "}
+                <StatusBadge status={residency.status} />{" "}
                 {!isManager && statusHints[residency.status]}
               </p>
               <FactList
-                of={[
-                  [t.flat, <FlatLabel key="flat" of={residency} isLink={isManager} />],
+                facts={[
+                  [
+                    t.flat,
+                    <FlatLabel key="flat" residency={residency} isLink={isManager} />,
+                  ],
                   [t.relation, relations[residency.relation]],
                   [t.email, residency.claimant?.email],
                   [t.phone, residency.claimant?.phone],
@@ -67,14 +70,14 @@ export default function ResidencyView({ id }: { id: string }): VNode {
               />
               <div class="d-flex flex-wrap gap-2 mt-3">
                 {isManager ? (
-                  <ResidencyActions of={residency} />
+                  <ResidencyActions residency={residency} />
                 ) : (
-                  <ResidentActions of={residency} />
+                  <ResidentActions residency={residency} />
                 )}
               </div>
             </Card>
             {isManager && residency.status === "pending" && (
-              <ListedOccupants of={residency} />
+              <ListedOccupants residency={residency} />
             )}
           </>
         )}
@@ -83,7 +86,13 @@ export default function ResidencyView({ id }: { id: string }): VNode {
   );
 }
 
-function FlatLabel({ of: residency, isLink }: { of: Residency; isLink: boolean }): VNode {
+function FlatLabel({
+  residency,
+  isLink,
+}: {
+  residency: Residency;
+  isLink: boolean;
+}): VNode {
   const name = `${residency.unitName}, ${residency.buildingName}`;
   return isLink ? (
     <a href={flatHref(residency.buildingId, residency.unitId)}>{name}</a>
@@ -92,9 +101,9 @@ function FlatLabel({ of: residency, isLink }: { of: Residency; isLink: boolean }
   );
 }
 
-function ResidentActions({ of: residency }: { of: Residency }): VNode {
+function ResidentActions({ residency }: { residency: Residency }): VNode {
   const { route } = useLocation();
-  const { choose: selectBuilding } = usePerson();
+  const { selectBuilding } = usePerson();
   async function openBuilding(): Promise<void> {
     await waitForBuildingAccess(residency.buildingId);
     route("/app/");
@@ -110,7 +119,7 @@ function ResidentActions({ of: residency }: { of: Residency }): VNode {
         }
       />
     );
-  if (residency.status === "upcoming") return <MoveOut of={residency} />;
+  if (residency.status === "upcoming") return <MoveOut residency={residency} />;
   if (residency.status !== "verified")
     return (
       <a class="btn btn-secondary" href="/app/claim">
@@ -122,7 +131,7 @@ function ResidentActions({ of: residency }: { of: Residency }): VNode {
       <ActionButton kind="primary" onClick={openBuilding}>
         {t.enter}
       </ActionButton>
-      <MoveOut of={residency} />
+      <MoveOut residency={residency} />
     </>
   );
 }
@@ -131,15 +140,15 @@ function ResidentActions({ of: residency }: { of: Residency }): VNode {
  * Lists the people who are already recorded for the claimed flat, so that the manager can compare the claim with them.
  */
 function ListedOccupants({
-  of: { buildingId: id, unitId, unitName },
+  residency: { buildingId: id, unitId, unitName },
 }: {
-  of: Residency;
+  residency: Residency;
 }): VNode {
   const flatQuery = useApi("/buildings/{id}/people", { path: { id }, query: { unitId } });
   return (
     <>
       <h2 class="h5 mt-4">{t.known({ flat: unitName })}</h2>
-      <WhenLoaded from={flatQuery}>
+      <WhenLoaded query={flatQuery}>
         {({ items: [flat] }) =>
           flat?.people.length ? (
             <Rows>
@@ -147,7 +156,7 @@ function ListedOccupants({
                 <Row
                   key={person.residencyId ?? person.contactId}
                   title={getOccupantName(person)}
-                  aside={<StatusBadge of={person.status} />}
+                  aside={<StatusBadge status={person.status} />}
                 >
                   {[describeStay(person), person.email].filter(Boolean).join(" · ")}
                 </Row>

@@ -29,7 +29,7 @@ export function RevokeRole(props: { userId: string; name: string; grant: Grant }
 }
 
 /** A button that revokes all of a user's manager and staff roles at once, for somebody who leaves the company. */
-export function RemoveEverywhere({ of: user }: { of: User }): VNode | null {
+export function RemoveEverywhere({ user }: { user: User }): VNode | null {
   const name = user.displayName;
   const grants = user.roles.filter(({ role }) => role === "manager" || role === "staff");
   if (grants.length < 2) return null;
@@ -70,7 +70,7 @@ function RevokeDialog({
   return (
     <DialogButton {...button} kind="danger" onSubmit={submit}>
       {children}
-      {needsSuccessor && <SuccessorField among={buildingIds} leavingId={userId} />}
+      {needsSuccessor && <SuccessorField buildingIds={buildingIds} leavingId={userId} />}
     </DialogButton>
   );
 }
@@ -114,10 +114,10 @@ async function revokeGrants(
 
 /** A select field for the successor. It offers the other managers of the given buildings, and the current user. */
 function SuccessorField({
-  among: buildingIds,
+  buildingIds,
   leavingId,
 }: {
-  among: string[];
+  buildingIds: string[];
   leavingId: string;
 }): VNode {
   const { me } = usePerson();
@@ -128,7 +128,7 @@ function SuccessorField({
     queryFn: () => Promise.all(buildingIds.map(loadStaff)),
   });
   return (
-    <WhenLoaded from={staffQuery}>
+    <WhenLoaded query={staffQuery}>
       {(staff) => {
         const managers = staff
           .flat()

@@ -22,17 +22,17 @@ export default function Staff(): VNode {
   const members = useList("/buildings/{id}/staff", { path: { id } });
   const actions = (
     <>
-      <InviteStaff as="staff" opener="primary" />
-      {canAppoint && <InviteStaff as="manager" opener="secondary" />}
+      <InviteStaff as="staff" openerKind="primary" />
+      {canAppoint && <InviteStaff as="manager" openerKind="secondary" />}
     </>
   );
   return (
     <PeoplePage actions={actions}>
-      <PagedList from={members} empty={t.nobody}>
+      <PagedList query={members} empty={t.nobody}>
         {(items) => (
           <Rows>
             {items.map((member) => (
-              <MemberRow key={member.userId} of={member} />
+              <MemberRow key={member.userId} member={member} />
             ))}
           </Rows>
         )}
@@ -47,9 +47,9 @@ export default function Staff(): VNode {
 }
 
 function MemberRow({
-  of: { userId, displayName: name, email, roles: memberRoles },
+  member: { userId, displayName: name, email, roles: memberRoles },
 }: {
-  of: Member;
+  member: Member;
 }): VNode {
   const { id } = useBuilding();
   const canAppoint = isAdmin(usePerson().me);
@@ -96,7 +96,7 @@ function Invitations({ id }: { id: string }): VNode | null {
   return (
     <>
       <h2 class="h5 mt-4">{t.invited}</h2>
-      <PagedList from={invitations} empty={t.nobody}>
+      <PagedList query={invitations} empty={t.nobody}>
         {(items) => (
           <Rows>
             {items.map((invite) => (

@@ -21,7 +21,7 @@ export const listZones = (current: string): Choices =>
     zone.replaceAll("_", " "),
   ]);
 
-export function CorrectTimeZone({ of: building }: { of: Building }): VNode {
+export function CorrectTimeZone({ building }: { building: Building }): VNode {
   async function save(values: FormValues): Promise<void> {
     const body = { timeZone: values.text("timeZone"), affected: readAffected(values) };
     if (body.timeZone !== building.timeZone)
@@ -34,12 +34,12 @@ export function CorrectTimeZone({ of: building }: { of: Building }): VNode {
       explain={explain}
       onSubmit={save}
     >
-      <TimeZoneFields of={building} />
+      <TimeZoneFields building={building} />
     </DialogButton>
   );
 }
 
-function TimeZoneFields({ of: building }: { of: Building }): VNode {
+function TimeZoneFields({ building }: { building: Building }): VNode {
   const [timeZone, setTimeZone] = useState(building.timeZone);
   const enabled = timeZone !== building.timeZone;
   const preview = useApi(
@@ -57,7 +57,7 @@ function TimeZoneFields({ of: building }: { of: Building }): VNode {
         onChange={setTimeZone}
       />
       {enabled && (
-        <WhenLoaded from={preview}>
+        <WhenLoaded query={preview}>
           {({ affected, openTickets: tickets }) => (
             <p>
               <input type="hidden" name="affected" value={JSON.stringify(affected)} />

@@ -19,14 +19,14 @@ const isPicture = ({ type }: GalleryFile): boolean => type.startsWith("image/");
  * new tab.
  */
 export function Gallery({
-  of: files,
+  files,
   size = "thumbnail",
-  below: renderCaption,
+  renderCaption,
 }: {
-  of: readonly GalleryFile[];
+  files: readonly GalleryFile[];
   /** The CSS class that sets the size of the thumbnails. */
   size?: string;
-  below?: (file: GalleryFile) => ComponentChildren;
+  renderCaption?: (file: GalleryFile) => ComponentChildren;
 }): VNode | null {
   const [viewedId, setViewedId] = useState<string>();
   function openViewer(event: MouseEvent, { id }: GalleryFile): void {

@@ -22,12 +22,12 @@ export interface PhotoSelection {
   files: readonly File[];
   set(files: readonly File[]): void;
   /** The position of the photo that is being uploaded, counted from 1. It is undefined while no upload runs. */
-  sending: number | undefined;
+  uploadingNumber: number | undefined;
   /**
    * Uploads the photos one after the other. If the user retries after a failure, idempotency keys prevent duplicates of
    * the photos that have already arrived.
    */
-  send<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
+  uploadAll<T>(upload: (file: File) => Promise<T>): Promise<T[]>;
 }
 
 /**
@@ -59,7 +59,7 @@ export function usePhotos(draft: string): PhotoSelection {
     }
     return results;
   }
-  return { files, set, sending: uploadingNumber, send: uploadAll };
+  return { files, set, uploadingNumber, uploadAll };
 }
 
 const isSameFile = (a: File, b: File): boolean => a.name === b.name && a.size === b.size;
@@ -78,7 +78,7 @@ const createAddHandler =
  * A compact photo picker with a single icon button. It needs no camera button, because phones offer the camera in their
  * file dialog.
  */
-export const PhotoButton = ({ of: photos }: { of: PhotoSelection }): VNode => (
+export const PhotoButton = ({ photos }: { photos: PhotoSelection }): VNode => (
   <PhotoInput
     icon={Camera}
     text={t.choose}
@@ -87,10 +87,10 @@ export const PhotoButton = ({ of: photos }: { of: PhotoSelection }): VNode => (
   />
 );
 
-export const PhotoPicker = ({ of: photos }: { of: PhotoSelection }): VNode => (
+export const PhotoPicker = ({ photos }: { photos: PhotoSelection }): VNode => (
   <div class="mb-3">
-    <ChosenPhotos of={photos} />
-    {photos.sending === undefined && (
+    <ChosenPhotos photos={photos} />
+    {photos.uploadingNumber === undefined && (
       <div class="d-flex flex-wrap gap-2">
         <PhotoInput
           icon={Camera}
@@ -105,9 +105,9 @@ export const PhotoPicker = ({ of: photos }: { of: PhotoSelection }): VNode => (
 );
 
 export function ChosenPhotos({
-  of: { files, set, sending: uploadingNumber },
+  photos: { files, set, uploadingNumber },
 }: {
-  of: PhotoSelection;
+  photos: PhotoSelection;
 }): VNode {
   const ref = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {

@@ -9,14 +9,14 @@ import { t } from "./words.ts";
 export type PictureChange = File | null | undefined;
 
 export function PictureField(props: {
-  stored: string | null | undefined;
+  storedUrl: string | null | undefined;
   change: PictureChange;
   onChange: (change: PictureChange) => void;
   class?: string;
   /** The placeholder to show while there is no picture. */
   children: ComponentChildren;
 }): VNode {
-  const { stored: storedUrl, change, onChange } = props;
+  const { storedUrl, change, onChange } = props;
   const newPictureUrl = useObjectUrl(change);
   const url = change === undefined ? storedUrl : newPictureUrl;
   return (

@@ -34,7 +34,7 @@ interface Audience {
  * the current building is addressed.
  */
 function readAudience(
-  getAll: FormValues["all"],
+  getAll: FormValues["getAll"],
   currentBuildingId: string,
   canChooseBuildings: boolean,
 ): Audience {
@@ -91,7 +91,7 @@ export default function Announce(): VNode {
 
   async function announce(values: FormValues): Promise<void> {
     const audience = readAudience(
-      values.all,
+      values.getAll,
       currentBuilding.id,
       ownBuildings.length > 1,
     );
@@ -136,7 +136,7 @@ export default function Announce(): VNode {
         >
           {!isManager && <p class="alert alert-warning">{t.isEmergency}</p>}
           <PostFields />
-          <PhotoPicker of={photos} />
+          <PhotoPicker photos={photos} />
           <div onInputCapture={updatePreview}>
             {isManager && (
               <div class="mb-3" hidden={previewAudience.isEmergency}>

@@ -13,7 +13,7 @@ import { findSections } from "./sections.ts";
 const t = texts("audience");
 
 export const FlatPicker = ({ id }: { id: string }): VNode => (
-  <WhenLoaded from={useHouseholds(id)}>
+  <WhenLoaded query={useHouseholds(id)}>
     {({ items }) => (
       <fieldset class="mb-3">
         <legend class="form-label fs-6">{t.flats}</legend>

@@ -33,13 +33,13 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
   return (
     <Card title={t.comments}>
       <ThreadSummary type="post" id={id} comments={comments.data} />
-      <LoadEarlierButton more={comments.more} />
-      <WhenLoaded from={comments}>
+      <LoadEarlierButton loadMore={comments.loadMore} />
+      <WhenLoaded query={comments}>
         {(items) =>
           items
             .toReversed()
             .map((comment) => (
-              <Comment key={comment.id} of={comment} files={getFiles(comment)} />
+              <Comment key={comment.id} comment={comment} files={getFiles(comment)} />
             ))
         }
       </WhenLoaded>
@@ -48,7 +48,7 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
           draft={`post/${id}/comment`}
           submit={common.send}
           explain={explain}
-          clears
+          resetsOnSuccess
           onSubmit={({ text }) =>
             api.post("/posts/{id}/comments", { path, body: { body: text("body") } })
           }
@@ -68,10 +68,10 @@ export function Comments({ post: { id, buildingId, expired } }: { post: Post }):
 }
 
 function Comment({
-  of: comment,
+  comment,
   files,
 }: {
-  of: PostComment;
+  comment: PostComment;
   files: GalleryFile[];
 }): VNode {
   const { me } = usePerson();
@@ -92,7 +92,7 @@ function Comment({
             {comment.editedAt && ` · ${t.edited}`}
           </span>
         </div>
-        <ContentBody of={comment} files={files} />
+        <ContentBody content={comment} files={files} />
         {body !== null && comment.status !== "removed" && (
           <div class="d-flex flex-wrap gap-2">
             {isOwn && (

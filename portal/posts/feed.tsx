@@ -39,26 +39,26 @@ export default function Feed(): VNode {
     >
       <Tabs
         label={t.posts}
-        of={[
+        tabs={[
           ["/app/posts", common.all],
           ["/app/posts?kind=announcement", t.announcements],
         ]}
       />
-      <PagedList from={{ ...feed, data: posts }} empty={t.none}>
-        {(items) => items.map((post) => <PostTeaser key={post.id} of={post} />)}
+      <PagedList query={{ ...feed, data: posts }} empty={t.none}>
+        {(items) => items.map((post) => <PostTeaser key={post.id} post={post} />)}
       </PagedList>
     </Page>
   );
 }
 
-const PostTeaser = ({ of: post }: { of: FeedItem }): VNode => (
+const PostTeaser = ({ post }: { post: FeedItem }): VNode => (
   <article
     class={`card card-body d-block mb-3 ${post.kind === "emergency" ? "border-danger" : ""}`}
   >
     <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
       <Avatar name={post.authorName} userId={post.authorId} isSmall />
       <div class="d-flex flex-wrap align-items-center column-gap-2">
-        {post.authorName} · {formatTimeAgo(post.publishedAt)} <PostTags of={post} />
+        {post.authorName} · {formatTimeAgo(post.publishedAt)} <PostTags post={post} />
       </div>
     </div>
     <div class="d-flex gap-3">
@@ -78,14 +78,14 @@ const PostTeaser = ({ of: post }: { of: FeedItem }): VNode => (
       </div>
       {post.coverUrl && <Cover url={post.coverUrl} class="cover-lg" />}
     </div>
-    <Counts of={post} />
+    <Counts post={post} />
   </article>
 );
 
 function Counts({
-  of: { commentCount, files, coverUrl },
+  post: { commentCount, files, coverUrl },
 }: {
-  of: FeedItem;
+  post: FeedItem;
 }): VNode | null {
   const counts = [
     commentCount > 0 && t.commentCount({ all: commentCount }),

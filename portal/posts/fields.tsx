@@ -4,7 +4,7 @@ import { Field, TextArea } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { t } from "./words.ts";
 
-export const PostTitle = ({ of: post }: { of?: Post | undefined }): VNode => (
+export const PostTitle = ({ post }: { post?: Post | undefined }): VNode => (
   <Field
     name="title"
     label={t.title}
@@ -15,10 +15,10 @@ export const PostTitle = ({ of: post }: { of?: Post | undefined }): VNode => (
 );
 
 export const PostBody = ({
-  of: post,
+  post,
   help,
 }: {
-  of?: Post | undefined;
+  post?: Post | undefined;
   help?: string;
 }): VNode => (
   <TextArea
@@ -31,10 +31,10 @@ export const PostBody = ({
   />
 );
 
-export const PostFields = ({ of: post }: { of?: Post }): VNode => (
+export const PostFields = ({ post }: { post?: Post }): VNode => (
   <>
-    <PostTitle of={post} />
-    <PostBody of={post} />
+    <PostTitle post={post} />
+    <PostBody post={post} />
   </>
 );
 

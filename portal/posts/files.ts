@@ -12,7 +12,7 @@ const MAX_IDS_PER_REQUEST = 100;
 export async function uploadPhotos(
   photos: PhotoSelection,
 ): Promise<string[] | undefined> {
-  const files = await photos.send((file) => api.post("/files", { file }));
+  const files = await photos.uploadAll((file) => api.post("/files", { file }));
   return files.length > 0 ? files.map(({ id }) => id) : undefined;
 }
 

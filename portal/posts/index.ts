@@ -6,19 +6,23 @@ const t = texts("menu/posts");
 
 export const posts: Feature = {
   views: [
-    { path: "/posts", load: () => import("./feed.tsx"), inBuilding: true },
-    { path: "/posts/new", load: () => import("./write.tsx"), inBuilding: true },
-    { path: "/posts/announce", load: () => import("./announce.tsx"), inBuilding: true },
-    { path: "/posts/:id", record: "/posts/{id}", load: () => import("./post.tsx") },
+    { path: "/posts", load: () => import("./feed.tsx"), needsBuilding: true },
+    { path: "/posts/new", load: () => import("./write.tsx"), needsBuilding: true },
+    {
+      path: "/posts/announce",
+      load: () => import("./announce.tsx"),
+      needsBuilding: true,
+    },
+    { path: "/posts/:id", recordRoute: "/posts/{id}", load: () => import("./post.tsx") },
     {
       path: "/posts/:id/notice",
       load: () => import("./notice.tsx"),
-      record: "/posts/{id}",
+      recordRoute: "/posts/{id}",
     },
     {
       path: "/posts/:id/reach",
       load: () => import("./reach.tsx"),
-      record: "/posts/{id}",
+      recordRoute: "/posts/{id}",
     },
   ],
   menu: [
@@ -27,8 +31,8 @@ export const posts: Feature = {
       icon: Newspaper,
       text: () => t.posts,
       group: "home",
-      tab: 4,
-      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+      tabOrder: 4,
+      isVisible: ({ isResident, isStaff }) => isResident || isStaff,
     },
   ],
 };

@@ -6,9 +6,9 @@ import { Badge } from "../ui/page.tsx";
 export const marks = texts("posts/marks");
 
 export const PostTags = ({
-  of: { kind, pinned },
+  post: { kind, pinned },
 }: {
-  of: Pick<Post, "kind" | "pinned">;
+  post: Pick<Post, "kind" | "pinned">;
 }): VNode => (
   <>
     {kind !== "post" && (

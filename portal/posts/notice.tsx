@@ -26,7 +26,7 @@ export default function Notice({ id }: { id: string }): VNode {
         back={`/app/posts/${id}`}
         actions={<PrintButton kind="primary" />}
       >
-        <WhenLoaded from={post}>{(data) => <Sheet post={data} />}</WhenLoaded>
+        <WhenLoaded query={post}>{(data) => <Sheet post={data} />}</WhenLoaded>
       </Page>
     </div>
   );
@@ -88,7 +88,7 @@ function formatAddressees(
 }
 
 const Addressees = (props: { buildingId: string; unitIds: readonly string[] }): VNode => (
-  <WhenLoaded from={useHouseholds(props.buildingId)}>
+  <WhenLoaded query={useHouseholds(props.buildingId)}>
     {({ items }) => (
       <p class="fs-4 mt-3 mb-0">
         {t.noticeFor({ names: formatAddressees(items, props.unitIds) })}

@@ -28,7 +28,7 @@ const ADVICE_DURATION_MS = 15 * 60_000;
 
 export default function PostView({ id }: { id: string }): VNode {
   const post = useApi("/posts/{id}", { path: { id } });
-  return <WhenLoaded from={post}>{(data) => <PostDetails post={data} />}</WhenLoaded>;
+  return <WhenLoaded query={post}>{(data) => <PostDetails post={data} />}</WhenLoaded>;
 }
 
 function PostDetails({ post }: { post: Post }): VNode {
@@ -58,16 +58,16 @@ function PostDetails({ post }: { post: Post }): VNode {
   ];
   return (
     <Page title={post.title ?? t.post} back={building ? "/app/posts" : "/app/"}>
-      {building && isJustWritten && <ReportOffer buildingId={building.id} of={post} />}
+      {building && isJustWritten && <ReportOffer buildingId={building.id} post={post} />}
       <Card>
         <div class="d-flex align-items-center gap-2 small text-body-secondary mb-2">
           {authorName && <Avatar name={authorName} userId={post.authorId} />}
           <div class="d-flex flex-wrap align-items-center column-gap-2">
-            {metadata.filter(Boolean).join(" · ")} <PostTags of={post} />
+            {metadata.filter(Boolean).join(" · ")} <PostTags post={post} />
             {post.expired && <Badge>{t.expired}</Badge>}
           </div>
         </div>
-        <ContentBody of={post} files={getFiles(post)} size="post-photo" />
+        <ContentBody content={post} files={getFiles(post)} size="post-photo" />
         {building && post.body !== null && status !== "removed" && (
           <Actions post={post} />
         )}
@@ -105,7 +105,7 @@ function Actions({ post }: { post: Post }): VNode {
             })
           }
         >
-          <PostFields of={post} />
+          <PostFields post={post} />
         </DialogButton>
       )}
       {isManager && status === "visible" && !post.expired && (

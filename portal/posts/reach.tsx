@@ -23,7 +23,7 @@ export default function Reach({ id }: { id: string }): VNode {
   const refreshButton = <ActionButton onClick={() => {}}>{t.refresh}</ActionButton>;
   return (
     <Page title={t.reach} back={`/app/posts/${id}`} actions={refreshButton} wide>
-      <WhenLoaded from={post}>{(data) => <ReachTable post={data} />}</WhenLoaded>
+      <WhenLoaded query={post}>{(data) => <ReachTable post={data} />}</WhenLoaded>
     </Page>
   );
 }
@@ -36,9 +36,9 @@ function ReachTable({ post }: { post: Post }): VNode {
     query: { postId },
   });
   return (
-    <WhenLoaded from={flats}>
+    <WhenLoaded query={flats}>
       {({ items }) => (
-        <WhenLoaded from={deliveries}>
+        <WhenLoaded query={deliveries}>
           {(deliveryItems) => (
             <>
               <p>{post.title}</p>

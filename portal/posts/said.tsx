@@ -19,11 +19,11 @@ export const SUBTLE_BUTTON_CLASS =
  * the managers still see the text below that note.
  */
 export const ContentBody = ({
-  of: { body, status },
+  content: { body, status },
   files,
   size = "thumbnail",
 }: {
-  of: Pick<Post, "body" | "status">;
+  content: Pick<Post, "body" | "status">;
   files: GalleryFile[];
   /** The CSS class that sets the size of the pictures. */
   size?: string;
@@ -33,7 +33,7 @@ export const ContentBody = ({
       <div class="fst-italic text-body-secondary">{t[status]}</div>
     )}
     {body && <div class="prose">{body}</div>}
-    <Gallery of={files} size={size} />
+    <Gallery files={files} size={size} />
   </>
 );
 
@@ -74,9 +74,9 @@ export const ReportButton = ({ kind, id }: { kind: ContentKind; id: string }): V
 );
 
 export const LoadEarlierButton = ({
-  more: loadMore,
+  loadMore,
 }: {
-  more: (() => unknown) | undefined;
+  loadMore: (() => unknown) | undefined;
 }): VNode | null =>
   loadMore ? (
     <button

@@ -28,7 +28,7 @@ export default function NewPost(): VNode {
           <ReportOffer buildingId={buildingId} title={<PostTitle />}>
             <PostBody help={t.readers({ building: name })} />
           </ReportOffer>
-          <PhotoPicker of={photos} />
+          <PhotoPicker photos={photos} />
         </Form>
       </Card>
     </Page>

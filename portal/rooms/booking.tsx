@@ -42,11 +42,11 @@ export default function BookingPage({ id }: { id: string }): VNode {
   const isPaid = useIsPaid(id, bookingQuery.data?.status === "pending_payment");
   return (
     <Page title={bookingQuery.data?.resourceName ?? t.bookings} back="/app/bookings">
-      <WhenLoaded from={bookingQuery}>
+      <WhenLoaded query={bookingQuery}>
         {(booking) => (
           <Card>
             <FactList
-              of={[
+              facts={[
                 [t.status, <BookingStatus key="status" of={booking} />],
                 [t.when, formatTimeRange(booking, timeZone)],
                 [
@@ -212,7 +212,7 @@ function PayButton({ bookingId }: { bookingId: string }): VNode {
 
 const RefundPreview = ({ bookingId }: { bookingId: string }): VNode => (
   <WhenLoaded
-    from={useApi("/bookings/{id}/cancellation-preview", { path: { id: bookingId } })}
+    query={useApi("/bookings/{id}/cancellation-preview", { path: { id: bookingId } })}
   >
     {({ refundAmount, currency }) => (
       <p>

@@ -38,7 +38,7 @@ export default function Bookings(): VNode {
       <div class="small">
         <Tabs
           label={t.bookings}
-          of={[
+          tabs={[
             ["/app/bookings", t.coming],
             ...approvalTabs,
             ["/app/bookings?when=past", t.past],
@@ -46,7 +46,7 @@ export default function Bookings(): VNode {
           ]}
         />
       </div>
-      <PagedList from={bookings} empty={t.noBookings}>
+      <PagedList query={bookings} empty={t.noBookings}>
         {(items) => <BookingRows of={items} />}
       </PagedList>
       <Rows>

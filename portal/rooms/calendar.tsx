@@ -189,7 +189,7 @@ export function Calendar({
       </div>
       <div>
         {(!hasLoaded || loading.error) && (
-          <WhenLoaded from={loading}>{() => null}</WhenLoaded>
+          <WhenLoaded query={loading}>{() => null}</WhenLoaded>
         )}
         {hasLoaded && (
           <>

@@ -102,7 +102,7 @@ function BookerSelect({
     .map(({ userId, label }) => [userId, label] as const);
   const choices = [[me.id, t.myself] as const, ...residents];
   return (
-    <WhenLoaded from={members}>
+    <WhenLoaded query={members}>
       {() => (
         <ControlledSelect
           label={t.who}

@@ -65,7 +65,7 @@ export function HoursFields({
   );
 }
 
-export const readOpeningHours = ({ all, text }: FormValues): Hours =>
+export const readOpeningHours = ({ getAll: all, text }: FormValues): Hours =>
   Array.from({ length: MAX_ROWS }, (_, row) => ({
     days: all(`days${row}`).map(Number),
     from: text(`from${row}`),

@@ -6,25 +6,29 @@ const menu = texts("menu/rooms");
 
 export const rooms: Feature = {
   views: [
-    { path: "/rooms", load: () => import("./rooms.tsx"), inBuilding: true },
-    { path: "/rooms/new", load: () => import("./set-up.tsx"), inBuilding: true },
-    { path: "/rooms/week", load: () => import("./week.tsx"), inBuilding: true },
-    { path: "/rooms/:id", record: "/resources/{id}", load: () => import("./room.tsx") },
+    { path: "/rooms", load: () => import("./rooms.tsx"), needsBuilding: true },
+    { path: "/rooms/new", load: () => import("./set-up.tsx"), needsBuilding: true },
+    { path: "/rooms/week", load: () => import("./week.tsx"), needsBuilding: true },
+    {
+      path: "/rooms/:id",
+      recordRoute: "/resources/{id}",
+      load: () => import("./room.tsx"),
+    },
     {
       path: "/rooms/:id/edit",
-      record: "/resources/{id}",
+      recordRoute: "/resources/{id}",
       load: () => import("./set-up.tsx"),
-      inBuilding: true,
+      needsBuilding: true,
     },
-    { path: "/bookings", load: () => import("./bookings.tsx"), inBuilding: true },
+    { path: "/bookings", load: () => import("./bookings.tsx"), needsBuilding: true },
     {
       path: "/bookings/:id",
-      record: "/bookings/{id}",
+      recordRoute: "/bookings/{id}",
       load: () => import("./booking.tsx"),
     },
     {
       path: "/bookings/:id/move",
-      record: "/bookings/{id}",
+      recordRoute: "/bookings/{id}",
       load: () => import("./move.tsx"),
     },
     { path: "/booking-series/:id", load: () => import("./series.tsx") },
@@ -36,8 +40,8 @@ export const rooms: Feature = {
       icon: CalendarDays,
       text: () => menu.rooms,
       group: "home",
-      tab: 6,
-      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+      tabOrder: 6,
+      isVisible: ({ isResident, isStaff }) => isResident || isStaff,
     },
   ],
 };

@@ -14,7 +14,7 @@ export default function MoveBooking({ id }: { id: string }): VNode {
   const { me } = usePerson();
   return (
     <Page title={t.move} back={`/app/bookings/${id}`}>
-      <WhenLoaded from={useApi("/bookings/{id}", { path: { id } })}>
+      <WhenLoaded query={useApi("/bookings/{id}", { path: { id } })}>
         {(booking) =>
           booking.userId === me.id && booking.paymentId !== null ? (
             <NewTimeIfRefundable booking={booking} />
@@ -34,7 +34,7 @@ export default function MoveBooking({ id }: { id: string }): VNode {
 function NewTimeIfRefundable({ booking }: { booking: Booking }): VNode {
   const { id, cancellation } = booking;
   return (
-    <WhenLoaded from={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
+    <WhenLoaded query={useApi("/bookings/{id}/cancellation-preview", { path: { id } })}>
       {({ refundPercent }) =>
         cancellation.some((tier) => tier.refundPercent > refundPercent) ? (
           <p class="alert alert-warning">{t.moveByStaff}</p>
@@ -54,7 +54,7 @@ function NewTime({ booking }: { booking: Booking }): VNode {
     { keepsPrevious: true },
   );
   return (
-    <WhenLoaded from={useApi("/resources/{id}", { path: { id } })}>
+    <WhenLoaded query={useApi("/resources/{id}", { path: { id } })}>
       {(room) => (
         <>
           <p>
@@ -63,7 +63,7 @@ function NewTime({ booking }: { booking: Booking }): VNode {
               when: formatTimeRange(booking, room.timeZone),
             })}
           </p>
-          <WhenLoaded from={availabilityQuery}>
+          <WhenLoaded query={availabilityQuery}>
             {({ days }) => (
               <Calendar room={restrictToLength(room, booking, days)} moving={booking} />
             )}

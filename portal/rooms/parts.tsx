@@ -27,7 +27,7 @@ export const RESERVED_STATUSES: Booking["status"][] = [
 export const RoomTabs = (): VNode => (
   <Tabs
     label={t.rooms}
-    of={[
+    tabs={[
       ["/app/rooms", t.book],
       ...(usePerson().isStaff ? [["/app/rooms/week", t.week] as const] : []),
       ["/app/bookings", t.bookings],

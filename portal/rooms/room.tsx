@@ -19,7 +19,7 @@ export default function Room({ id }: { id: string }): VNode {
   );
   return (
     <Page title={roomQuery.data?.name ?? t.rooms} back="/app/rooms" actions={editLink}>
-      <WhenLoaded from={roomQuery}>
+      <WhenLoaded query={roomQuery}>
         {(room) => (
           <>
             <div class="d-flex align-items-center gap-3 mb-3">

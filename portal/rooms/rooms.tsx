@@ -13,7 +13,7 @@ export default function Rooms(): VNode {
   return (
     <Page title={t.rooms} actions={<AddRoom />}>
       <RoomTabs />
-      <PagedList from={rooms} empty={t.noRooms}>
+      <PagedList query={rooms} empty={t.noRooms}>
         {(items) => (
           <Rows>
             {items.map((room) => (

@@ -24,7 +24,7 @@ export default function Series({ id }: { id: string }): VNode {
   );
   return (
     <Page title={t.series} back="/app/bookings" actions={approveButton}>
-      <WhenLoaded from={seriesQuery}>
+      <WhenLoaded query={seriesQuery}>
         {({ bookings }) => <BookingRows of={bookings} />}
       </WhenLoaded>
     </Page>

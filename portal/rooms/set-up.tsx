@@ -39,11 +39,11 @@ export default function EditRoom({ id }: { id?: string }): VNode {
       back={`/app/rooms/${id ?? ""}`}
     >
       {id ? (
-        <WhenLoaded from={roomQuery}>
+        <WhenLoaded query={roomQuery}>
           {(room) => <RoomForm room={room} currency={room.currency} />}
         </WhenLoaded>
       ) : installed.billing ? (
-        <WhenLoaded from={billing}>
+        <WhenLoaded query={billing}>
           {({ currency }) => <RoomForm currency={currency ?? "EUR"} />}
         </WhenLoaded>
       ) : (
@@ -123,7 +123,7 @@ function RoomForm({ room, currency }: { room?: Resource; currency: string }): VN
           rows={2}
           optional
         />
-        <PictureField stored={room?.pictureUrl} change={picture} onChange={setPicture}>
+        <PictureField storedUrl={room?.pictureUrl} change={picture} onChange={setPicture}>
           <DoorOpen />
         </PictureField>
         <div class="row row-cols-1 row-cols-sm-2">

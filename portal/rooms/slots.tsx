@@ -42,7 +42,7 @@ export function Slots(props: Props): VNode {
   // The user for whom staff are booking is kept in this component, so that the choice survives a change of day.
   const bookerState = useState(usePerson().me.id);
   return (
-    <WhenLoaded from={availabilityQuery}>
+    <WhenLoaded query={availabilityQuery}>
       {({ days }) => (
         <SlotPicker key={props.date} {...props} days={days} booker={bookerState} />
       )}

@@ -20,11 +20,11 @@ export default function WaitingListEntry({ id }: { id: string }): VNode {
   }
   return (
     <Page title={entryQuery.data?.resourceName ?? t.bookings} back="/app/bookings">
-      <WhenLoaded from={entryQuery}>
+      <WhenLoaded query={entryQuery}>
         {(entry) => (
           <Card>
             <FactList
-              of={[
+              facts={[
                 [t.status, waitingStatuses[entry.status]],
                 [t.when, formatTimeRange(entry, timeZone)],
                 [

@@ -48,7 +48,7 @@ export default function Week(): VNode {
   return (
     <Page title={t.rooms} wide actions={<AddRoom />}>
       <RoomTabs />
-      <PagedList from={rooms} empty={t.noRooms}>
+      <PagedList query={rooms} empty={t.noRooms}>
         {(items) => (
           <div class="card card-body mb-3">
             <div class="week-head d-flex flex-wrap gap-2 mb-1">
@@ -80,7 +80,7 @@ export default function Week(): VNode {
                 </button>
               ))}
             </div>
-            <WhenLoaded from={bookings}>
+            <WhenLoaded query={bookings}>
               {(reservations) => (
                 <table class="week table mb-0" aria-label={t.week}>
                   <thead>

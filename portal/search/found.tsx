@@ -48,7 +48,7 @@ function filterHits(result: FindResult, keepsId: (id: string) => boolean): FindR
  * Shows the search results. If a person, a flat or a number matches exactly, the approximate hits are collapsed below
  * the exact ones.
  */
-export function SearchResults({ of: result, q }: { of: FindResult; q: string }): VNode {
+export function SearchResults({ result, q }: { result: FindResult; q: string }): VNode {
   const textHits = result.texts.items.filter(
     ({ id }) => !result.tickets.items.some((ticket) => ticket.id === id),
   );
@@ -61,18 +61,18 @@ export function SearchResults({ of: result, q }: { of: FindResult; q: string }):
     <>
       {result.incomplete && <p class="alert alert-warning">{t.incomplete}</p>}
       {countHits(allHits) === 0 && <EmptyState>{t.nothing}</EmptyState>}
-      <Groups of={filterHits(allHits, isExactMatch)} q={q} />
+      <Groups result={filterHits(allHits, isExactMatch)} q={q} />
       {count > 0 && (
         <details key={q}>
           <summary class="py-2 mb-2 text-body-secondary">{t.looser({ count })}</summary>
-          <Groups of={approximateHits} q={q} />
+          <Groups result={approximateHits} q={q} />
         </details>
       )}
     </>
   );
 }
 
-function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
+function Groups({ result, q }: { result: FindResult; q: string }): VNode {
   const { households, payers, invoices, tickets, texts } = result;
   const nameBuilding = useBuildingNames();
   const hasSeveralBuildings = usePerson().buildings.length > 1;
@@ -83,12 +83,16 @@ function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
   }): string | false => hasSeveralBuildings && nameBuilding(buildingId);
   return (
     <>
-      <Group title={t.flats} of={households}>
+      <Group title={t.flats} hits={households}>
         {(flat) => (
-          <HouseholdRow key={flat.unitId} of={flat} building={getBuildingLabel(flat)} />
+          <HouseholdRow
+            key={flat.unitId}
+            household={flat}
+            building={getBuildingLabel(flat)}
+          />
         )}
       </Group>
-      <Group title={t.payers} of={payers}>
+      <Group title={t.payers} hits={payers}>
         {(payer) => (
           <Row key={payer.id} href={`/app/money/payers/${payer.id}`} title={payer.name}>
             {joinParts(getBuildingLabel(payer), payer.address.replaceAll("\n", ", "))}
@@ -97,8 +101,8 @@ function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
       </Group>
       <Group
         title={t.tickets}
-        of={tickets}
-        all={withQuery("/app/desk", {
+        hits={tickets}
+        showAllHref={withQuery("/app/desk", {
           text: q.replace(/^\D{1,4}(?=\d+$)/, ""),
           status: "all",
           everywhere: "1",
@@ -116,7 +120,7 @@ function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
           </Row>
         )}
       </Group>
-      <Group title={t.invoices} of={invoices}>
+      <Group title={t.invoices} hits={invoices}>
         {(invoice) => (
           <Row
             key={invoice.id}
@@ -131,8 +135,12 @@ function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
           </Row>
         )}
       </Group>
-      <Group title={t.texts} of={texts} all={withQuery("/app/search", { q, texts: "1" })}>
-        {(hit) => <HitRow key={hit.id} of={hit} building={getBuildingLabel(hit)} />}
+      <Group
+        title={t.texts}
+        hits={texts}
+        showAllHref={withQuery("/app/search", { q, texts: "1" })}
+      >
+        {(hit) => <HitRow key={hit.id} hit={hit} building={getBuildingLabel(hit)} />}
       </Group>
     </>
   );
@@ -140,12 +148,12 @@ function Groups({ of: result, q }: { of: FindResult; q: string }): VNode {
 
 function Group<T>(props: {
   title: string;
-  of: { items: readonly T[]; isMore: boolean };
+  hits: { items: readonly T[]; isMore: boolean };
   /** The URL of the full list, which is linked if the group has more hits than are shown. */
-  all?: string;
+  showAllHref?: string;
   children: (item: T) => ComponentChildren;
 }): VNode | null {
-  const { items, isMore } = props.of;
+  const { items, isMore } = props.hits;
   if (items.length === 0) return null;
   return (
     <section>
@@ -154,7 +162,7 @@ function Group<T>(props: {
         {items.map(props.children)}
         {isMore && (
           <li class="list-group-item">
-            {props.all ? <a href={props.all}>{t.showAll}</a> : t.narrow}
+            {props.showAllHref ? <a href={props.showAllHref}>{t.showAll}</a> : t.narrow}
           </li>
         )}
       </Rows>
@@ -163,10 +171,10 @@ function Group<T>(props: {
 }
 
 function HouseholdRow({
-  of: household,
+  household,
   building,
 }: {
-  of: FindResult["households"]["items"][number];
+  household: FindResult["households"]["items"][number];
   building: string | false;
 }): VNode {
   const { buildingId, unitId, unitName, people } = household;

@@ -15,10 +15,10 @@ export const getHitHref = ({ type, id }: { type: string; id: string }): string =
   `/app/${PATH_SEGMENTS[type as SearchHit["type"]]}/${id}`;
 
 export const HitRow = ({
-  of: hit,
+  hit,
   building,
 }: {
-  of: SearchHit;
+  hit: SearchHit;
   building?: string | false;
 }): VNode => (
   <Row href={getHitHref(hit)} title={hit.title} aside={<Badge>{kinds[hit.type]}</Badge>}>

@@ -6,14 +6,14 @@ import { installed } from "../shell/services.ts";
 const menu = texts("menu/search");
 
 export const search: Feature = {
-  views: [{ path: "/search", load: () => import("./search.tsx"), inBuilding: true }],
+  views: [{ path: "/search", load: () => import("./search.tsx"), needsBuilding: true }],
   menu: [
     {
       path: "/search",
       icon: Search,
       text: () => (installed.ai ? menu.search : menu.searchOnly),
       group: "home",
-      isFor: ({ isResident, isStaff }) => isResident || isStaff,
+      isVisible: ({ isResident, isStaff }) => isResident || isStaff,
     },
   ],
 };

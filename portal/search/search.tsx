@@ -67,16 +67,16 @@ export default function Search(): VNode {
         <AiAnswer question={q} buildingId={buildingId} hasHits={hasHits} />
       )}
       {q && isStaffSearch && (
-        <WhenLoaded from={findQuery}>
-          {(result) => <SearchResults of={result} q={q} />}
+        <WhenLoaded query={findQuery}>
+          {(result) => <SearchResults result={result} q={q} />}
         </WhenLoaded>
       )}
       {q && !isStaffSearch && (
-        <PagedList from={hits} empty={t.nothing}>
+        <PagedList query={hits} empty={t.nothing}>
           {(items) => (
             <Rows>
               {items.map((hit) => (
-                <HitRow key={hit.id} of={hit} />
+                <HitRow key={hit.id} hit={hit} />
               ))}
             </Rows>
           )}
@@ -102,7 +102,7 @@ function AiAnswer({
   });
   return (
     <Card title={t.answer}>
-      <WhenLoaded from={answerQuery}>
+      <WhenLoaded query={answerQuery}>
         {({ found, answer, sources }) => (
           <>
             <p class="prose">{found ? answer : hasHits ? t.seeHits : t.noAnswer}</p>

@@ -6,7 +6,7 @@ export const SettingsPage = ({ children }: { children: ComponentChildren }): VNo
   <Page title={t.settings}>
     <Tabs
       label={t.settings}
-      of={[
+      tabs={[
         ["/app/settings", t.profile],
         ["/app/settings/notifications", t.notifications],
         ["/app/settings/security", t.security],

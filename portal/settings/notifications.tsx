@@ -23,8 +23,8 @@ export default function Notifications(): VNode {
   return (
     <SettingsPage>
       <ThisDevice />
-      <WhenLoaded from={useApi("/notifications/preferences")}>
-        {(preferences) => <PreferencesForm now={preferences} />}
+      <WhenLoaded query={useApi("/notifications/preferences")}>
+        {(preferences) => <PreferencesForm preferences={preferences} />}
       </WhenLoaded>
     </SettingsPage>
   );
@@ -64,7 +64,11 @@ function ThisDevice(): VNode | null {
   );
 }
 
-function PreferencesForm({ now: preferences }: { now: NotificationPreferences }): VNode {
+function PreferencesForm({
+  preferences,
+}: {
+  preferences: NotificationPreferences;
+}): VNode {
   const { isManager } = usePerson();
   const isRelevant: Partial<Record<Topic, boolean>> = {
     moderation: isManager,

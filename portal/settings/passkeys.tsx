@@ -29,7 +29,7 @@ export function Passkeys(): VNode {
   return (
     <Card title={t.passkeys}>
       <p>{t.passkeysAbout}</p>
-      <WhenLoaded from={useAllPages("/users/me/passkeys")}>
+      <WhenLoaded query={useAllPages("/users/me/passkeys")}>
         {(passkeys) => (
           <Rows>
             {passkeys.map(({ id, name, createdAt }) => (

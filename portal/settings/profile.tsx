@@ -62,7 +62,7 @@ export default function Profile(): VNode {
           }}
         >
           <PictureField
-            stored={avatar}
+            storedUrl={avatar}
             change={picture}
             onChange={setPicture}
             class="avatar"

@@ -30,7 +30,7 @@ export function ReauthenticationFields(): VNode {
 }
 
 export const readCredentials = ({
-  exact: rawText,
+  rawText,
   optional,
 }: FormValues): { currentPassword: string; code: string | undefined } => ({
   currentPassword: rawText("currentPassword"),

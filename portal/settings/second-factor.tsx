@@ -61,7 +61,7 @@ export function SecondFactor(): VNode {
           <div class="prose font-monospace user-select-all">{codes.join("\n")}</div>
         </div>
       )}
-      <WhenLoaded from={state}>
+      <WhenLoaded query={state}>
         {({ enabled }) => (
           <>
             <p>{enabled ? t.secondIsOn : t.secondIsOff}</p>

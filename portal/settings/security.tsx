@@ -15,7 +15,7 @@ import { CurrentPassword, ReauthenticationFields, readCredentials } from "./proo
 import { SecondFactor } from "./second-factor.tsx";
 import { explain, t } from "./words.ts";
 
-async function changePassword({ exact: rawText }: FormValues): Promise<void> {
+async function changePassword({ rawText }: FormValues): Promise<void> {
   const body = {
     currentPassword: rawText("currentPassword"),
     newPassword: rawText("password"),

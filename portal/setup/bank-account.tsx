@@ -27,7 +27,7 @@ function fillEmptyChoices({ value, form }: HTMLInputElement): void {
   }
 }
 
-export function BankAccount({ of: settings }: { of: BillingSettings }): VNode {
+export function BankAccount({ settings }: { settings: BillingSettings }): VNode {
   const { id, name } = useBuilding();
   const save = ({ text }: FormValues): Promise<void> =>
     patchChanges("/buildings/{id}/billing", {
@@ -46,7 +46,7 @@ export function BankAccount({ of: settings }: { of: BillingSettings }): VNode {
     <DialogButton
       title={t.enterBank}
       submit={common.save}
-      opener="primary"
+      openerKind="primary"
       isEditing
       explain={explain}
       onSubmit={save}

@@ -5,14 +5,14 @@ import type { Feature } from "../shell/feature.ts";
 const menu = texts("menu/setup");
 
 export const setup: Feature = {
-  views: [{ path: "/setup", load: () => import("./setup.tsx"), inBuilding: true }],
+  views: [{ path: "/setup", load: () => import("./setup.tsx"), needsBuilding: true }],
   menu: [
     {
       path: "/setup",
       icon: ListChecks,
       text: () => menu.setup,
       group: "office",
-      isFor: ({ isManager }) => isManager,
+      isVisible: ({ isManager }) => isManager,
     },
   ],
 };

@@ -19,12 +19,12 @@ const t = texts("setup");
 export default function Setup(): VNode {
   return (
     <Page title={t.title({ building: useBuilding().name })}>
-      <WhenLoaded from={useSteps()}>{(steps) => <Steps of={steps} />}</WhenLoaded>
+      <WhenLoaded query={useSteps()}>{(steps) => <Steps steps={steps} />}</WhenLoaded>
     </Page>
   );
 }
 
-function Steps({ of: steps }: { of: Step[] }): VNode {
+function Steps({ steps }: { steps: Step[] }): VNode {
   const { id } = useBuilding();
   const { step: requestedStep } = useLocation().query;
   const openSteps = steps.filter(({ result }) => !result);
@@ -44,9 +44,9 @@ function Steps({ of: steps }: { of: Step[] }): VNode {
         {steps.map((step) => (
           <StepRow
             key={step.name}
-            of={step}
+            step={step}
             isCurrent={step === currentStep}
-            next={nextStep}
+            nextStep={nextStep}
           />
         ))}
       </ol>
@@ -65,13 +65,13 @@ function Steps({ of: steps }: { of: Step[] }): VNode {
 }
 
 function StepRow({
-  of: step,
+  step,
   isCurrent,
-  next: nextStep,
+  nextStep,
 }: {
-  of: Step;
+  step: Step;
   isCurrent: boolean;
-  next: Step | undefined;
+  nextStep: Step | undefined;
 }): VNode {
   const { name, result, href, help, actions, followUp } = step;
   const Icon = result ? CircleCheck : Circle;

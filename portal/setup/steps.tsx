@@ -89,7 +89,7 @@ const describeManager = (
     ].join(", "),
   href: "/app/people/staff",
   help: t.managerHelp({ hasFees: installed.billing }),
-  actions: <InviteStaff as="manager" opener="primary" />,
+  actions: <InviteStaff as="manager" openerKind="primary" />,
 });
 
 const describeFlats = ({ totals: { units } }: Progress): Step => ({
@@ -116,7 +116,7 @@ const describeBank = ({ settings }: BillingData): Step => ({
     groupInFours(settings.iban ?? ""),
   href: "/app/money/settings",
   help: t.bankHelp,
-  actions: <BankAccount of={settings} />,
+  actions: <BankAccount settings={settings} />,
 });
 
 const describeFees = ({ plans, settings: { currency } }: BillingData): Step => ({

@@ -20,7 +20,7 @@ import { useUrlBuilding } from "./router.tsx";
  * the same query.
  */
 function useRecordBuilding(viewMatch: Match | undefined): string | undefined {
-  const recordRoute = viewMatch?.view.record;
+  const recordRoute = viewMatch?.view.recordRoute;
   const { data } = useApi(
     recordRoute ?? "/tickets/{id}",
     { path: { id: viewMatch?.params.id ?? "" } },
@@ -59,7 +59,7 @@ export function useCurrentPerson(
   const keepsUrl =
     urlBuildingId !== undefined &&
     !isOwnBuilding(urlBuildingId) &&
-    (viewMatch?.view.inBuilding || urlBuildingId === chosenId);
+    (viewMatch?.view.needsBuilding || urlBuildingId === chosenId);
   useLayoutEffect(() => {
     if (!usesUrlBuilding || keepsUrl) return;
     if (shownId) rememberBuilding(shownId);

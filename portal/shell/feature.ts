@@ -23,12 +23,12 @@ export interface View {
   path: string;
   load: () => Promise<{ default: ComponentType<never> }>;
   /** Whether the view needs a current building. A user without a building is asked to join one instead. */
-  inBuilding?: true;
+  needsBuilding?: true;
   /**
    * The API route of the record that `:id` refers to. When staff open the view, the app switches to that record's
    * building. A `:buildingId` in the path has the same effect.
    */
-  record?: RecordPath;
+  recordRoute?: RecordPath;
 }
 
 export interface MenuEntry {
@@ -39,9 +39,9 @@ export interface MenuEntry {
   text: () => string;
   group: "top" | "office" | "home" | "provider" | "me";
   /** Returns whether this user sees the entry. By default, everybody does. */
-  isFor?: (person: Person) => boolean;
+  isVisible?: (person: Person) => boolean;
   /** The entry's position in the phone's tab bar. The four visible entries with the lowest numbers appear there. */
-  tab?: number;
+  tabOrder?: number;
   unread?: keyof ResponseBody<"get", "/unread">;
 }
 

@@ -42,9 +42,9 @@ export function LoggedInApp(): VNode {
     return () => liveUpdates.abort();
   }, []);
   return (
-    <WhenLoaded from={me}>
+    <WhenLoaded query={me}>
       {(user) => (
-        <WhenLoaded from={buildings}>
+        <WhenLoaded query={buildings}>
           {(items) => <Frame me={user} buildings={items} />}
         </WhenLoaded>
       )}
@@ -120,7 +120,7 @@ function NotificationBell(): VNode {
 }
 
 function BuildingSwitcher(): VNode {
-  const { building, buildings, choose: selectBuilding } = usePerson();
+  const { building, buildings, selectBuilding } = usePerson();
   const { path, route } = useLocation();
   const [urlBuildingId] = useUrlBuilding();
   function switchTo(id: string): void {
@@ -178,7 +178,7 @@ function CurrentView(): VNode {
   if (path === "/app/menu") return <MenuView />;
   if (
     !viewMatch ||
-    (viewMatch.view.inBuilding && building && building.id !== urlBuildingId)
+    (viewMatch.view.needsBuilding && building && building.id !== urlBuildingId)
   )
     return (
       <Page title={t.notFound}>
@@ -186,7 +186,7 @@ function CurrentView(): VNode {
         <a href={inBuilding(building?.id, "/app/")}>{t.toStart}</a>
       </Page>
     );
-  if (viewMatch.view.inBuilding && !building) return <NoBuilding />;
+  if (viewMatch.view.needsBuilding && !building) return <NoBuilding />;
   return <LazyView key={`${path} ${building?.id}`} {...viewMatch} />;
 }
 

@@ -28,15 +28,15 @@ function useEntries(): MenuEntry[] {
   const person = usePerson();
   return features
     .flatMap(({ menu = [] }) => menu)
-    .filter(({ isFor: isVisible }) => isVisible?.(person) ?? true);
+    .filter(({ isVisible }) => isVisible?.(person) ?? true);
 }
 
 function MenuLink({
-  of: entry,
-  among: entries,
+  entry,
+  entries,
 }: {
-  of: MenuEntry;
-  among: readonly MenuEntry[];
+  entry: MenuEntry;
+  entries: readonly MenuEntry[];
 }): VNode {
   const currentPath = `${useLocation().path}/`;
   const unread = useApi("/unread").data;
@@ -77,7 +77,7 @@ export function FullMenu({ label }: { label: string }): VNode {
           {entries
             .filter(({ group }) => group === name)
             .map((entry) => (
-              <MenuLink key={entry.path} of={entry} among={entries} />
+              <MenuLink key={entry.path} entry={entry} entries={entries} />
             ))}
         </>
       ))}
@@ -99,9 +99,11 @@ async function logOut(): Promise<void> {
 }
 
 export function PhoneBar(): VNode {
-  const tabEntries = useEntries().filter(({ tab: tabOrder }) => tabOrder !== undefined);
+  const tabEntries = useEntries().filter(({ tabOrder }) => tabOrder !== undefined);
   const tabs = [
-    ...tabEntries.sort((a, b) => Number(a.tab) - Number(b.tab)).slice(0, MAX_TABS),
+    ...tabEntries
+      .sort((a, b) => Number(a.tabOrder) - Number(b.tabOrder))
+      .slice(0, MAX_TABS),
     MORE_ENTRY,
   ];
   return (
@@ -110,7 +112,7 @@ export function PhoneBar(): VNode {
       aria-label={t.home}
     >
       {tabs.map((entry) => (
-        <MenuLink key={entry.path} of={entry} among={tabs} />
+        <MenuLink key={entry.path} entry={entry} entries={tabs} />
       ))}
     </nav>
   );

@@ -9,7 +9,7 @@ export interface Person {
   buildings: readonly Building[];
   /** The selected building. It is undefined if the user has no building. */
   building: Building | undefined;
-  choose(buildingId: string): void;
+  selectBuilding(buildingId: string): void;
   /** Whether the user lives in the selected building. */
   isResident: boolean;
   /** Whether the user is a caretaker or manager of the selected building. */
@@ -43,14 +43,14 @@ export function buildPerson(
   me: User,
   buildings: readonly Building[],
   chosenId: string | null,
-  selectBuilding: Person["choose"],
+  selectBuilding: Person["selectBuilding"],
 ): Person {
   const building = buildings.find(({ id }) => id === chosenId) ?? buildings[0];
   return {
     me,
     buildings,
     building,
-    choose: selectBuilding,
+    selectBuilding,
     isResident: me.memberships.some(({ buildingId }) => buildingId === building?.id),
     isStaff: building !== undefined && worksIn(me, building.id),
     isManager: building !== undefined && manages(me, building.id),

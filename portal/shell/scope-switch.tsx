@@ -10,14 +10,14 @@ import { manages, usePerson } from "./person.ts";
 
 interface Props {
   /** Decides which of the user's buildings count. The default is those that the user manages. */
-  belongs?: typeof manages;
+  isIncluded?: typeof manages;
   /** The path of another view that shows all buildings. Set it if the current view can show only one building. */
-  otherPath?: string | undefined;
+  allBuildingsPath?: string | undefined;
 }
 
 export function ScopeSwitch({
-  belongs: isIncluded = manages,
-  otherPath: allBuildingsPath,
+  isIncluded = manages,
+  allBuildingsPath,
 }: Props): VNode | null {
   const { path, query } = useLocation();
   const { me, building, buildings } = usePerson();

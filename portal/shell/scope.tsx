@@ -9,9 +9,9 @@ import { withQuery } from "./address.ts";
 import { buildPerson, manages, PersonContext, useBuilding, usePerson } from "./person.ts";
 
 interface Scope {
-  managed: Building[];
+  managedBuildings: Building[];
   isEverywhere: boolean;
-  shown: Building[];
+  shownBuildings: Building[];
   /** Builds the URL of another view that covers the same buildings. */
   link(path: string, query?: Record<string, string | undefined>): string;
 }
@@ -23,9 +23,9 @@ export function useScope(): Scope {
   const managedBuildings = buildings.filter(({ id }) => manages(me, id));
   const isEverywhere = Boolean(everywhere) && managedBuildings.length > 0;
   return {
-    managed: managedBuildings,
+    managedBuildings,
     isEverywhere,
-    shown: isEverywhere ? managedBuildings : [currentBuilding],
+    shownBuildings: isEverywhere ? managedBuildings : [currentBuilding],
     link: (path, query) => withQuery(path, { everywhere, ...query }),
   };
 }
@@ -40,7 +40,7 @@ export function useBuildingNames(): (id: string | null) => string {
  * building.
  */
 export function InBuilding(props: { id: string; children: ComponentChildren }): VNode {
-  const { me, buildings, choose: selectBuilding } = usePerson();
+  const { me, buildings, selectBuilding } = usePerson();
   return (
     <PersonContext.Provider value={buildPerson(me, buildings, props.id, selectBuilding)}>
       {props.children}

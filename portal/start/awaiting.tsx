@@ -12,7 +12,7 @@ import { Badge, Row } from "../ui/page.tsx";
 import { t, toDo } from "./words.ts";
 
 /** Lists what the user has to pay, answer or accept, as rows of a to-do list. */
-export function AwaitingRows({ of: items }: { of: Start["awaiting"] }): VNode {
+export function AwaitingRows({ items }: { items: Start["awaiting"] }): VNode {
   const zone = usePerson().building?.timeZone;
   // Keep the API's order of types, which is by urgency. Within a type, sort by deadline (`until`).
   const typeOrder = items.map(({ type }) => type);

@@ -6,12 +6,12 @@ import { Row, Rows } from "../ui/page.tsx";
 import { Section } from "./section.tsx";
 import { t } from "./words.ts";
 
-export const Dangers = ({ of: tickets }: { of: Start["dangers"] }): VNode => (
+export const Dangers = ({ tickets }: { tickets: Start["dangers"] }): VNode => (
   <Section title={t.dangers}>
     <Rows>
       {tickets.map(({ id, title, buildingId, buildingName, unitName, danger }) => (
         <Row key={id} title={title} href={inBuilding(buildingId, `/app/tickets/${id}`)}>
-          <DangerMark of={danger} />
+          <DangerMark danger={danger} />
           {unitName}, {buildingName}
         </Row>
       ))}

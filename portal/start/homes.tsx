@@ -10,8 +10,8 @@ import { Row, Rows } from "../ui/page.tsx";
 import { Section } from "./section.tsx";
 import { t } from "./words.ts";
 
-export function Homes({ of: { offers, claims } }: { of: Start }): VNode | null {
-  const { choose: selectBuilding } = usePerson();
+export function Homes({ start: { offers, claims } }: { start: Start }): VNode | null {
+  const { selectBuilding } = usePerson();
   async function claim(unitId: string): Promise<void> {
     const { buildingId, status } = await api.post("/residencies", { body: { unitId } });
     if (status !== "verified") return;

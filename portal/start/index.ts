@@ -6,5 +6,5 @@ const t = texts("menu/start");
 
 export const start: Feature = {
   views: [{ path: "/", load: () => import("./start.tsx") }],
-  menu: [{ path: "/", icon: House, text: () => t.start, group: "top", tab: 1 }],
+  menu: [{ path: "/", icon: House, text: () => t.start, group: "top", tabOrder: 1 }],
 };

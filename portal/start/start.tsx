@@ -47,10 +47,10 @@ export default function StartView(): VNode {
   const { Dangers } = useWorkLists();
   return (
     <Page title={t.hello({ name: me.displayName })} wide={isStaff}>
-      {Dangers && start.data?.dangers?.[0] && <Dangers of={start.data.dangers} />}
+      {Dangers && start.data?.dangers?.[0] && <Dangers tickets={start.data.dangers} />}
       <SetupPrompt />
       {isResident && <Shortcuts />}
-      <WhenLoaded from={start}>{(data) => <Summary of={data} />}</WhenLoaded>
+      <WhenLoaded query={start}>{(data) => <Summary start={data} />}</WhenLoaded>
     </Page>
   );
 }
@@ -77,9 +77,9 @@ function Shortcuts(): VNode {
 }
 
 function IncidentBanner({
-  of: incident,
+  incident,
 }: {
-  of: NonNullable<Start["incidents"]>[number];
+  incident: NonNullable<Start["incidents"]>[number];
 }): VNode {
   const zone = useTimeZone(incident.buildingId);
   return (
@@ -107,7 +107,7 @@ function IncidentBanner({
 const hasUpcomingVisit = ({ visitAt }: Start["tickets"][number]): boolean =>
   Date.parse(visitAt ?? "") > Date.now() - 4 * 3_600_000;
 
-function Summary({ of: start }: { of: Start }): VNode {
+function Summary({ start }: { start: Start }): VNode {
   const { building, isManager, isProvider, isResident, isStaff } = usePerson();
   const { hasWork, Work, Assigned } = useWorkLists();
   const ownTickets = isResident || !isStaff ? start.tickets : [];
@@ -119,31 +119,33 @@ function Summary({ of: start }: { of: Start }): VNode {
         </p>
       )}
       {start.incidents?.map((incident) => (
-        <IncidentBanner key={incident.id} of={incident} />
+        <IncidentBanner key={incident.id} incident={incident} />
       ))}
-      <Homes of={start} />
+      <Homes start={start} />
       <div class={isStaff ? "two-columns" : ""}>
         <div>
-          <Tickets title={t.visits} of={ownTickets.filter(hasUpcomingVisit)} />
+          <Tickets title={t.visits} tickets={ownTickets.filter(hasUpcomingVisit)} />
           {isStaff && !isManager && Assigned && <Assigned />}
-          {Work && <Work of={start} />}
+          {Work && <Work start={start} />}
           {isManager && Assigned && <Assigned />}
           {!hasWork && start.awaiting[0] && (
             <Section title={t.awaiting}>
               <Rows>
-                <AwaitingRows of={start.awaiting} />
+                <AwaitingRows items={start.awaiting} />
               </Rows>
             </Section>
           )}
-          {start.nextBooking && <NextBooking of={start.nextBooking} />}
+          {start.nextBooking && <NextBooking booking={start.nextBooking} />}
           {isStaff && <EventLink />}
         </div>
         <div>
           <Tickets
             title={terms.own}
-            of={ownTickets.filter((ticket) => !hasUpcomingVisit(ticket))}
+            tickets={ownTickets.filter((ticket) => !hasUpcomingVisit(ticket))}
           />
-          {(isResident || isStaff || start.posts.length > 0) && <News of={start.posts} />}
+          {(isResident || isStaff || start.posts.length > 0) && (
+            <News posts={start.posts} />
+          )}
         </div>
       </div>
       {!building && !isProvider && <FirstSteps />}
@@ -153,21 +155,21 @@ function Summary({ of: start }: { of: Start }): VNode {
 
 const Tickets = ({
   title,
-  of: tickets,
+  tickets,
 }: {
   title: string;
-  of: Start["tickets"];
+  tickets: Start["tickets"];
 }): VNode | null =>
   tickets.length === 0 ? null : (
     <Section title={title}>
-      <TicketRows of={tickets} />
+      <TicketRows tickets={tickets} />
     </Section>
   );
 
 const NextBooking = ({
-  of: booking,
+  booking,
 }: {
-  of: NonNullable<Start["nextBooking"]>;
+  booking: NonNullable<Start["nextBooking"]>;
 }): VNode => (
   <Section title={t.nextBooking}>
     <Rows>
@@ -182,7 +184,7 @@ const NextBooking = ({
   </Section>
 );
 
-const News = ({ of: posts }: { of: Start["posts"] }): VNode => (
+const News = ({ posts }: { posts: Start["posts"] }): VNode => (
   <Section title={t.news}>
     {posts.length === 0 ? (
       <EmptyState>{t.noNews}</EmptyState>
@@ -200,7 +202,8 @@ const News = ({ of: posts }: { of: Start["posts"] }): VNode => (
             }
           >
             <span class="d-flex flex-wrap align-items-center column-gap-2">
-              <PostTags of={post} /> {post.authorName} · {formatTimeAgo(post.publishedAt)}
+              <PostTags post={post} /> {post.authorName} ·{" "}
+              {formatTimeAgo(post.publishedAt)}
             </span>
           </Row>
         ))}

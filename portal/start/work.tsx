@@ -43,7 +43,7 @@ interface Task {
   path: string;
   buildingId: string | null;
   count?: string;
-  isPressing?: boolean;
+  isUrgent?: boolean;
 }
 
 const toTask = ({ kind, buildingId, count, isMore }: WorkEntry): Task => ({
@@ -51,7 +51,7 @@ const toTask = ({ kind, buildingId, count, isMore }: WorkEntry): Task => ({
   path: PATHS[kind],
   buildingId,
   count: `${count}${isMore ? "+" : ""}`,
-  isPressing: URGENT_KINDS.includes(kind),
+  isUrgent: URGENT_KINDS.includes(kind),
 });
 
 /**
@@ -84,9 +84,9 @@ function listMoneyTasks(figures: Figures, timeZone: string | undefined): Task[] 
  * answer privately.
  */
 export function Work({
-  of: { work, awaiting, incomplete },
+  start: { work, awaiting, incomplete },
 }: {
-  of: Start;
+  start: Start;
 }): VNode | null {
   const { me, building, buildings, isManager, isProvider } = usePerson();
   const findBuilding = (id: string | null) =>
@@ -136,7 +136,7 @@ export function Work({
         <EmptyState>{t.noWork}</EmptyState>
       ) : (
         <Rows>
-          {tasks.map(({ title, path, buildingId, count, isPressing: isUrgent }) => (
+          {tasks.map(({ title, path, buildingId, count, isUrgent }) => (
             <Row
               key={`${path} ${buildingId}`}
               title={title}
@@ -152,7 +152,7 @@ export function Work({
               {buildings.length > 1 && findBuilding(buildingId)?.name}
             </Row>
           ))}
-          <AwaitingRows of={awaiting} />
+          <AwaitingRows items={awaiting} />
         </Rows>
       )}
     </Section>
@@ -179,7 +179,7 @@ export function Assigned(): VNode | null {
     <Section title={t.assigned}>
       {data.items.length > 0 ? (
         <TicketRows
-          of={data.items}
+          tickets={data.items}
           describe={({ unitName, buildingName }) =>
             buildings.length > 1 ? `${unitName}, ${buildingName}` : unitName
           }

@@ -137,7 +137,9 @@ export function Composer({
     // Upload the photos first, because the comment notifies the recipients, who should then find the photos. Only a
     // comment that raises an alarm is sent before the photos.
     if (isAlarming) await trySendText();
-    await photos.send((file) => api.post("/tickets/{id}/attachments", { path, file }));
+    await photos.uploadAll((file) =>
+      api.post("/tickets/{id}/attachments", { path, file }),
+    );
     if (!isAlarming) await trySendText();
     showsAdvice.current = isAlarming;
     photos.set([]);
@@ -157,8 +159,8 @@ export function Composer({
           : document.querySelector(".timeline-end")?.scrollIntoView({ block: "nearest" })
       }
       explain={explain}
-      clears
-      beside={
+      resetsOnSuccess
+      extraButtons={
         <>
           {isStaff && baseTicket.status !== "resolved" && (
             <button type="submit" name="resolves" class="btn btn-secondary">
@@ -166,7 +168,7 @@ export function Composer({
             </button>
           )}
           <div class="composer-tools d-flex align-items-center gap-2 me-auto">
-            <PhotoButton of={photos} />
+            <PhotoButton photos={photos} />
             {isStaff ? (
               <CheckField name="internal" label={t.internal} />
             ) : (
@@ -183,7 +185,7 @@ export function Composer({
           hasDanger={baseTicket.danger !== null}
         />
       )}
-      <ChosenPhotos of={photos} />
+      <ChosenPhotos photos={photos} />
       <textarea
         class="form-control"
         name="body"
@@ -226,7 +228,7 @@ function ReplyQuestions(props: {
   const ref = useRef<HTMLDivElement>(null);
   const { body = "", urgency, outcome } = useTypedValues(ref, uncheckOtherAnswer);
   const isFixed = asksOutcome && outcome === "fixed" && urgency !== "yes";
-  const { danger: detectedDanger, judged: checkedText } = useDangerCheck(
+  const { danger: detectedDanger, checkedText } = useDangerCheck(
     isFixed ? "" : body.trim(),
   );
   const advice = chooseAdvice(detectedDanger, urgency);
@@ -238,14 +240,17 @@ function ReplyQuestions(props: {
   const notice = urgency === "no" ? danger.noAlarm : danger.alarmIfChosen;
   return (
     <div ref={ref}>
-      <SafetyAdvice of={advice}>
+      <SafetyAdvice danger={advice}>
         {!isUndecided && (
           <div class="small mt-2">{promisesAlarm ? danger.alarm : notice}</div>
         )}
         {urgency !== "no" && <input type="hidden" name="isAlarming" />}
       </SafetyAdvice>
       {promisesAlarm && (
-        <AlarmPromiseField judged={advice && checkedText} isBack={outcome === "back"} />
+        <AlarmPromiseField
+          checkedText={advice && checkedText}
+          isProblemBack={outcome === "back"}
+        />
       )}
       {/* The checkbox is hidden but still rendered, so that a draft can restore it. */}
       <div hidden={urgency !== "no" && (!detectedDanger || isUndecided)}>
@@ -276,11 +281,11 @@ const OutcomeQuestion = (props: { isShown: boolean; isRequired: boolean }): VNod
  * server doesn't alert again for a danger that it already knows.
  */
 const AlarmPromiseField = ({
-  judged: checkedText,
-  isBack: isProblemBack,
+  checkedText,
+  isProblemBack,
 }: {
-  judged: string | null;
-  isBack: boolean;
+  checkedText: string | null;
+  isProblemBack: boolean;
 }): VNode | null =>
   checkedText !== null || isProblemBack ? (
     <input type="hidden" name="promise" value={checkedText ?? ""} />

@@ -30,12 +30,12 @@ const ICONS: Readonly<Record<Ticket["category"], LucideIcon>> = {
 
 /** Shows the ticket's first photo, or an icon for its category if it has no photo. */
 export function TicketCover(props: {
-  of: Partial<Pick<Ticket, "category" | "coverUrl">>;
+  ticket: Partial<Pick<Ticket, "category" | "coverUrl">>;
   class?: string;
 }): VNode {
-  const Icon = ICONS[props.of.category ?? "other"];
+  const Icon = ICONS[props.ticket.category ?? "other"];
   return (
-    <Cover url={props.of.coverUrl} class={props.class ?? ""}>
+    <Cover url={props.ticket.coverUrl} class={props.class ?? ""}>
       <Icon />
     </Cover>
   );

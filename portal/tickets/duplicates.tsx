@@ -34,13 +34,15 @@ export function Duplicates({
               key={duplicate.id}
               title={duplicate.title}
               href={isStaff ? `/app/tickets/${duplicate.id}` : undefined}
-              aside={duplicate.status !== status && <StatusBadge of={duplicate.status} />}
+              aside={
+                duplicate.status !== status && <StatusBadge status={duplicate.status} />
+              }
             >
               {describeDuplicate(duplicate)}
               {duplicate.description !== duplicate.title && (
                 <div class="prose">{duplicate.description}</div>
               )}
-              <DeniedDangerNote of={duplicate} />
+              <DeniedDangerNote ticket={duplicate} />
             </Row>
           ))}
         </Rows>

@@ -58,7 +58,7 @@ export function MainActions({ ticket, zone }: Props): VNode {
       )}
       <DialogButton
         title={t.resolve}
-        opener={status === "in_progress" ? "primary" : "secondary"}
+        openerKind={status === "in_progress" ? "primary" : "secondary"}
         draft={`ticket/${id}/resolved`}
         explain={explain}
         onSubmit={({ text }) => resolve(text("resolution"))}

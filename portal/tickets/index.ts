@@ -7,8 +7,12 @@ const t = texts("menu/tickets");
 export const tickets: Feature = {
   views: [
     { path: "/tickets", load: () => import("./list.tsx") },
-    { path: "/tickets/new", load: () => import("./report.tsx"), inBuilding: true },
-    { path: "/tickets/:id", record: "/tickets/{id}", load: () => import("./ticket.tsx") },
+    { path: "/tickets/new", load: () => import("./report.tsx"), needsBuilding: true },
+    {
+      path: "/tickets/:id",
+      recordRoute: "/tickets/{id}",
+      load: () => import("./ticket.tsx"),
+    },
   ],
   menu: [
     {
@@ -16,8 +20,8 @@ export const tickets: Feature = {
       icon: Wrench,
       text: () => t.tickets,
       group: "home",
-      tab: 3,
-      isFor: ({ isResident }) => isResident,
+      tabOrder: 3,
+      isVisible: ({ isResident }) => isResident,
     },
   ],
 };

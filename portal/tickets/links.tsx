@@ -10,9 +10,9 @@ import { manages, usePerson, worksIn } from "../shell/person.ts";
  * link leads to the place's tickets. Other users see plain text.
  */
 export function PlaceLink({
-  of: { buildingId, unitId, unitName },
+  ticket: { buildingId, unitId, unitName },
 }: {
-  of: Ticket;
+  ticket: Ticket;
 }): VNode {
   const { me } = usePerson();
   const enabled = manages(me, buildingId);
@@ -29,7 +29,7 @@ export function PlaceLink({
   return <a href={inBuilding(buildingId, href)}>{unitName}</a>;
 }
 
-export function ReporterLink({ of: ticket }: { of: Ticket }): VNode {
+export function ReporterLink({ ticket }: { ticket: Ticket }): VNode {
   const { buildingId, caller, reporterId, reporterName, reporterLeft } = ticket;
   const { me } = usePerson();
   const enabled = manages(me, buildingId);

@@ -17,8 +17,8 @@ export default function OwnTickets(): VNode {
         </a>
       }
     >
-      <PagedList from={tickets} empty={t.none}>
-        {(items) => <TicketRows of={items} />}
+      <PagedList query={tickets} empty={t.none}>
+        {(items) => <TicketRows tickets={items} />}
       </PagedList>
     </Page>
   );

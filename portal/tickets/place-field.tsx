@@ -49,7 +49,7 @@ export const CorrectPlace = ({ ticket }: { ticket: Ticket }): VNode => (
 );
 
 const PlaceField = ({ ticket }: { ticket: Ticket }): VNode => (
-  <WhenLoaded from={usePlaces(ticket.buildingId)}>
+  <WhenLoaded query={usePlaces(ticket.buildingId)}>
     {({ areas, units }) => (
       <Select
         name="unitId"

@@ -35,7 +35,7 @@ export function Progress({ ticket, zone, isStaff }: Props): VNode {
       {isStaff || status === "cancelled" ? (
         <StatusSummary ticket={ticket} zone={zone} isStaff={isStaff} />
       ) : (
-        <Stages of={ticket} />
+        <Stages ticket={ticket} />
       )}
       {isActive && assigneeName && (
         <div class="d-flex align-items-center gap-2">
@@ -72,11 +72,11 @@ const StatusSummary = ({ ticket, zone, isStaff }: Props): VNode => (
   <div class="d-flex flex-wrap align-items-center gap-2">
     {isStaff && ticket.danger && (
       <div class="w-100">
-        <DangerMark of={ticket.danger} />
+        <DangerMark danger={ticket.danger} />
       </div>
     )}
-    <StatusBadge of={ticket.status} />
-    {isStaff && <PriorityBadge of={ticket.priority} />}
+    <StatusBadge status={ticket.status} />
+    {isStaff && <PriorityBadge priority={ticket.priority} />}
     {isOverdue(ticket) && <Badge tone="danger">{t.overdue}</Badge>}
     {isRunning(ticket) && (
       <span class="small text-body-secondary">
@@ -87,7 +87,7 @@ const StatusSummary = ({ ticket, zone, isStaff }: Props): VNode => (
   </div>
 );
 
-function Stages({ of: { status } }: { of: Ticket }): VNode {
+function Stages({ ticket: { status } }: { ticket: Ticket }): VNode {
   const isDone = status === "resolved" || status === "closed";
   const currentStage = isDone ? 2 : Number(status === "in_progress");
   return (

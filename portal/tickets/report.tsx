@@ -46,9 +46,9 @@ export default function ReportProblem(): VNode {
           <div class="prose">{incident.text}</div>
         </div>
       ))}
-      <WhenLoaded from={homes}>
+      <WhenLoaded query={homes}>
         {() => (
-          <WhenLoaded from={areas}>
+          <WhenLoaded query={areas}>
             {() =>
               places.length > 0 ? (
                 <ReportForm draft={draft} places={places} />
@@ -86,7 +86,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
     const replyDraft = `ticket/${ticket.id}/comment`;
     await saveDraftFiles(replyDraft, photos.files);
     scrollTo(0, 0);
-    await photos.send((file) =>
+    await photos.uploadAll((file) =>
       api.post("/tickets/{id}/attachments", { path: { id: ticket.id }, file }),
     );
     dropDraftFiles(replyDraft);
@@ -103,9 +103,9 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
         submit={createdTicket ? t.sendPhotos : t.send}
         onSubmit={send}
         explain={explain}
-        beside={
+        extraButtons={
           createdTicket &&
-          !photos.sending && (
+          !photos.uploadingNumber && (
             <a class="btn btn-secondary" href={`/app/tickets/${createdTicket.id}`}>
               {t.withoutPhotos}
             </a>
@@ -114,7 +114,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
       >
         {createdTicket ? (
           <>
-            <SafetyAdvice of={createdTicket.danger} />
+            <SafetyAdvice danger={createdTicket.danger} />
             <p role="status">{t.arrived({ number: createdTicket.number })}</p>
           </>
         ) : (
@@ -127,7 +127,7 @@ function ReportForm({ draft, places }: { draft: string; places: Choices }): VNod
             )}
           </>
         )}
-        <PhotoPicker of={photos} />
+        <PhotoPicker photos={photos} />
       </Form>
     </Card>
   );

@@ -17,10 +17,10 @@ type TicketSummary = Pick<Ticket, "id" | "number" | "title" | "status" | "update
  * @param describe returns the text after a ticket's number; the default is the time of the last update
  */
 export const TicketRows = <T extends TicketSummary>({
-  of: tickets,
+  tickets,
   describe = ({ updatedAt }) => formatTimeAgo(updatedAt),
 }: {
-  of: readonly T[];
+  tickets: readonly T[];
   describe?: (ticket: T) => string;
 }): VNode => (
   <Rows>
@@ -29,22 +29,22 @@ export const TicketRows = <T extends TicketSummary>({
         key={ticket.id}
         title={ticket.title}
         href={`/app/tickets/${ticket.id}`}
-        picture={<TicketCover of={ticket} />}
+        picture={<TicketCover ticket={ticket} />}
       >
         <span class="d-flex flex-wrap align-items-center column-gap-2 row-gap-1">
-          <StatusBadge of={ticket.status} /> {ticket.awaitsReply && <ReplyMark />}
+          <StatusBadge status={ticket.status} /> {ticket.awaitsReply && <ReplyMark />}
           {terms.numbered({ number: ticket.number })} · {describe(ticket)}
         </span>
-        <VisitMark of={ticket} />
+        <VisitMark ticket={ticket} />
       </Row>
     ))}
   </Rows>
 );
 
 export function VisitMark({
-  of: { visitAt, buildingId },
+  ticket: { visitAt, buildingId },
 }: {
-  of: TicketSummary;
+  ticket: TicketSummary;
 }): VNode | null {
   const zone = usePerson().buildings.find(({ id }) => id === buildingId)?.timeZone;
   return visitAt ? (

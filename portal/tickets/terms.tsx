@@ -19,11 +19,11 @@ const TONES: Partial<Record<Ticket["status"] | Ticket["priority"], Tone>> = {
   urgent: "danger",
 };
 
-export const StatusBadge = ({ of: status }: { of: Ticket["status"] }): VNode => (
+export const StatusBadge = ({ status }: { status: Ticket["status"] }): VNode => (
   <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
-export const PriorityBadge = ({ of: priority }: { of: Ticket["priority"] }): VNode => (
+export const PriorityBadge = ({ priority }: { priority: Ticket["priority"] }): VNode => (
   <Badge tone={TONES[priority]}>{priorities[priority]}</Badge>
 );
 

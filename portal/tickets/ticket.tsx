@@ -25,7 +25,7 @@ import { t } from "./words.ts";
 
 export default function TicketView({ id }: { id: string }): VNode {
   const ticket = useApi("/tickets/{id}", { path: { id } });
-  return <WhenLoaded from={ticket}>{(data) => <TicketPage ticket={data} />}</WhenLoaded>;
+  return <WhenLoaded query={ticket}>{(data) => <TicketPage ticket={data} />}</WhenLoaded>;
 }
 
 function TicketPage({ ticket }: { ticket: Ticket }): VNode {
@@ -55,7 +55,7 @@ function TicketPage({ ticket }: { ticket: Ticket }): VNode {
             )}
             {isReporter && <ReporterSteps ticket={ticket} isStaff={isStaff} />}
           </Card>
-          {isStaff && <SafetyAdvice of={ticket.danger} />}
+          {isStaff && <SafetyAdvice danger={ticket.danger} />}
           {(isStaff || !isReporter) && <Details ticket={ticket} isStaff={isStaff} />}
           <Duplicates ticket={ticket} isStaff={isStaff} />
         </div>
@@ -77,7 +77,7 @@ function Subtitle({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VN
   const { number, buildingName, category, incident } = ticket;
   return (
     <>
-      {terms.numbered({ number })} · <PlaceLink of={ticket} />, {buildingName} ·{" "}
+      {terms.numbered({ number })} · <PlaceLink ticket={ticket} />, {buildingName} ·{" "}
       {categories[category]}
       {incident && (
         <div>
@@ -94,7 +94,7 @@ function Subtitle({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VN
 }
 
 const ReporterAdvice = ({ ticket }: { ticket: Ticket }): VNode => (
-  <SafetyAdvice of={ticket.danger}>
+  <SafetyAdvice danger={ticket.danger}>
     {!ticket.danger?.isAlarmWithheld && !ticket.danger?.isReopenedWithoutAlarm && (
       <strong class="d-flex align-items-center gap-2 mt-2">
         <BellRing aria-hidden="true" /> {t.alerted}
@@ -115,7 +115,7 @@ function Details({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VNo
   const email = !caller && reporterContact?.email;
   const reporter = (
     <>
-      <ReporterLink of={ticket} />
+      <ReporterLink ticket={ticket} />
       {ticket.reporterLeft && ` (${t.movedOut})`}
     </>
   );
@@ -126,7 +126,7 @@ function Details({ ticket, isStaff }: { ticket: Ticket; isStaff: boolean }): VNo
       </summary>
       <div class="small mt-2">
         <FactList
-          of={[
+          facts={[
             [t.reporter, reporter],
             [t.phone, phone && <a href={`tel:${phone}`}>{phone}</a>],
             [t.email, email && <a href={`mailto:${email}`}>{email}</a>],

@@ -62,7 +62,7 @@ export function Timeline({ ticket, zone, isStaff }: Props): VNode {
       {!spansSeveralTickets && (
         <ThreadSummary type="ticket" id={ticket.id} comments={comments.data} />
       )}
-      <WhenLoaded from={entriesQuery}>
+      <WhenLoaded query={entriesQuery}>
         {(entries) => (
           <div role="log" aria-label={t.history}>
             {entries.toSpliced(1, hiddenCount).map((entry, index, visible) => (
@@ -155,8 +155,8 @@ function TimelineEntry({
           )}
         </div>
         <div class="prose">{body}</div>
-        <Gallery of={entry.photos} />
-        {isStaff && <DeniedDangerNote of={entry} />}
+        <Gallery files={entry.photos} />
+        {isStaff && <DeniedDangerNote ticket={entry} />}
         <time dateTime={at}>{formatTime(at, zone)}</time>
       </div>
     </article>

@@ -49,16 +49,16 @@ interface Props extends Omit<FormProps, "submit"> {
   /** The text of the submit button. The default is `title`. */
   submit?: string;
   /** The text of the button that closes the dialog. Set it where the default, "Close", could be misunderstood. */
-  dismiss?: string;
+  dismissText?: string;
   /** The style of the button that opens the dialog. */
-  opener?: ButtonKind;
+  openerKind?: ButtonKind;
 }
 
 /** A button that opens a dialog with a form, to ask for a confirmation, a reason or a few fields before it acts. */
 export function DialogButton({
   title,
-  dismiss: dismissText = common.close,
-  opener: openerKind = "secondary",
+  dismissText = common.close,
+  openerKind = "secondary",
   class: extraClass = "",
   ...form
 }: Props): VNode {
@@ -82,7 +82,7 @@ export function DialogButton({
               close();
               form.onDone?.();
             }}
-            beside={
+            extraButtons={
               <button type="button" class="btn btn-secondary" onClick={close}>
                 {dismissText}
               </button>

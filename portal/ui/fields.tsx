@@ -21,10 +21,10 @@ interface ControlProps {
 }
 
 export function WithLabel({
-  of: { name, label, help, optional = false },
+  field: { name, label, help, optional = false },
   children,
 }: {
-  of: Omit<FieldProps, "initial">;
+  field: Omit<FieldProps, "initial">;
   children: (control: ControlProps) => ComponentChildren;
 }): VNode {
   const id = useId();
@@ -67,7 +67,7 @@ type InputProps = Omit<
 export function Field(props: FieldProps & InputProps): VNode {
   const { label: _l, help: _h, optional: _o, initial, ...input } = props;
   return (
-    <WithLabel of={props}>
+    <WithLabel field={props}>
       {(control) => (
         <input
           class="form-control"
@@ -85,7 +85,7 @@ export function TextArea(
 ): VNode {
   const { initial, rows = 4, maxLength } = props;
   return (
-    <WithLabel of={props}>
+    <WithLabel field={props}>
       {(control) => (
         <textarea
           class="form-control"
@@ -106,7 +106,7 @@ export function Select(
   props: FieldProps & { choices: Choices; onChange?: (value: string) => void },
 ): VNode {
   return (
-    <WithLabel of={props}>
+    <WithLabel field={props}>
       {(control) => (
         <select
           class="form-select"

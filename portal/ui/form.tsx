@@ -17,9 +17,9 @@ export interface FormValues {
   /** Returns the trimmed value, or undefined if the field is empty. */
   optional(name: string): string | undefined;
   /** Returns the value without trimming it. Use it for passwords. */
-  exact(name: string): string;
+  rawText(name: string): string;
   /** Returns the values of all fields with this name, such as the ticked checkboxes of a group. */
-  all(name: string): string[];
+  getAll(name: string): string[];
   has(name: string): boolean;
   files(name: string): File[];
 }
@@ -27,10 +27,10 @@ export interface FormValues {
 function toFormValues(data: FormData): FormValues {
   const rawText = (name: string): string => String(data.get(name) ?? "");
   return {
-    exact: rawText,
+    rawText,
     text: (name) => rawText(name).trim(),
     optional: (name) => rawText(name).trim() || undefined,
-    all: (name) => data.getAll(name).map(String),
+    getAll: (name) => data.getAll(name).map(String),
     has: (name) => data.has(name),
     files: (name) => (data.getAll(name) as File[]).filter((file) => file.name),
   };
@@ -52,10 +52,10 @@ export interface FormProps {
   /** Called after a successful submit, once the displayed data has been refetched. */
   onDone?: () => void;
   /** Whether the form is reset after a successful submit. */
-  clears?: boolean;
+  resetsOnSuccess?: boolean;
   explain?: Explanations | undefined;
   /** Buttons to show next to the submit button. */
-  beside?: ComponentChildren;
+  extraButtons?: ComponentChildren;
   class?: string;
   children?: ComponentChildren;
 }
@@ -89,7 +89,7 @@ export function Form(props: FormProps): VNode {
         toFormValues(readFormData(form, event.submitter)),
       );
       if (draft) dropDraft(draft);
-      if (props.clears) form.reset();
+      if (props.resetsOnSuccess) form.reset();
     });
     if (!hasSucceeded || !submittedEdits) return;
     edits.markSaved(submittedEdits);
@@ -111,7 +111,7 @@ export function Form(props: FormProps): VNode {
           {isBusy && <Spinner />}
           {props.submit}
         </button>
-        {props.beside}
+        {props.extraButtons}
       </div>
     </form>
   );

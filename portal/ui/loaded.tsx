@@ -17,11 +17,11 @@ export const EmptyState = ({ children }: { children: ComponentChildren }): VNode
 );
 
 export function WhenLoaded<T>({
-  from: { data, error, refetch },
+  query: { data, error, refetch },
   explain,
   children,
 }: {
-  from: Loadable<T>;
+  query: Loadable<T>;
   explain?: Explanations;
   children: (data: T) => ComponentChildren;
 }): VNode {
@@ -42,29 +42,29 @@ export function WhenLoaded<T>({
 
 /** Shows a list, or its loading, error or empty state. If there is another page, a button loads it. */
 export function PagedList<T>({
-  from: query,
+  query,
   empty,
   children,
 }: {
-  from: Loadable<T[]> & Partial<Paged<T>>;
+  query: Loadable<T[]> & Partial<Paged<T>>;
   empty: ComponentChildren;
   children: (items: T[]) => ComponentChildren;
 }): VNode {
   return (
-    <WhenLoaded from={query}>
+    <WhenLoaded query={query}>
       {(items) => (
         <>
-          {items.length === 0 && !query.more ? (
+          {items.length === 0 && !query.loadMore ? (
             <EmptyState>{empty}</EmptyState>
           ) : (
             children(items)
           )}
-          {query.more && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
-          {query.more && (
+          {query.loadMore && <p class="d-none d-print-block">{common.notAllPrinted}</p>}
+          {query.loadMore && (
             <button
               type="button"
               class="btn btn-secondary w-100 mb-3"
-              onClick={() => query.more?.()}
+              onClick={() => query.loadMore?.()}
             >
               {common.more}
             </button>

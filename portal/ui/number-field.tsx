@@ -56,7 +56,7 @@ export function NumberField(props: NumberProps): VNode {
   // Use the full keyboard if negative numbers are allowed, because the number pads of phones have no minus key.
   const inputMode = min < 0 ? "text" : places > 0 ? "decimal" : "numeric";
   return (
-    <WithLabel of={props}>
+    <WithLabel field={props}>
       {(control) => (
         <>
           <input

@@ -142,9 +142,9 @@ export const Badge = (props: {
 
 /** Shows pairs of label and value as a definition list. Pairs without a value are left out. */
 export const FactList = ({
-  of: facts,
+  facts,
 }: {
-  of: readonly (readonly [string, ComponentChildren])[];
+  facts: readonly (readonly [string, ComponentChildren])[];
 }): VNode => (
   <dl class="facts mb-0">
     {facts
@@ -164,10 +164,10 @@ export const FactList = ({
  */
 export function Tabs({
   label,
-  of: tabs,
+  tabs,
 }: {
   label: string;
-  of: readonly (readonly [string, string])[];
+  tabs: readonly (readonly [string, string])[];
 }): VNode {
   const { url } = useLocation();
   const [currentHref] = tabs

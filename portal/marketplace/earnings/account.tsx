@@ -27,12 +27,12 @@ export function PayoutAccount(): VNode {
   const accountQuery = useQuery({ queryKey: ["/payout-account"], queryFn: findAccount });
   return (
     <Card title={t.account}>
-      <WhenLoaded from={accountQuery}>
+      <WhenLoaded query={accountQuery}>
         {(account) => (
           <>
             {account ? (
               <FactList
-                of={[
+                facts={[
                   [t.holder, account.holder],
                   ["IBAN", groupInFours(account.iban)],
                 ]}
@@ -44,7 +44,7 @@ export function PayoutAccount(): VNode {
               title={account ? t.changeAccount : t.addAccount}
               submit={common.save}
               isEditing
-              opener={account ? "secondary" : "primary"}
+              openerKind={account ? "secondary" : "primary"}
               class="mt-3"
               explain={explain}
               onSubmit={({ text }) =>

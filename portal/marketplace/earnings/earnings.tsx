@@ -32,7 +32,7 @@ export default function Earnings(): VNode {
       </div>
       <PayoutAccount />
       <TransferSettings />
-      <PagedList from={earnings} empty={t.none}>
+      <PagedList query={earnings} empty={t.none}>
         {(items) => (
           <Rows>
             {items.map((earning) => (
@@ -60,7 +60,7 @@ const TotalCard = ({ status }: { status: Earning["status"] }): VNode => (
   <div class="col-6 d-flex">
     <div class="card card-body mb-3">
       <div class="small text-body-secondary">{statuses[status]}</div>
-      <WhenLoaded from={useAllPages("/earnings", { query: { status } })}>
+      <WhenLoaded query={useAllPages("/earnings", { query: { status } })}>
         {(items) => <div class="fs-4 fw-semibold">{formatTotals(items)}</div>}
       </WhenLoaded>
     </div>

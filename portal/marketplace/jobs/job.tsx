@@ -29,7 +29,7 @@ export default function JobPage({ id }: { id: string }): VNode {
   );
   return (
     <Page title={jobQuery.data?.title || terms.jobs} back="/app/jobs">
-      <WhenLoaded from={jobQuery}>{(job) => <Details of={job} />}</WhenLoaded>
+      <WhenLoaded query={jobQuery}>{(job) => <Details of={job} />}</WhenLoaded>
     </Page>
   );
 }
@@ -65,7 +65,7 @@ function Details({ of: job }: { of: Job }): VNode {
     <>
       <Card>
         <FactList
-          of={[
+          facts={[
             [terms.status, <JobStatus key="status" of={job} />],
             [terms.reason, job.reasonText && <span class="prose">{job.reasonText}</span>],
             [terms.orderedFor, job.forBuilding && !isProvider && terms.building],

@@ -27,7 +27,7 @@ export default function Jobs(): VNode {
       <div class="small">
         <Tabs
           label={terms.shown}
-          of={[
+          tabs={[
             ["/app/jobs", terms.open],
             ["/app/jobs?when=past", terms.ended],
             ...(isManager ? [["/app/jobs?of=building", t.ofBuilding] as const] : []),
@@ -35,7 +35,7 @@ export default function Jobs(): VNode {
         />
       </div>
       <PagedList
-        from={isOpen ? openJobs : otherJobs}
+        query={isOpen ? openJobs : otherJobs}
         empty={isOpen ? t.noneOpen : t.none}
       >
         {(jobs) => (

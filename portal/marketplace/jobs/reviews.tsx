@@ -22,7 +22,7 @@ export function JobReviews({
   if (party === "manager" && !reviews.data?.length) return null;
   return (
     <Card title={terms.reviews}>
-      <WhenLoaded from={reviews}>
+      <WhenLoaded query={reviews}>
         {(items) => (
           <div class="vstack gap-3">
             {items.map((review) => (

@@ -193,7 +193,7 @@ function RefundPreview({
 }): VNode {
   const timeZone = useBuildingById(buildingId)?.timeZone;
   return (
-    <WhenLoaded from={useApi("/jobs/{id}/cancellation-preview", { path: { id } })}>
+    <WhenLoaded query={useApi("/jobs/{id}/cancellation-preview", { path: { id } })}>
       {({ refundAmount, currency, until }) => (
         <p>
           {onAccount

@@ -64,7 +64,7 @@ export function Documents({
           </DialogButton>
         )}
       </div>
-      <PagedList from={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
+      <PagedList query={documents} empty={isOwn ? t.noOwnDocuments : t.noDocuments}>
         {(items) => (
           <Rows>
             {items.map((item) => (

@@ -20,7 +20,7 @@ export default function EditProfile(): VNode {
   const profileQuery = useOwnProvider();
   return (
     <Page title={profileQuery.data === null ? t.create : t.edit} back="/app/provider">
-      <WhenLoaded from={profileQuery}>
+      <WhenLoaded query={profileQuery}>
         {(provider) => <ProfileForm of={provider ?? undefined} />}
       </WhenLoaded>
     </Page>
@@ -31,7 +31,7 @@ export default function EditProfile(): VNode {
  * Converts the form's values into the request body for a provider profile.
  * @throws InputError if no trade or no building is selected, or if the phone number doesn't begin with "+"
  */
-function readProfile({ text, optional, all }: FormValues) {
+function readProfile({ text, optional, getAll: all }: FormValues) {
   if (all("categories").length === 0) throw new InputError(t.noTrade);
   if (all("buildingIds").length === 0) throw new InputError(t.noBuilding);
   const phone = [...text("phone")]

@@ -65,7 +65,7 @@ export default function ManageProviders(): VNode {
         {(items) => <ServiceCards of={items} />}
       </PendingSection>
       <h2 class="h5">{t.inBuilding}</h2>
-      <PagedList from={{ ...providersQuery, data: providers }} empty={t.noProviders}>
+      <PagedList query={{ ...providersQuery, data: providers }} empty={t.noProviders}>
         {(items) => (
           <Rows>
             {items.map((provider) => (
@@ -102,7 +102,7 @@ function PendingSection<T>({
   return (
     <section>
       <h2 class="h5">{title}</h2>
-      <PagedList from={from} empty={null}>
+      <PagedList query={from} empty={null}>
         {children}
       </PagedList>
     </section>

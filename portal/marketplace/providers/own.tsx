@@ -9,7 +9,7 @@ export default function OwnProfile(): VNode {
   const profileQuery = useOwnProvider();
   return (
     <Page title={profileQuery.data?.name ?? t.offerServices}>
-      <WhenLoaded from={profileQuery}>
+      <WhenLoaded query={profileQuery}>
         {(provider) =>
           provider ? (
             <Profile of={provider} />

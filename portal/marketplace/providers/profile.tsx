@@ -60,7 +60,7 @@ function ProfileFacts({
     <Card>
       {provider.description && <p class="prose">{provider.description}</p>}
       <FactList
-        of={[
+        facts={[
           [terms.status, (isOwn || canDecide) && <ProviderStatus of={provider.status} />],
           [terms.reason, provider.objections.length === 0 && provider.reason],
           [
@@ -137,7 +137,7 @@ function Services({ of: provider, isOwn }: { of: Provider; isOwn: boolean }): VN
         )}
       </div>
       <PagedList
-        from={{
+        query={{
           ...listings,
           data: listings.data?.filter(({ status }) => status !== "closed"),
         }}
@@ -153,7 +153,7 @@ const Reviews = ({ id }: { id: string }): VNode => (
   <Card title={terms.reviews}>
     <div class="vstack gap-3">
       <PagedList
-        from={useList("/providers/{id}/reviews", { path: { id } })}
+        query={useList("/providers/{id}/reviews", { path: { id } })}
         empty={terms.noReviews}
       >
         {(items) => items.map((review) => <ReviewText key={review.id} of={review} />)}

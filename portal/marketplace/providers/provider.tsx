@@ -15,7 +15,7 @@ export default function ProviderPage({ id }: { id: string }): VNode {
       title={providerQuery.data?.name || terms.provider}
       {...(providerQuery.data?.userId !== me.id && { back: listPath })}
     >
-      <WhenLoaded from={providerQuery}>
+      <WhenLoaded query={providerQuery}>
         {(provider) => <Profile of={provider} />}
       </WhenLoaded>
     </Page>

@@ -41,7 +41,7 @@ export function AcceptOfferButton({
     <DialogButton
       title={t.accept}
       submit={t.order}
-      opener="primary"
+      openerKind="primary"
       explain={explain}
       onSubmit={accept}
     >

@@ -43,7 +43,7 @@ export default function RequestQuotes(): VNode {
 function ListingRequest({ id }: { id: string }): VNode {
   const { id: currentBuildingId } = useBuilding();
   return (
-    <WhenLoaded from={useApi("/listings/{id}", { path: { id } })}>
+    <WhenLoaded query={useApi("/listings/{id}", { path: { id } })}>
       {(listing) => (
         <RequestForm
           buildingId={
@@ -71,7 +71,7 @@ function TicketRequest({ id }: { id: string }): VNode {
           <QuoteRows of={requestedQuotes} />
         </>
       )}
-      <WhenLoaded from={ticket}>
+      <WhenLoaded query={ticket}>
         {({ buildingId, title, description, category }) => (
           <RequestForm
             buildingId={buildingId}
@@ -153,7 +153,7 @@ function RequestForm({
         userId !== me.id && !askedProviderIds.includes(providerId),
     );
 
-  async function send({ text, all, has }: FormValues): Promise<void> {
+  async function send({ text, getAll: all, has }: FormValues): Promise<void> {
     const selectedCandidates =
       candidates?.filter(({ id }) => all("ids").includes(id)) ?? [];
     const providerCount = new Set(selectedCandidates.map(({ userId }) => userId)).size;
@@ -195,7 +195,7 @@ function RequestForm({
   return (
     <>
       <PagedList
-        from={{ ...(tradespeople.error ? tradespeople : listings), data: candidates }}
+        query={{ ...(tradespeople.error ? tradespeople : listings), data: candidates }}
         empty={t.nobody}
       >
         {(options) => (
@@ -258,7 +258,7 @@ function TicketPhotos({ id }: { id: string }): VNode | null {
   return (
     <div class="mb-3">
       {t.withPhotos}
-      <Gallery of={photos.toReversed()} />
+      <Gallery files={photos.toReversed()} />
     </div>
   );
 }

@@ -30,7 +30,7 @@ const DURATION_MINUTES = [30, 60, 90, 120, 180, 240, 360, 480];
 export default function MakeOffer({ id }: { id: string }): VNode {
   return (
     <Page title={t.makeOffer} back={`/app/quotes/${id}`}>
-      <WhenLoaded from={useApi("/quotes/{id}", { path: { id } })}>
+      <WhenLoaded query={useApi("/quotes/{id}", { path: { id } })}>
         {(quote) => (
           <>
             <Card title={quote.title}>

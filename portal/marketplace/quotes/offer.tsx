@@ -57,7 +57,7 @@ export function OfferTerms({ of: quote, offer }: { of: Quote; offer: Offer }): V
         </tbody>
       </table>
       <FactList
-        of={[
+        facts={[
           [terms.when, formatTimeRange(offer, timeZone)],
           [
             t.duration,

@@ -20,7 +20,7 @@ export default function QuotePage({ id }: { id: string }): VNode {
   const quoteQuery = useApi("/quotes/{id}", { path: { id } });
   return (
     <Page title={quoteQuery.data?.title || terms.requests} back="/app/quotes">
-      <WhenLoaded from={quoteQuery}>{(quote) => <Details of={quote} />}</WhenLoaded>
+      <WhenLoaded query={quoteQuery}>{(quote) => <Details of={quote} />}</WhenLoaded>
     </Page>
   );
 }
@@ -51,10 +51,12 @@ function Details({ of: quote }: { of: Quote }): VNode {
       <Card>
         <p class="prose">{translateMask(quote.description)}</p>
         {quote.ticketId && (
-          <WhenLoaded from={photos}>{({ items }) => <Gallery of={items} />}</WhenLoaded>
+          <WhenLoaded query={photos}>
+            {({ items }) => <Gallery files={items} />}
+          </WhenLoaded>
         )}
         <FactList
-          of={[
+          facts={[
             [terms.status, <QuoteStatus key="status" of={quote} />],
             [
               terms.reason,

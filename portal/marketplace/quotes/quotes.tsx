@@ -17,13 +17,13 @@ export default function Quotes(): VNode {
       <div class="small">
         <Tabs
           label={terms.shown}
-          of={[
+          tabs={[
             ["/app/quotes", terms.open],
             ["/app/quotes?when=past", terms.ended],
           ]}
         />
       </div>
-      <PagedList from={quotes} empty={open ? t.noneOpen : t.none}>
+      <PagedList query={quotes} empty={open ? t.noneOpen : t.none}>
         {(items) => <QuoteRows of={items} />}
       </PagedList>
     </Page>

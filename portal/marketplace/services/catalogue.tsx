@@ -35,7 +35,7 @@ export default function Catalogue(): VNode {
           </option>
         ))}
       </select>
-      <PagedList from={listings} empty={category ? t.noneOfKind : t.none}>
+      <PagedList query={listings} empty={category ? t.noneOfKind : t.none}>
         {(items) => <ServiceCards of={items} />}
       </PagedList>
     </Page>

@@ -45,12 +45,12 @@ export default function EditService({ id }: { id?: string }): VNode {
   );
   return (
     <Page title={id ? t.edit : t.add} back={id ? `/app/services/${id}` : "/app/provider"}>
-      <WhenLoaded from={profileQuery}>
+      <WhenLoaded query={profileQuery}>
         {(provider) => {
           if (!provider || !admittedBuildingId)
             return <EmptyState>{explain.PROVIDER_NOT_VERIFIED}</EmptyState>;
           return id ? (
-            <WhenLoaded from={listingQuery}>
+            <WhenLoaded query={listingQuery}>
               {(listing) => (
                 <ServiceForm
                   provider={provider}
@@ -60,7 +60,7 @@ export default function EditService({ id }: { id?: string }): VNode {
               )}
             </WhenLoaded>
           ) : (
-            <WhenLoaded from={settingsQuery}>
+            <WhenLoaded query={settingsQuery}>
               {({ currency }) => <ServiceForm provider={provider} currency={currency} />}
             </WhenLoaded>
           );
@@ -91,7 +91,7 @@ function ServiceForm({
     ]),
   );
 
-  async function save({ text, optional, all }: FormValues): Promise<void> {
+  async function save({ text, optional, getAll: all }: FormValues): Promise<void> {
     const buildingIds = buildings.length > 1 ? all("buildingIds") : provider.admittedIds;
     if (buildingIds.length === 0) throw new InputError(t.noBuilding);
     const body = {

@@ -23,12 +23,12 @@ export function Photos({
   if (!canChange && !photos.error && !photos.data?.length) return null;
   return (
     <Card title={t.photos}>
-      <WhenLoaded from={photos}>
+      <WhenLoaded query={photos}>
         {(items) => (
           <Gallery
-            of={items}
+            files={items}
             size="service-photo"
-            below={(photo) =>
+            renderCaption={(photo) =>
               canChange && (
                 <DialogButton
                   title={common.remove}

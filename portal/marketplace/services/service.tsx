@@ -24,7 +24,7 @@ export default function Service({ id }: { id: string }): VNode {
       title={listingQuery.data?.title || terms.market}
       back={isOwn ? "/app/provider" : "/app/services"}
     >
-      <WhenLoaded from={listingQuery}>
+      <WhenLoaded query={listingQuery}>
         {(listing) => (
           <>
             <Card>
@@ -33,7 +33,7 @@ export default function Service({ id }: { id: string }): VNode {
               )}
               <p class="prose">{listing.description}</p>
               <FactList
-                of={[
+                facts={[
                   [terms.status, isOwn && statuses[listing.status]],
                   [terms.price, formatStartingPrice(listing)],
                   [terms.provider, <ProviderLink key="provider" of={listing} />],

@@ -179,7 +179,7 @@ function UploadCard({
   onChoose: (buildingId: string) => void;
 }): VNode {
   const { file, account, buildingId, preview, error, isBooked } = upload;
-  const { managed } = useScope();
+  const { managedBuildings: managed } = useScope();
   const nameBuilding = useBuildingNames();
   const needsBuilding = !isBooked && !upload.isLocated;
   return (

@@ -42,7 +42,7 @@ export function DecisionForm({ transfer }: { transfer: BankTransfer }): VNode {
     : [t.otherPayer, t.noPayer];
   return (
     <WhenLoaded
-      from={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}
+      query={useApi("/transfers/{id}/suggestions", { path: { id: transfer.id } })}
     >
       {(suggestions) => (
         <Form
@@ -126,7 +126,7 @@ function submitDecision(
   if (kind === "return")
     return api.post("/transfers/{id}/return", { path, body: { creditId: id } });
   if (kind === "confirm") {
-    const recordedIds = values.all("recorded");
+    const recordedIds = values.getAll("recorded");
     if (recordedIds.length === 0) throw new InputError(explain.TRANSFER_AMOUNT);
     return api.post("/transfers/{id}/confirm", { path, body: { recordedIds } });
   }
@@ -148,7 +148,7 @@ const mayBeForOtherBuilding = ({ held }: BankTransfer): boolean => held === "els
  * requires the full amount, unless the rest may belong to another building.
  */
 function readParts(
-  { all }: FormValues,
+  { getAll: all }: FormValues,
   transfer: BankTransfer,
 ): { accountId: string; amount: number }[] {
   const transferAmount = Math.abs(transfer.amount);
@@ -171,7 +171,7 @@ function PartFields({ transfer, max }: { transfer: BankTransfer; max: number }):
   });
   return (
     <div class="ms-4 mb-3">
-      <WhenLoaded from={accounts}>
+      <WhenLoaded query={accounts}>
         {(items) => {
           const choices = items
             .map(({ id, name, address }) => [id, `${name}, ${address}`] as const)

@@ -21,7 +21,7 @@ export function OpeningBalance({ currency }: { currency: string }): VNode {
   const { id, timeZone } = useBuilding();
   const path = { id };
   return (
-    <WhenLoaded from={useApi("/buildings/{id}/bank-account", { path })}>
+    <WhenLoaded query={useApi("/buildings/{id}/bank-account", { path })}>
       {({ firstDay, openingBalance, suggestion }) => (
         <>
           <Heading text={t.bankAccount}>

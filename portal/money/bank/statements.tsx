@@ -77,7 +77,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
         </div>
       )}
       <PagedList
-        from={useList("/buildings/{id}/statements", { path })}
+        query={useList("/buildings/{id}/statements", { path })}
         empty={moneyTexts.neverRead}
       >
         {(items) => (

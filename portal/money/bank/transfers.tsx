@@ -87,7 +87,7 @@ function TransferList(): VNode {
         </p>
       ) : null}
       <PagedList
-        from={list}
+        query={list}
         empty={status === "open" ? moneyTexts.noneWaits : t.noTransfers}
       >
         {(items) =>
@@ -176,7 +176,7 @@ function OpenTransfers({ transfers }: { transfers: readonly BankTransfer[] }): V
             title={`${current.name ?? t.noName}: ${formatMoney(current.amount, current.currency)}`}
           >
             <FactList
-              of={[
+              facts={[
                 [moneyTexts.building, isEverywhere && nameBuilding(current.buildingId)],
                 [columns.day, formatDay(current.day)],
                 [columns.text, current.text],

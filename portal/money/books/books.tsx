@@ -46,7 +46,7 @@ function Periods(): VNode {
       <Heading text={t.closed}>
         {periods.data && <CloseBooksButton closedUntil={periods.data[0]?.until} />}
       </Heading>
-      <PagedList from={periods} empty={moneyTexts.neverClosed}>
+      <PagedList query={periods} empty={moneyTexts.neverClosed}>
         {(items) => (
           <Rows>
             {items.map(({ id, from, until, warnings }) => (

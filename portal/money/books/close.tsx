@@ -49,9 +49,9 @@ export function CloseBooksButton({
   return (
     <DialogButton
       title={isDue ? steps.books : t.closeMore}
-      opener={isDue ? "primary" : "secondary"}
+      openerKind={isDue ? "primary" : "secondary"}
       submit={t.forGood}
-      dismiss={common.cancel}
+      dismissText={common.cancel}
       kind="danger"
       explain={{ ...explainBank, ...explain }}
       onSubmit={(values) => closeBooks(id, values)}
@@ -89,7 +89,7 @@ function LastDayField(field: {
         }
       />
       {until && (
-        <WhenLoaded from={check}>
+        <WhenLoaded query={check}>
           {(result) => (
             <>
               <CheckResults check={result} />

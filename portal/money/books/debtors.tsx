@@ -42,14 +42,14 @@ export default function Debtors(): VNode {
   ];
   return (
     <Page title={t.debtors} back="/app/money/books">
-      <WhenLoaded from={debtors}>
+      <WhenLoaded query={debtors}>
         {({ items, totals }) => (
           <>
             <p>{t.debtorsOn({ day: formatDay(date) })}</p>
             {totals.map(({ currency, open, credit, prepaid, balance }) => (
               <Card key={currency}>
                 <FactList
-                  of={[
+                  facts={[
                     [payerTexts.unpaid, formatMoney(open, currency)],
                     [balanceSides.credit, formatMoney(credit + prepaid, currency)],
                     [t.receivables, formatMoney(balance, currency)],

@@ -55,7 +55,7 @@ export function AllFees(): VNode {
     />
   );
   return (
-    <WhenLoaded from={feesQuery}>
+    <WhenLoaded query={feesQuery}>
       {({ items }) => (
         <MonthFees key={month} month={month} items={items} monthSelect={monthSelect} />
       )}
@@ -81,7 +81,7 @@ function MonthFees({
   items: Fee[];
   monthSelect: VNode;
 }): VNode {
-  const { managed } = useScope();
+  const { managedBuildings: managed } = useScope();
   const nameBuilding = useBuildingNames();
   // The previews are kept in state and not in a query, because a query would recompute them all after every change in
   // any building.
@@ -135,7 +135,7 @@ function MonthFees({
     return (
       <DialogButton
         title={title}
-        opener="primary"
+        openerKind="primary"
         onSubmit={() => issue(issuableFees)}
         onDone={onDone}
       >

@@ -117,14 +117,14 @@ export function Corrections({
   )
     return null;
   return (
-    <WhenLoaded from={correctionsQuery} explain={explain}>
+    <WhenLoaded query={correctionsQuery} explain={explain}>
       {({ corrections, left: remainingCount, unpriced = [] }) => (
         <>
           <Heading text={t.corrections}>
             {corrections.length > 0 && (
               <DialogButton
                 title={t.correct}
-                opener="primary"
+                openerKind="primary"
                 explain={explain}
                 onSubmit={async ({ text }) => {
                   // The ids are sent so that the API corrects only the invoices that the manager has seen.

@@ -40,7 +40,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
           {t.importCharges}
         </a>
       </Heading>
-      <PagedList from={plans} empty={t.noPlans}>
+      <PagedList query={plans} empty={t.noPlans}>
         {(items) => (
           <Rows>
             {items.map((plan) => (
@@ -52,7 +52,7 @@ function FeeLists({ currency }: { currency: string }): VNode {
         )}
       </PagedList>
       <Heading text={t.runs} />
-      <PagedList from={runs} empty={moneyTexts.neverCharged}>
+      <PagedList query={runs} empty={moneyTexts.neverCharged}>
         {(items) => (
           <Rows>
             {items.map((run) => (

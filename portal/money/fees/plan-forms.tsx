@@ -71,7 +71,7 @@ export function NewPlan({
     <DialogButton
       title={t.newPlan}
       submit={common.save}
-      opener="primary"
+      openerKind="primary"
       draft={`plan/${id}`}
       onSubmit={create}
     >

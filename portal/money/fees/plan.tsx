@@ -25,16 +25,16 @@ export default function Plan({ id }: { id: string }): VNode {
   const settings = useSettings(planQuery.data?.buildingId);
   return (
     <Page title={planQuery.data?.name ?? t.plans} back="/app/money/fees" wide>
-      <WhenLoaded from={planQuery}>
+      <WhenLoaded query={planQuery}>
         {(plan) => (
-          <WhenLoaded from={settings}>
+          <WhenLoaded query={settings}>
             {({ currency }) =>
               currency && (
                 <div class="with-side">
                   <div>
                     <Card>
                       <FactList
-                        of={[
+                        facts={[
                           [t.amount, describePlan(plan, currency)],
                           [
                             t.earlierRates,
@@ -114,7 +114,7 @@ function PeriodPreview({
       {blocker ? (
         <BlockedNotice {...blocker} buildingId={plan.buildingId} />
       ) : (
-        <WhenLoaded from={preview} explain={explain}>
+        <WhenLoaded query={preview} explain={explain}>
           {(result) => (
             <Preview preview={result} currency={currency} onDraft={createDrafts} />
           )}

@@ -51,7 +51,7 @@ export default function Run({ id }: { id: string }): VNode {
       back="/app/money/fees"
       wide
     >
-      <WhenLoaded from={runQuery}>
+      <WhenLoaded query={runQuery}>
         {(loadedRun) => (
           <>
             <MissingPayerWarning units={loadedRun.open} />
@@ -63,7 +63,7 @@ export default function Run({ id }: { id: string }): VNode {
               <Corrections currency={invoices.data[0].currency} runId={id} />
             )}
             <PagedList
-              from={invoices}
+              query={invoices}
               empty={loadedRun.status === "crediting" ? t.crediting : t.nobodyOwes}
             >
               {(items) => <InvoiceTable invoices={items} initialSort="flat" />}
@@ -131,7 +131,7 @@ function Progress({
           {canIssue && !isOutdated && (
             <DialogButton
               title={t.issueAll}
-              opener="primary"
+              openerKind="primary"
               explain={explain}
               onSubmit={() => api.post("/charge-runs/{id}/issue", { path, version })}
             >

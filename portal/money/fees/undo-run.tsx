@@ -27,7 +27,7 @@ export function UndoRun({
       {!imported && (status === "draft" || status === "cancelled") && (
         <DialogButton
           title={t.redraft}
-          opener={isOutdated ? "primary" : "secondary"}
+          openerKind={isOutdated ? "primary" : "secondary"}
           explain={explain}
           onSubmit={() => api.post("/charge-runs/{id}/redraft", { path })}
         >

@@ -97,7 +97,7 @@ export default function Invoices(): VNode {
 
 const SearchResults = ({ q }: { q: string }): VNode => (
   <PagedList
-    from={useAllPages("/invoices", { query: { buildingId: useBuilding().id, q } })}
+    query={useAllPages("/invoices", { query: { buildingId: useBuilding().id, q } })}
     empty={t.none}
   >
     {(items) => <InvoiceTable invoices={items} />}
@@ -125,7 +125,7 @@ function FilteredInvoices({
     ({ issuedAt }) => !month || toLocalDay(issuedAt ?? "", timeZone).startsWith(month),
   );
   return (
-    <PagedList from={{ ...list, data }} empty={t.none}>
+    <PagedList query={{ ...list, data }} empty={t.none}>
       {(items) => <InvoiceTable invoices={items} />}
     </PagedList>
   );

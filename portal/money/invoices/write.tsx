@@ -22,7 +22,7 @@ const MAX_LINES = 100;
 export default function WriteInvoice(): VNode {
   return (
     <Page title={t.write} back="/app/money/invoices">
-      <WhenLoaded from={useSettings(useBuilding().id)}>
+      <WhenLoaded query={useSettings(useBuilding().id)}>
         {({ currency, ...settings }) =>
           currency ? (
             <WithPayers>

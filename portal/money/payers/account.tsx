@@ -41,7 +41,7 @@ export default function Account({ id }: { id: string }): VNode {
         )
       }
     >
-      <WhenLoaded from={accountQuery}>
+      <WhenLoaded query={accountQuery}>
         {(account) => (
           <>
             {manages(me, account.buildingId) && (
@@ -52,7 +52,7 @@ export default function Account({ id }: { id: string }): VNode {
                 <Card>
                   <Balance account={account} />
                   <FactList
-                    of={[
+                    facts={[
                       [
                         feeTexts.unit,
                         flats.length > 0 && <FlatLinks key="flats" flats={flats} />,
@@ -83,7 +83,7 @@ export default function Account({ id }: { id: string }): VNode {
                     <RecordMoneyButtons account={account} />
                   )}
                 </Card>
-                <WhenLoaded from={unpaidInvoices}>
+                <WhenLoaded query={unpaidInvoices}>
                   {(items) =>
                     items.length > 0 && (
                       <>

@@ -35,7 +35,7 @@ export function AllDebtors(): VNode {
   const { path, query, route } = useLocation();
   const { date, q, sort, all: showAll, show } = query;
   const overdue = show === "overdue";
-  const { managed } = useScope();
+  const { managedBuildings: managed } = useScope();
   const debtorsQuery = useApi(
     "/debtors",
     { query: { date, overdue, limit: q || sort || showAll ? MAX_ROWS : undefined } },
@@ -85,7 +85,7 @@ export function AllDebtors(): VNode {
         <p class="d-none d-print-block">{t.asOf({ day: formatDay(date) })}</p>
       )}
       {debtorsQuery.data?.isIssuing && <IssuingNotice />}
-      <WhenLoaded from={debtorsQuery}>
+      <WhenLoaded query={debtorsQuery}>
         {(debtors) =>
           debtors.count === 0 ? (
             !debtors.isIssuing && (

@@ -121,7 +121,7 @@ const UnlinkButton = ({ id, payerId }: { id: string; payerId: string }): VNode =
     class="btn-sm"
     kind="danger"
     onSubmit={(values) =>
-      unlink(id, payerId, values.has("previewed") ? values.all("moveIds") : undefined)
+      unlink(id, payerId, values.has("previewed") ? values.getAll("moveIds") : undefined)
     }
   >
     <p>{t.unlinkHelp}</p>
@@ -131,7 +131,7 @@ const UnlinkButton = ({ id, payerId }: { id: string; payerId: string }): VNode =
 
 function MovableItems({ id }: { id: string }): VNode {
   return (
-    <WhenLoaded from={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
+    <WhenLoaded query={useApi("/payer-accounts/{id}/unlink-preview", { path: { id } })}>
       {({ items }) =>
         items.length > 0 && (
           <fieldset class="mb-3">

@@ -38,7 +38,7 @@ export function RecordMoneyButtons({ account }: { account: PayerAccount }): VNod
     <div class="d-flex flex-wrap gap-2 mt-3">
       <DialogButton
         title={invoiceTexts.record}
-        opener="primary"
+        openerKind="primary"
         explain={explain}
         onSubmit={(values) =>
           api.post("/payer-accounts/{id}/receipts", {
@@ -113,7 +113,7 @@ const describeItem = ({ kind, side, way }: AccountItem): string =>
 export function ManualItems({ account }: { account: PayerAccount }): VNode {
   return (
     <WhenLoaded
-      from={useAllPages("/payer-accounts/{id}/items", { path: { id: account.id } })}
+      query={useAllPages("/payer-accounts/{id}/items", { path: { id: account.id } })}
     >
       {(items) => {
         const manualItems = items.filter(

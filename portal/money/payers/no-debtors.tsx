@@ -34,7 +34,7 @@ export function NoDebtors(props: {
     if (isOutdated) void refetchAll();
   }, [isOutdated]);
   return (
-    <WhenLoaded from={debtorsQuery}>
+    <WhenLoaded query={debtorsQuery}>
       {({ isIssuing }) =>
         isIssuing ? <IssuingNotice /> : isOutdated ? <Loading /> : props.children
       }

@@ -60,9 +60,9 @@ export function WithPayers({
   const path = { id: useBuilding().id };
   const households = useAllPages("/buildings/{id}/people", { path });
   return (
-    <WhenLoaded from={useAllPages("/buildings/{id}/payer-accounts", { path })}>
+    <WhenLoaded query={useAllPages("/buildings/{id}/payer-accounts", { path })}>
       {(accounts) => (
-        <WhenLoaded from={households}>
+        <WhenLoaded query={households}>
           {(flats) => children(listPayers(accounts, flats))}
         </WhenLoaded>
       )}

@@ -83,7 +83,7 @@ export default function Payers(): VNode {
               {sheetTexts.importBalances}
             </a>
           </div>
-          <PagedList from={accounts} empty={emptyMessage}>
+          <PagedList query={accounts} empty={emptyMessage}>
             {(items) => <Accounts accounts={items} />}
           </PagedList>
         </>

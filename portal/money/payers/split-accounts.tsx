@@ -118,7 +118,7 @@ function OtherAccountSelect({ account }: { account: PayerAccount }): VNode {
     ].join(" · ");
   const path = { id: account.buildingId };
   return (
-    <WhenLoaded from={useAllPages("/buildings/{id}/payer-accounts", { path })}>
+    <WhenLoaded query={useAllPages("/buildings/{id}/payer-accounts", { path })}>
       {(accounts) => (
         <Select
           name="accountId"

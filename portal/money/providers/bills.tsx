@@ -39,7 +39,7 @@ export function Bills(): VNode {
           onChange={(next) => route(`${path}?status=${next}`, true)}
         />
       </div>
-      <PagedList from={bills} empty={t.noBills}>
+      <PagedList query={bills} empty={t.noBills}>
         {(items) => (
           <Rows>
             {items.map((bill) => (

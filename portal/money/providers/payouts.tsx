@@ -72,7 +72,7 @@ export function Payouts(): VNode {
         {payableJobs[0] && (
           <DialogButton
             title={t.payOut}
-            opener="primary"
+            openerKind="primary"
             explain={explain}
             onSubmit={() => api.post("/buildings/{id}/payout-runs", { path })}
           >
@@ -80,7 +80,7 @@ export function Payouts(): VNode {
           </DialogButton>
         )}
       </Heading>
-      <PagedList from={{ ...preview, data: dueJobs }} empty={t.nothingDue}>
+      <PagedList query={{ ...preview, data: dueJobs }} empty={t.nothingDue}>
         {(items) => (
           <Rows>
             {items.map((job) => (
@@ -101,7 +101,7 @@ export function Payouts(): VNode {
         )}
       </PagedList>
       <Heading text={t.runs} />
-      <PagedList from={runs} empty={t.noRuns}>
+      <PagedList query={runs} empty={t.noRuns}>
         {(items) => (
           <Rows>
             {items.map((run) => (

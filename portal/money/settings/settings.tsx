@@ -195,7 +195,7 @@ function ReminderFields({
  * Reads the reminders' days and fees from the form. The API sorts the days and removes duplicates, so this function
  * does the same to keep each fee paired with its day.
  */
-function readReminders({ all, text }: FormValues): {
+function readReminders({ getAll: all, text }: FormValues): {
   reminderDays: number[];
   reminderFees: number[];
 } {

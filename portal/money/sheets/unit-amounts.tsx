@@ -21,7 +21,7 @@ import { t } from "./words.ts";
 export default function UnitAmounts({ id }: { id: string }): VNode {
   return (
     <Page title={t.importAmounts} back={`/app/money/plans/${id}`}>
-      <WhenLoaded from={useApi("/charge-plans/{id}", { path: { id } })}>
+      <WhenLoaded query={useApi("/charge-plans/{id}", { path: { id } })}>
         {(plan) => (
           <WithCurrency buildingId={plan.buildingId}>
             {(currency) => <ImportForm plan={plan} currency={currency} />}
