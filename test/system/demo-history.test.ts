@@ -71,7 +71,7 @@ it("offers a demo account for login only once the account works", async () => {
 it("skips the seed steps of services that are not running", async () => {
   for (const part of ["POST .*/bookings$", "POST .*/files", "/accept-invitation"])
     await crashAt(part, { services: [] });
-  expect(await seed({ services: [], past: undefined })).toBe(true);
+  expect(await seed({ services: [], backdater: undefined })).toBe(true);
   expect(await listOfferedRoles()).toEqual([
     "manager",
     "staff",
@@ -157,7 +157,10 @@ it("does not reseed a demo that release 1.2.0 finished, and treats one that it b
   rmSync(file);
   expect([await seed(), isUnfinished(dataDir)]).toEqual([false, false]);
   writeFileSync(join(dataDir, "demo-pending"), begunAt);
-  expect([await seed({ past: undefined }), isUnfinished(dataDir)]).toEqual([false, true]);
+  expect([await seed({ backdater: undefined }), isUnfinished(dataDir)]).toEqual([
+    false,
+    true,
+  ]);
 });
 
 it("refuses to create backdated data in production", () =>

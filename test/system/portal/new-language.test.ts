@@ -52,9 +52,9 @@ it("a new language is accepted by the API, and used in e-mails and PDFs", async 
   const program = `
     import { LanguageSchema } from "./services/billing/invoices/schemas.ts";
     import { renderStatement } from "./services/billing/payouts/statement.ts";
-    import { previewPage } from "./services/notifications/templates/preview.ts";
+    import { renderPreviewMarkdown } from "./services/notifications/templates/preview.ts";
     const pdf = await renderStatement({ earnings: [], from: null, to: new Date("2027-03-01T12:00Z"), language: "eo" });
-    console.log(JSON.stringify([JSON.stringify(LanguageSchema), previewPage("eo"), pdf.toString("base64")]));`;
+    console.log(JSON.stringify([JSON.stringify(LanguageSchema), renderPreviewMarkdown("eo"), pdf.toString("base64")]));`;
   const [schema, mails, pdf] = JSON.parse(
     await node("--input-type=module", "-e", program),
   );
