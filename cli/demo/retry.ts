@@ -20,7 +20,7 @@ export interface RetryOptions {
  */
 export async function retry<T>(
   work: () => Promise<T>,
-  { signal, timeoutMs: forMs = DEFAULT_RETRY_MS, isTransient = () => true }: RetryOptions,
+  { signal, timeoutMs = DEFAULT_RETRY_MS, isTransient = () => true }: RetryOptions,
 ): Promise<T> {
   let deadline: number | undefined;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
@@ -28,7 +28,7 @@ export async function retry<T>(
     try {
       return await work();
     } catch (error) {
-      deadline ??= performance.now() + forMs;
+      deadline ??= performance.now() + timeoutMs;
       if (!isTransient(error) || performance.now() > deadline) throw error;
     }
     await delay(pauseMs, undefined, signal && { signal });
