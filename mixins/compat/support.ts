@@ -25,7 +25,7 @@ export {
   /** @deprecated */ commandKey,
   /** @deprecated */ runOnce,
 } from "../idempotency/command.ts";
-export { /** @deprecated */ RateGate } from "../jobs/gate.ts";
+export { /** @deprecated */ RateGate } from "../jobs/rate-gate.ts";
 export {
   /** @deprecated */ matching,
   /** @deprecated */ readTogether,

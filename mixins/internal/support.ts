@@ -26,7 +26,7 @@ export {
 export { IDEMPOTENCY } from "../idempotency/answer.ts";
 export { blankAnswersWith } from "../idempotency/blank-answers.ts";
 export { commandKey, runOnce } from "../idempotency/command.ts";
-export { RateGate } from "../jobs/gate.ts";
+export { RateGate } from "../jobs/rate-gate.ts";
 export { matching, readTogether } from "../mongo/batching/read-together.ts";
 export { disableDeferredInserts } from "../mongo/batching/write-buffer.ts";
 export { MAX_TIME_MS, WITHOUT_DEADLINE } from "../mongo/client.ts";

@@ -8,8 +8,8 @@ import type { JobDoc } from "../outbox/job-row.ts";
 import { getErrorCode } from "../util/errors/failure.ts";
 import { runDetached } from "../util/process/async-context.ts";
 import { Pause } from "../util/time/pause.ts";
-import type { Gate } from "./gate.ts";
 import { Lanes, type Weights } from "./lanes.ts";
+import type { Gate } from "./rate-gate.ts";
 
 /** How often a pool polls for due jobs. It is also the delay before a failed claim is retried. */
 export const POLL_MS = 1_000;

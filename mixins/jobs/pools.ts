@@ -4,10 +4,10 @@
  */
 import type { Db } from "mongodb";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
-import { type Gate, RATE_LIMITS, RateGate } from "./gate.ts";
 import type { AnyJobKind } from "./job.ts";
 import { checkPerSecond } from "./kinds.ts";
 import { JobPool, type PoolOptions, type PoolWork } from "./pool.ts";
+import { type Gate, RATE_LIMITS, RateGate } from "./rate-gate.ts";
 
 interface PoolsOptions {
   service: string;

@@ -20,7 +20,6 @@ import { withTimeout } from "../util/time/in-time.ts";
 import { Checkpoint } from "../util/values/checkpoint.ts";
 import { groupBy } from "../util/values/records.ts";
 import { closeEarlierRuns, keepFailedJob } from "./failed-jobs.ts";
-import type { Gate } from "./gate.ts";
 import {
   type AnyJobKind,
   type AwaitedEvent,
@@ -35,6 +34,7 @@ import {
   unavailablePauseMs,
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
+import type { Gate } from "./rate-gate.ts";
 import {
   JobLostError,
   JobStoppedError,

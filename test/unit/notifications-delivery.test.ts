@@ -1,8 +1,8 @@
 /** Tests delivery attempts for notifications, push endpoints and unsubscribe tokens. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { MAX_SLOT_WAIT_MS } from "../../mixins/jobs/gate.ts";
 import { LEASE_MS } from "../../mixins/jobs/job.ts";
+import { MAX_SLOT_WAIT_MS } from "../../mixins/jobs/rate-gate.ts";
 import { parseRetryAfter } from "../../services/notifications/channels/channel.ts";
 import { classifySmtpFailure } from "../../services/notifications/channels/smtp-verdict.ts";
 import {
