@@ -81,10 +81,10 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
   const setQuery = (changes: Record<string, string>): void =>
     route(withQuery(path, { ...query, cursor: "", ...changes }), true);
 
-  const { printed: printedRows, load } = usePrintedRows({
+  const { printedRows, load } = usePrintedRows({
     rows,
-    found: matchingRows,
-    selected: selectedRows,
+    matchingRows,
+    selectedRows,
     loadAll: remote?.loadAll,
   });
   const hasCheckboxes = Boolean(actions) && !printedRows;
@@ -173,13 +173,13 @@ export function DataTable<Row extends object>(props: Props<Row>): VNode {
             <SumRow
               columns={columns}
               rows={printedRows ?? matchingRows}
-              hasTicks={hasCheckboxes}
+              hasCheckboxes={hasCheckboxes}
             />
           )}
         </table>
       </div>
       <TableNotice
-        found={matchingRows.length}
+        matchCount={matchingRows.length}
         isPrintPartial={remote?.isPartial === true && printedRows === matchingRows}
       />
       {matchingRows.length > rowLimit && (
@@ -205,10 +205,10 @@ async function exportRows<Row>(
 }
 
 function TableNotice({
-  found: matchCount,
+  matchCount,
   isPrintPartial,
 }: {
-  found: number;
+  matchCount: number;
   isPrintPartial: boolean;
 }): VNode | null {
   if (matchCount === 0)
@@ -221,14 +221,14 @@ function TableNotice({
 function SumRow<Row>(props: {
   columns: readonly Column<Row>[];
   rows: readonly Row[];
-  hasTicks: boolean;
+  hasCheckboxes: boolean;
 }): VNode | null {
   const { columns, rows } = props;
   if (rows.length < 2 || !columns.some(({ currency }) => currency)) return null;
   return (
     <tfoot class="fw-semibold">
       <tr>
-        {props.hasTicks && <td />}
+        {props.hasCheckboxes && <td />}
         {columns.map((column, index) => (
           <td key={column.id} class={getCellClass(column)}>
             {index === 0 ? t.sum : formatSum(column, rows)}

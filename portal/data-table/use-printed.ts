@@ -4,8 +4,8 @@ import { useIsPrinting } from "../print/print.tsx";
 interface RowSource<Row> {
   /** The rows that were passed to the table, before filtering. */
   rows: readonly Row[];
-  found: readonly Row[];
-  selected: readonly Row[];
+  matchingRows: readonly Row[];
+  selectedRows: readonly Row[];
   loadAll: (() => Promise<readonly Row[]>) | undefined;
 }
 
@@ -15,17 +15,20 @@ interface RowSource<Row> {
  */
 export function usePrintedRows<Row>({
   rows,
-  found: matchingRows,
-  selected: selectedRows,
+  matchingRows,
+  selectedRows,
   loadAll,
 }: RowSource<Row>) {
   const isPrinting = useIsPrinting();
-  const [loaded, setLoaded] = useState<{ all: readonly Row[]; beside: readonly Row[] }>();
-  const allRows = loaded?.beside === rows ? loaded.all : matchingRows;
+  const [loaded, setLoaded] = useState<{
+    allRows: readonly Row[];
+    loadedForRows: readonly Row[];
+  }>();
+  const allRows = loaded?.loadedForRows === rows ? loaded.allRows : matchingRows;
   const rowsToPrint = selectedRows.length > 0 ? selectedRows : allRows;
   async function load(): Promise<void> {
     if (loadAll && selectedRows.length === 0)
-      setLoaded({ all: await loadAll(), beside: rows });
+      setLoaded({ allRows: await loadAll(), loadedForRows: rows });
   }
-  return { printed: isPrinting ? rowsToPrint : undefined, load };
+  return { printedRows: isPrinting ? rowsToPrint : undefined, load };
 }

@@ -10,7 +10,7 @@ import { terms } from "./words.ts";
 
 const steps: Readonly<Record<string, string>> = texts("marketplace/history");
 
-export function OrderHistory({ of: order }: { of: Quote | Job }): VNode | null {
+export function OrderHistory({ order }: { order: Quote | Job }): VNode | null {
   const timeZone = useBuildingById(order.buildingId)?.timeZone;
   if (!order.history?.length) return null;
   return (

@@ -47,7 +47,7 @@ export const joinWithDots = (...parts: unknown[]): string =>
 export const translateMask = (text: string): string =>
   text.replaceAll("[hidden until a job is booked]", terms.masked);
 
-export function Stars({ of: stars }: { of: number }): VNode {
+export function Stars({ stars }: { stars: number }): VNode {
   const number = stars.toLocaleString(locale());
   return (
     <span
@@ -61,12 +61,12 @@ export function Stars({ of: stars }: { of: number }): VNode {
   );
 }
 
-export const Rating = ({ of: rating }: { of: Provider["rating"] }): VNode =>
+export const Rating = ({ rating }: { rating: Provider["rating"] }): VNode =>
   rating.average === null ? (
     <span class="text-body-secondary">{terms.noReviews}</span>
   ) : (
     <span class="d-inline-flex flex-wrap align-items-center gap-2">
-      <Stars of={rating.average} />
+      <Stars stars={rating.average} />
       <span class="text-body-secondary">
         ({terms.reviewCount({ count: rating.count })})
       </span>
@@ -87,9 +87,9 @@ export function describeCancellation(tiers: Quote["cancellation"]): string {
 }
 
 export const ProviderLink = ({
-  of: provider,
+  provider,
 }: {
-  of: Pick<Quote, "providerId" | "providerName">;
+  provider: Pick<Quote, "providerId" | "providerName">;
 }): VNode =>
   provider.providerName ? (
     <a href={`/app/providers/${provider.providerId}`}>{provider.providerName}</a>
@@ -98,18 +98,18 @@ export const ProviderLink = ({
   );
 
 export const ReviewText = (props: {
-  of: Review;
-  by?: string;
+  review: Review;
+  author?: string;
   children?: ComponentChildren;
 }): VNode => (
   <div>
     <div class="d-flex align-items-center gap-2">
-      <Stars of={props.of.stars} />
+      <Stars stars={props.review.stars} />
       <span class="small text-body-secondary">
-        {joinWithDots(props.by, formatDay(props.of.createdAt))}
+        {joinWithDots(props.author, formatDay(props.review.createdAt))}
       </span>
     </div>
-    {props.of.text && <div class="prose">{props.of.text}</div>}
+    {props.review.text && <div class="prose">{props.review.text}</div>}
     {props.children}
   </div>
 );

@@ -26,11 +26,11 @@ function Warnings({
   return (
     <>
       {omitted[0] && (
-        <FileErrors of={omitted} columns={columns} intro={importing.ownerOmitted} />
+        <FileErrors errors={omitted} columns={columns} intro={importing.ownerOmitted} />
       )}
       {replaced[0] && (
         <>
-          <FileErrors of={replaced} columns={columns} intro={importing.replaced} />
+          <FileErrors errors={replaced} columns={columns} intro={importing.replaced} />
           <SamePersonQuestion question={importing.areSame} />
         </>
       )}
@@ -73,11 +73,11 @@ export default function Import(): VNode {
         }
         dependsOn={validFrom ?? ""}
         columns={columns}
-        several={["email", "phone"]}
+        repeatableColumns={["email", "phone"]}
         help={importing.help}
         submit={importing.submit}
         canSkip
-        ask={({ warnings = [] }) => <Warnings warnings={warnings} />}
+        renderFields={({ warnings = [] }) => <Warnings warnings={warnings} />}
         onDone={onImported}
       >
         {({ units, people, residenciesChanged, shareFactor, areas }) => (

@@ -47,7 +47,7 @@ export default function BookingPage({ id }: { id: string }): VNode {
           <Card>
             <FactList
               facts={[
-                [t.status, <BookingStatus key="status" of={booking} />],
+                [t.status, <BookingStatus key="status" booking={booking} />],
                 [t.when, formatTimeRange(booking, timeZone)],
                 [
                   t.bookedUntil,
@@ -80,7 +80,7 @@ export default function BookingPage({ id }: { id: string }): VNode {
               </p>
             )}
             {ACTIVE_STATUSES.includes(booking.status) && (
-              <BookingActions of={booking} isPaid={isPaid} />
+              <BookingActions booking={booking} isPaid={isPaid} />
             )}
             <ZoneNote timeZone={timeZone} />
           </Card>
@@ -91,10 +91,10 @@ export default function BookingPage({ id }: { id: string }): VNode {
 }
 
 function BookingActions({
-  of: booking,
+  booking,
   isPaid,
 }: {
-  of: Booking;
+  booking: Booking;
   isPaid: boolean;
 }): VNode {
   const { me } = usePerson();

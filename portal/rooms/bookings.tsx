@@ -47,7 +47,7 @@ export default function Bookings(): VNode {
         />
       </div>
       <PagedList query={bookings} empty={t.noBookings}>
-        {(items) => <BookingRows of={items} />}
+        {(items) => <BookingRows bookings={items} />}
       </PagedList>
       <Rows>
         {!period &&

@@ -82,10 +82,10 @@ function useDays(
 
 export function Calendar({
   room,
-  moving: movedBooking,
+  movedBooking,
 }: {
   room: Resource;
-  moving?: Booking;
+  movedBooking?: Booking;
 }): VNode {
   const { path, query, route } = useLocation();
   const today = getToday(room.timeZone);
@@ -176,13 +176,13 @@ export function Calendar({
             followingMonth <= lastDay && (() => setBrowsedDay(followingMonth)),
           ]}
         />
-        <Month from={firstMonth} draw={renderDay} />
+        <Month from={firstMonth} renderDay={renderDay} />
         {secondMonth && secondMonth <= lastDay && (
           <>
             <h2 class="h6 text-center mt-3">
               {formatPeriodName(secondMonth.slice(0, 7))}
             </h2>
-            <Month from={secondMonth} draw={renderDay} />
+            <Month from={secondMonth} renderDay={renderDay} />
           </>
         )}
         <Legend />
@@ -197,7 +197,7 @@ export function Calendar({
             <Slots
               room={room}
               date={selectedDay}
-              moving={movedBooking}
+              movedBooking={movedBooking}
               onChoose={() => selectDay(selectedDay)}
             />
           </>
@@ -210,10 +210,10 @@ export function Calendar({
 
 const Month = ({
   from,
-  draw: renderDay,
+  renderDay,
 }: {
   from: string;
-  draw: (date: string) => VNode;
+  renderDay: (date: string) => VNode;
 }): VNode => (
   // biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: screen readers then pass the arrow keys on
   <table class="month" role="grid" aria-label={formatPeriodName(from.slice(0, 7))}>

@@ -31,9 +31,9 @@ const toTimeRange = (slots: Slot[]): { from: string; to: string } => ({
 });
 
 export function ConfirmBooking(
-  props: SlotSelection & { booker: BookerState; onBooked?: () => void },
+  props: SlotSelection & { bookerState: BookerState; onBooked?: () => void },
 ): VNode {
-  const { room, slots, booker: bookerState, onBooked } = props;
+  const { room, slots, bookerState, onBooked } = props;
   const { route } = useLocation();
   const { me } = usePerson();
   const { id, buildingId } = room;
@@ -59,7 +59,7 @@ export function ConfirmBooking(
   }
   return (
     <>
-      {worksIn(me, buildingId) && <BookerSelect room={room} booker={bookerState} />}
+      {worksIn(me, buildingId) && <BookerSelect room={room} bookerState={bookerState} />}
       <div role="status">
         <div class="fw-semibold">{formatTimeRange(times, room.timeZone)}</div>
         {needsWaitingList
@@ -89,10 +89,10 @@ export function ConfirmBooking(
 
 function BookerSelect({
   room,
-  booker: bookerState,
+  bookerState,
 }: {
   room: Resource;
-  booker: BookerState;
+  bookerState: BookerState;
 }): VNode {
   const { me } = usePerson();
   const [bookerId, setUserId] = bookerState;

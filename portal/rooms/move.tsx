@@ -65,7 +65,10 @@ function NewTime({ booking }: { booking: Booking }): VNode {
           </p>
           <WhenLoaded query={availabilityQuery}>
             {({ days }) => (
-              <Calendar room={restrictToLength(room, booking, days)} moving={booking} />
+              <Calendar
+                room={restrictToLength(room, booking, days)}
+                movedBooking={booking}
+              />
             )}
           </WhenLoaded>
         </>

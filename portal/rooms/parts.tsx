@@ -130,9 +130,9 @@ const TONES: Partial<Record<Booking["status"], Tone>> = {
 };
 
 export function BookingStatus({
-  of: booking,
+  booking,
 }: {
-  of: Pick<Booking, "id" | "status">;
+  booking: Pick<Booking, "id" | "status">;
 }): VNode {
   return useIsPaid(booking.id, booking.status === "pending_payment") ? (
     <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
@@ -141,7 +141,7 @@ export function BookingStatus({
   );
 }
 
-export function BookingRows({ of: bookings }: { of: readonly Booking[] }): VNode {
+export function BookingRows({ bookings }: { bookings: readonly Booking[] }): VNode {
   const { me } = usePerson();
   const timeZone = useTimeZone(bookings[0]?.buildingId);
   return (
@@ -151,7 +151,7 @@ export function BookingRows({ of: bookings }: { of: readonly Booking[] }): VNode
           key={booking.id}
           href={`/app/bookings/${booking.id}`}
           title={booking.resourceName}
-          aside={<BookingStatus of={booking} />}
+          aside={<BookingStatus booking={booking} />}
         >
           {[
             formatTimeRange(booking, timeZone),

@@ -25,7 +25,7 @@ export default function Series({ id }: { id: string }): VNode {
   return (
     <Page title={t.series} back="/app/bookings" actions={approveButton}>
       <WhenLoaded query={seriesQuery}>
-        {({ bookings }) => <BookingRows of={bookings} />}
+        {({ bookings }) => <BookingRows bookings={bookings} />}
       </WhenLoaded>
     </Page>
   );

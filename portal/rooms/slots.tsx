@@ -21,7 +21,7 @@ interface Props {
   room: Resource;
   date: string;
   /** The existing booking to move to the selected time. If it is absent, a new booking is made. */
-  moving?: Booking | undefined;
+  movedBooking?: Booking | undefined;
   onChoose?: () => void;
   /** Called after a successful booking. If it is absent, the new booking's page is opened. */
   onBooked?: () => void;
@@ -36,7 +36,7 @@ export function Slots(props: Props): VNode {
     query: {
       from: props.date,
       to: addDays(props.date, maxDays),
-      movedBookingId: props.moving?.id,
+      movedBookingId: props.movedBooking?.id,
     },
   });
   // The user for whom staff are booking is kept in this component, so that the choice survives a change of day.
@@ -44,7 +44,7 @@ export function Slots(props: Props): VNode {
   return (
     <WhenLoaded query={availabilityQuery}>
       {({ days }) => (
-        <SlotPicker key={props.date} {...props} days={days} booker={bookerState} />
+        <SlotPicker key={props.date} {...props} days={days} bookerState={bookerState} />
       )}
     </WhenLoaded>
   );
@@ -72,10 +72,10 @@ function formatSlotTime(timestamp: string, timeZone: string): string {
 
 function SlotPicker({
   days,
-  booker: bookerState,
+  bookerState,
   ...props
-}: Props & { days: Day[]; booker: BookerState }): VNode {
-  const { room, date, moving: movedBooking } = props;
+}: Props & { days: Day[]; bookerState: BookerState }): VNode {
+  const { room, date, movedBooking } = props;
   const { id: resourceId, timeZone } = room;
   const { me } = usePerson();
   const day = toInstants({ from: date, to: date }, timeZone);
@@ -171,7 +171,7 @@ function SlotPicker({
           {movedBooking ? (
             <ConfirmMove room={room} slots={selectedSlots} booking={movedBooking} />
           ) : (
-            <ConfirmBooking {...props} slots={selectedSlots} booker={bookerState} />
+            <ConfirmBooking {...props} slots={selectedSlots} bookerState={bookerState} />
           )}
         </div>
       )}

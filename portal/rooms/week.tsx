@@ -111,7 +111,7 @@ export default function Week(): VNode {
                         <RoomRow
                           key={room.id}
                           room={room}
-                          chosen={selectedDay}
+                          selectedDay={selectedDay}
                           bookings={reservations}
                         />
                       ))}
@@ -129,11 +129,11 @@ export default function Week(): VNode {
 
 function RoomRow({
   room,
-  chosen: selectedDay,
+  selectedDay,
   bookings,
 }: {
   room: Resource;
-  chosen: string;
+  selectedDay: string;
   bookings: Booking[];
 }): VNode {
   const { id, name, timeZone } = room;
@@ -179,7 +179,7 @@ function RoomRow({
                   <b>{formatHours(booking)}</b>{" "}
                   {[booking.userName, booking.unitName].filter(Boolean).join(", ")}
                   {booking.status.startsWith("pending") && (
-                    <PendingNote of={booking} timeZone={timeZone} />
+                    <PendingNote booking={booking} timeZone={timeZone} />
                   )}
                 </a>
               ))}
@@ -218,10 +218,10 @@ function RoomRow({
 }
 
 function PendingNote({
-  of: { id, status, holdExpiresAt },
+  booking: { id, status, holdExpiresAt },
   timeZone,
 }: {
-  of: Booking;
+  booking: Booking;
   timeZone: string;
 }): VNode {
   const isPaid = useIsPaid(id, status === "pending_payment");

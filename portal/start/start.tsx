@@ -176,7 +176,7 @@ const NextBooking = ({
       <Row
         title={booking.resourceName}
         href={`/app/bookings/${booking.id}`}
-        aside={booking.status !== "confirmed" && <BookingStatus of={booking} />}
+        aside={booking.status !== "confirmed" && <BookingStatus booking={booking} />}
       >
         {formatTimeRange(booking, useTimeZone(booking.buildingId))}
       </Row>

@@ -25,15 +25,15 @@ const NUMERIC_FIELDS = ["headerLine", "shareFactor"];
 const MAX_HEADER_LINE = 50;
 
 export function ReadingOptions(props: {
-  told: ImportReport;
+  report: ImportReport;
   columns: ColumnNames;
-  several: readonly string[];
+  repeatableColumns: readonly string[];
   answers: Answers;
   isEdited: boolean;
   onEdit: () => void;
   onCheck: (answers: Answers) => void;
 }): VNode | null {
-  const { told: report, answers, several: repeatableColumns } = props;
+  const { report, answers, repeatableColumns } = props;
   const { table } = report;
   const [editedMapping, setEditedMapping] = useState<Mapping>();
   const mapping = editedMapping ?? getMapping(table);
@@ -76,7 +76,7 @@ export function ReadingOptions(props: {
   return (
     <Card title={t.howRead}>
       <form onSubmit={check} onInput={props.onEdit}>
-        <Questions of={questions} />
+        <Questions questions={questions} />
         {table && (
           <Columns
             table={table}

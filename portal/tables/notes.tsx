@@ -41,14 +41,14 @@ function Note(
 }
 
 export const FileErrors = (props: {
-  of: NonNullable<ImportReport["rejected"]>;
+  errors: NonNullable<ImportReport["rejected"]>;
   columns: ColumnNames;
   intro?: string;
 }): VNode => (
   <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
     <p class="mb-2">{props.intro ?? t.faults}</p>
     <ul class="mb-0">
-      {props.of.map(({ path, message, ...finding }) => (
+      {props.errors.map(({ path, message, ...finding }) => (
         <Note
           key={path + message}
           {...finding}
@@ -65,10 +65,10 @@ export const FileErrors = (props: {
 const MAX_EXPANDED_ITEMS = 5;
 
 export function SkippedItems(props: {
-  of: ImportReport;
+  report: ImportReport;
   columns: ColumnNames;
 }): VNode | null {
-  const { leftOut = [], leftOutCount = leftOut.length } = props.of;
+  const { leftOut = [], leftOutCount = leftOut.length } = props.report;
   if (leftOutCount === 0) return null;
   return (
     <details

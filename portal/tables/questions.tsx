@@ -83,7 +83,7 @@ export function listQuestions(report: ImportReport, answers: Answers): Question[
   }));
 }
 
-export const Questions = ({ of: questions }: { of: readonly Question[] }): VNode => (
+export const Questions = ({ questions }: { questions: readonly Question[] }): VNode => (
   <>
     {questions.map(({ name, initial, choices }) => {
       const field = { name, initial, label: t[name] };

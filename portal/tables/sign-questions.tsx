@@ -18,15 +18,15 @@ export const listSignQuestions = ({ warnings = [] }: ImportReport): Finding[] =>
   warnings.filter(({ code }: Finding) => code === "SIGNS_POSSIBLE");
 
 export function SignQuestion(props: {
-  of: Finding;
-  told: ImportReport;
+  warning: Finding;
+  report: ImportReport;
   onAnswer: (answers: Answers) => void;
 }): VNode {
-  const { column, words } = props.of.values as { column: string; words: string[] };
+  const { column, words } = props.warning.values as { column: string; words: string[] };
   function answer(creditWord?: string): void {
     const name = creditWord === undefined ? IGNORE : "direction";
     props.onAnswer({
-      columns: formatMapping({ ...getMapping(props.told.table), [column]: name }),
+      columns: formatMapping({ ...getMapping(props.report.table), [column]: name }),
       ...(creditWord !== undefined && {
         creditWord: creditWord || undefined,
         debtWord: words.find((word) => word !== creditWord) || undefined,
@@ -35,7 +35,7 @@ export function SignQuestion(props: {
   }
   return (
     <div class="alert alert-warning" role="alert" tabIndex={-1} data-outcome>
-      <p>{translateReason(props.of)}</p>
+      <p>{translateReason(props.warning)}</p>
       <div class="d-flex flex-wrap gap-2">
         {[...words, undefined].map((word, index) => (
           <button

@@ -30,7 +30,7 @@ interface Props<R extends ImportReport> {
   request: (file: File, query: TableQuery, values?: FormValues) => Promise<R>;
   columns: ColumnNames;
   /** The fields that more than one column of the file may be mapped to. */
-  several?: readonly string[];
+  repeatableColumns?: readonly string[];
   /** The help text below the file field. */
   help: string;
   /** The accepted file types, or "" for any type. By default, spreadsheets and text files are accepted. */
@@ -43,7 +43,7 @@ interface Props<R extends ImportReport> {
   dependsOn?: string;
   explain?: Explanations;
   /** Renders additional form fields above the import button. */
-  ask?: (preview: R) => ComponentChildren;
+  renderFields?: (preview: R) => ComponentChildren;
   onDone: (result: R) => void;
   /** Renders a preview of what the import would do, from the response of the dry run. */
   children: (preview: R) => ComponentChildren;
@@ -56,7 +56,7 @@ interface ImportParams {
 interface DryRun<R> extends ImportParams {
   preview?: R;
   error?: unknown;
-  number: number;
+  requestId: number;
 }
 
 export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
@@ -81,7 +81,7 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
       )
       .then((outcome) => {
         if (requestId !== requestCount.current) return;
-        setDryRun({ ...params, ...outcome, number: requestId });
+        setDryRun({ ...params, ...outcome, requestId });
         setEdited(false);
         setBusy(false);
       });
@@ -138,12 +138,12 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
         />
       </Card>
       {dryRun && (
-        <div key={dryRun.number}>
+        <div key={dryRun.requestId}>
           {signQuestions.map((warning) => (
             <SignQuestion
               key={warning.values?.column}
-              of={warning}
-              told={report}
+              warning={warning}
+              report={report}
               onAnswer={(newAnswers) =>
                 setParams({
                   file: dryRun.file,
@@ -153,7 +153,7 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
             />
           ))}
           {errors.length > 0 && !isExplained ? (
-            <FileErrors of={errors} columns={columns} />
+            <FileErrors errors={errors} columns={columns} />
           ) : (
             <ErrorAlert
               error={dryRun.error}
@@ -170,15 +170,15 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
             </button>
           )}
           <ReadingOptions
-            told={report}
+            report={report}
             columns={columns}
-            several={props.several ?? []}
+            repeatableColumns={props.repeatableColumns ?? []}
             answers={dryRun.answers}
             isEdited={isEdited}
             onEdit={() => setEdited(true)}
             onCheck={(answers) => setParams({ file: dryRun.file, answers })}
           />
-          <SkippedItems of={report} columns={columns} />
+          <SkippedItems report={report} columns={columns} />
         </div>
       )}
       {isBusy && <Loading />}
@@ -193,7 +193,7 @@ export function TableImport<R extends ImportReport>(props: Props<R>): VNode {
               explain={explain}
               onSubmit={(values) => commit(dryRun, values)}
             >
-              {props.ask?.(dryRun.preview)}
+              {props.renderFields?.(dryRun.preview)}
               {errors.length > 0 && <CheckField name="partial" label={t.skip} required />}
             </Form>
           )}

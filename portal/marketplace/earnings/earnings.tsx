@@ -36,7 +36,7 @@ export default function Earnings(): VNode {
         {(items) => (
           <Rows>
             {items.map((earning) => (
-              <EarningRow key={earning.id} of={earning} />
+              <EarningRow key={earning.id} earning={earning} />
             ))}
           </Rows>
         )}
@@ -67,7 +67,7 @@ const TotalCard = ({ status }: { status: Earning["status"] }): VNode => (
   </div>
 );
 
-const EarningRow = ({ of: earning }: { of: Earning }): VNode => (
+const EarningRow = ({ earning }: { earning: Earning }): VNode => (
   <Row
     href={`/app/jobs/${earning.id}`}
     title={earning.title}

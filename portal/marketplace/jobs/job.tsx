@@ -29,7 +29,7 @@ export default function JobPage({ id }: { id: string }): VNode {
   );
   return (
     <Page title={jobQuery.data?.title || terms.jobs} back="/app/jobs">
-      <WhenLoaded query={jobQuery}>{(job) => <Details of={job} />}</WhenLoaded>
+      <WhenLoaded query={jobQuery}>{(job) => <Details job={job} />}</WhenLoaded>
     </Page>
   );
 }
@@ -53,7 +53,7 @@ function describeNextStep(
   return undefined;
 }
 
-function Details({ of: job }: { of: Job }): VNode {
+function Details({ job }: { job: Job }): VNode {
   const party = toParty(job);
   const building = useBuildingById(job.buildingId);
   const isProvider = party === "provider";
@@ -66,7 +66,7 @@ function Details({ of: job }: { of: Job }): VNode {
       <Card>
         <FactList
           facts={[
-            [terms.status, <JobStatus key="status" of={job} />],
+            [terms.status, <JobStatus key="status" job={job} />],
             [terms.reason, job.reasonText && <span class="prose">{job.reasonText}</span>],
             [terms.orderedFor, job.forBuilding && !isProvider && terms.building],
             [terms.when, formatTimeRange(job, building?.timeZone)],
@@ -74,10 +74,10 @@ function Details({ of: job }: { of: Job }): VNode {
               terms.where,
               joinWithDots(building?.name, building?.address, job.contact?.unitName),
             ],
-            [terms.provider, !isProvider && <ProviderLink of={job} />],
+            [terms.provider, !isProvider && <ProviderLink provider={job} />],
             [
               isProvider ? t.customer : t.contact,
-              job.contact && <Contact of={job.contact} isNamed={isProvider} />,
+              job.contact && <Contact contact={job.contact} showsName={isProvider} />,
             ],
             [
               terms.price,
@@ -103,22 +103,22 @@ function Details({ of: job }: { of: Job }): VNode {
         {job.chargeback === "opened" && (
           <p class="alert alert-warning mt-3 mb-0">{hints.chargeback}</p>
         )}
-        {job.proposal && <TimeProposal of={job} proposal={job.proposal} party={party} />}
-        <JobActions of={job} party={party} />
+        {job.proposal && <TimeProposal job={job} proposal={job.proposal} party={party} />}
+        <JobActions job={job} party={party} />
       </Card>
-      {job.status === "completed" && <JobReviews of={job} party={party} />}
-      <OrderHistory of={job} />
-      <RelatedLinks of={job} party={party} />
+      {job.status === "completed" && <JobReviews job={job} party={party} />}
+      <OrderHistory order={job} />
+      <RelatedLinks job={job} party={party} />
     </>
   );
 }
 
 const Contact = ({
-  of: { name, email, phone },
-  isNamed: showsName,
+  contact: { name, email, phone },
+  showsName,
 }: {
-  of: NonNullable<Job["contact"]>;
-  isNamed: boolean;
+  contact: NonNullable<Job["contact"]>;
+  showsName: boolean;
 }): VNode => (
   <div class="d-flex flex-column gap-1">
     {showsName && name}
@@ -128,7 +128,7 @@ const Contact = ({
 );
 
 /** Shows links to the job's quote, ticket and invoices. */
-function RelatedLinks({ of: job, party }: { of: Job; party: Party }): VNode {
+function RelatedLinks({ job, party }: { job: Job; party: Party }): VNode {
   const hasEnded = job.status === "completed" || job.status === "cancelled";
   const invoices = useAllPages(
     "/invoices",

@@ -40,7 +40,7 @@ export default function Jobs(): VNode {
       >
         {(jobs) => (
           <JobRows
-            of={isOpen ? [...jobs].sort((a, b) => a.from.localeCompare(b.from)) : jobs}
+            jobs={isOpen ? [...jobs].sort((a, b) => a.from.localeCompare(b.from)) : jobs}
           />
         )}
       </PagedList>

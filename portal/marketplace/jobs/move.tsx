@@ -13,7 +13,7 @@ import { hints, t } from "./words.ts";
 const move = ({ id }: Job, { from, to }: TimeRange): Promise<Job> =>
   api.post("/jobs/{id}/move", { path: { id }, body: { from, to } });
 
-export function MoveJobButton({ of: job }: { of: Job }): VNode {
+export function MoveJobButton({ job }: { job: Job }): VNode {
   const timeZone = useBuildingById(job.buildingId)?.timeZone;
   return (
     <DialogButton
@@ -29,11 +29,11 @@ export function MoveJobButton({ of: job }: { of: Job }): VNode {
 }
 
 export function TimeProposal({
-  of: job,
+  job,
   proposal,
   party,
 }: {
-  of: Job;
+  job: Job;
   proposal: NonNullable<Job["proposal"]>;
   party: Party;
 }): VNode {

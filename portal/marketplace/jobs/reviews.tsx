@@ -12,10 +12,10 @@ import { terms } from "../words.ts";
 import { grades, hints, t } from "./words.ts";
 
 export function JobReviews({
-  of: { id },
+  job: { id },
   party,
 }: {
-  of: Job;
+  job: Job;
   party: Party;
 }): VNode | null {
   const reviews = useAllPages("/jobs/{id}/reviews", { path: { id } });
@@ -28,8 +28,8 @@ export function JobReviews({
             {items.map((review) => (
               <ReviewText
                 key={review.id}
-                of={review}
-                by={
+                review={review}
+                author={
                   review.side === party
                     ? t.you
                     : review.side === "customer"

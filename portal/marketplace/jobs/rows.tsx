@@ -22,7 +22,7 @@ const TONES: Readonly<Record<Job["status"], Tone>> = {
 export const useIsJobPaid = ({ quoteId, status }: Job): boolean =>
   useIsPaid(quoteId, status === "payment_pending");
 
-export function JobStatus({ of: job }: { of: Job }): VNode {
+export function JobStatus({ job }: { job: Job }): VNode {
   return useIsJobPaid(job) ? (
     <Badge tone="info">{paymentTexts.paidUnconfirmed}</Badge>
   ) : (
@@ -30,11 +30,11 @@ export function JobStatus({ of: job }: { of: Job }): VNode {
   );
 }
 
-function JobRow({ of: job }: { of: Job }): VNode {
+function JobRow({ job }: { job: Job }): VNode {
   const building = useBuildingById(job.buildingId);
   const party = toParty(job);
   return (
-    <Row href={`/app/jobs/${job.id}`} title={job.title} aside={<JobStatus of={job} />}>
+    <Row href={`/app/jobs/${job.id}`} title={job.title} aside={<JobStatus job={job} />}>
       <div>{formatTimeRange(job, building?.timeZone)}</div>
       {joinWithDots(
         party === "provider" ? building?.name : job.providerName,
@@ -44,10 +44,10 @@ function JobRow({ of: job }: { of: Job }): VNode {
   );
 }
 
-export const JobRows = ({ of: jobs }: { of: readonly Job[] }): VNode => (
+export const JobRows = ({ jobs }: { jobs: readonly Job[] }): VNode => (
   <Rows>
     {jobs.map((job) => (
-      <JobRow key={job.id} of={job} />
+      <JobRow key={job.id} job={job} />
     ))}
   </Rows>
 );

@@ -26,17 +26,17 @@ const hasStatus = ({ status }: Job, ...statuses: Status[]): boolean =>
 const changeStatus = ({ id }: Job, to: Status, reason?: string): Promise<Job> =>
   api.post("/jobs/{id}/transitions", { path: { id }, body: { to, reason } });
 
-export function JobActions({ of: job, party }: { of: Job; party: Party }): VNode {
+export function JobActions({ job, party }: { job: Job; party: Party }): VNode {
   return (
     <div class="market-steps d-flex flex-wrap gap-2">
-      {party === "customer" && <CustomerActions of={job} />}
-      {party === "provider" && <ProviderActions of={job} />}
-      <ManagerActions of={job} />
+      {party === "customer" && <CustomerActions job={job} />}
+      {party === "provider" && <ProviderActions job={job} />}
+      <ManagerActions job={job} />
     </div>
   );
 }
 
-function CustomerActions({ of: job }: { of: Job }): VNode {
+function CustomerActions({ job }: { job: Job }): VNode {
   const { me } = usePerson();
   const isPaid = useIsJobPaid(job);
   const isInDisputeWindow =
@@ -47,7 +47,7 @@ function CustomerActions({ of: job }: { of: Job }): VNode {
       {hasStatus(job, "payment_pending") && !isPaid && job.customerId === me.id && (
         <PayButton paymentId={job.paymentId} />
       )}
-      {hasStatus(job, "booked") && <MoveJobButton of={job} />}
+      {hasStatus(job, "booked") && <MoveJobButton job={job} />}
       {hasStatus(job, "delivered") && (
         <>
           <ActionButton
@@ -58,35 +58,35 @@ function CustomerActions({ of: job }: { of: Job }): VNode {
             {t.confirm}
           </ActionButton>
           <TransitionButton
-            of={job}
+            job={job}
             to="changes_requested"
             title={t.askChanges}
-            reason={t.whatIsMissing}
+            reasonLabel={t.whatIsMissing}
           />
         </>
       )}
       {(isInDisputeWindow ||
         hasStatus(job, "in_progress", "delivered", "changes_requested")) && (
         <TransitionButton
-          of={job}
+          job={job}
           to="disputed"
           title={t.dispute}
           kind="danger"
-          reason={t.whatIsWrong}
+          reasonLabel={t.whatIsWrong}
         >
           <p>{hints.disputed}</p>
         </TransitionButton>
       )}
       {hasStatus(job, "payment_pending", "booked") && (
-        <TransitionButton of={job} to="cancelled" title={t.cancel} kind="danger">
-          {hasStatus(job, "booked") && <RefundPreview of={job} />}
+        <TransitionButton job={job} to="cancelled" title={t.cancel} kind="danger">
+          {hasStatus(job, "booked") && <RefundPreview job={job} />}
         </TransitionButton>
       )}
     </>
   );
 }
 
-const ProviderActions = ({ of: job }: { of: Job }): VNode => (
+const ProviderActions = ({ job }: { job: Job }): VNode => (
   <>
     {hasStatus(job, "booked") && (
       <ActionButton
@@ -99,7 +99,7 @@ const ProviderActions = ({ of: job }: { of: Job }): VNode => (
     )}
     {hasStatus(job, "booked", "in_progress", "changes_requested") && (
       <TransitionButton
-        of={job}
+        job={job}
         to="delivered"
         title={t.deliver}
         opener={hasStatus(job, "booked") ? "secondary" : "primary"}
@@ -107,14 +107,14 @@ const ProviderActions = ({ of: job }: { of: Job }): VNode => (
         <p>{hints.deliver}</p>
       </TransitionButton>
     )}
-    {hasStatus(job, "booked") && <MoveJobButton of={job} />}
+    {hasStatus(job, "booked") && <MoveJobButton job={job} />}
     {hasStatus(job, "payment_pending", "booked", "in_progress") && (
       <TransitionButton
-        of={job}
+        job={job}
         to="cancelled"
         title={t.cancel}
         kind="danger"
-        reason={terms.reason}
+        reasonLabel={terms.reason}
       >
         <p>{hints.nothingEarned}</p>
       </TransitionButton>
@@ -122,22 +122,22 @@ const ProviderActions = ({ of: job }: { of: Job }): VNode => (
   </>
 );
 
-const ManagerActions = ({ of: job }: { of: Job }): VNode | null =>
+const ManagerActions = ({ job }: { job: Job }): VNode | null =>
   job.canDecide ? (
     <>
       <TransitionButton
-        of={job}
+        job={job}
         to="completed"
         title={t.forProvider}
-        reason={terms.reason}
+        reasonLabel={terms.reason}
       >
         <p>{hints.forProvider}</p>
       </TransitionButton>
       <TransitionButton
-        of={job}
+        job={job}
         to="cancelled"
         title={t.forCustomer}
-        reason={terms.reason}
+        reasonLabel={terms.reason}
       >
         <p>{hints.nothingEarned}</p>
       </TransitionButton>
@@ -145,20 +145,20 @@ const ManagerActions = ({ of: job }: { of: Job }): VNode | null =>
   ) : null;
 
 interface TransitionProps {
-  of: Job;
+  job: Job;
   to: Status;
   title: string;
   kind?: ButtonKind;
   opener?: ButtonKind;
   /** The label of the text field for a reason. Without a label, the dialog asks for no reason. */
-  reason?: string;
+  reasonLabel?: string;
   children?: ComponentChildren;
 }
 
 const TransitionButton = ({
-  of: job,
+  job,
   to,
-  reason: reasonLabel,
+  reasonLabel,
   children,
   ...buttonProps
 }: TransitionProps): VNode => (
@@ -187,9 +187,9 @@ const PayButton = ({ paymentId }: Pick<Job, "paymentId">): VNode =>
   );
 
 function RefundPreview({
-  of: { id, buildingId, amount, onAccount },
+  job: { id, buildingId, amount, onAccount },
 }: {
-  of: Job;
+  job: Job;
 }): VNode {
   const timeZone = useBuildingById(buildingId)?.timeZone;
   return (

@@ -26,7 +26,7 @@ const TONES: Partial<Record<AdmissionStatus, Tone>> = {
   suspended: "danger",
 };
 
-export const ProviderStatus = ({ of: status }: { of: AdmissionStatus }): VNode => (
+export const ProviderStatus = ({ status }: { status: AdmissionStatus }): VNode => (
   <Badge tone={TONES[status]}>{statuses[status]}</Badge>
 );
 
@@ -41,10 +41,10 @@ export function getAdmissionStatus(
 }
 
 export function Admissions({
-  of: provider,
+  provider,
   isOwn,
 }: {
-  of: Provider;
+  provider: Provider;
   isOwn: boolean;
 }): VNode {
   const { me } = usePerson();
@@ -65,9 +65,9 @@ export function Admissions({
             title={name}
             aside={
               <>
-                <ProviderStatus of={getAdmissionStatus(provider, id)} />
+                <ProviderStatus status={getAdmissionStatus(provider, id)} />
                 {!isOwn && isVerified && (
-                  <AdmissionButton of={provider} buildingId={id} />
+                  <AdmissionButton provider={provider} buildingId={id} />
                 )}
               </>
             }
@@ -84,10 +84,10 @@ export function Admissions({
 }
 
 function AdmissionButton({
-  of: provider,
+  provider,
   buildingId,
 }: {
-  of: Provider;
+  provider: Provider;
   buildingId: string;
 }): VNode {
   const input = { path: { id: provider.id }, body: { buildingId } };
@@ -115,9 +115,9 @@ function AdmissionButton({
 
 /** The buttons that verify, reject or suspend a provider. These decisions apply to all of the manager's buildings. */
 export function VerificationActions({
-  of: { id, status, version, admittedIds },
+  provider: { id, status, version, admittedIds },
 }: {
-  of: Provider;
+  provider: Provider;
 }): VNode {
   const { me } = usePerson();
   const renderObjectionButton = (action: "reject" | "suspend"): VNode => (

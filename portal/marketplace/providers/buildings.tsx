@@ -54,9 +54,9 @@ export function useBuildingNames(ids: readonly string[]): BuildingLabel[] {
  * search results.
  */
 export function BuildingChoice({
-  chosen: selectedIds,
+  selectedIds,
 }: {
-  chosen: readonly string[];
+  selectedIds: readonly string[];
 }): VNode {
   const { buildings } = usePerson();
   const [q, setQ] = useState("");

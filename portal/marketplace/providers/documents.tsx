@@ -68,7 +68,7 @@ export function Documents({
         {(items) => (
           <Rows>
             {items.map((item) => (
-              <DocumentRow key={item.id} of={item} isOwn={isOwn} />
+              <DocumentRow key={item.id} providerDocument={item} isOwn={isOwn} />
             ))}
           </Rows>
         )}
@@ -78,10 +78,10 @@ export function Documents({
 }
 
 function DocumentRow({
-  of: providerDocument,
+  providerDocument,
   isOwn,
 }: {
-  of: ProviderDocument;
+  providerDocument: ProviderDocument;
   isOwn: boolean;
 }): VNode {
   const route = "/providers/{id}/documents/{documentId}";

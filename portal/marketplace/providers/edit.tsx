@@ -21,7 +21,7 @@ export default function EditProfile(): VNode {
   return (
     <Page title={profileQuery.data === null ? t.create : t.edit} back="/app/provider">
       <WhenLoaded query={profileQuery}>
-        {(provider) => <ProfileForm of={provider ?? undefined} />}
+        {(provider) => <ProfileForm provider={provider ?? undefined} />}
       </WhenLoaded>
     </Page>
   );
@@ -53,7 +53,7 @@ function readProfile({ text, optional, getAll: all }: FormValues) {
   };
 }
 
-function ProfileForm({ of: provider }: { of: Provider | undefined }): VNode {
+function ProfileForm({ provider }: { provider: Provider | undefined }): VNode {
   const { route } = useLocation();
   function save(values: FormValues): Promise<unknown> {
     const body = readProfile(values);
@@ -105,7 +105,7 @@ function ProfileForm({ of: provider }: { of: Provider | undefined }): VNode {
             ))}
           </div>
         </fieldset>
-        <BuildingChoice chosen={provider?.buildingIds ?? []} />
+        <BuildingChoice selectedIds={provider?.buildingIds ?? []} />
         <h2 class="h5 mt-4">{t.contact}</h2>
         <p class="form-text">{t.contactHelp}</p>
         <Field

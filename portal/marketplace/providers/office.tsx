@@ -59,10 +59,10 @@ export default function ManageProviders(): VNode {
       }
     >
       <PendingSection title={t.disputes} from={disputes}>
-        {(items) => <JobRows of={items} />}
+        {(items) => <JobRows jobs={items} />}
       </PendingSection>
       <PendingSection title={t.hiddenServices} from={hiddenListings}>
-        {(items) => <ServiceCards of={items} />}
+        {(items) => <ServiceCards listings={items} />}
       </PendingSection>
       <h2 class="h5">{t.inBuilding}</h2>
       <PagedList query={{ ...providersQuery, data: providers }} empty={t.noProviders}>
@@ -73,18 +73,22 @@ export default function ManageProviders(): VNode {
                 key={provider.id}
                 href={`/app/providers/${provider.id}`}
                 title={provider.name}
-                aside={<ProviderStatus of={getAdmissionStatus(provider, buildingId)} />}
+                aside={
+                  <ProviderStatus status={getAdmissionStatus(provider, buildingId)} />
+                }
               >
                 <div>
                   {provider.categories.map((category) => categories[category]).join(", ")}
                 </div>
-                <Rating of={provider.rating} />
+                <Rating rating={provider.rating} />
               </Row>
             ))}
           </Rows>
         )}
       </PagedList>
-      {enabled && <Invitations buildingId={buildingId} joined={unlistedTradespeople} />}
+      {enabled && (
+        <Invitations buildingId={buildingId} tradespeople={unlistedTradespeople} />
+      )}
     </Page>
   );
 }

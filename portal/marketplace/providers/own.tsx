@@ -12,7 +12,7 @@ export default function OwnProfile(): VNode {
       <WhenLoaded query={profileQuery}>
         {(provider) =>
           provider ? (
-            <Profile of={provider} />
+            <Profile provider={provider} />
           ) : (
             <Card>
               <ol class="vstack gap-2">

@@ -20,7 +20,7 @@ import { Admissions, ProviderStatus, VerificationActions } from "./admissions.ts
 import { Documents } from "./documents.tsx";
 import { nextSteps, t } from "./words.ts";
 
-export function Profile({ of: provider }: { of: Provider }): VNode {
+export function Profile({ provider }: { provider: Provider }): VNode {
   const { me } = usePerson();
   const isOwn = provider.userId === me.id;
   const canDecide =
@@ -29,15 +29,15 @@ export function Profile({ of: provider }: { of: Provider }): VNode {
     provider.buildingIds.some((id) => manages(me, id));
   return (
     <>
-      {isOwn && <NextStep of={provider} />}
-      <ProfileFacts of={provider} isOwn={isOwn} decides={canDecide} />
+      {isOwn && <NextStep provider={provider} />}
+      <ProfileFacts provider={provider} isOwn={isOwn} canDecide={canDecide} />
       {(isOwn ? provider.admittedIds.length > 0 : provider.status === "verified") && (
-        <Services of={provider} isOwn={isOwn} />
+        <Services provider={provider} isOwn={isOwn} />
       )}
       {(isOwn || canDecide) && (
         <>
           <Documents providerId={provider.id} isOwn={isOwn} />
-          <Admissions of={provider} isOwn={isOwn} />
+          <Admissions provider={provider} isOwn={isOwn} />
         </>
       )}
       {canDecide && <HiddenReviews id={provider.id} />}
@@ -47,13 +47,13 @@ export function Profile({ of: provider }: { of: Provider }): VNode {
 }
 
 function ProfileFacts({
-  of: provider,
+  provider,
   isOwn,
-  decides: canDecide,
+  canDecide,
 }: {
-  of: Provider;
+  provider: Provider;
   isOwn: boolean;
-  decides: boolean;
+  canDecide: boolean;
 }): VNode {
   const { business } = provider;
   return (
@@ -61,13 +61,16 @@ function ProfileFacts({
       {provider.description && <p class="prose">{provider.description}</p>}
       <FactList
         facts={[
-          [terms.status, (isOwn || canDecide) && <ProviderStatus of={provider.status} />],
+          [
+            terms.status,
+            (isOwn || canDecide) && <ProviderStatus status={provider.status} />,
+          ],
           [terms.reason, provider.objections.length === 0 && provider.reason],
           [
             t.trades,
             provider.categories.map((category) => categories[category]).join(", "),
           ],
-          [terms.reviews, <Rating key="rating" of={provider.rating} />],
+          [terms.reviews, <Rating key="rating" rating={provider.rating} />],
           [
             t.phone,
             provider.phone && <a href={`tel:${provider.phone}`}>{provider.phone}</a>,
@@ -85,12 +88,12 @@ function ProfileFacts({
           {common.edit}
         </a>
       )}
-      {canDecide && <VerificationActions of={provider} />}
+      {canDecide && <VerificationActions provider={provider} />}
     </Card>
   );
 }
 
-function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
+function NextStep({ provider: { id, status } }: { provider: Provider }): VNode | null {
   if (status === "verified" || status === "closed") return null;
   return (
     <div
@@ -124,7 +127,7 @@ function NextStep({ of: { id, status } }: { of: Provider }): VNode | null {
   );
 }
 
-function Services({ of: provider, isOwn }: { of: Provider; isOwn: boolean }): VNode {
+function Services({ provider, isOwn }: { provider: Provider; isOwn: boolean }): VNode {
   const listings = useAllPages("/listings", { query: { providerId: provider.id } });
   return (
     <section>
@@ -143,7 +146,7 @@ function Services({ of: provider, isOwn }: { of: Provider; isOwn: boolean }): VN
         }}
         empty={isOwn ? t.noOwnServices : t.noServices}
       >
-        {(items) => <ServiceCards of={items} />}
+        {(items) => <ServiceCards listings={items} />}
       </PagedList>
     </section>
   );
@@ -156,7 +159,7 @@ const Reviews = ({ id }: { id: string }): VNode => (
         query={useList("/providers/{id}/reviews", { path: { id } })}
         empty={terms.noReviews}
       >
-        {(items) => items.map((review) => <ReviewText key={review.id} of={review} />)}
+        {(items) => items.map((review) => <ReviewText key={review.id} review={review} />)}
       </PagedList>
     </div>
   </Card>
@@ -172,7 +175,7 @@ function HiddenReviews({ id }: { id: string }): VNode | null {
     <Card title={t.hiddenReviews}>
       <div class="vstack gap-3">
         {hiddenReviews.map((review) => (
-          <ReviewText key={review.id} of={review}>
+          <ReviewText key={review.id} review={review}>
             <ActionButton
               class="btn-sm mt-1"
               onClick={() =>

@@ -16,7 +16,7 @@ export default function ProviderPage({ id }: { id: string }): VNode {
       {...(providerQuery.data?.userId !== me.id && { back: listPath })}
     >
       <WhenLoaded query={providerQuery}>
-        {(provider) => <Profile of={provider} />}
+        {(provider) => <Profile provider={provider} />}
       </WhenLoaded>
     </Page>
   );

@@ -53,10 +53,10 @@ export function useTradespeople(buildingId: string): Loadable<Tradesperson[]> {
  */
 export function Invitations({
   buildingId: id,
-  joined: tradespeople = [],
+  tradespeople = [],
 }: {
   buildingId: string;
-  joined?: Tradesperson[] | undefined;
+  tradespeople?: Tradesperson[] | undefined;
 }): VNode {
   const invitations =
     useAllPages("/buildings/{id}/staff-invitations", { path: { id } }).data?.filter(

@@ -17,10 +17,10 @@ import type { Offer } from "./offer.tsx";
 import { t } from "./words.ts";
 
 export function AcceptOfferButton({
-  of: quote,
+  quote,
   offer,
 }: {
-  of: Quote;
+  quote: Quote;
   offer: Offer;
 }): VNode {
   const { route } = useLocation();
@@ -45,16 +45,16 @@ export function AcceptOfferButton({
       explain={explain}
       onSubmit={accept}
     >
-      <OrderFields of={quote} offer={offer} />
+      <OrderFields quote={quote} offer={offer} />
     </DialogButton>
   );
 }
 
-function OrderFields(props: { of: Quote; offer: Offer }): VNode {
+function OrderFields(props: { quote: Quote; offer: Offer }): VNode {
   // Keeps the offer that was current when the dialog opened, so that the user can't accept a newer offer that they
   // haven't read.
   const [offer] = useState(props.offer);
-  const { buildingId, forBuilding } = props.of;
+  const { buildingId, forBuilding } = props.quote;
   const timeZone = useBuildingById(buildingId)?.timeZone;
   const { me } = usePerson();
   return (

@@ -51,7 +51,7 @@ function ListingRequest({ id }: { id: string }): VNode {
               ? currentBuildingId
               : (listing.buildingIds[0] ?? currentBuildingId)
           }
-          chosen={listing}
+          selectedListing={listing}
         />
       )}
     </WhenLoaded>
@@ -68,7 +68,7 @@ function TicketRequest({ id }: { id: string }): VNode {
       {requestedQuotes.length > 0 && (
         <>
           <h2 class="h5">{t.askedAlready}</h2>
-          <QuoteRows of={requestedQuotes} />
+          <QuoteRows quotes={requestedQuotes} />
         </>
       )}
       <WhenLoaded query={ticket}>
@@ -84,7 +84,7 @@ function TicketRequest({ id }: { id: string }): VNode {
                 .slice(0, MAX_DESCRIPTION_LENGTH),
             }}
             requestId={requestId}
-            askedIds={requestedQuotes.map(({ providerId }) => providerId)}
+            askedProviderIds={requestedQuotes.map(({ providerId }) => providerId)}
           />
         )}
       </WhenLoaded>
@@ -95,7 +95,7 @@ function TicketRequest({ id }: { id: string }): VNode {
 interface Props {
   buildingId: string;
   /** The listing that the user came from. The form also offers other listings of the same category. */
-  chosen?: CatalogueListing;
+  selectedListing?: CatalogueListing;
   ticket?: { id: string; category: string; text: string };
   /**
    * The id of an earlier request for the same work. The new quotes join it, so that accepting one offer closes all
@@ -103,15 +103,15 @@ interface Props {
    */
   requestId?: string | undefined;
   /** The providers who have already received that earlier request. They are not offered again. */
-  askedIds?: readonly string[];
+  askedProviderIds?: readonly string[];
 }
 
 function RequestForm({
   buildingId,
-  chosen: selectedListing,
+  selectedListing,
   ticket,
   requestId: earlierRequestId,
-  askedIds: askedProviderIds = [],
+  askedProviderIds = [],
 }: Props): VNode {
   const { route } = useLocation();
   const { me } = usePerson();

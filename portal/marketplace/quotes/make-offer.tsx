@@ -35,9 +35,12 @@ export default function MakeOffer({ id }: { id: string }): VNode {
           <>
             <Card title={quote.title}>
               <div class="prose">{translateMask(quote.description)}</div>
-              <CounterProposals of={quote} version={quote.offers.at(-1)?.version ?? 0} />
+              <CounterProposals
+                quote={quote}
+                version={quote.offers.at(-1)?.version ?? 0}
+              />
             </Card>
-            <OfferForm of={quote} />
+            <OfferForm quote={quote} />
           </>
         )}
       </WhenLoaded>
@@ -45,7 +48,7 @@ export default function MakeOffer({ id }: { id: string }): VNode {
   );
 }
 
-function OfferForm({ of: quote }: { of: Quote }): VNode {
+function OfferForm({ quote }: { quote: Quote }): VNode {
   const { id, buildingId, currency } = quote;
   const { path, query, route } = useLocation();
   const timeZone = useBuildingById(buildingId)?.timeZone;
@@ -93,7 +96,7 @@ function OfferForm({ of: quote }: { of: Quote }): VNode {
             key={number}
             number={number}
             currency={currency}
-            of={previousOffer?.lines[number - 1]}
+            line={previousOffer?.lines[number - 1]}
           />
         ))}
         {length < MAX_LINES && (
@@ -136,11 +139,11 @@ function OfferForm({ of: quote }: { of: Quote }): VNode {
 const LineFields = ({
   number,
   currency,
-  of: line,
+  line,
 }: {
   number: number;
   currency: string;
-  of: Offer["lines"][number] | undefined;
+  line: Offer["lines"][number] | undefined;
 }): VNode => (
   <div class={`row gx-3 ${number > 1 ? "border-top pt-3" : ""}`}>
     <div class="col-12 col-md-5">

@@ -23,7 +23,7 @@ export const formatDuration = (minutes: number): string =>
     unitDisplay: "long",
   });
 
-export function OfferTerms({ of: quote, offer }: { of: Quote; offer: Offer }): VNode {
+export function OfferTerms({ quote, offer }: { quote: Quote; offer: Offer }): VNode {
   const timeZone = useBuildingById(quote.buildingId)?.timeZone;
   const isOpen = quote.status === "offered" || quote.status === "countered";
   return (
@@ -73,10 +73,10 @@ export function OfferTerms({ of: quote, offer }: { of: Quote; offer: Offer }): V
 
 /** Lists the customer's counter-proposals to one version of the offer. */
 export function CounterProposals({
-  of: quote,
+  quote,
   version,
 }: {
-  of: Quote;
+  quote: Quote;
   version: number;
 }): VNode {
   const timeZone = useBuildingById(quote.buildingId)?.timeZone;
@@ -105,7 +105,7 @@ export function CounterProposals({
   );
 }
 
-export function EarlierOffers({ of: quote }: { of: Quote }): VNode | null {
+export function EarlierOffers({ quote }: { quote: Quote }): VNode | null {
   const timeZone = useBuildingById(quote.buildingId)?.timeZone;
   if (quote.offers.length < 2) return null;
   return (
@@ -121,7 +121,7 @@ export function EarlierOffers({ of: quote }: { of: Quote }): VNode | null {
             )}
           </div>
           {offer.message && <div class="prose">{translateMask(offer.message)}</div>}
-          <CounterProposals of={quote} version={offer.version} />
+          <CounterProposals quote={quote} version={offer.version} />
         </div>
       ))}
     </details>

@@ -20,7 +20,7 @@ export default function QuotePage({ id }: { id: string }): VNode {
   const quoteQuery = useApi("/quotes/{id}", { path: { id } });
   return (
     <Page title={quoteQuery.data?.title || terms.requests} back="/app/quotes">
-      <WhenLoaded query={quoteQuery}>{(quote) => <Details of={quote} />}</WhenLoaded>
+      <WhenLoaded query={quoteQuery}>{(quote) => <Details quote={quote} />}</WhenLoaded>
     </Page>
   );
 }
@@ -30,7 +30,7 @@ function describeNextStep({ status }: Quote, party: Party): string | undefined {
   return status === "requested" || status === "countered" ? t.providerAnswers : undefined;
 }
 
-function Details({ of: quote }: { of: Quote }): VNode {
+function Details({ quote }: { quote: Quote }): VNode {
   const party = toParty(quote);
   const building = useBuildingById(quote.buildingId);
   const photos = useApi(
@@ -43,7 +43,7 @@ function Details({ of: quote }: { of: Quote }): VNode {
   const actions = (
     <>
       {hint && <p class="alert alert-info mt-3 mb-0">{hint}</p>}
-      <QuoteActions of={quote} party={party} />
+      <QuoteActions quote={quote} party={party} />
     </>
   );
   return (
@@ -57,14 +57,14 @@ function Details({ of: quote }: { of: Quote }): VNode {
         )}
         <FactList
           facts={[
-            [terms.status, <QuoteStatus key="status" of={quote} />],
+            [terms.status, <QuoteStatus key="status" quote={quote} />],
             [
               terms.reason,
               quote.status !== "expired" &&
                 quote.reasonText &&
                 translateMask(quote.reasonText),
             ],
-            [terms.provider, party !== "provider" && <ProviderLink of={quote} />],
+            [terms.provider, party !== "provider" && <ProviderLink provider={quote} />],
             [
               terms.orderedFor,
               quote.forBuilding && party !== "provider" && terms.building,
@@ -83,19 +83,19 @@ function Details({ of: quote }: { of: Quote }): VNode {
       </Card>
       {offer && (
         <Card title={t.offer}>
-          <OfferTerms of={quote} offer={offer} />
-          <CounterProposals of={quote} version={offer.version} />
+          <OfferTerms quote={quote} offer={offer} />
+          <CounterProposals quote={quote} version={offer.version} />
           {actions}
         </Card>
       )}
-      <EarlierOffers of={quote} />
-      <OrderHistory of={quote} />
-      {party === "customer" && <CompetingQuotes of={quote} />}
+      <EarlierOffers quote={quote} />
+      <OrderHistory order={quote} />
+      {party === "customer" && <CompetingQuotes quote={quote} />}
     </>
   );
 }
 
-function CompetingQuotes({ of: quote }: { of: Quote }): VNode | null {
+function CompetingQuotes({ quote }: { quote: Quote }): VNode | null {
   const otherQuotes = useAllPages("/quotes", {
     query: { requestId: quote.requestId },
   }).data?.filter(({ id }) => id !== quote.id);
@@ -103,7 +103,7 @@ function CompetingQuotes({ of: quote }: { of: Quote }): VNode | null {
   return (
     <>
       <h2 class="h5">{t.rivals}</h2>
-      <QuoteRows of={otherQuotes} />
+      <QuoteRows quotes={otherQuotes} />
     </>
   );
 }

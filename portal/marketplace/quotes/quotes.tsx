@@ -24,7 +24,7 @@ export default function Quotes(): VNode {
         />
       </div>
       <PagedList query={quotes} empty={open ? t.noneOpen : t.none}>
-        {(items) => <QuoteRows of={items} />}
+        {(items) => <QuoteRows quotes={items} />}
       </PagedList>
     </Page>
   );

@@ -10,7 +10,7 @@ export const isOpen = ({ status }: Quote): boolean =>
   ["requested", "offered", "countered"].includes(status);
 
 /** A badge with the quote's status. It is highlighted when the logged-in user has to respond. */
-export function QuoteStatus({ of: quote }: { of: Quote }): VNode {
+export function QuoteStatus({ quote }: { quote: Quote }): VNode {
   const party = toParty(quote);
   const { status } = quote;
   if (party === "customer" && status === "offered")
@@ -26,7 +26,7 @@ export function QuoteStatus({ of: quote }: { of: Quote }): VNode {
   );
 }
 
-function QuoteRow({ of: quote }: { of: Quote }): VNode {
+function QuoteRow({ quote }: { quote: Quote }): VNode {
   const building = useBuildingById(quote.buildingId);
   const isCustomer = quote.side === "customer";
   const offer = quote.offers.at(-1);
@@ -34,7 +34,7 @@ function QuoteRow({ of: quote }: { of: Quote }): VNode {
     <Row
       href={`/app/quotes/${quote.id}`}
       title={quote.title}
-      aside={<QuoteStatus of={quote} />}
+      aside={<QuoteStatus quote={quote} />}
     >
       <div class="text-truncate">{translateMask(quote.description)}</div>
       {joinWithDots(
@@ -48,10 +48,10 @@ function QuoteRow({ of: quote }: { of: Quote }): VNode {
   );
 }
 
-export const QuoteRows = ({ of: quotes }: { of: readonly Quote[] }): VNode => (
+export const QuoteRows = ({ quotes }: { quotes: readonly Quote[] }): VNode => (
   <Rows>
     {quotes.map((quote) => (
-      <QuoteRow key={quote.id} of={quote} />
+      <QuoteRow key={quote.id} quote={quote} />
     ))}
   </Rows>
 );

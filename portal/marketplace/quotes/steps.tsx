@@ -19,7 +19,7 @@ import type { Offer } from "./offer.tsx";
 import { isOpen } from "./rows.tsx";
 import { t } from "./words.ts";
 
-export function QuoteActions({ of: quote, party }: { of: Quote; party: Party }): VNode {
+export function QuoteActions({ quote, party }: { quote: Quote; party: Party }): VNode {
   const { id, status, jobId } = quote;
   const offer = quote.offers.at(-1);
 
@@ -39,9 +39,9 @@ export function QuoteActions({ of: quote, party }: { of: Quote; party: Party }):
             {offer ? t.changeOffer : t.makeOffer}
           </a>
           {status === "offered" ? (
-            <EndQuoteButton id={id} how="withdraw" title={t.withdrawOffer} />
+            <EndQuoteButton id={id} action="withdraw" title={t.withdrawOffer} />
           ) : (
-            <EndQuoteButton id={id} how="decline" title={t.decline} />
+            <EndQuoteButton id={id} action="decline" title={t.decline} />
           )}
         </>
       )}
@@ -49,12 +49,12 @@ export function QuoteActions({ of: quote, party }: { of: Quote; party: Party }):
         party === "customer" &&
         (offer ? (
           <>
-            <AcceptOfferButton of={quote} offer={offer} />
-            <CounterProposalButton of={quote} offer={offer} />
-            <EndQuoteButton id={id} how="decline" title={t.decline} />
+            <AcceptOfferButton quote={quote} offer={offer} />
+            <CounterProposalButton quote={quote} offer={offer} />
+            <EndQuoteButton id={id} action="decline" title={t.decline} />
           </>
         ) : (
-          <EndQuoteButton id={id} how="withdraw" title={t.withdraw} />
+          <EndQuoteButton id={id} action="withdraw" title={t.withdraw} />
         ))}
     </div>
   );
@@ -62,11 +62,11 @@ export function QuoteActions({ of: quote, party }: { of: Quote; party: Party }):
 
 const EndQuoteButton = ({
   id,
-  how: action,
+  action,
   title,
 }: {
   id: string;
-  how: "decline" | "withdraw";
+  action: "decline" | "withdraw";
   title: string;
 }): VNode => (
   <DialogButton
@@ -87,10 +87,10 @@ const EndQuoteButton = ({
 );
 
 function CounterProposalButton({
-  of: { id, buildingId, currency },
+  quote: { id, buildingId, currency },
   offer,
 }: {
-  of: Quote;
+  quote: Quote;
   offer: Offer;
 }): VNode {
   const timeZone = useBuildingById(buildingId)?.timeZone;

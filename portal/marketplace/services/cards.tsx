@@ -12,7 +12,7 @@ export const formatStartingPrice = ({ priceFrom, currency }: CatalogueListing): 
   t.from({ price: formatMoney(priceFrom, currency) });
 
 /** A badge that says why customers can't find a listing. Renders nothing if the listing is published and visible. */
-export function ServiceStatus({ of: listing }: { of: CatalogueListing }): VNode | null {
+export function ServiceStatus({ listing }: { listing: CatalogueListing }): VNode | null {
   if (listing.hidden) return <Badge tone="warning">{t.waits}</Badge>;
   return listing.status === "published" ? null : (
     <Badge>{statuses[listing.status]}</Badge>
@@ -20,9 +20,9 @@ export function ServiceStatus({ of: listing }: { of: CatalogueListing }): VNode 
 }
 
 export const ServiceCards = ({
-  of: listings,
+  listings,
 }: {
-  of: readonly CatalogueListing[];
+  listings: readonly CatalogueListing[];
 }): VNode => (
   <ul class="catalogue list-unstyled">
     {listings.map((listing) => (
@@ -41,10 +41,10 @@ export const ServiceCards = ({
             {joinWithDots(listing.providerName, categories[listing.category])}
           </div>
           <div class="small my-1">
-            <Rating of={listing.rating} />
+            <Rating rating={listing.rating} />
           </div>
           <span class="me-2">{formatStartingPrice(listing)}</span>
-          <ServiceStatus of={listing} />
+          <ServiceStatus listing={listing} />
         </div>
       </li>
     ))}

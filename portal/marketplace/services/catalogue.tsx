@@ -36,7 +36,7 @@ export default function Catalogue(): VNode {
         ))}
       </select>
       <PagedList query={listings} empty={category ? t.noneOfKind : t.none}>
-        {(items) => <ServiceCards of={items} />}
+        {(items) => <ServiceCards listings={items} />}
       </PagedList>
     </Page>
   );

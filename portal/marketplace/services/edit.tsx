@@ -55,7 +55,7 @@ export default function EditService({ id }: { id?: string }): VNode {
                 <ServiceForm
                   provider={provider}
                   currency={listing.currency}
-                  of={listing}
+                  listing={listing}
                 />
               )}
             </WhenLoaded>
@@ -73,11 +73,11 @@ export default function EditService({ id }: { id?: string }): VNode {
 function ServiceForm({
   provider,
   currency,
-  of: listing,
+  listing,
 }: {
   provider: Provider;
   currency: string;
-  of?: CatalogueListing;
+  listing?: CatalogueListing;
 }): VNode {
   const { route } = useLocation();
   const buildings = usePerson().buildings.filter(({ id }) =>

@@ -36,15 +36,19 @@ export default function Service({ id }: { id: string }): VNode {
                 facts={[
                   [terms.status, isOwn && statuses[listing.status]],
                   [terms.price, formatStartingPrice(listing)],
-                  [terms.provider, <ProviderLink key="provider" of={listing} />],
-                  [terms.reviews, <Rating key="rating" of={listing.rating} />],
+                  [terms.provider, <ProviderLink key="provider" provider={listing} />],
+                  [terms.reviews, <Rating key="rating" rating={listing.rating} />],
                   [t.category, categories[listing.category]],
                   [t.area, listing.area],
                   [terms.policy, describeCancellation(listing.cancellation)],
                 ]}
               />
               <div class="market-steps d-flex flex-wrap gap-2">
-                {isOwn ? <OwnerActions of={listing} /> : <VisitorActions of={listing} />}
+                {isOwn ? (
+                  <OwnerActions listing={listing} />
+                ) : (
+                  <VisitorActions listing={listing} />
+                )}
               </div>
             </Card>
             <Photos listingId={id} canChange={isOwn && listing.status !== "closed"} />
@@ -56,9 +60,9 @@ export default function Service({ id }: { id: string }): VNode {
 }
 
 function VisitorActions({
-  of: { id, hidden, buildingIds },
+  listing: { id, hidden, buildingIds },
 }: {
-  of: CatalogueListing;
+  listing: CatalogueListing;
 }): VNode {
   // The approve button needs no permission check, because only managers and the provider can open a hidden listing, and
   // the provider doesn't get this component.
@@ -81,7 +85,11 @@ function VisitorActions({
   );
 }
 
-function OwnerActions({ of: { id, status } }: { of: CatalogueListing }): VNode | null {
+function OwnerActions({
+  listing: { id, status },
+}: {
+  listing: CatalogueListing;
+}): VNode | null {
   if (status === "closed") return null;
   const changeStatus = (next: CatalogueListing["status"]) => () =>
     api.patch("/listings/{id}", { path: { id }, body: { status: next } });

@@ -57,7 +57,7 @@ function Upload({ currency }: { currency: string | null }): VNode {
           })
         }
         columns={columns}
-        several={["text"]}
+        repeatableColumns={["text"]}
         accept=""
         help={t.fileHelp}
         submit={t.bookStatement}
