@@ -3,8 +3,8 @@ import { queryClient } from "./api/hooks.ts";
 import { reloadWhenReachable } from "./api/reconnect.ts";
 import { loadTexts } from "./language/texts.ts";
 import { App } from "./shell/app.tsx";
-import { trackNavigation } from "./shell/way-back.ts";
-import { watchHistory } from "./ui/back-closes.ts";
+import { trackNavigation } from "./shell/back-navigation.ts";
+import { watchHistory } from "./ui/close-on-back.ts";
 
 const darkModeQuery = matchMedia("(prefers-color-scheme: dark)");
 const setTheme = (isDark: boolean): void =>

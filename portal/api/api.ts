@@ -1,6 +1,6 @@
 /** Sends requests through the generated API client. Paths are written as in the API reference, without `/api/v1`. */
 import { createClient, type paths } from "../../clients/typescript/src/index.ts";
-import { getIdempotencyKey } from "./keys.ts";
+import { getIdempotencyKey } from "./idempotency-keys.ts";
 import { pause } from "./pause.ts";
 import { ApiError, isTransientError } from "./problem.ts";
 import { getAccessToken, REFRESH_COOKIE_HEADER } from "./session.ts";

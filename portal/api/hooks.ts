@@ -12,7 +12,7 @@ import {
 } from "@tanstack/preact-query";
 import { useRef, useState } from "preact/hooks";
 import { api, type Input, type Path, type ResponseBody } from "./api.ts";
-import { runUserAction } from "./keys.ts";
+import { runUserAction } from "./idempotency-keys.ts";
 
 // TanStack Query assumes that it starts online. If the page is opened offline, it would miss the reconnection, so we
 // set the real state.

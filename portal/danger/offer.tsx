@@ -8,7 +8,7 @@ import { inBuilding } from "../shell/address.ts";
 import { usePerson, worksIn } from "../shell/person.ts";
 import { saveDraft } from "../ui/drafts.ts";
 import { SafetyAdvice } from "./advice.tsx";
-import { FieldsWithAdvice, type TextFields } from "./advised-fields.tsx";
+import { FieldsWithAdvice, type TextFields } from "./fields-with-advice.tsx";
 import { useDangerCheck, useTypedValues } from "./hooks.ts";
 import { t } from "./words.ts";
 

@@ -9,7 +9,7 @@ import { pause } from "../api/pause.ts";
 import { CheckField } from "../ui/fields.tsx";
 import type { FormValues } from "../ui/form.tsx";
 import { SafetyAdvice } from "./advice.tsx";
-import { FieldsWithAdvice, type TextFields } from "./advised-fields.tsx";
+import { FieldsWithAdvice, type TextFields } from "./fields-with-advice.tsx";
 import { type Danger, isTyping, useDangerCheck, useTypedValues } from "./hooks.ts";
 import { t } from "./words.ts";
 

@@ -9,7 +9,6 @@ import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
-import { waitForBuildingAccess } from "./arrive.ts";
 import { WAITING_CODE } from "./login.tsx";
 import {
   EntrancePage,
@@ -19,6 +18,7 @@ import {
   readUrlFragment,
   SuccessMessage,
 } from "./parts.tsx";
+import { waitForBuildingAccess } from "./wait-for-access.ts";
 import { explain, t } from "./words.ts";
 
 type Invitation = ResponseBody<"post", "/auth/show-invitation">;

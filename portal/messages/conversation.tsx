@@ -5,13 +5,13 @@ import { refetchAll, useAllPages, useApi, useList } from "../api/hooks.ts";
 import { formatTimeAgo } from "../language/format.ts";
 import type { GalleryFile } from "../photos/gallery.tsx";
 import { PhotoPicker, usePhotos } from "../photos/picker.tsx";
-import { uploadPhotos, useFiles } from "../posts/files.ts";
 import {
   ContentBody,
   LoadEarlierButton,
   RemoveButton,
   ReportButton,
-} from "../posts/said.tsx";
+} from "../posts/content.tsx";
+import { uploadPhotos, useFiles } from "../posts/files.ts";
 import { explain } from "../posts/words.ts";
 import { usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";

@@ -9,7 +9,7 @@ export const messages: Feature = {
     { path: "/conversations", load: () => import("./list.tsx"), needsBuilding: true },
     {
       path: "/conversations/new",
-      load: () => import("./begin.tsx"),
+      load: () => import("./new-conversation.tsx"),
       needsBuilding: true,
     },
     {

@@ -2,7 +2,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { api, download, type ResponseBody } from "../api/api.ts";
-import { runUserAction } from "../api/keys.ts";
+import { runUserAction } from "../api/idempotency-keys.ts";
 import type { Language } from "../language/language.ts";
 import { DialogButton } from "../ui/dialog.tsx";
 import { CheckField } from "../ui/fields.tsx";

@@ -8,7 +8,7 @@ import { useEffect } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
 import { api, type Residency } from "../api/api.ts";
 import { useApi } from "../api/hooks.ts";
-import { waitForBuildingAccess } from "../entrance/arrive.ts";
+import { waitForBuildingAccess } from "../entrance/wait-for-access.ts";
 import { formatDay } from "../language/format.ts";
 import { manages, usePerson } from "../shell/person.ts";
 import { ActionButton } from "../ui/button.tsx";

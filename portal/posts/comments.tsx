@@ -14,14 +14,14 @@ import { Form } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
-import { useFiles } from "./files.ts";
 import {
   ContentBody,
   LoadEarlierButton,
   RemoveButton,
   ReportButton,
   SUBTLE_BUTTON_CLASS,
-} from "./said.tsx";
+} from "./content.tsx";
+import { useFiles } from "./files.ts";
 import { explain, t } from "./words.ts";
 
 const MAX_COMMENT_LENGTH = 3_000;

@@ -14,10 +14,15 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Badge, Card, Page } from "../ui/page.tsx";
 import { common } from "../ui/words.ts";
 import { Comments } from "./comments.tsx";
+import {
+  ContentBody,
+  RemoveButton,
+  ReportButton,
+  SUBTLE_BUTTON_CLASS,
+} from "./content.tsx";
 import { PostFields, readPostText } from "./fields.tsx";
 import { useFiles } from "./files.ts";
 import { PostTags } from "./marks.tsx";
-import { ContentBody, RemoveButton, ReportButton, SUBTLE_BUTTON_CLASS } from "./said.tsx";
 import { explain, t } from "./words.ts";
 
 /**

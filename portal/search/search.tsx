@@ -9,8 +9,8 @@ import { Field } from "../ui/fields.tsx";
 import { Form } from "../ui/form.tsx";
 import { PagedList, WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Page, Rows } from "../ui/page.tsx";
-import { SearchResults } from "./found.tsx";
 import { getHitHref, HitRow } from "./hit.tsx";
+import { SearchResults } from "./result-groups.tsx";
 import { t } from "./words.ts";
 
 const isQuestion = (text: string): boolean =>

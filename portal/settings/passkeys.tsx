@@ -10,7 +10,7 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, Row, Rows } from "../ui/page.tsx";
 import { InputError } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { ReauthenticationFields, readCredentials } from "./proof.tsx";
+import { ReauthenticationFields, readCredentials } from "./reauthentication.tsx";
 import { explain, t } from "./words.ts";
 
 async function addPasskey(values: FormValues): Promise<void> {

@@ -8,7 +8,7 @@ import { Field } from "../ui/fields.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
-import { ReauthenticationFields, readCredentials } from "./proof.tsx";
+import { ReauthenticationFields, readCredentials } from "./reauthentication.tsx";
 import { explain, t } from "./words.ts";
 
 export function SecondFactor(): VNode {

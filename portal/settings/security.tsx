@@ -11,7 +11,11 @@ import { Card } from "../ui/page.tsx";
 import { showToast } from "../ui/toast.tsx";
 import { SettingsPage } from "./frame.tsx";
 import { Passkeys } from "./passkeys.tsx";
-import { CurrentPassword, ReauthenticationFields, readCredentials } from "./proof.tsx";
+import {
+  CurrentPassword,
+  ReauthenticationFields,
+  readCredentials,
+} from "./reauthentication.tsx";
 import { SecondFactor } from "./second-factor.tsx";
 import { explain, t } from "./words.ts";
 

@@ -8,12 +8,12 @@ import { entrance, LOGIN } from "../entrance/index.ts";
 import { language } from "../language/language.ts";
 import { FirmFooter, Logo, SITE_NAME } from "../ui/firm.tsx";
 import { Toasts } from "../ui/toast.tsx";
-import { LoggedInApp } from "./inside.tsx";
+import { restoreScroll } from "./back-navigation.ts";
 import { LazyView } from "./lazy.tsx";
+import { LoggedInApp } from "./logged-in-app.tsx";
 import { matchView } from "./match.ts";
 import { Router } from "./router.tsx";
 import { installed } from "./services.ts";
-import { restoreScroll } from "./way-back.ts";
 import { t } from "./words.ts";
 
 /** Renders the component again whenever the window fires one of these events. Returns the number of events so far. */

@@ -1,7 +1,7 @@
 /** The start page's sections that lead a user into a building: offered flats, pending claims and the link for joining. */
 import type { VNode } from "preact";
 import { api, type Start } from "../api/api.ts";
-import { waitForBuildingAccess } from "../entrance/arrive.ts";
+import { waitForBuildingAccess } from "../entrance/wait-for-access.ts";
 import { formatDay } from "../language/format.ts";
 import { usePerson } from "../shell/person.ts";
 import { installed } from "../shell/services.ts";

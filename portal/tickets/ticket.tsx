@@ -13,14 +13,14 @@ import { WhenLoaded } from "../ui/loaded.tsx";
 import { Card, FactList, Page } from "../ui/page.tsx";
 import { Composer } from "./composer.tsx";
 import { Duplicates } from "./duplicates.tsx";
-import { MainActions, OtherActions } from "./handling.tsx";
 import { PlaceLink, ReporterLink } from "./links.tsx";
 import { CorrectPlace } from "./place-field.tsx";
 import { Progress } from "./progress.tsx";
 import { ReporterSteps } from "./reporter-steps.tsx";
-import { TriageFields } from "./sorting.tsx";
+import { MainActions, OtherActions } from "./staff-actions.tsx";
 import { categories, hasEnded, terms } from "./terms.tsx";
 import { Timeline } from "./timeline.tsx";
+import { TriageFields } from "./triage-fields.tsx";
 import { t } from "./words.ts";
 
 export default function TicketView({ id }: { id: string }): VNode {

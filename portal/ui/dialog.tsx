@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from "preact";
 import { useId, useLayoutEffect, useRef, useState } from "preact/hooks";
-import { closeOnBack } from "./back-closes.ts";
 import type { ButtonKind } from "./button.tsx";
+import { closeOnBack } from "./close-on-back.ts";
 import { Form, type FormProps } from "./form.tsx";
 import { common } from "./words.ts";
 

@@ -3,7 +3,7 @@ import { ChevronLeft } from "lucide-preact";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { useLocation } from "preact-iso/router";
-import { getBackUrl } from "../shell/way-back.ts";
+import { getBackUrl } from "../shell/back-navigation.ts";
 import { SITE_NAME } from "./firm.tsx";
 import { common } from "./words.ts";
 
