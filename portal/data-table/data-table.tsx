@@ -12,7 +12,7 @@ import { ActionButton } from "../ui/button.tsx";
 import { common } from "../ui/words.ts";
 import { type Column, formatSum, formatValue } from "./column.ts";
 import { saveCsv } from "./save-csv.ts";
-import { usePrintedRows } from "./use-printed.ts";
+import { usePrintedRows } from "./use-printed-rows.ts";
 import { useRows } from "./use-rows.ts";
 import { t } from "./words.ts";
 

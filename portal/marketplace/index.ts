@@ -20,14 +20,18 @@ export const marketplace: Feature = {
     { path: "/services/:id/edit", load: () => import("./services/edit.tsx") },
     {
       path: "/providers",
-      load: () => import("./providers/office.tsx"),
+      load: () => import("./providers/manage-providers.tsx"),
       needsBuilding: true,
     },
     { path: "/providers/:id", load: () => import("./providers/provider.tsx") },
-    { path: "/provider", load: () => import("./providers/own.tsx") },
+    { path: "/provider", load: () => import("./providers/own-profile.tsx") },
     { path: "/provider/edit", load: () => import("./providers/edit.tsx") },
     { path: "/quotes", load: () => import("./quotes/quotes.tsx") },
-    { path: "/quotes/new", load: () => import("./quotes/ask.tsx"), needsBuilding: true },
+    {
+      path: "/quotes/new",
+      load: () => import("./quotes/request-quotes.tsx"),
+      needsBuilding: true,
+    },
     {
       path: "/quotes/:id",
       recordRoute: "/quotes/{id}",

@@ -7,7 +7,7 @@ const menu = texts("menu/rooms");
 export const rooms: Feature = {
   views: [
     { path: "/rooms", load: () => import("./rooms.tsx"), needsBuilding: true },
-    { path: "/rooms/new", load: () => import("./set-up.tsx"), needsBuilding: true },
+    { path: "/rooms/new", load: () => import("./edit-room.tsx"), needsBuilding: true },
     { path: "/rooms/week", load: () => import("./week.tsx"), needsBuilding: true },
     {
       path: "/rooms/:id",
@@ -17,7 +17,7 @@ export const rooms: Feature = {
     {
       path: "/rooms/:id/edit",
       recordRoute: "/resources/{id}",
-      load: () => import("./set-up.tsx"),
+      load: () => import("./edit-room.tsx"),
       needsBuilding: true,
     },
     { path: "/bookings", load: () => import("./bookings.tsx"), needsBuilding: true },

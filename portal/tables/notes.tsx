@@ -1,6 +1,6 @@
 /** Lists the errors in an imported file, and the parts of the file that the import skips. */
 import type { VNode } from "preact";
-import type { ColumnNames, Finding, ImportReport } from "./reading.ts";
+import type { ColumnNames, Finding, ImportReport } from "./import-report.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 

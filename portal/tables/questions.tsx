@@ -7,7 +7,7 @@ import type { VNode } from "preact";
 import type { FindingCode } from "#shared/tables/finding-codes";
 import { type Choices, Field, Select } from "../ui/fields.tsx";
 import { NumberField } from "../ui/number-field.tsx";
-import type { Answers, ImportReport } from "./reading.ts";
+import type { Answers, ImportReport } from "./import-report.ts";
 import { t } from "./words.ts";
 
 const QUESTION_NAMES = [

@@ -1,7 +1,7 @@
 import type { FindingCode } from "#shared/tables/finding-codes";
 import { formatDay } from "../language/format.ts";
 import { texts } from "../language/texts.ts";
-import type { Finding } from "./reading.ts";
+import type { Finding } from "./import-report.ts";
 import { t } from "./words.ts";
 
 type Text = string | ((values: never) => string);

@@ -10,7 +10,7 @@ import {
   getMapping,
   IGNORE,
   type ImportReport,
-} from "./reading.ts";
+} from "./import-report.ts";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 

@@ -10,15 +10,15 @@ import { Loading } from "../ui/loaded.tsx";
 import { Card } from "../ui/page.tsx";
 import { ErrorAlert, type Explanations } from "../ui/problem.tsx";
 import { common } from "../ui/words.ts";
-import { ReadingOptions } from "./how-read.tsx";
-import { FileErrors, SkippedItems } from "./notes.tsx";
 import {
   type Answers,
   type ColumnNames,
   type ImportReport,
   type TableQuery,
   toImportReport,
-} from "./reading.ts";
+} from "./import-report.ts";
+import { FileErrors, SkippedItems } from "./notes.tsx";
+import { ReadingOptions } from "./reading-options.tsx";
 import { listSignQuestions, SignQuestion } from "./sign-questions.tsx";
 import { t } from "./words.ts";
 

@@ -14,10 +14,10 @@ import { OrderHistory } from "../history.tsx";
 import { type Party, toParty, useBuildingById } from "../hooks.ts";
 import { formatTimeRange, joinWithDots, ProviderLink } from "../parts.tsx";
 import { terms } from "../words.ts";
+import { JobActions } from "./actions.tsx";
 import { TimeProposal } from "./move.tsx";
 import { JobReviews } from "./reviews.tsx";
 import { JobStatus, useIsJobPaid } from "./rows.tsx";
-import { JobActions } from "./steps.tsx";
 import { hints, t } from "./words.ts";
 
 export default function JobPage({ id }: { id: string }): VNode {

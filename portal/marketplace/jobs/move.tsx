@@ -4,10 +4,10 @@ import { api, type Job } from "../../api/api.ts";
 import { ActionButton } from "../../ui/button.tsx";
 import { DialogButton } from "../../ui/dialog.tsx";
 import { common } from "../../ui/words.ts";
+import { explain } from "../error-texts.ts";
 import { HoursFields, readTimeRange, type TimeRange } from "../fields.tsx";
 import { type Party, useBuildingById } from "../hooks.ts";
 import { formatTimeRange } from "../parts.tsx";
-import { explain } from "../refusals.ts";
 import { hints, t } from "./words.ts";
 
 const move = ({ id }: Job, { from, to }: TimeRange): Promise<Job> =>

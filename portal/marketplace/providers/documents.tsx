@@ -10,8 +10,8 @@ import type { FormValues } from "../../ui/form.tsx";
 import { PagedList } from "../../ui/loaded.tsx";
 import { Row, Rows } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
+import { explain } from "../error-texts.ts";
 import { joinWithDots } from "../parts.tsx";
-import { explain } from "../refusals.ts";
 import { kinds, t } from "./words.ts";
 
 export function Documents({

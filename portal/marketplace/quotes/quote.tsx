@@ -11,9 +11,9 @@ import { OrderHistory } from "../history.tsx";
 import { type Party, toParty, useBuildingById } from "../hooks.ts";
 import { joinWithDots, ProviderLink, translateMask } from "../parts.tsx";
 import { terms } from "../words.ts";
+import { QuoteActions } from "./actions.tsx";
 import { CounterProposals, EarlierOffers, OfferTerms } from "./offer.tsx";
 import { QuoteRows, QuoteStatus } from "./rows.tsx";
-import { QuoteActions } from "./steps.tsx";
 import { t } from "./words.ts";
 
 export default function QuotePage({ id }: { id: string }): VNode {

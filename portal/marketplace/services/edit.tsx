@@ -14,9 +14,9 @@ import { CurrencyField } from "../../ui/number-field.tsx";
 import { Card, Page } from "../../ui/page.tsx";
 import { InputError } from "../../ui/problem.tsx";
 import { common } from "../../ui/words.ts";
+import { explain } from "../error-texts.ts";
 import { useOwnProvider } from "../hooks.ts";
 import { describeCancellation } from "../parts.tsx";
-import { explain } from "../refusals.ts";
 import { type Category, categories, terms } from "../words.ts";
 import { t } from "./words.ts";
 

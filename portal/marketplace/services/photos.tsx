@@ -9,7 +9,7 @@ import type { FormValues } from "../../ui/form.tsx";
 import { WhenLoaded } from "../../ui/loaded.tsx";
 import { Card } from "../../ui/page.tsx";
 import { common } from "../../ui/words.ts";
-import { explain } from "../refusals.ts";
+import { explain } from "../error-texts.ts";
 import { t } from "./words.ts";
 
 export function Photos({

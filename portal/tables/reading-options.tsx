@@ -7,7 +7,6 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { NumberField, readFormData } from "../ui/number-field.tsx";
 import { Card } from "../ui/page.tsx";
-import { listQuestions, Questions } from "./questions.tsx";
 import {
   type Answers,
   type ColumnNames,
@@ -17,7 +16,8 @@ import {
   type ImportReport,
   type Mapping,
   type Table,
-} from "./reading.ts";
+} from "./import-report.ts";
+import { listQuestions, Questions } from "./questions.tsx";
 import { translateReason } from "./reasons.ts";
 import { t } from "./words.ts";
 
