@@ -102,7 +102,7 @@ const ProviderActions = ({ job }: { job: Job }): VNode => (
         job={job}
         to="delivered"
         title={t.deliver}
-        opener={hasStatus(job, "booked") ? "secondary" : "primary"}
+        openerKind={hasStatus(job, "booked") ? "secondary" : "primary"}
       >
         <p>{hints.deliver}</p>
       </TransitionButton>
@@ -149,7 +149,7 @@ interface TransitionProps {
   to: Status;
   title: string;
   kind?: ButtonKind;
-  opener?: ButtonKind;
+  openerKind?: ButtonKind;
   /** The label of the text field for a reason. Without a label, the dialog asks for no reason. */
   reasonLabel?: string;
   children?: ComponentChildren;

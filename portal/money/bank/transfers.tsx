@@ -65,7 +65,7 @@ function TransferList(): VNode {
     error: state.error,
     refetch: state.refetch,
     data: data?.pages.flatMap(({ items }) => items),
-    more: hasNextPage ? fetchNextPage : undefined,
+    loadMore: hasNextPage ? fetchNextPage : undefined,
   };
   return (
     <>
