@@ -9,7 +9,7 @@ import { PrivacyHint } from "../ui/firm.tsx";
 import { Form, type FormValues } from "../ui/form.tsx";
 import { Loading } from "../ui/loaded.tsx";
 import { ErrorAlert } from "../ui/problem.tsx";
-import { WAITING_CODE } from "./login.tsx";
+import { PENDING_CODE_KEY } from "./login.tsx";
 import {
   EntrancePage,
   getBrowserSettings,
@@ -103,15 +103,15 @@ const AlternativeLinks = (): VNode => (
 function JoinByCode(): VNode {
   const { route } = useLocation();
   const [initialCode] = useState(() => {
-    const pendingCode = localStorage.getItem(WAITING_CODE) ?? "";
-    if (isLoggedIn()) localStorage.removeItem(WAITING_CODE);
+    const pendingCode = localStorage.getItem(PENDING_CODE_KEY) ?? "";
+    if (isLoggedIn()) localStorage.removeItem(PENDING_CODE_KEY);
     return readUrlFragment("code") || pendingCode;
   });
 
   async function join({ text, has }: FormValues): Promise<void> {
     const code = text("code");
     if (!isLoggedIn()) {
-      localStorage.setItem(WAITING_CODE, code);
+      localStorage.setItem(PENDING_CODE_KEY, code);
       return route(has("known") ? "/app/login" : "/app/register");
     }
     const { buildingId, status } = await api.post("/residencies", { body: { code } });

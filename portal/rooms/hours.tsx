@@ -65,9 +65,9 @@ export function HoursFields({
   );
 }
 
-export const readOpeningHours = ({ getAll: all, text }: FormValues): Hours =>
+export const readOpeningHours = ({ getAll, text }: FormValues): Hours =>
   Array.from({ length: MAX_ROWS }, (_, row) => ({
-    days: all(`days${row}`).map(Number),
+    days: getAll(`days${row}`).map(Number),
     from: text(`from${row}`),
     to: text(`to${row}`).replace("00:00", "24:00"),
   })).filter(({ days }) => days.length > 0);

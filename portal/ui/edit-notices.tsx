@@ -20,7 +20,7 @@ export const ConflictNotice = ({ edits }: { edits: FormEdits }): VNode => (
   <div class="alert alert-warning" role="alert">
     {t.conflict}
     <ul class="my-2 text-break">
-      {edits.conflicts.map(({ key, label, theirs: theirValue }) => (
+      {edits.conflicts.map(({ key, label, theirValue }) => (
         <li key={key}>
           {label}: <strong>{theirValue || t.empty}</strong>
         </li>

@@ -16,7 +16,7 @@ export interface Conflict {
   key: string;
   label: string;
   /** The value that the other person saved, as the field would display it. */
-  theirs: string;
+  theirValue: string;
 }
 
 type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement;
@@ -110,5 +110,5 @@ export const findConflicts = (form: HTMLFormElement, edits: Edits): Conflict[] =
     const option =
       control instanceof HTMLSelectElement ? findDefaultOption(control) : undefined;
     const label = control.labels?.[0]?.firstChild?.textContent ?? control.name;
-    return [{ key, label, theirs: option?.text ?? storedValue }];
+    return [{ key, label, theirValue: option?.text ?? storedValue }];
   });

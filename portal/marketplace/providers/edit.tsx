@@ -31,9 +31,9 @@ export default function EditProfile(): VNode {
  * Converts the form's values into the request body for a provider profile.
  * @throws InputError if no trade or no building is selected, or if the phone number doesn't begin with "+"
  */
-function readProfile({ text, optional, getAll: all }: FormValues) {
-  if (all("categories").length === 0) throw new InputError(t.noTrade);
-  if (all("buildingIds").length === 0) throw new InputError(t.noBuilding);
+function readProfile({ text, optional, getAll }: FormValues) {
+  if (getAll("categories").length === 0) throw new InputError(t.noTrade);
+  if (getAll("buildingIds").length === 0) throw new InputError(t.noBuilding);
   const phone = [...text("phone")]
     .filter((character) => !" -/()".includes(character))
     .join("");
@@ -41,8 +41,8 @@ function readProfile({ text, optional, getAll: all }: FormValues) {
   return {
     name: text("name"),
     description: optional("description"),
-    categories: all("categories") as Category[],
-    buildingIds: all("buildingIds"),
+    categories: getAll("categories") as Category[],
+    buildingIds: getAll("buildingIds"),
     email: optional("email") ?? null,
     phone: phone || null,
     business: {

@@ -153,9 +153,9 @@ function RequestForm({
         userId !== me.id && !askedProviderIds.includes(providerId),
     );
 
-  async function send({ text, getAll: all, has }: FormValues): Promise<void> {
+  async function send({ text, getAll, has }: FormValues): Promise<void> {
     const selectedCandidates =
-      candidates?.filter(({ id }) => all("ids").includes(id)) ?? [];
+      candidates?.filter(({ id }) => getAll("ids").includes(id)) ?? [];
     const providerCount = new Set(selectedCandidates.map(({ userId }) => userId)).size;
     const remainingCount = MAX_PROVIDERS - askedProviderIds.length;
     if (

@@ -91,8 +91,9 @@ function ServiceForm({
     ]),
   );
 
-  async function save({ text, optional, getAll: all }: FormValues): Promise<void> {
-    const buildingIds = buildings.length > 1 ? all("buildingIds") : provider.admittedIds;
+  async function save({ text, optional, getAll }: FormValues): Promise<void> {
+    const buildingIds =
+      buildings.length > 1 ? getAll("buildingIds") : provider.admittedIds;
     if (buildingIds.length === 0) throw new InputError(t.noBuilding);
     const body = {
       title: text("title"),

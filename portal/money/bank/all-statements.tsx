@@ -179,7 +179,7 @@ function UploadCard({
   onChoose: (buildingId: string) => void;
 }): VNode {
   const { file, account, buildingId, preview, error, isBooked } = upload;
-  const { managedBuildings: managed } = useScope();
+  const { managedBuildings } = useScope();
   const nameBuilding = useBuildingNames();
   const needsBuilding = !isBooked && !upload.isLocated;
   return (
@@ -198,7 +198,7 @@ function UploadCard({
             value={buildingId ?? ""}
             choices={[
               ["", moneyTexts.choose],
-              ...managed.map(({ id }) => [id, nameBuilding(id)] as const),
+              ...managedBuildings.map(({ id }) => [id, nameBuilding(id)] as const),
             ]}
             onChange={onChoose}
           />

@@ -148,12 +148,12 @@ const mayBeForOtherBuilding = ({ held }: BankTransfer): boolean => held === "els
  * requires the full amount, unless the rest may belong to another building.
  */
 function readParts(
-  { getAll: all }: FormValues,
+  { getAll }: FormValues,
   transfer: BankTransfer,
 ): { accountId: string; amount: number }[] {
   const transferAmount = Math.abs(transfer.amount);
-  const amounts = all("amount").map((text) => toMinorUnits(text, transfer.currency));
-  const parts = all("account").map((accountId, index) => ({
+  const amounts = getAll("amount").map((text) => toMinorUnits(text, transfer.currency));
+  const parts = getAll("account").map((accountId, index) => ({
     accountId,
     amount: amounts[index] ?? transferAmount,
   }));

@@ -81,7 +81,7 @@ function MonthFees({
   items: Fee[];
   monthSelect: VNode;
 }): VNode {
-  const { managedBuildings: managed } = useScope();
+  const { managedBuildings } = useScope();
   const nameBuilding = useBuildingNames();
   // The previews are kept in state and not in a query, because a query would recompute them all after every change in
   // any building.
@@ -99,7 +99,7 @@ function MonthFees({
         ...(refusal && { refusal }),
       };
     });
-  const buildingsWithoutPlan = managed.filter(
+  const buildingsWithoutPlan = managedBuildings.filter(
     ({ id }) => !rows.some(({ buildingId }) => buildingId === id),
   );
   const hasLetters = rows.some((fee) => countIssued(fee) > 0);

@@ -35,7 +35,7 @@ export function AllDebtors(): VNode {
   const { path, query, route } = useLocation();
   const { date, q, sort, all: showAll, show } = query;
   const overdue = show === "overdue";
-  const { managedBuildings: managed } = useScope();
+  const { managedBuildings } = useScope();
   const debtorsQuery = useApi(
     "/debtors",
     { query: { date, overdue, limit: q || sort || showAll ? MAX_ROWS : undefined } },
@@ -79,7 +79,7 @@ export function AllDebtors(): VNode {
             }
           />
         </label>
-        {!date && <PrintDueLetters buildingIds={managed.map(({ id }) => id)} />}
+        {!date && <PrintDueLetters buildingIds={managedBuildings.map(({ id }) => id)} />}
       </div>
       {date && debtorsQuery.data && (
         <p class="d-none d-print-block">{t.asOf({ day: formatDay(date) })}</p>

@@ -195,13 +195,13 @@ function ReminderFields({
  * Reads the reminders' days and fees from the form. The API sorts the days and removes duplicates, so this function
  * does the same to keep each fee paired with its day.
  */
-function readReminders({ getAll: all, text }: FormValues): {
+function readReminders({ getAll, text }: FormValues): {
   reminderDays: number[];
   reminderFees: number[];
 } {
-  const fees = all("fee").map((fee) => toMinorUnits(fee || "0", text("currency")));
+  const fees = getAll("fee").map((fee) => toMinorUnits(fee || "0", text("currency")));
   const feeByDays = new Map(
-    all("days").flatMap((days, index) =>
+    getAll("days").flatMap((days, index) =>
       days ? [[Number(days), fees[index]] as const] : [],
     ),
   );
