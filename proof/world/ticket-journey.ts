@@ -244,9 +244,15 @@ export function createTicketJourney(rest: Rest, admin: Person): TicketJourney {
         const titles = body.items.map(
           (notification: { title: string }) => notification.title,
         );
-        return titles.includes("Ticket 1 is resolved") && titles;
+        return (
+          titles.includes("Ticket 1 is resolved: Leaking tap in the kitchen") && titles
+        );
       }, "the notification of the solution");
-      assert.ok(notificationTitles.includes("Ticket 1 is being worked on"));
+      assert.ok(
+        notificationTitles.includes(
+          "Ticket 1 is being worked on: Leaking tap in the kitchen",
+        ),
+      );
       const { body } = await rest.as(resident).post("/notifications/read-all");
       assert.ok(body.updated >= 4);
       assert.deepEqual(

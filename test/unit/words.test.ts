@@ -101,7 +101,9 @@ describe("splitting into words", () => {
   it.each(["neue", "blue", "Feuer", "value", "quer"])(
     'does not read "ue" or "oe" as an umlaut in "%s"',
     (query) => {
-      expect(parseQueryWords(query)).toEqual([{ word: query.toLowerCase(), variants: [] }]);
+      expect(parseQueryWords(query)).toEqual([
+        { word: query.toLowerCase(), variants: [] },
+      ]);
     },
   );
 
