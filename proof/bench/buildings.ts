@@ -1,7 +1,7 @@
 /** Measures the cost of the portal's views that cover all buildings of a manager, with 4 and with 40 buildings. */
 import { settled } from "#backbone/testing";
-import { seedFees } from "../world/fee-house.ts";
-import { type Body, type Person, type Rest, startProduct } from "../world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import { type Body, type Person, type Rest, startProduct } from "#harness/product";
 import { createRatioGoal, openWorldWithoutRateLimit } from "./growth.ts";
 import type { Bench } from "./lib/bench.ts";
 import {

@@ -2,8 +2,8 @@
  * Compares one gateway with two gateways behind a load balancer. `npm run scale` runs this benchmark, and
  * docs/operators/scaling.md explains the result.
  */
-import { allServices } from "../world/product.ts";
-import { TcpProxy } from "../world/proxy.ts";
+import { allServices } from "#harness/product";
+import { TcpProxy } from "#harness/proxy";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { CostMeter, readProcessorMs } from "./lib/cost.ts";
 import { startMeasuredNode } from "./lib/node.ts";

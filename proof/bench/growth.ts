@@ -3,16 +3,16 @@
  * this process, and use the same MongoDB and RabbitMQ.
  */
 
-import type { World } from "../world/cluster.ts";
-import { type History, range, startHistory } from "../world/history/history.ts";
+import type { World } from "#harness/cluster";
+import { type History, range, startHistory } from "#harness/history/history";
 import {
   describeRequest,
   discoverRequests,
   type ReadRequest,
   sendRequest,
-} from "../world/history/questions.ts";
-import { copySnapshot, insertSnapshot, takeSnapshot } from "../world/history/stock.ts";
-import { type Rest, startProduct } from "../world/product.ts";
+} from "#harness/history/questions";
+import { copySnapshot, insertSnapshot, takeSnapshot } from "#harness/history/stock";
+import { type Rest, startProduct } from "#harness/product";
 import type { Bench, Figures, Goal } from "./lib/bench.ts";
 import { registerCleanup } from "./lib/cleanups.ts";
 import { readProcessorMs } from "./lib/cost.ts";

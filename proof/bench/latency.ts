@@ -1,4 +1,4 @@
-import { percentile } from "../world/figures.ts";
+import { percentile } from "#harness/figures";
 import type { Bench } from "./lib/bench.ts";
 import { getFigure } from "./lib/summary.ts";
 import {

@@ -1,7 +1,7 @@
 /** Measures the cost of the portal's main views for a building with 40 flats and for a building with 400 flats. */
 import { settled } from "#backbone/testing";
-import { seedFees } from "../world/fee-house.ts";
-import { startProduct } from "../world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import { startProduct } from "#harness/product";
 import { createRatioGoal, openWorldWithoutRateLimit } from "./growth.ts";
 import type { Bench } from "./lib/bench.ts";
 import {

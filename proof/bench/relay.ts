@@ -1,11 +1,11 @@
 import { performance } from "node:perf_hooks";
 import type { ChangeStreamInsertDocument } from "mongodb";
+import { listUnpublishedIds } from "#harness/outbox";
+import { createProducerService } from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import type { OutboxRow } from "../../mixins/outbox/row.ts";
 import type { Relay } from "../../mixins/relay/relay.ts";
 import relayService from "../../services/relay/relay.service.ts";
-import { listUnpublishedIds } from "../world/outbox.ts";
-import { createProducerService } from "../world/probe-domain.ts";
-import { waitFor } from "../world/waits.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import { DEBEZIUM, DEBEZIUM_QUEUE, openDebezium } from "./lib/debezium.ts";
 import { computeRate, type Fixture, openFixture, probeContracts } from "./lib/fixture.ts";

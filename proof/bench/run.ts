@@ -13,10 +13,10 @@
  *   benchmark `backlog`. The defaults are `10000,100000,1000000` and `1000000`.
  */
 
+import { describeMachine, readCurrentCommit } from "#harness/figures";
+import { startOwnServers } from "#harness/own-servers";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run } from "../../cli/terminal/say.ts";
-import { describeMachine, readCurrentCommit } from "../world/figures.ts";
-import { startOwnServers } from "../world/own-servers.ts";
 import { backlog } from "./backlog.ts";
 import { buildings } from "./buildings.ts";
 import { gateways } from "./gateways.ts";

@@ -10,10 +10,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { ServiceBroker } from "moleculer";
 import { backbone, consumerMixin, type OutboxMethods, outboxMixin } from "#backbone";
 import { asServiceSchema } from "#backbone/support";
-import { percentile } from "../world/figures.ts";
-import { createVhost, testServers } from "../world/servers.ts";
-import { startShardedMongo } from "../world/sharded-mongo.ts";
-import { waitFor } from "../world/waits.ts";
+import { percentile } from "#harness/figures";
+import { createVhost, testServers } from "#harness/servers";
+import { startShardedMongo } from "#harness/sharded-mongo";
+import { waitFor } from "#harness/waits";
 import type { Bench, Variant } from "./lib/bench.ts";
 import { getFigure } from "./lib/summary.ts";
 

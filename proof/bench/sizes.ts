@@ -1,8 +1,8 @@
 /** Measures how much disk space a ticket takes, and how long the import of the largest allowed bank statement takes. */
-import { buildStatementFiles, IBAN } from "../world/big-files.ts";
-import type { World } from "../world/cluster.ts";
-import { listDatabases } from "../world/databases.ts";
-import { type Person, type Rest, startProduct } from "../world/product.ts";
+import { buildStatementFiles, IBAN } from "#harness/big-files";
+import type { World } from "#harness/cluster";
+import { listDatabases } from "#harness/databases";
+import { type Person, type Rest, startProduct } from "#harness/product";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { openWorld } from "./lib/world.ts";
 import { createTargetVariants } from "./product/targets.ts";

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from "node:timers/promises";
 import pLimit from "p-limit";
+import type { World } from "#harness/cluster";
+import { readRssMb } from "#harness/figures";
+import { EventStreamClient } from "#harness/listener";
 import { MAX_STREAMS_PER_USER } from "../../services/gateway/streams/limits.ts";
-import type { World } from "../world/cluster.ts";
-import { readRssMb } from "../world/figures.ts";
-import { EventStreamClient } from "../world/listener.ts";
 import type { Bench, Figures } from "./lib/bench.ts";
 import { startMeasuredNode } from "./lib/node.ts";
 import { getFigure } from "./lib/summary.ts";

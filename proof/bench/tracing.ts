@@ -2,8 +2,8 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { ServiceBroker, type ServiceSchema } from "moleculer";
 import ApiGateway from "moleculer-web";
+import { startProduct } from "#harness/product";
 import type { Env } from "#shared/settings/env";
-import { startProduct } from "../world/product.ts";
 import type { Bench, Figures, Variant } from "./lib/bench.ts";
 import {
   readAtFullSpeed,

@@ -3,10 +3,10 @@
  * then repeated and timed.
  */
 import { type Browser, chromium, type Request } from "playwright-core";
+import type { World } from "#harness/cluster";
+import type { Person, Rest } from "#harness/product";
 import { buildPortal } from "../../scripts/build/portal.ts";
 import { chromiumPath } from "../../scripts/testing/chromium.ts";
-import type { World } from "../world/cluster.ts";
-import type { Person, Rest } from "../world/product.ts";
 import { measureCpuMsPerRequest } from "./growth.ts";
 import type { Goal, Variant } from "./lib/bench.ts";
 import { getFigure } from "./lib/summary.ts";

@@ -6,9 +6,9 @@
  *   npm run chaos -- --rate 25                25 REST writes and 25 directly written events a second
  */
 import { parseArgs } from "node:util";
+import { readCurrentCommit } from "#harness/figures";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
-import { readCurrentCommit } from "../world/figures.ts";
 import { Chaos } from "./lib/chaos.ts";
 import { Lab } from "./lib/lab.ts";
 import { saveReport } from "./lib/report.ts";

@@ -15,9 +15,9 @@
  */
 import { writeFileSync } from "node:fs";
 import { parseArgs } from "node:util";
+import { readCurrentCommit } from "#harness/figures";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { fail, run, say } from "../../cli/terminal/say.ts";
-import { readCurrentCommit } from "../world/figures.ts";
 import { loadScenarios, selectScenarios } from "./lib/catalog.ts";
 import { mutants } from "./lib/mutants.ts";
 import { type RunInfo, saveReport, writePage } from "./lib/report.ts";

@@ -7,8 +7,8 @@ import {
   type ActorName,
   type MatrixFixture,
   seedMatrixFixture,
-} from "../world/matrix.ts";
-import type { Person, Rest } from "../world/product.ts";
+} from "#harness/matrix";
+import type { Person, Rest } from "#harness/product";
 
 const INVALID_TOKEN = "eyJhbGciOiJub25lIn0.e30.";
 

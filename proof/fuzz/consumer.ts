@@ -13,10 +13,10 @@ import {
   inboxKey,
   mainQueueName,
 } from "#backbone/operations";
+import type { World } from "#harness/cluster";
+import { waitFor } from "#harness/waits";
 import { RETRY_DELAYS_S, retryQueueName } from "../../mixins/amqp/names.ts";
 import { parseIncoming } from "../../mixins/dead-letters/incoming.ts";
-import type { World } from "../world/cluster.ts";
-import { waitFor } from "../world/waits.ts";
 import { type FuzzMessage, randomMessages } from "./messages.ts";
 
 export interface ConsumerReport {

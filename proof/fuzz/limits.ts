@@ -3,8 +3,6 @@
  * blocks the event loop.
  */
 import fc from "fast-check";
-import { contracts } from "../../services/contracts.ts";
-import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import {
   buildStatementFiles,
   buildUploadFiles,
@@ -12,8 +10,10 @@ import {
   CSV_FILES,
   FORM_TYPE,
   IBAN,
-} from "../world/big-files.ts";
-import { PNG, Rest } from "../world/product.ts";
+} from "#harness/big-files";
+import { PNG, Rest } from "#harness/product";
+import { contracts } from "../../services/contracts.ts";
+import { API_PREFIX, buildRoutes } from "../../services/gateway/routes.ts";
 import { Callers } from "./callers.ts";
 import { findResponseProblem } from "./check-response.ts";
 import { measureLongestBlock } from "./event-loop.ts";

@@ -1,7 +1,7 @@
 /** Starts the real product for the fuzzers, with a dedicated RabbitMQ vhost and dedicated databases. */
 import { NotSettledError, settled } from "#backbone/testing";
-import { createWorld } from "../world/cluster.ts";
-import { startProduct } from "../world/product.ts";
+import { createWorld } from "#harness/cluster";
+import { startProduct } from "#harness/product";
 
 /** How long to wait until the product is idle. It must cover the background work after the largest import. */
 const IDLE_TIMEOUT_MS = 180_000;

@@ -1,6 +1,6 @@
 /** Generates requests for one API operation. Most are valid, and the rest are corrupted in one or two places. */
 import fc, { type Arbitrary } from "fast-check";
-import { ACTORS } from "../world/matrix.ts";
+import { ACTORS } from "#harness/matrix";
 import { IdPlaceholder, type IdPool, inferPathParameterType } from "./id-pool.ts";
 import type { Operation, Parameter } from "./operations.ts";
 import { hostileText, hostileValue, resolvePlaceholders, validValues } from "./values.ts";

@@ -3,8 +3,8 @@
  * the ids that earlier responses contained.
  */
 import fc from "fast-check";
+import { Rest } from "#harness/product";
 import { StartError } from "../../cli/terminal/say.ts";
-import { Rest } from "../world/product.ts";
 import { Callers, type ResetLoginLimits } from "./callers.ts";
 import { findProblem } from "./check-response.ts";
 import { formatAsCurl, type RawResponse, send } from "./http.ts";

@@ -7,11 +7,12 @@
  *   npm run fuzz -- rest                    runs only the named fuzzers
  *   npm run fuzz -- rest --only tickets     tests only the operations whose id contains "tickets"
  */
+
+import { startOwnServers } from "#harness/own-servers";
 import { createRegistry } from "#shared/domain/registry";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
 import { run, say, seconds } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
-import { startOwnServers } from "../world/own-servers.ts";
 import { type FuzzArguments, type FuzzerName, readArguments } from "./arguments.ts";
 import { fuzzConsumer } from "./consumer.ts";
 import { fuzzDecoder } from "./decoder.ts";

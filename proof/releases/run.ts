@@ -3,11 +3,11 @@ import { globSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { COMMITS } from "#harness/releases";
 import { run, StartError, say } from "../../cli/terminal/say.ts";
 import { execute, withCleanUp, withReport } from "../../scripts/testing/programs.ts";
 import { printSummary } from "../../scripts/testing/results.ts";
 import { withTestServers } from "../../scripts/testing/servers.ts";
-import { COMMITS } from "../world/releases.ts";
 import { assembleCheckout } from "./checkout.ts";
 import { findDifference } from "./differences.ts";
 

@@ -19,7 +19,7 @@ export interface AffectedTests {
   services: string[] | undefined;
 }
 
-const PRODUCT_FILE = "proof/world/product.ts";
+const PRODUCT_FILE = "test/harness/product.ts";
 const AUTHORIZATION_TEST = "test/e2e/authorization.test.ts";
 /** A change to one of these files selects all tests, because every test depends on them without importing them. */
 const AFFECTS_ALL_TESTS =
@@ -72,7 +72,7 @@ export async function findAffectedTests(
   const usesDomains = (test: string): boolean => {
     const directDependencies = collectDependencies(
       test,
-      (file) => !file.startsWith("proof/world/"),
+      (file) => !file.startsWith("test/harness/"),
     );
     const testSources = [...directDependencies]
       .filter((file) => file.startsWith("test/"))

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { parseImports } from "../../scripts/testing/specifiers.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");

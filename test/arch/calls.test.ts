@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { contracts } from "../../services/contracts.ts";
 
 const read = (file) => readFileSync(join(ROOT, file), "utf8");

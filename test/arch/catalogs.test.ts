@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { findPlaceholders, parseMessage, readCatalog } from "#shared/catalog-files";
 import { LANGUAGE_CODES } from "#shared/languages";
-import { ROOT } from "../../proof/world/root.ts";
 import { declareMessages } from "../../scripts/build/message-types.ts";
 import { toMessageValues } from "../../services/notifications/templates/catalogue.ts";
 import { SAMPLES } from "../../services/notifications/templates/samples.ts";

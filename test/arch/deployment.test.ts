@@ -3,9 +3,9 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { parse, parseAllDocuments } from "yaml";
+import { ROOT } from "#harness/root";
 import { OPTIONAL_SERVICES } from "#shared/installation/optional-services";
 import { listServiceNames } from "../../cli/supervisor/nodes.ts";
-import { ROOT } from "../../proof/world/root.ts";
 import { DEPLOYMENT_EDITS } from "../../scripts/new-domain/create-domain.ts";
 import { contracts } from "../../services/contracts.ts";
 

@@ -3,8 +3,8 @@ import { createHash } from "node:crypto";
 import { globSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { findSection } from "../../portal/help/sections.ts";
-import { ROOT } from "../../proof/world/root.ts";
 import { buildHelp } from "../../scripts/build/help.ts";
 import { collectTexts, findLabels, isOnScreen } from "../support/manual-labels.ts";
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { type Import, parseImports } from "../../scripts/testing/specifiers.ts";
 
 function listSources(folder: string): string[] {
@@ -97,10 +97,10 @@ function findCycle(
 }
 
 /**
- * The repository's layers from bottom to top: the product, `proof/world`, the other suites in `proof/`, and the tests.
- * A suite in `proof/` may import `proof/world`, but no other suite.
+ * The repository's layers from bottom to top: the product, `test/harness`, the suites in `proof/`, and the tests.
+ * A suite in `proof/` may import the harness, but no other suite.
  */
-const REPO_LAYERS = [/^(?!test\/|proof\/)/, /^proof\/world\//, /^proof\//, /^test\//];
+const REPO_LAYERS = [/^(?!test\/|proof\/)/, /^test\/harness\//, /^proof\//, /^test\//];
 const getRepoLayer = (file: string): number =>
   REPO_LAYERS.findIndex((layer) => layer.test(file));
 const getProofSuite = (file: string): string | undefined =>
@@ -218,7 +218,7 @@ describe("import rules", () => {
       );
   });
 
-  it("imports run only from test/ to proof/ to proof/world to the product, never in reverse", () => {
+  it("imports run only from the tests to proof/ to the harness to the product, never in reverse", () => {
     const allImports = [
       ...imports,
       ...loadImports("cli", "scripts", "sandbox", "proof", "test"),
@@ -257,17 +257,20 @@ describe("the import checker", () => {
 
   it("detects an import from a higher layer or from another suite in proof/", () => {
     const sampleImports = [
-      ...parseImports("services/a/x.ts", 'import "../../proof/world/waits.ts";'),
-      ...parseImports("proof/world/x.ts", 'import "../bench/run.ts"; import "./y.ts";'),
+      ...parseImports("services/a/x.ts", 'import "#harness/waits";'),
+      ...parseImports(
+        "test/harness/x.ts",
+        'import "../../proof/bench/run.ts"; import "./y.ts";',
+      ),
       ...parseImports(
         "proof/fuzz/x.ts",
-        'import "../bench/run.ts"; import "../world/y.ts";',
+        'import "../bench/run.ts"; import "#harness/y";',
       ),
       ...parseImports("test/unit/x.ts", 'import "../../proof/bench/run.ts";'),
     ];
     expect(formatImports(findLayerViolations(sampleImports))).toEqual([
-      "services/a/x.ts imports proof/world/waits.ts",
-      "proof/world/x.ts imports proof/bench/run.ts",
+      "services/a/x.ts imports test/harness/waits.ts",
+      "test/harness/x.ts imports proof/bench/run.ts",
       "proof/fuzz/x.ts imports proof/bench/run.ts",
     ]);
   });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { listAnchors, listCodeSpans, listLinks } from "../support/markdown.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { contracts } from "../../services/contracts.ts";
 import { buildOpenApiDocument } from "../../services/gateway/reference/openapi.ts";
 import { readEnv } from "../../services/settings.ts";

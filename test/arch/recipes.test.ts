@@ -5,7 +5,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { listCodeSpans } from "../support/markdown.ts";
 
 const read = (file: string): string => readFileSync(join(ROOT, file), "utf8");

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { parse } from "yaml";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { selectsFiles } from "../../scripts/testing/jest.ts";
 import {
   findTier,

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 
 const sources = ["services", "mixins", "repl", "cli", "scripts"].flatMap((folder) =>
   readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })

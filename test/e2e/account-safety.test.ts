@@ -3,7 +3,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { ADMIN, type ApiResponse, type Person } from "../../proof/world/product.ts";
+import { ADMIN, type ApiResponse, type Person } from "#harness/product";
 import { Authenticator } from "../support/authenticator.ts";
 import { setUpAccountSafety } from "../support/fixtures/account-safety.ts";
 

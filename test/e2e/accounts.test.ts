@@ -1,7 +1,7 @@
 /** Tests passwords, login limits, role changes, and the export and deletion of accounts, through the REST API. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Person } from "../../proof/world/product.ts";
+import type { Person } from "#harness/product";
 import { setUpAccounts } from "../support/fixtures/accounts.ts";
 
 const { clock, world, rest, admin, login, resetMails, resetToken } =

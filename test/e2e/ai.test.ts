@@ -4,7 +4,7 @@
  */
 
 import { expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { fault, obedient } from "../support/chat-server.ts";
 import { HEATING, OF_THREAD, setUpAi } from "../support/fixtures/ai.ts";
 import { newStaff } from "../support/fixtures/product.ts";

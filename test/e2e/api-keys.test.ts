@@ -1,7 +1,7 @@
 /** Tests that an API key is limited to its own buildings and scopes, and can't access its owner's private data. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

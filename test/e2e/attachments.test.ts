@@ -2,7 +2,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { type ApiResponse, type Person, PNG } from "../../proof/world/product.ts";
+import { type ApiResponse, type Person, PNG } from "#harness/product";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

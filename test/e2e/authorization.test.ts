@@ -7,10 +7,10 @@
  */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { createTestClock } from "../../proof/world/clock.ts";
-import { ACTORS, type ActorName, seedMatrixFixture } from "../../proof/world/matrix.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
-import { createProductWorld, type Person } from "../../proof/world/product.ts";
+import { createTestClock } from "#harness/clock";
+import { ACTORS, type ActorName, seedMatrixFixture } from "#harness/matrix";
+import { startProductWithPayments } from "#harness/paying";
+import { createProductWorld, type Person } from "#harness/product";
 import { contracts } from "../../services/contracts.ts";
 import {
   buildRoutes,

@@ -1,11 +1,11 @@
 /** Tests billing's tools for operators: its metrics and the REPL's `billing` command. */
 import { mock } from "node:test";
 import { describe, expect, it } from "@jest/globals";
+import { CARD, SANDBOX_SECRET } from "#harness/paying";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
-import { CARD, SANDBOX_SECRET } from "../../proof/world/paying.ts";
-import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { billing } from "../../repl/billing.ts";
 import { signWebhook } from "../../sandbox/webhooks.ts";
 import { MAX_DECLINES } from "../../services/billing/card-payments/decisions.ts";

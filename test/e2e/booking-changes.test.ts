@@ -1,7 +1,7 @@
 /** Tests changes to existing bookings through the REST API: approval, rescheduling, cancelling and moving out. */
 
 import { describe, expect, it } from "@jest/globals";
-import { allServices, type Body } from "../../proof/world/product.ts";
+import { allServices, type Body } from "#harness/product";
 import { HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 
 const {

@@ -5,7 +5,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
-import type { ApiResponse, Body, Person } from "../../proof/world/product.ts";
+import type { ApiResponse, Body, Person } from "#harness/product";
 import { EVERY_DAY } from "../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

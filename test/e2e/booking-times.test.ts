@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { startProduct } from "../../proof/world/product.ts";
+import { startProduct } from "#harness/product";
 import { EVERY_DAY } from "../support/bookable.ts";
 import { DAY, HOUR, MINUTE, setUpBookings, span } from "../support/fixtures/bookings.ts";
 

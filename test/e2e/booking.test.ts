@@ -1,7 +1,7 @@
 /** Tests creating bookings through the REST API: availability and the rules of a resource. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { DAY, HOUR, setUpBookings, span } from "../support/fixtures/bookings.ts";
 

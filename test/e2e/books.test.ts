@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DateTime } from "luxon";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { camt } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { setUpCommunity } from "../support/fixtures/community.ts";
 
 const {

@@ -1,9 +1,9 @@
 /** Tests the payment provider's connected accounts, transfers to tradespeople, and payouts up to the bank statement. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { buildWorkSlot, Market } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { expectBooksToBalance } from "#harness/court";
+import { buildWorkSlot, Market } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
 import { ProviderRefusedError } from "../../services/billing/card-payments/errors.ts";
 import { sendTransferJob } from "../../services/billing/payouts/send-transfer.ts";

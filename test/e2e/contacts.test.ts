@@ -1,7 +1,7 @@
 /** Tests importing a building's contacts from JSON and CSV, and exporting its tickets as CSV. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Person } from "../../proof/world/product.ts";
+import type { Person } from "#harness/product";
 import { setUpContacts } from "../support/fixtures/contacts.ts";
 
 const { world, rest, admin, home, path, csv, listed } = await setUpContacts();

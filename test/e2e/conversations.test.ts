@@ -1,8 +1,8 @@
 /** Tests direct messages through the REST API: who may write to whom, unread counts and blocking. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { createCommunityFixture } from "../../proof/world/neighbours.ts";
-import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+import { createCommunityFixture } from "#harness/neighbours";
+import { type Body, createProductWorld, type Person } from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { all, rest, ann, bob, cleo, manager } = await setUp(async (defer) => {

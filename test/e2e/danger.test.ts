@@ -1,6 +1,6 @@
 /** Tests tickets that report a danger, such as a gas leak, through the REST API while the AI provider is down. */
 import { describe, expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { ChatServer, fault } from "../support/chat-server.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -1,7 +1,7 @@
 /** Tests that the demo building of `npm start` is seeded only once, through the public API. */
 import { describe, expect, it } from "@jest/globals";
+import { ADMIN, createProductWorld, startProduct } from "#harness/product";
 import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
-import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

@@ -1,7 +1,7 @@
 /** Tests features that span several tickets: bulk actions, merged duplicates, incidents and saved views. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { MAX_DUPLICATES } from "../../services/tickets/merging/merge.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";

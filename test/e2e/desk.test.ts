@@ -4,7 +4,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { setUpDesk } from "../support/fixtures/desk.ts";
 
 const {

@@ -1,7 +1,7 @@
 /** Tests a building's documents through the REST API: who can read them, search, and revisions. */
 import { describe, expect, it } from "@jest/globals";
+import { type Body, type Person, PNG } from "#harness/product";
 import { drawPdf } from "#shared/documents/pdf";
-import { type Body, type Person, PNG } from "../../proof/world/product.ts";
 import {
   MAX_DOCUMENTS,
   MAX_REVISIONS,

@@ -1,9 +1,9 @@
 /** Tests that account deletion and retention periods work as docs/operators/privacy.md describes. */
 import { describe, expect, it } from "@jest/globals";
 import { ERASED, SECOND_ERASURE_DELAY_MS } from "#backbone/support";
+import { listDatabases } from "#harness/databases";
 import type { Contract } from "#shared/contract";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
-import { listDatabases } from "../../proof/world/databases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { STAFF_INVITATION_TTL_MS } from "../../services/iam/invitations/staff-invitations.ts";
 import { SESSION_TTL_MS } from "../../services/iam/model.ts";

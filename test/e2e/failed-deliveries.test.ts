@@ -1,8 +1,8 @@
 /** Tests that operators can list and retry e-mails and webhooks that have failed permanently. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { deliveries } from "../../repl/deliveries.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { DAY_MS } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { toLocalDay } from "../../services/billing/basics/days.ts";
 import { getNextPeriodStart } from "../../services/billing/house-fees/calendar.ts";
 import { setUpFeeHouses } from "../support/fixtures/fee-house.ts";

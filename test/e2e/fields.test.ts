@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import type { TSchema } from "typebox";
 import { newId } from "#backbone/basics";
-import { type ApiResponse, PNG } from "../../proof/world/product.ts";
+import { type ApiResponse, PNG } from "#harness/product";
 import { contracts } from "../../services/contracts.ts";
 import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 import { openProduct } from "../support/fixtures/product.ts";

@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { FILES } from "../../services/community/repository.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";

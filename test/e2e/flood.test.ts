@@ -1,7 +1,7 @@
 /** Tests spam protection through the REST API: posting limits, duplicate texts and silenced members. */
 import { describe, expect, it } from "@jest/globals";
-import type { ApiResponse, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import type { ApiResponse, Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -3,13 +3,13 @@
  * tickets.
  */
 import { describe, expect, it } from "@jest/globals";
-import { createTestClock } from "../../proof/world/clock.ts";
+import { createTestClock } from "#harness/clock";
 import {
   type Body,
   createProductWorld,
   type Person,
   startProduct,
-} from "../../proof/world/product.ts";
+} from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR_MS = 3_600_000;

@@ -1,6 +1,6 @@
 /** Tests the manager's list of a building's units with their residents and contacts. */
 import { describe, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

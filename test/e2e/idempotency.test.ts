@@ -1,7 +1,7 @@
 /** Tests the `Idempotency-Key` header through the REST API: a repeated command runs only once. */
 import { describe, expect, it } from "@jest/globals";
+import type { Person } from "#harness/product";
 import type { ResponseDoc } from "../../mixins/idempotency/answer.ts";
-import type { Person } from "../../proof/world/product.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -5,13 +5,9 @@
 import { describe, expect, it } from "@jest/globals";
 import { Webhook } from "standardwebhooks";
 import { newId } from "#backbone/basics";
-import { seedMatrixFixture } from "../../proof/world/matrix.ts";
-import {
-  type Body,
-  createProductWorld,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { seedMatrixFixture } from "#harness/matrix";
+import { type Body, createProductWorld, startProduct } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { type Received, Receiver } from "../support/receiver.ts";
 

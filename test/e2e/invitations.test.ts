@@ -1,7 +1,7 @@
 /** Tests how a manager brings people in: through the contact list, and by inviting residents and staff. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { ApiResponse } from "../../proof/world/product.ts";
+import type { ApiResponse } from "#harness/product";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { world, rest, admin, home, travel, manager, newUnit, mailTo, inviteTokenOf } =

@@ -3,7 +3,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { download, textOfPdf } from "../support/documents.ts";
 import { HOUR, setUpInvoicing } from "../support/fixtures/invoicing.ts";
 import { newStaff } from "../support/fixtures/product.ts";

@@ -3,8 +3,8 @@
  * and the cost is booked only once.
  */
 import { describe, expect, it } from "@jest/globals";
-import { buildOfferLines } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { buildOfferLines } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { toLocalDay } from "../../services/billing/ledger/calendar.ts";
 import { BOB, entry, message, payee, payment } from "../support/bank-files.ts";
 import { IBAN } from "../support/camt.ts";

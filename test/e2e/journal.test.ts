@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DAY_MS } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { IBAN } from "../support/camt.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "@jest/globals";
 import { hasOutbox } from "#backbone/contracts";
 import { OUTBOX } from "#backbone/operations";
+import { createTicketJourney } from "#harness/ticket-journey";
 import { BACKBONE_RETENTION } from "#shared/domain/retention";
 import type { RetentionReport } from "#shared/operations/retention";
-import { createTicketJourney } from "../../proof/world/ticket-journey.ts";
 import { contracts } from "../../services/contracts.ts";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

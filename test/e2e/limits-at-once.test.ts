@@ -1,8 +1,8 @@
 /** Tests that limits hold when several requests race for the last free place. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { WINDOW_CLEANING } from "../../proof/world/market.ts";
-import { type ApiResponse, PNG } from "../../proof/world/product.ts";
+import { WINDOW_CLEANING } from "#harness/market";
+import { type ApiResponse, PNG } from "#harness/product";
 import { Authenticator } from "../support/authenticator.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { openHouse } from "../support/fixtures/product.ts";

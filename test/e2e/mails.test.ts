@@ -1,7 +1,7 @@
 /** Tests the branding of e-mails, and the page that previews all e-mail templates. */
 import { describe, expect, it } from "@jest/globals";
 import sharp from "sharp";
-import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
+import { ADMIN, createProductWorld, startProduct } from "#harness/product";
 import { createFirmSettings } from "../support/fixtures/firm.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { type Mail, readMailHeader, SmtpPeer } from "../support/peers/smtp.ts";

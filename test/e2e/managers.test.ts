@@ -3,7 +3,7 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { allServices, type Body, type Person } from "../../proof/world/product.ts";
+import { allServices, type Body, type Person } from "#harness/product";
 import { DAY_MS, setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { clock, rest, admin, home, manager } = await setUpOnboarding(allServices);

@@ -3,10 +3,9 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import type { Db } from "mongodb";
-import { checkDeals } from "../../proof/faults/lib/deals.ts";
-import { createTestClock } from "../../proof/world/clock.ts";
-import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
+import { createTestClock } from "#harness/clock";
+import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
+import { startProductWithPayments } from "#harness/paying";
 import {
   type ApiResponse,
   type Body,
@@ -14,8 +13,9 @@ import {
   type Person,
   type Rest,
   startProduct,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+} from "#harness/product";
+import { waitFor } from "#harness/waits";
+import { checkDeals } from "../../proof/faults/lib/deals.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;

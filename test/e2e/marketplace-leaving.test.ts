@@ -3,9 +3,9 @@
  * work on.
  */
 import { describe, expect, it } from "@jest/globals";
-import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
-import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
+import { startProductWithPayments } from "#harness/paying";
+import { type Body, createProductWorld, type Person } from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const EARLY_STATES = ["requested", "offered", "countered", "payment_pending", "booked"];

@@ -1,8 +1,8 @@
 /** Tests the filters of the marketplace's lists, which apps use to show a user's pending items. */
 
 import { describe, expect, it } from "@jest/globals";
-import { WINDOW_CLEANING } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { WINDOW_CLEANING } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const { rest, market, admin, buildingId, manager, olga, pat, provider, listing, time } =

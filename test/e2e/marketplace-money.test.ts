@@ -1,9 +1,9 @@
 /** Tests the money side of marketplace jobs through the REST API: refunds, cancellation fees, disputes and payouts. */
 
 import { describe, expect, it } from "@jest/globals";
-import { publishEvents } from "../../proof/world/crowd.ts";
-import { buildWorkSlot } from "../../proof/world/market.ts";
-import type { Body } from "../../proof/world/product.ts";
+import { publishEvents } from "#harness/crowd";
+import { buildWorkSlot } from "#harness/market";
+import type { Body } from "#harness/product";
 import { MAX_CSV_EARNINGS } from "../../services/billing/payouts/model.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { download, textOfPdf } from "../support/documents.ts";

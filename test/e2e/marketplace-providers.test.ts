@@ -1,8 +1,8 @@
 /** Tests marketplace providers through the REST API: admission, photos, moderation and documents. */
 
 import { describe, expect, it } from "@jest/globals";
-import { WINDOW_CLEANING } from "../../proof/world/market.ts";
-import { type Body, PNG } from "../../proof/world/product.ts";
+import { WINDOW_CLEANING } from "#harness/market";
+import { type Body, PNG } from "#harness/product";
 import { code, DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
 const {

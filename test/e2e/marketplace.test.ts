@@ -4,8 +4,8 @@
  */
 
 import { describe, expect, it } from "@jest/globals";
-import { buildOfferLines, WINDOW_CLEANING } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { buildOfferLines, WINDOW_CLEANING } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { download, textOfPdf } from "../support/documents.ts";
 import { code, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 
@@ -163,13 +163,11 @@ describe("marketplace", () => {
       return {
         id,
         post: () =>
-          rest
-            .as(pat)
-            .post(`/quotes/${id}/offers`, {
-              lines: buildOfferLines(8_000),
-              ...time(),
-              ...more,
-            }),
+          rest.as(pat).post(`/quotes/${id}/offers`, {
+            lines: buildOfferLines(8_000),
+            ...time(),
+            ...more,
+          }),
       };
     };
 
@@ -177,12 +175,10 @@ describe("marketplace", () => {
       const quote = await market.offered(olga, pat, listing, time());
       await market.ok(
         200,
-        rest
-          .as(pat)
-          .post(`/quotes/${quote.id}/offers`, {
-            lines: buildOfferLines(7_000),
-            ...time(),
-          }),
+        rest.as(pat).post(`/quotes/${quote.id}/offers`, {
+          lines: buildOfferLines(7_000),
+          ...time(),
+        }),
       );
       const { status, body } = await market.accept(olga, quote, 1);
       expect([status, body.code, body.current]).toEqual([409, "OFFER_STALE", 2]);

@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { setUpModeration } from "../support/fixtures/moderation.ts";
 
 const {

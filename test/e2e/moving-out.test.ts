@@ -3,9 +3,9 @@
  * readable.
  */
 import { describe, expect, it } from "@jest/globals";
-import { createContent, moveInAndOut } from "../../proof/world/leaving.ts";
-import { createCommunityFixture } from "../../proof/world/neighbours.ts";
-import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
+import { createContent, moveInAndOut } from "#harness/leaving";
+import { createCommunityFixture } from "#harness/neighbours";
+import { type Body, createProductWorld, type Person } from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const MAX_ACCESS_END_MS = 1_000;

@@ -1,8 +1,8 @@
 /** Tests that responses contain the current names of people, units and buildings, and a placeholder for deleted users. */
 import { describe, expect, it } from "@jest/globals";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { NAMES, type NameDoc } from "#shared/directory/name";
-import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

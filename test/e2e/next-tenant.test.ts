@@ -1,6 +1,6 @@
 /** Tests that content addressed to a flat is visible only to the people who lived there at the time. */
 import { describe, expect, it } from "@jest/globals";
-import { type Body, type Person, PNG } from "../../proof/world/product.ts";
+import { type Body, type Person, PNG } from "#harness/product";
 import { openHouse } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -1,13 +1,13 @@
 /** Tests the life cycle of announcements: scheduling, pinning, read counts, expiry and undo. */
 import { describe, expect, it } from "@jest/globals";
-import { createTestClock } from "../../proof/world/clock.ts";
+import { createTestClock } from "#harness/clock";
 import {
   type Body,
   createProductWorld,
   type Person,
   PNG,
   startProduct,
-} from "../../proof/world/product.ts";
+} from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;

@@ -5,9 +5,9 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { publishMoveIns, publishNewUsers } from "../../proof/world/crowd.ts";
-import type { Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { publishMoveIns, publishNewUsers } from "#harness/crowd";
+import type { Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { type Delivery, setUpNotifications } from "../support/fixtures/notifications.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 import { Browser } from "../support/peers/push.ts";

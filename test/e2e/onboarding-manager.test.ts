@@ -1,7 +1,7 @@
 /** Tests how residencies change over time: start and end dates, and the manager's moves, imports and retirements. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Person } from "../../proof/world/product.ts";
+import type { Person } from "#harness/product";
 import { MAX_SHEET_PAGES } from "../../services/residency/codes/codes.ts";
 import { copyUpTo } from "../support/copies.ts";
 import { textOfPdf } from "../support/documents.ts";

@@ -1,7 +1,7 @@
 /** Tests how people claim their flat, with or without an access code, and which claims are rejected. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { setUpOnboarding } from "../support/fixtures/onboarding.ts";
 
 const { clock, rest, admin, home, travel, manager, newUnit, newCode } =

@@ -6,13 +6,9 @@
 import { execFile } from "node:child_process";
 import { parseEnv, promisify } from "node:util";
 import { expect, it } from "@jest/globals";
-import { createResources } from "../../proof/world/ground.ts";
-import {
-  allServices,
-  createProductWorld,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
+import { createResources } from "#harness/ground";
+import { allServices, createProductWorld, startProduct } from "#harness/product";
+import { ROOT } from "#harness/root";
 import { billingSettings } from "../../services/billing/invoices/repository.ts";
 import { dockerfile } from "../support/fixtures/image.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

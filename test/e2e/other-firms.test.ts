@@ -1,7 +1,7 @@
 /** Tests isolation between management firms: one building's manager can't decide for another building or see its data. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { ensureObjections } from "../../services/marketplace/providers/ensure-objections.ts";
 import { code, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

@@ -1,12 +1,8 @@
 /** Tests the operators' event stream, GET /ops/overview: who may open it, what it sends, and when it ends. */
 import { describe, expect, it } from "@jest/globals";
-import { createTestClock } from "../../proof/world/clock.ts";
-import { EventStreamClient } from "../../proof/world/listener.ts";
-import {
-  createProductWorld,
-  type Person,
-  startProduct,
-} from "../../proof/world/product.ts";
+import { createTestClock } from "#harness/clock";
+import { EventStreamClient } from "#harness/listener";
+import { createProductWorld, type Person, startProduct } from "#harness/product";
 import { OVERVIEW_PARTS } from "../../services/ops/contract.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -1,10 +1,10 @@
 /** Tests bookings with a price, from payment to refund, through the REST API and the payment provider's page. */
 
 import { describe, expect, it } from "@jest/globals";
-import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { CARD } from "../../proof/world/paying.ts";
-import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { expectBooksToBalance } from "#harness/court";
+import { CARD } from "#harness/paying";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { setUpPaidBooking } from "../support/fixtures/paid-booking.ts";
 
 const { clock, world, till, rest, house, ann, bob, wait, isTold, refunded } =

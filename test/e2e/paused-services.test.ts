@@ -3,8 +3,8 @@
  * queue.
  */
 import { expect, it } from "@jest/globals";
-import { buildOfferLines } from "../../proof/world/market.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { buildOfferLines } from "#harness/market";
+import { waitFor } from "#harness/waits";
 import { DAY, HOUR, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { runDueJobs, whilePaused } from "../support/fixtures/pauses.ts";
 

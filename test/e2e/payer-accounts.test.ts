@@ -4,7 +4,7 @@
  */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import type { PaymentDoc } from "../../services/billing/card-payments/model.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
 import { recordCardReturn } from "../../services/billing/card-settlement/payer-items.ts";

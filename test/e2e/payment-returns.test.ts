@@ -1,9 +1,9 @@
 /** Tests returned payments, chargebacks and refunds, and payments that take days or are never completed. */
 import { describe, expect, it, jest } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { CARD } from "../../proof/world/paying.ts";
-import type { Body } from "../../proof/world/product.ts";
+import { expectBooksToBalance } from "#harness/court";
+import { CARD } from "#harness/paying";
+import type { Body } from "#harness/product";
 import { payments } from "../../services/billing/card-payments/repository.ts";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
 import { allowServerErrors } from "../support/server-errors.ts";

@@ -4,10 +4,10 @@
  */
 
 import { expect, it } from "@jest/globals";
-import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { CARD, SANDBOX_SECRET } from "../../proof/world/paying.ts";
-import type { Body } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { expectBooksToBalance } from "#harness/court";
+import { CARD, SANDBOX_SECRET } from "#harness/paying";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { signWebhook } from "../../sandbox/webhooks.ts";
 import { payments } from "../../services/billing/card-payments/repository.ts";
 import { eventOf, setUpPayments } from "../support/fixtures/payments.ts";

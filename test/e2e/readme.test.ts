@@ -1,9 +1,9 @@
 /** Tests that the shell commands in the developer docs work against a running product. */
 import { it } from "@jest/globals";
+import { startProductWithPayments } from "#harness/paying";
+import { ADMIN, createProductWorld } from "#harness/product";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
-import { ADMIN, createProductWorld } from "../../proof/world/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { expectShownOutput, expectTour } from "../support/fixtures/tour.ts";
 

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { bank, revenue } from "../../services/billing/ledger/accounts.ts";
 import { BALANCES } from "../../services/billing/ledger/balances.ts";
 import { credit, debit, postEntries } from "../../services/billing/ledger/postings.ts";

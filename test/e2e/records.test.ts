@@ -5,8 +5,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
-import { buildOfferLines, buildWorkSlot } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { markBuildingOrders } from "../../services/marketplace/mark-building-orders.ts";
 import { scheduleEarlierJobsCheck } from "../../services/tickets/earlier-jobs.ts";
 import { newStaff, openHouse } from "../support/fixtures/product.ts";

@@ -1,7 +1,7 @@
 /** Tests who is notified of a visit or a dispute when a manager hires a provider for a resident's ticket. */
 import { describe, expect, it } from "@jest/globals";
-import { buildOfferLines } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { buildOfferLines } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 

@@ -3,9 +3,9 @@
  * only once, whenever the return arrives.
  */
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { expectBooksToBalance } from "../../proof/world/court.ts";
-import { buildWorkSlot, Market } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
+import { expectBooksToBalance } from "#harness/court";
+import { buildWorkSlot, Market } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import { setUpProviderMoney } from "../support/fixtures/provider-money.ts";
 
 const fixture = await setUpProviderMoney();

@@ -1,15 +1,11 @@
 /** Tests how operators resume or compensate stuck bookings and jobs through the REST API. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { createTestClock } from "../../proof/world/clock.ts";
-import { createCourtFixture } from "../../proof/world/court.ts";
-import { buildWorkSlot, Market } from "../../proof/world/market.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
-import {
-  type ApiResponse,
-  type Body,
-  createProductWorld,
-} from "../../proof/world/product.ts";
+import { createTestClock } from "#harness/clock";
+import { createCourtFixture } from "#harness/court";
+import { buildWorkSlot, Market } from "#harness/market";
+import { startProductWithPayments } from "#harness/paying";
+import { type ApiResponse, type Body, createProductWorld } from "#harness/product";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const MINUTE = 60_000;

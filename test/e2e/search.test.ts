@@ -4,9 +4,9 @@ import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import type { Doc } from "#backbone/support";
+import type { Body, Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { WORD_RULES_VERSION } from "#shared/text/words";
-import type { Body, Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import {
   documentCollection,
   indexes,

@@ -1,6 +1,6 @@
 /** Tests the refresh token cookie, and the URLs that the gateway serves for the portal. */
 import { describe, expect, it } from "@jest/globals";
-import { ADMIN } from "../../proof/world/product.ts";
+import { ADMIN } from "#harness/product";
 import { openProduct } from "../support/fixtures/product.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -1,8 +1,8 @@
 /** Tests the summary for the portal's start page (GET /start), and the visits shown with tickets. */
 import { describe, expect, it } from "@jest/globals";
-import { buildOfferLines } from "../../proof/world/market.ts";
-import type { Body, Person } from "../../proof/world/product.ts";
-import { allServices } from "../../proof/world/product.ts";
+import { buildOfferLines } from "#harness/market";
+import type { Body, Person } from "#harness/product";
+import { allServices } from "#harness/product";
 import { DAY, setUpMarketplace } from "../support/fixtures/marketplace.ts";
 import { newStaff } from "../support/fixtures/product.ts";
 

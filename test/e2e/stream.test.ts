@@ -4,12 +4,12 @@
  */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import type { BrokerOptions } from "moleculer";
+import { EventStreamClient } from "#harness/listener";
+import { createCommunityFixture } from "#harness/neighbours";
+import { startNode } from "#harness/node-process";
+import { createProductWorld, type Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { createTransporter } from "#shared/node/transporter";
-import { EventStreamClient } from "../../proof/world/listener.ts";
-import { createCommunityFixture } from "../../proof/world/neighbours.ts";
-import { startNode } from "../../proof/world/node-process.ts";
-import { createProductWorld, type Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const stops: (() => void)[] = [];

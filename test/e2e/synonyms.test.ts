@@ -3,7 +3,7 @@
  * model's rephrasing.
  */
 import { beforeEach, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { type Behaviour, completion, obedient } from "../support/chat-server.ts";
 import { setUpAi } from "../support/fixtures/ai.ts";
 

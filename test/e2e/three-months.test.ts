@@ -4,9 +4,9 @@
  * flat. Each test continues from the previous one.
  */
 import { expect, it } from "@jest/globals";
-import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
-import { CARD } from "../../proof/world/paying.ts";
-import type { Body } from "../../proof/world/product.ts";
+import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
+import { CARD } from "#harness/paying";
+import type { Body } from "#harness/product";
 import { PAYOUT_STATEMENT_TEXT } from "../../sandbox/funds.ts";
 import { BOB as PAULS_IBAN, ANN as SAMS_IBAN } from "../support/bank-files.ts";
 import { setUpBookkeeper } from "../support/fixtures/bookkeeper.ts";

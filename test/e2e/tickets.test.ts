@@ -1,7 +1,7 @@
 /** Tests tickets through the REST API: comments, service-level clocks, deadlines and ratings. */
 
 import { describe, expect, it } from "@jest/globals";
-import type { Body, Person } from "../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { setUpTickets } from "../support/fixtures/tickets.ts";
 
 const {

@@ -2,13 +2,9 @@
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { matches } from "#backbone/support";
-import { seedMatrixFixture } from "../../proof/world/matrix.ts";
-import {
-  type ApiResponse,
-  createProductWorld,
-  startProduct,
-} from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { seedMatrixFixture } from "#harness/matrix";
+import { type ApiResponse, createProductWorld, startProduct } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { contracts } from "../../services/contracts.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { Collector, type ReceivedSpan } from "../support/peers/collector.ts";

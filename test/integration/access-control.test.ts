@@ -1,8 +1,8 @@
 /** Tests the `doctor` check that tries to read MongoDB without credentials, even if MONGO_URL contains some. */
 import { expect, it } from "@jest/globals";
+import { testServers } from "#harness/servers";
 import { checkAccessControl, removeLogin } from "../../cli/doctor/access-control.ts";
 import { Advice } from "../../cli/terminal/report.ts";
-import { testServers } from "../../proof/world/servers.ts";
 import { guardedMongod } from "../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 

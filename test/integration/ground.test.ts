@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
-import { acquirePooledResources } from "../../proof/world/ground.ts";
-import { callManagementApi, testServers } from "../../proof/world/servers.ts";
+import { acquirePooledResources } from "#harness/ground";
+import { callManagementApi, testServers } from "#harness/servers";
 
 it("a reused test ground has empty collections and queues, but keeps its indexes", async () => {
   const servers = testServers();

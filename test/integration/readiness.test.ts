@@ -1,11 +1,11 @@
 /** Tests that a node becomes ready only when other nodes can call it, and keeps serving until they know of its stop. */
 import { describe, expect, it } from "@jest/globals";
 import { Errors, ServiceBroker } from "moleculer";
+import { createUniquePrefix, createVhost } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { AppErrorRegenerator } from "#shared/domain/app-error-regenerator";
 import { isReady, readinessMiddleware } from "#shared/node/readiness";
 import { AtMostOnceTransporter } from "#shared/node/transporter";
-import { createUniquePrefix, createVhost } from "../../proof/world/servers.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const vhost = await setUp(async (defer) => {

@@ -2,6 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { DEAD_LETTERS } from "#backbone/operations";
+import { createUniquePrefix, testServers } from "#harness/servers";
 import { readRetention } from "#shared/domain/retention";
 import { getRetentionSettings } from "#shared/node/backbone";
 import type { RetentionQuery } from "#shared/operations/retention";
@@ -10,7 +11,6 @@ import { DEAD_LETTER_CHUNKS } from "../../mixins/dead-letters/dead-letter.ts";
 import { RECEIPTS } from "../../mixins/outbox/receipts.ts";
 import { deleteExpiredRows } from "../../mixins/outbox/retention.ts";
 import { ensureBackboneIndexes } from "../../mixins/service/indexes.ts";
-import { createUniquePrefix, testServers } from "../../proof/world/servers.ts";
 import { readEnv } from "../../services/settings.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

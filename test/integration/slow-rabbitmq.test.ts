@@ -1,8 +1,8 @@
 /** Tests that the wait for a starting RabbitMQ tolerates slow responses. */
 import { expect, it } from "@jest/globals";
+import { TcpProxy } from "#harness/proxy";
+import { testServers } from "#harness/servers";
 import { waitForRabbit } from "../../cli/servers/rabbitmq-node.ts";
-import { TcpProxy } from "../../proof/world/proxy.ts";
-import { testServers } from "../../proof/world/servers.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const { amqpUrl, managementUrl } = testServers();

@@ -3,8 +3,8 @@
  * election.
  */
 import { expect, it } from "@jest/globals";
-import { withFailCommand } from "../../proof/world/fail-point.ts";
-import { createProductWorld, startProduct } from "../../proof/world/product.ts";
+import { withFailCommand } from "#harness/fail-point";
+import { createProductWorld, startProduct } from "#harness/product";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const LOCK_TIMEOUT = 24;

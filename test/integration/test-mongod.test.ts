@@ -1,8 +1,8 @@
 /** Tests the settings of the mongod that all test files share, so that no file can block the transactions of another. */
 import { afterAll, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { createUniquePrefix, testServers } from "../../proof/world/servers.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { createUniquePrefix, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 
 const name = createUniquePrefix();
 const client = new MongoClient(testServers().mongoUrl, { appName: name });

@@ -3,14 +3,10 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { type BrokerOptions, ServiceBroker } from "moleculer";
 import { destroyConnection } from "#backbone/support";
+import { TcpProxy } from "#harness/proxy";
+import { callManagementApi, createUniquePrefix, createVhost } from "#harness/servers";
+import { waitFor, withDeadline } from "#harness/waits";
 import { AtMostOnceTransporter, buildQueueOptions } from "#shared/node/transporter";
-import { TcpProxy } from "../../proof/world/proxy.ts";
-import {
-  callManagementApi,
-  createUniquePrefix,
-  createVhost,
-} from "../../proof/world/servers.ts";
-import { waitFor, withDeadline } from "../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../support/fixtures/set-up.ts";
 
 const vhost = await setUp(async (defer) => {

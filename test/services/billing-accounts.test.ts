@@ -2,10 +2,7 @@
 import { buffer } from "node:stream/consumers";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import {
-  findAccountFaults,
-  loadLedgerAccounts,
-} from "../../proof/world/payer-accounts.ts";
+import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
 import { ANN } from "../support/bank-files.ts";
 import { textOfPdf } from "../support/documents.ts";
 import { setUpBilling } from "../support/services/billing.ts";

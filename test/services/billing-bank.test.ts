@@ -3,7 +3,7 @@
  * period is closed.
  */
 import { describe, expect, it } from "@jest/globals";
-import type { Body } from "../../proof/world/product.ts";
+import type { Body } from "#harness/product";
 import { invoices } from "../../services/billing/invoices/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { ANN, BOB, entry, message, REVERSED } from "../support/bank-files.ts";

@@ -1,8 +1,8 @@
 /** Tests how a manager corrects the books: reversals, write-offs, and redrafted, discarded or credited fee runs. */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, newId } from "#backbone/basics";
-import { findDailyFaults } from "../../proof/world/daily-books.ts";
-import { loadLedgerAccounts } from "../../proof/world/payer-accounts.ts";
+import { findDailyFaults } from "#harness/daily-books";
+import { loadLedgerAccounts } from "#harness/payer-accounts";
 import { RUNS, type RunDoc } from "../../services/billing/house-fees/repository.ts";
 import { POSTINGS, type PostingDoc } from "../../services/billing/ledger/postings.ts";
 import { correctBalances } from "../../services/billing/ledger/rebuild-balances.ts";

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { PNG } from "../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import schema from "../../services/community/community.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";
 import { residentVerified, userCreated } from "../support/services/events.ts";

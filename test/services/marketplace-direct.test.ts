@@ -1,8 +1,8 @@
 /** Tests direct quote requests to a firm's own tradespeople, who have no public listing. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Actor } from "#shared/actor";
-import { buildOfferLines, buildWorkSlot } from "../../proof/world/market.ts";
 import schema from "../../services/marketplace/marketplace.service.ts";
 import { newActor, newUser } from "../support/services/actors.ts";
 import { setUpService } from "../support/services/service.ts";

@@ -1,11 +1,7 @@
 /** Tests the marketplace service: accepted offers, their payments, and listings. */
 import { expect, it } from "@jest/globals";
 import { newId, UnavailableError } from "#backbone/basics";
-import {
-  buildOfferLines,
-  buildWorkSlot,
-  WINDOW_CLEANING,
-} from "../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot, WINDOW_CLEANING } from "#harness/market";
 import schema from "../../services/marketplace/marketplace.service.ts";
 import { newActor, newResident, newUser } from "../support/services/actors.ts";
 import { paymentSucceeded } from "../support/services/events.ts";

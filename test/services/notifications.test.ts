@@ -1,7 +1,7 @@
 /** Tests the notifications service: who is notified of what, unread counts, and withdrawn notifications. */
 import { expect, it } from "@jest/globals";
 import { NotFoundError, newId, UnavailableError } from "#backbone/basics";
-import { waitFor } from "../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import schema from "../../services/notifications/notifications.service.ts";
 import { scheduleAccessChecks } from "../../services/notifications/withdrawal/withdraw.ts";
 import { newUser } from "../support/services/actors.ts";

@@ -3,7 +3,7 @@ import { hash } from "node:crypto";
 import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, later, newId } from "#backbone/basics";
-import { PNG } from "../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import schema from "../../services/tickets/tickets.service.ts";
 import { upgradeReplyMarks } from "../../services/tickets/upgrade-reply-marks.ts";
 import { newActor, newResident } from "../support/services/actors.ts";

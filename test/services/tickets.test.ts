@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { describe, expect, it } from "@jest/globals";
 import { parse } from "csv-parse/sync";
 import { DAY_MS, newId, UnavailableError } from "#backbone/basics";
-import { PNG } from "../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { MAX_ROWS } from "../../services/tickets/desk/page.ts";
 import schema from "../../services/tickets/tickets.service.ts";
 import { newActor, newResident } from "../support/services/actors.ts";

@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 
 /** Creates a temporary folder for generated sources. It is inside the repository, so that imports of packages resolve. */
 export function makeScratch(): string {

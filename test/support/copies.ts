@@ -1,5 +1,5 @@
 import { newId } from "#backbone/basics";
-import type { World } from "../../proof/world/cluster.ts";
+import type { World } from "#harness/cluster";
 
 /**
  * Inserts copies of a document that matches `filter` until `total` documents match. Tests use it to reach a limit

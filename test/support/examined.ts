@@ -1,11 +1,8 @@
 /** Measures how much MongoDB reads for a request, using the profiler on the test's databases. */
 import type { Db, Document } from "mongodb";
-import type { World } from "../../proof/world/cluster.ts";
-import { listDatabases } from "../../proof/world/databases.ts";
-import {
-  listDataCollections,
-  TECHNICAL_COLLECTIONS,
-} from "../../proof/world/history/stock.ts";
+import type { World } from "#harness/cluster";
+import { listDatabases } from "#harness/databases";
+import { listDataCollections, TECHNICAL_COLLECTIONS } from "#harness/history/stock";
 
 export interface Read {
   /** The collection's name as `service.collection`. */

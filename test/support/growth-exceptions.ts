@@ -1,8 +1,5 @@
 /** The requests that test/system/growth.test.ts allows to read more as data grow, each with its reason. */
-import {
-  describeRequest,
-  type ReadRequest,
-} from "../../proof/world/history/questions.ts";
+import { describeRequest, type ReadRequest } from "#harness/history/questions";
 
 /**
  * How a query can scale badly: it reads more with more buildings or with more years of data, scans a whole collection,

@@ -7,12 +7,12 @@
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { isTransient } from "#backbone/support";
+import { testServers } from "#harness/servers";
 import { createRegistry } from "#shared/domain/registry";
 import { createMongoClient } from "../../mixins/mongo/client.ts";
 import { GroupCommit } from "../../mixins/outbox/batching/group-commit.ts";
 import type { TransactionOptions } from "../../mixins/outbox/tx.ts";
 import { BackgroundSlots } from "../../mixins/util/process/background-slots.ts";
-import { testServers } from "../../proof/world/servers.ts";
 import { issueBatch } from "../../services/billing/house-fees/issue-run.ts";
 import type { InvoiceDoc } from "../../services/billing/invoices/model.ts";
 import { findSettings } from "../../services/billing/invoices/repository.ts";

@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { type Expression, PRODUCT_FILES } from "./regular-expressions.ts";
 
 const toFileUrl = (file: string): string => pathToFileURL(join(ROOT, file)).href;

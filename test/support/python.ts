@@ -2,7 +2,7 @@
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 
 export const EXAMPLES = join(ROOT, "examples/python");
 const VENV = join(ROOT, ".data/python");

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parse } from "@babel/parser";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 
 export interface Expression {
   source: string;

@@ -1,7 +1,7 @@
 /** Finds out what MongoDB's TTL indexes delete, by putting a very old document into every collection. */
 import type { Collection, Db, MongoClient } from "mongodb";
-import { listDatabases } from "../../proof/world/databases.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { listDatabases } from "#harness/databases";
+import { waitFor } from "#harness/waits";
 
 const LONG_AGO = new Date("1990-01-01");
 

@@ -3,8 +3,8 @@
  * provides the items. A list in which no user sees two items has no cursor, and is not checked.
  */
 import { expect, it } from "@jest/globals";
+import { ADMIN, type Body, type Person, type Rest } from "#harness/product";
 import { demoAccounts, seedDemo } from "../../cli/demo/demo.ts";
-import { ADMIN, type Body, type Person, type Rest } from "../../proof/world/product.ts";
 import { contracts } from "../../services/contracts.ts";
 import { buildRoutes, type Route } from "../../services/gateway/routes.ts";
 import { openProduct } from "../support/fixtures/product.ts";

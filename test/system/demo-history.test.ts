@@ -5,12 +5,12 @@ import { join } from "node:path";
 import { expect, it, jest } from "@jest/globals";
 import { DateTime } from "luxon";
 import { DAY_MS } from "#backbone/basics";
+import { ADMIN, createProductWorld, startProduct } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { startBackdater } from "../../cli/demo/backdater.ts";
 import { Client } from "../../cli/demo/client.ts";
 import { isUnfinished, PROGRESS_FILE, seedDemo } from "../../cli/demo/demo.ts";
 import { updateLoginsFile } from "../../cli/demo/logins.ts";
-import { ADMIN, createProductWorld, startProduct } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../support/server-errors.ts";
 

@@ -5,18 +5,18 @@
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type Operation, parseOperations } from "../../proof/fuzz/operations.ts";
-import { createWorld } from "../../proof/world/cluster.ts";
-import { runOperatorCommand } from "../../proof/world/operate.ts";
+import { createWorld } from "#harness/cluster";
+import { runOperatorCommand } from "#harness/operate";
 import {
   ADMIN,
   type ApiResponse,
   type Body,
   type Rest,
   startProduct,
-} from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { testServers } from "../../proof/world/servers.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+} from "#harness/product";
+import { ROOT } from "#harness/root";
+import { testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../support/fixtures/set-up.ts";
 
 const BACKUPS = join(ROOT, "test/support/earlier-version");

@@ -3,15 +3,15 @@
  * the contracts is called at three sizes of the history, and MongoDB's profiler counts the examined keys and documents.
  */
 import { expect, it } from "@jest/globals";
-import { startHistory } from "../../proof/world/history/history.ts";
+import { startHistory } from "#harness/history/history";
 import {
   describeRequest,
   discoverRequests,
   READING_ROUTES,
   type ReadRequest,
   sendRequest,
-} from "../../proof/world/history/questions.ts";
-import { createProductWorld } from "../../proof/world/product.ts";
+} from "#harness/history/questions";
+import { createProductWorld } from "#harness/product";
 import { clearPlanCaches, profileReads, type Read } from "../support/examined.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { type Fault, isExcused, UNANSWERED } from "../support/growth-exceptions.ts";

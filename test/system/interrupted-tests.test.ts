@@ -3,9 +3,9 @@ import { spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
 import { once } from "node:events";
 import { expect } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { buildFolderMarker } from "../../cli/system/leftovers.ts";
 import { isAlive, stopProcess } from "../../cli/system/processes.ts";
-import { ROOT } from "../../proof/world/root.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 import { itOnLinux } from "../support/linux.ts";
 

@@ -4,7 +4,7 @@ import { rmSync, writeFileSync } from "node:fs";
 import { delimiter, join, relative } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { makeScratch } from "../support/compiler.ts";
 
 const scratch = makeScratch();

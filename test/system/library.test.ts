@@ -19,12 +19,12 @@ import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { ROOT } from "#harness/root";
+import { createVhost, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { startMongod } from "../../cli/servers/mongod.ts";
 import { findMongod } from "../../cli/servers/mongod-binary.ts";
 import { findFreePort } from "../../cli/system/ports.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { createVhost, testServers } from "../../proof/world/servers.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { buildLibrary } from "../../scripts/build/library.ts";
 import {
   findExample,

@@ -1,11 +1,11 @@
 /** Tests that each action sends each person at most one e-mail, and that this e-mail has all the information. */
 
 import { beforeAll, describe, expect, it } from "@jest/globals";
-import { createTestClock } from "../../proof/world/clock.ts";
-import { buildOfferLines, buildWorkSlot, Market } from "../../proof/world/market.ts";
-import { startProductWithPayments } from "../../proof/world/paying.ts";
-import { type Body, createProductWorld, type Person } from "../../proof/world/product.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { createTestClock } from "#harness/clock";
+import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
+import { startProductWithPayments } from "#harness/paying";
+import { type Body, createProductWorld, type Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { GATHER_WINDOW_MS } from "../../services/notifications/planning/gather.ts";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { setUp } from "../support/fixtures/set-up.ts";

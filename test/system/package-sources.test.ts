@@ -3,10 +3,10 @@ import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { dropDatabases } from "#harness/databases";
+import { createVhost, testServers } from "#harness/servers";
 import { VERSION } from "#shared/node/version";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { dropDatabases } from "../../proof/world/databases.ts";
-import { createVhost, testServers } from "../../proof/world/servers.ts";
 import { stepWith } from "../support/fixtures/image.ts";
 import {
   expectPackageToWork,

@@ -12,10 +12,10 @@ import {
 } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
-import { createWorld, getGatewayUrl } from "../../proof/world/cluster.ts";
-import { Rest } from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { createWorld, getGatewayUrl } from "#harness/cluster";
+import { Rest } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { listReleases, readFrozenDomain } from "../../scripts/released/releases.ts";
 import { contracts } from "../../services/contracts.ts";
 import { compile, configFor, makeScratch } from "../support/compiler.ts";

@@ -8,10 +8,10 @@ import { join } from "node:path";
 import { expect, it } from "@jest/globals";
 import { consumerMixin } from "#backbone";
 import { settled } from "#backbone/testing";
+import { ROOT } from "#harness/root";
+import { testServers } from "#harness/servers";
 import { startRabbit } from "../../cli/servers/rabbitmq.ts";
 import { rabbitmqctl } from "../../cli/servers/rabbitmq-node.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { testServers } from "../../proof/world/servers.ts";
 import { libraryGround } from "../integration/library/ground.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 

@@ -6,16 +6,13 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
-import { createWorld, getGatewayUrl } from "../../proof/world/cluster.ts";
-import { findDailyFaults } from "../../proof/world/daily-books.ts";
-import {
-  findAccountFaults,
-  loadLedgerAccounts,
-} from "../../proof/world/payer-accounts.ts";
-import { buildSandboxSettings, SANDBOX_SECRET } from "../../proof/world/paying.ts";
-import { ADMIN, allServices, type Body, Rest } from "../../proof/world/product.ts";
-import { ROOT } from "../../proof/world/root.ts";
-import { waitFor } from "../../proof/world/waits.ts";
+import { createWorld, getGatewayUrl } from "#harness/cluster";
+import { findDailyFaults } from "#harness/daily-books";
+import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
+import { buildSandboxSettings, SANDBOX_SECRET } from "#harness/paying";
+import { ADMIN, allServices, type Body, Rest } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { startSandbox } from "../../sandbox/server.ts";
 import { contracts } from "../../services/contracts.ts";
 import { read } from "../support/stored-formats/answers.ts";

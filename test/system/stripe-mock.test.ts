@@ -4,8 +4,8 @@
  */
 import { spawn } from "node:child_process";
 import { describe, expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import { claimRandomPort, isListening } from "../../cli/system/ports.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { ensureTool } from "../../scripts/testing/tools.ts";
 import { stripeProvider } from "../../services/billing/card-payments/providers/stripe.ts";
 import { type Defer, setUp } from "../support/fixtures/set-up.ts";

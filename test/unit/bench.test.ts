@@ -3,6 +3,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
+import { percentile } from "#harness/figures";
+import { ROOT } from "#harness/root";
 import type { Bench } from "../../proof/bench/lib/bench.ts";
 import { BenchRunner } from "../../proof/bench/lib/bench.ts";
 import { runAtSteadyRate } from "../../proof/bench/lib/load.ts";
@@ -23,8 +25,6 @@ import {
   summarizeRounds,
 } from "../../proof/bench/lib/summary.ts";
 import { resolveCode } from "../../proof/bench/product/checkout.ts";
-import { percentile } from "../../proof/world/figures.ts";
-import { ROOT } from "../../proof/world/root.ts";
 
 const OPTIONS = parseArguments(["--rounds", "3"], ["B1"]);
 const knownIds = ["B1", "B2"];

@@ -1,6 +1,6 @@
 /** Tests that the fault suite's ledger checker finds lost, duplicated and unexplained money. */
 import { describe, expect, it } from "@jest/globals";
-import { type Books, findBookFaults } from "../../proof/world/books.ts";
+import { type Books, findBookFaults } from "#harness/books";
 import { newPayment } from "../../services/billing/card-payments/model.ts";
 import { newRefund } from "../../services/billing/card-settlement/refund.ts";
 

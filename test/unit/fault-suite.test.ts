@@ -3,6 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { loadScenarios, selectScenarios } from "../../proof/faults/lib/catalog.ts";
 import { mutants, mutatedFiles } from "../../proof/faults/lib/mutants.ts";
 import {
@@ -14,7 +15,6 @@ import {
 } from "../../proof/faults/lib/report.ts";
 import { type Scenario, withoutDurations } from "../../proof/faults/lib/scenario.ts";
 import { hasReached } from "../../proof/faults/lib/token.ts";
-import { ROOT } from "../../proof/world/root.ts";
 import { findTier, listTestFiles } from "../../scripts/testing/suites.ts";
 
 describe("fault suite helpers", () => {

@@ -1,9 +1,9 @@
 /** Tests the gateway's hub of server-sent event streams, with an in-memory log in place of the stream service. */
 import { describe, expect, it } from "@jest/globals";
 import { UnauthenticatedError } from "#backbone/basics";
+import { waitFor } from "#harness/waits";
 import { getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { Actor } from "#shared/actor";
-import { waitFor } from "../../proof/world/waits.ts";
 import { StreamHub } from "../../services/gateway/streams/hub.ts";
 import { type StreamedEventName, toEntry } from "../../services/stream/model.ts";
 import { FakeLine } from "../support/fake-line.ts";

@@ -1,7 +1,7 @@
 /** Tests invoice documents: the PDF by reading its text back, and the XML against the rules of EN 16931. */
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
-import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
+import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import { newCreditNote } from "../../services/billing/invoices/credit-note.ts";
 import {
   applyPayment,

@@ -1,13 +1,8 @@
 /** Tests invoice totals, numbers, payment references and status transitions. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
+import { buildDraft, buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import type { Actor } from "#shared/actor";
-import {
-  buildDraft,
-  buildIssuedInvoice,
-  buildLine,
-  NOW,
-} from "../../proof/world/invoice.ts";
 import { isIban, normalizeIban } from "../../services/billing/basics/iban.ts";
 import {
   buildReference,

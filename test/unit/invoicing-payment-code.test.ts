@@ -2,9 +2,9 @@
 import { inflateSync } from "node:zlib";
 import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
+import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import { requirePackage } from "#shared/flow/lazy";
 import { pack } from "#shared/workers/packed";
-import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
 import { applyPayment, type InvoiceDoc } from "../../services/billing/invoices/model.ts";
 import {
   type Letter,

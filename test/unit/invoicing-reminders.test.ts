@@ -1,6 +1,6 @@
 /** Tests when an invoice becomes overdue, and when its payer is reminded. */
 import { describe, expect, it } from "@jest/globals";
-import { buildDraft, buildLine } from "../../proof/world/invoice.ts";
+import { buildDraft, buildLine } from "#harness/invoice";
 import {
   applyPayment,
   issue,

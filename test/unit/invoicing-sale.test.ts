@@ -1,6 +1,6 @@
 /** Tests invoices for marketplace jobs: seller, buyer, tax and partial refunds. */
 import { describe, expect, it } from "@jest/globals";
-import { buildContent, NOW } from "../../proof/world/invoice.ts";
+import { buildContent, NOW } from "#harness/invoice";
 import {
   buildInvoiceLines,
   buildJobSale,

@@ -1,8 +1,8 @@
 /** Tests how a job pool polls for due jobs. */
 import { describe, expect, it } from "@jest/globals";
 import type { JobDoc } from "#backbone/operations";
+import { waitFor } from "#harness/waits";
 import { JobPool } from "../../mixins/jobs/pool.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 
 /**
  * Starts a pool with two lanes. The ids pushed to `due` are its due jobs, and `asked` records its database operations.

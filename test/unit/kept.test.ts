@@ -5,12 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { mock } from "node:test";
 import { afterEach, describe, expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import { isAlive, readLastLines } from "../../cli/system/processes.ts";
 import {
   getRestartDelay,
   SupervisedProcess,
 } from "../../cli/system/supervised-process.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const spawnScript = (program: string): ChildProcess =>

@@ -3,7 +3,7 @@ import { spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 
 const paragraphs = readFileSync(join(ROOT, "docs/operators/kubernetes.md"), "utf8").split(
   "\n\n",

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { ROOT } from "../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import { findDeadLinks } from "../../scripts/site/dead-links.ts";
 import { buildNavigation } from "../../scripts/site/navigation.ts";
 import { collectSources } from "../../scripts/site/pages.ts";

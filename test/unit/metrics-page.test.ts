@@ -3,10 +3,10 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { describe, expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { type MetricsAddress, MetricsServer } from "#shared/metrics/server";
 import { claimPorts, claimRandomPort } from "../../cli/system/ports.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();

@@ -2,8 +2,8 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { newId } from "#backbone/basics";
-import { buildIssuedInvoice, buildLine, NOW } from "../../proof/world/invoice.ts";
-import { findAllocationFaults } from "../../proof/world/payer-accounts.ts";
+import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
+import { findAllocationFaults } from "#harness/payer-accounts";
 import type { TransferDoc } from "../../services/billing/bank-files/model.ts";
 import { splitTransfer } from "../../services/billing/bank-matching/matching.ts";
 import {

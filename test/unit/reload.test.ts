@@ -3,9 +3,9 @@ import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import { findPart } from "../../cli/supervisor/reload.ts";
 import { watchFolders } from "../../cli/supervisor/watch-folders.ts";
-import { waitFor } from "../../proof/world/waits.ts";
 import { deferPerTest } from "../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();

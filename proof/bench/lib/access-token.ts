@@ -2,7 +2,7 @@
  * Keeps a user logged in, because a benchmark may run longer than an access token is valid. The token is refreshed
  * early, so that the measurement includes neither a 401 response nor a login with its slow password hash.
  */
-import type { Person, Rest } from "../../world/product.ts";
+import type { Person, Rest } from "#harness/product";
 
 /** An access token is refreshed after five minutes, which is a third of its lifetime. */
 const REFRESH_AFTER_MS = 300_000;

@@ -2,9 +2,9 @@
 import amqp from "amqplib";
 import { newId } from "#backbone/basics";
 import { mainQueueName } from "#backbone/operations";
+import { percentile } from "#harness/figures";
+import { waitFor } from "#harness/waits";
 import { toAmqpMessage } from "../../../mixins/amqp/message.ts";
-import { percentile } from "../../world/figures.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { Figures } from "./bench.ts";
 import { CostMeter } from "./cost.ts";
 import { runAtSteadyRate } from "./load.ts";

@@ -6,7 +6,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { typedKeys } from "#backbone/basics";
-import { callManagementApi } from "../../world/servers.ts";
+import { callManagementApi } from "#harness/servers";
 
 export const COST_UNITS = {
   inserted: "documents",

@@ -4,13 +4,13 @@
  */
 import amqp, { type ChannelModel, type ConfirmChannel } from "amqplib";
 import type { Db } from "mongodb";
+import type { World } from "#harness/cluster";
+import { defineConsumerContract, producerContract } from "#harness/probe-domain";
 import type { Contract } from "#shared/contract";
 import { getRetentionSettings } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
-import type { World } from "../../world/cluster.ts";
-import { defineConsumerContract, producerContract } from "../../world/probe-domain.ts";
 import { openWorld } from "./world.ts";
 
 export const QUEUE = "search.q";

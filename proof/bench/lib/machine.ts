@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { cpus, loadavg } from "node:os";
 import { MongoClient } from "mongodb";
-import { callManagementApi, testServers } from "../../world/servers.ts";
-import { waitFor } from "../../world/waits.ts";
+import { callManagementApi, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 
 /**
  * The highest load average per core that our idle servers can explain. A higher load means that other programs are

@@ -1,6 +1,6 @@
+import type { World } from "#harness/cluster";
+import { startNode } from "#harness/node-process";
 import { MALLOC_ENV, NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
-import type { World } from "../../world/cluster.ts";
-import { startNode } from "../../world/node-process.ts";
 import { registerCleanup } from "./cleanups.ts";
 
 /**

@@ -1,9 +1,9 @@
 /** Purges the product's RabbitMQ queues, so that messages don't pile up during a benchmark that runs no consumers. */
 import amqp from "amqplib";
 import { buildTopology } from "#backbone/operations";
+import type { World } from "#harness/cluster";
 import { createRegistry } from "#shared/domain/registry";
 import { contracts } from "../../../services/contracts.ts";
-import type { World } from "../../world/cluster.ts";
 
 export interface Queues {
   purge: () => Promise<void>;

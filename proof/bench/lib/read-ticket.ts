@@ -1,6 +1,6 @@
 /** Generates the load of the HTTP benchmarks: a resident requests their tickets as fast as the server can respond. */
 import autocannon from "autocannon";
-import type { Rest } from "../../world/product.ts";
+import type { Rest } from "#harness/product";
 
 const DURATION_SECONDS = 4;
 const CONNECTIONS = 20;

@@ -2,7 +2,7 @@
  * Formats benchmark results as text for the terminal, and as Markdown for docs/contributors/performance.md. The
  * functions have no side effects.
  */
-import { findReleaseName } from "../../world/releases.ts";
+import { findReleaseName } from "#harness/releases";
 import { formatNumber } from "./number.ts";
 import type { BenchResult, Verdict } from "./summary.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
+import { ROOT } from "#harness/root";
 import { fail, say } from "../../../cli/terminal/say.ts";
-import { ROOT } from "../../world/root.ts";
 import { type Bench, BenchRunner } from "./bench.ts";
 import { runCleanups } from "./cleanups.ts";
 import { buildStealWarnings, readProcStat } from "./machine.ts";

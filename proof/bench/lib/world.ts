@@ -2,8 +2,9 @@
  * Creates a benchmark's test environment (a `World`), which has its own RabbitMQ vhost and its own database prefix. The
  * environment is removed even after a failure or an interruption.
  */
+
+import { createWorld, type World } from "#harness/cluster";
 import type { Env } from "#shared/settings/env";
-import { createWorld, type World } from "../../world/cluster.ts";
 import { registerCleanup } from "./cleanups.ts";
 
 /**

@@ -3,8 +3,8 @@
  * processor time and counts, which stay reliable on a busy machine.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import { readRssMb } from "#harness/figures";
 import { lazy } from "#shared/flow/lazy";
-import { readRssMb } from "../../world/figures.ts";
 import type { Bench, Figures } from "../lib/bench.ts";
 import { getFigure } from "../lib/summary.ts";
 import { CURRENT_CODE } from "./checkout.ts";

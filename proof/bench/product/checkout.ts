@@ -6,8 +6,8 @@ import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, join, resolve } from "node:path";
+import { ROOT } from "#harness/root";
 import { StartError, say } from "../../../cli/terminal/say.ts";
-import { ROOT } from "../../world/root.ts";
 import { registerCleanup } from "../lib/cleanups.ts";
 
 export interface CodeVersion {

@@ -13,8 +13,8 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { ROOT } from "#harness/root";
 import { buildLibrary } from "../../../scripts/build/library.ts";
-import { ROOT } from "../../world/root.ts";
 
 export const CHANNELS_PACKAGE = "@moleculer/channels@0.1.8";
 /**

@@ -5,7 +5,7 @@
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
-import { withDeadline } from "../../world/waits.ts";
+import { withDeadline } from "#harness/waits";
 import type { BenchSetup, Figures } from "../lib/bench.ts";
 import { registerCleanup } from "../lib/cleanups.ts";
 import { DEBEZIUM, openDebezium } from "../lib/debezium.ts";

@@ -1,7 +1,7 @@
 /** Loads the scenarios from the folder `proof/faults/scenarios`, and selects those that the command line asks for. */
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../world/root.ts";
+import { ROOT } from "#harness/root";
 import type { Scenario } from "./scenario.ts";
 
 export async function loadScenarios(): Promise<Scenario[]> {

@@ -3,9 +3,9 @@
  * simulated users who file tickets and pay. At the end, the checker looks for lost and duplicated events.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { percentile } from "../../world/figures.ts";
-import { buildSandboxSettings } from "../../world/paying.ts";
-import { allServices, Rest } from "../../world/product.ts";
+import { percentile } from "#harness/figures";
+import { buildSandboxSettings } from "#harness/paying";
+import { allServices, Rest } from "#harness/product";
 import { type ChaosKind, type ChaosStep, planFaults } from "./chaos-plan.ts";
 import { formatVerdict, isClean } from "./checker.ts";
 import type { FaultNode } from "./fault-node.ts";

@@ -1,8 +1,9 @@
 /**
  * A simulated user who books a sports court for one hour after another, pays by card, and cancels every third booking.
  */
+
+import { CARD } from "#harness/paying";
 import type { Sandbox } from "../../../sandbox/server.ts";
-import { CARD } from "../../world/paying.ts";
 import type { BuildingFixture } from "./fixture.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 

@@ -5,7 +5,7 @@
 import type { MongoClient } from "mongodb";
 import type { Registry } from "#backbone/contracts";
 import { inTransaction } from "#backbone/operations";
-import type { LooseTx } from "../../world/probe-domain.ts";
+import type { LooseTx } from "#harness/probe-domain";
 import { type FaultPayload, PROBE_EVENT } from "../probe/contracts.ts";
 import type { WriteLog } from "./write-log.ts";
 

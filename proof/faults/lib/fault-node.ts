@@ -2,13 +2,13 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { createWriteStream } from "node:fs";
+import { IMAGE_ENV, IMAGE_FLAGS } from "#harness/deployed";
+import { buildMachineCommand, type Machine } from "#harness/machine";
+import { NODE_READY_TIMEOUT_MS } from "#harness/node-process";
+import { ROOT } from "#harness/root";
+import { sendSignal } from "#harness/signals";
 import { getCompileCacheDir, PRELOAD_FLAGS } from "../../../cli/supervisor/nodes.ts";
 import { claimRandomPort } from "../../../cli/system/ports.ts";
-import { IMAGE_ENV, IMAGE_FLAGS } from "../../world/deployed.ts";
-import { buildMachineCommand, type Machine } from "../../world/machine.ts";
-import { NODE_READY_TIMEOUT_MS } from "../../world/node-process.ts";
-import { ROOT } from "../../world/root.ts";
-import { sendSignal } from "../../world/signals.ts";
 import { MEMORY_REQUEST, type MemoryReply } from "../probe/live-memory.ts";
 
 export interface NodeOptions {

@@ -2,17 +2,18 @@
  * The test data for fault runs: a building with a resident, a sports court that costs money to book, and a
  * tradesperson.
  */
-import type { Sandbox } from "../../../sandbox/server.ts";
-import { type CourtFixture, createCourtFixture } from "../../world/court.ts";
-import { Market } from "../../world/market.ts";
+
+import { type CourtFixture, createCourtFixture } from "#harness/court";
+import { Market } from "#harness/market";
 import {
   buildSandboxSettings,
   createPaymentClient,
   getWebhookUrl,
   type PaymentClient,
-} from "../../world/paying.ts";
-import { allServices, type Body, type Person, Rest } from "../../world/product.ts";
-import { waitFor } from "../../world/waits.ts";
+} from "#harness/paying";
+import { allServices, type Body, type Person, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
+import type { Sandbox } from "../../../sandbox/server.ts";
 import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";
 

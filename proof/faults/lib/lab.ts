@@ -9,21 +9,17 @@ import type { ServiceBroker } from "moleculer";
 import type { Db, MongoClient } from "mongodb";
 import type { Registry } from "#backbone/contracts";
 import { buildTopology, JOBS, OUTBOX } from "#backbone/operations";
+import { loadBookFaults } from "#harness/books";
+import { createWorld, type World } from "#harness/cluster";
+import { countUnpublished } from "#harness/outbox";
+import { buildSandboxSettings, getWebhookUrl, SANDBOX_SECRET } from "#harness/paying";
+import { allServices, Rest } from "#harness/product";
+import { callManagementApi, type TestServers, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import type { Contract } from "#shared/contract";
 import { createRegistry } from "#shared/domain/registry";
 import { createTransporter } from "#shared/node/transporter";
 import { type Sandbox, startSandbox } from "../../../sandbox/server.ts";
-import { loadBookFaults } from "../../world/books.ts";
-import { createWorld, type World } from "../../world/cluster.ts";
-import { countUnpublished } from "../../world/outbox.ts";
-import {
-  buildSandboxSettings,
-  getWebhookUrl,
-  SANDBOX_SECRET,
-} from "../../world/paying.ts";
-import { allServices, Rest } from "../../world/product.ts";
-import { callManagementApi, type TestServers, testServers } from "../../world/servers.ts";
-import { waitFor } from "../../world/waits.ts";
 import { SHARED } from "../probe/documents.ts";
 import { type Domain, selectContracts } from "../probe/domains.ts";
 import {

@@ -1,8 +1,8 @@
 /** Measurements and assertions for scenarios, about interruptions of work, memory use, HTTP statuses and dead letters. */
 import { setTimeout as delay } from "node:timers/promises";
-import { readRssMb } from "../../world/figures.ts";
-import { countUnpublished } from "../../world/outbox.ts";
-import { waitFor } from "../../world/waits.ts";
+import { readRssMb } from "#harness/figures";
+import { countUnpublished } from "#harness/outbox";
+import { waitFor } from "#harness/waits";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 import type { FaultNode } from "./fault-node.ts";
 import type { Lab } from "./lab.ts";

@@ -3,7 +3,7 @@
  * time.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { type Lab, TEST_NODE_SERVICES } from "./lab.ts";
 import {
   assertNoDeadLetters,

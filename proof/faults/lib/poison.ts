@@ -1,5 +1,5 @@
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { EFFECTS, type EffectDoc } from "../probe/documents.ts";
 import type { Lab } from "./lab.ts";
 

@@ -1,5 +1,5 @@
 /** A simulated customer who repeatedly requests a quote, accepts the offer and pays, then cancels or completes the job. */
-import { CARD } from "../../world/paying.ts";
+import { CARD } from "#harness/paying";
 import type { BuildingFixture } from "./fixture.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 

@@ -5,6 +5,8 @@
 import { randomBytes } from "node:crypto";
 import { chmodSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { sendSignal } from "#harness/signals";
+import { waitFor } from "#harness/waits";
 import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
 import {
   RABBIT_USER,
@@ -17,8 +19,6 @@ import {
 import { stopLeftovers } from "../../../cli/system/leftovers.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
 import { isAlive, requirePid } from "../../../cli/system/processes.ts";
-import { sendSignal } from "../../world/signals.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { OwnServers } from "./scenario.ts";
 
 export interface RabbitClusterOptions {

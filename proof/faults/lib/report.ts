@@ -4,9 +4,9 @@
  */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describeMachine } from "../../world/figures.ts";
-import { findReleaseName } from "../../world/releases.ts";
-import { ROOT } from "../../world/root.ts";
+import { describeMachine } from "#harness/figures";
+import { findReleaseName } from "#harness/releases";
+import { ROOT } from "#harness/root";
 import type { Measurement, Result } from "./scenario.ts";
 
 export interface ChaosResult {

@@ -1,7 +1,7 @@
 /** Runs one scenario, checks afterwards that no event was lost or applied twice, and returns the result. */
 import { availableParallelism, loadavg } from "node:os";
 import { messageOfError } from "#backbone/support";
-import { withDeadline } from "../../world/waits.ts";
+import { withDeadline } from "#harness/waits";
 import { formatVerdict, isClean, type Verdict } from "./checker.ts";
 import { Lab, type LabOptions } from "./lab.ts";
 import { formatMeasurement } from "./report.ts";

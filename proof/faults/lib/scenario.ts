@@ -2,8 +2,9 @@
  * A scenario injects one kind of fault into real processes, and states what must still hold.
  * docs/contributors/faults.md lists all scenarios.
  */
+
+import type { TestServers } from "#harness/servers";
 import type { Env } from "#shared/settings/env";
-import type { TestServers } from "../../world/servers.ts";
 import type { Domain } from "../probe/domains.ts";
 import type { Verdict } from "./checker.ts";
 import type { Lab } from "./lab.ts";

@@ -5,6 +5,10 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { ROOT } from "#harness/root";
+import { useServers } from "#harness/servers";
+import { sendSignal } from "#harness/signals";
+import { waitFor } from "#harness/waits";
 import { startMongod } from "../../../cli/servers/mongod.ts";
 import { startRabbit } from "../../../cli/servers/rabbitmq.ts";
 import {
@@ -13,10 +17,6 @@ import {
   waitForRabbit,
 } from "../../../cli/servers/rabbitmq-node.ts";
 import { isAlive, requirePid, stopProcess } from "../../../cli/system/processes.ts";
-import { ROOT } from "../../world/root.ts";
-import { useServers } from "../../world/servers.ts";
-import { sendSignal } from "../../world/signals.ts";
-import { waitFor } from "../../world/waits.ts";
 
 /** A server that can be killed, frozen, and started again with the same port and data. */
 export interface BreakableServer {

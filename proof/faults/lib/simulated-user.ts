@@ -3,8 +3,8 @@
  * final response.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { type ApiResponse, type Person, Rest } from "../../world/product.ts";
-import { withDeadline } from "../../world/waits.ts";
+import { type ApiResponse, type Person, Rest } from "#harness/product";
+import { withDeadline } from "#harness/waits";
 import type { BuildingFixture } from "./fixture.ts";
 
 /** The pause between two actions of a user, in which the system can finish the work that the first action caused. */

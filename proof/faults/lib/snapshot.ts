@@ -3,8 +3,8 @@
  * letters.
  */
 import type { Db, Document } from "mongodb";
+import { listUnpublishedIds } from "#harness/outbox";
 import type { Contract } from "#shared/contract";
-import { listUnpublishedIds } from "../../world/outbox.ts";
 import {
   type ConsumerFacts,
   type DeadLetterFacts,

@@ -8,12 +8,12 @@ import type {
   ResumeToken,
   Timestamp,
 } from "mongodb";
+import { listUnpublishedIds } from "#harness/outbox";
 import type { Contract } from "#shared/contract";
 import {
   isOutboxInsert,
   OUTBOX_ROW_FILTER,
 } from "../../../mixins/relay/change-stream-reader.ts";
-import { listUnpublishedIds } from "../../world/outbox.ts";
 import type { Finding } from "./checker.ts";
 import type { GetDatabase } from "./snapshot.ts";
 

@@ -4,11 +4,11 @@
  * reversed. The resident pays by direct debit, and every second debit bounces.
  */
 import type { Db } from "mongodb";
+import { CARD } from "#harness/paying";
+import type { ApiResponse, Body, Rest } from "#harness/product";
 import { invoices } from "../../../services/billing/invoices/repository.ts";
 import { bank, cash } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
-import { CARD } from "../../world/paying.ts";
-import type { ApiResponse, Body, Rest } from "../../world/product.ts";
 import type { BuildingFixture } from "./fixture.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 

@@ -2,6 +2,11 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { parseAllDocuments } from "yaml";
+import { buildMachineCommand, type Machine } from "#harness/machine";
+import { ROOT } from "#harness/root";
+import { callManagementApi } from "#harness/servers";
+import { sendSignal } from "#harness/signals";
+import { waitFor } from "#harness/waits";
 import { RABBIT_USER, writeRabbitFiles } from "../../../cli/servers/rabbitmq-node.ts";
 import type { RabbitProgram } from "../../../cli/servers/rabbitmq-program.ts";
 import {
@@ -10,11 +15,6 @@ import {
   runProgram,
   startServer,
 } from "../../../cli/system/processes.ts";
-import { buildMachineCommand, type Machine } from "../../world/machine.ts";
-import { ROOT } from "../../world/root.ts";
-import { callManagementApi } from "../../world/servers.ts";
-import { sendSignal } from "../../world/signals.ts";
-import { waitFor } from "../../world/waits.ts";
 
 const PORTS = { amqp: 5_672, management: 15_672, distribution: 25_672, epmd: 4_369 };
 export const CLUSTER_PORTS = [PORTS.distribution, PORTS.epmd];

@@ -5,10 +5,10 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { ROOT } from "#harness/root";
 import { aptInstall } from "../../../cli/system/apt.ts";
 import { which } from "../../../cli/system/processes.ts";
 import { say } from "../../../cli/terminal/say.ts";
-import { ROOT } from "../../world/root.ts";
 import type { RunConditions } from "../lib/run-scenario.ts";
 import type { Result } from "../lib/scenario.ts";
 

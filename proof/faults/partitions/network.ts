@@ -4,7 +4,7 @@
  */
 import { execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import type { Machine } from "../../world/machine.ts";
+import type { Machine } from "#harness/machine";
 
 /** The IP address at which the simulated machines reach the test's own process. */
 export const ROUTER_ADDRESS = "10.77.0.1";

@@ -5,11 +5,11 @@
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Health } from "#backbone/operations";
+import type { Machine } from "#harness/machine";
+import { MongoSet } from "#harness/mongo-set";
+import { useServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { findRabbit } from "../../../cli/servers/rabbitmq-binary.ts";
-import type { Machine } from "../../world/machine.ts";
-import { MongoSet } from "../../world/mongo-set.ts";
-import { useServers } from "../../world/servers.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { type Outcome, type Scenario, scenario } from "../lib/scenario.ts";

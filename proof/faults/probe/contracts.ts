@@ -5,6 +5,7 @@
  * `alpha` also publishes `alpha.echoed` for each event.
  */
 import Type from "typebox";
+import { defineConsumerContract, probeFields } from "#harness/probe-domain";
 import {
   action,
   type Contract,
@@ -16,7 +17,6 @@ import {
 } from "#shared/contract";
 import { oneOf } from "#shared/fields";
 import { relay } from "../../../services/relay/contract.ts";
-import { defineConsumerContract, probeFields } from "../../world/probe-domain.ts";
 
 const fields = {
   /**

@@ -1,13 +1,13 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { ServiceSchema } from "moleculer";
 import { newId } from "#backbone/basics";
-import { domainOf } from "#shared/domain/domain";
 import {
   buildHandlers,
   createPublishingAction,
   type LooseTx,
   type ProbeHandle,
-} from "../../world/probe-domain.ts";
+} from "#harness/probe-domain";
+import { domainOf } from "#shared/domain/domain";
 import {
   alpha,
   BULK_EVENT,

@@ -2,8 +2,8 @@
  * A service is killed inside its transaction, and again between the commit and the response. A retry with the same
  * idempotency key must result in exactly one ticket.
  */
-import { type ApiResponse, allServices, Rest } from "../../world/product.ts";
-import { waitFor } from "../../world/waits.ts";
+import { type ApiResponse, allServices, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
 import type { Lab } from "../lib/lab.ts";

@@ -3,7 +3,7 @@
  * message then exists twice, but must result in only one dead letter.
  */
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -2,7 +2,7 @@
  * RabbitMQ is killed under load, and the relay is killed while RabbitMQ is down. Both are then restarted, and no write
  * may have failed.
  */
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { MongoSet } from "../../world/mongo-set.ts";
+import { MongoSet } from "#harness/mongo-set";
 import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

@@ -3,8 +3,8 @@
  * and the node's memory must stay bounded.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { listUnpublishedIds as unpublishedIn } from "../../world/outbox.ts";
-import { waitFor } from "../../world/waits.ts";
+import { listUnpublishedIds as unpublishedIn } from "#harness/outbox";
+import { waitFor } from "#harness/waits";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

@@ -3,8 +3,8 @@
  * Each connection belongs to a different node.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { TcpProxy } from "../../world/proxy.ts";
-import { waitFor } from "../../world/waits.ts";
+import { TcpProxy } from "#harness/proxy";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { assertNoDeadLetters, readEffectTimes } from "../lib/measure.ts";

@@ -5,8 +5,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { INBOX, OUTBOX } from "#backbone/operations";
-import { type MongoMember, MongoSet } from "../../world/mongo-set.ts";
-import { waitFor } from "../../world/waits.ts";
+import { type MongoMember, MongoSet } from "#harness/mongo-set";
+import { waitFor } from "#harness/waits";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

@@ -1,7 +1,7 @@
 /** The primary of three MongoDB servers steps down, and then the new primary is killed. Both happen under load. */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { MongoSet } from "../../world/mongo-set.ts";
+import { MongoSet } from "#harness/mongo-set";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

@@ -2,7 +2,7 @@
  * The relay's change stream fails with errors that it can't resume from, and then its saved resume token is corrupted.
  * All events must still be published.
  */
-import { CHANGE_STREAM_COMMANDS, withFailCommand } from "../../world/fail-point.ts";
+import { CHANGE_STREAM_COMMANDS, withFailCommand } from "#harness/fail-point";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import { waitUntilPublished } from "../lib/measure.ts";

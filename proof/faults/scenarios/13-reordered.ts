@@ -4,7 +4,7 @@
  */
 import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
-import type { LooseTx } from "../../world/probe-domain.ts";
+import type { LooseTx } from "#harness/probe-domain";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

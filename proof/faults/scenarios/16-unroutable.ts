@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { EVENTS_EXCHANGE } from "#backbone/operations";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import type { Lab } from "../lib/lab.ts";
 import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

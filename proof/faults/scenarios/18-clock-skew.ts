@@ -4,10 +4,10 @@
  */
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { IMAGE_ENV } from "../../world/deployed.ts";
-import { ROOT } from "../../world/root.ts";
-import { sendSignal } from "../../world/signals.ts";
-import { waitFor } from "../../world/waits.ts";
+import { IMAGE_ENV } from "#harness/deployed";
+import { ROOT } from "#harness/root";
+import { sendSignal } from "#harness/signals";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { waitUntilPublished } from "../lib/measure.ts";

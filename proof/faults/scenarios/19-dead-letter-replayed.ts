@@ -3,12 +3,12 @@
  * event must take effect once, and each step must be in the audit log.
  */
 import type { ServiceBroker } from "moleculer";
+import { waitFor } from "#harness/waits";
 import type { Actor } from "#shared/actor";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
 } from "../../../mixins/dead-letters/dead-letter.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { waitForDeadLetter } from "../lib/poison.ts";
 import { scenario } from "../lib/scenario.ts";

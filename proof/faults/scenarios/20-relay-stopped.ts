@@ -2,8 +2,9 @@
  * Of three relays, the active one (which holds the lease) is frozen and later continues. Another relay must take over,
  * and the old holder must not write anything afterwards.
  */
+
+import { waitFor } from "#harness/waits";
 import { RECEIPTS } from "../../../mixins/outbox/receipts.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -2,8 +2,8 @@
  * One service is down while its queue grows. The other services must not slow down, and the service must work off its
  * backlog when it returns.
  */
-import { percentile } from "../../world/figures.ts";
-import { waitFor } from "../../world/waits.ts";
+import { percentile } from "#harness/figures";
+import { waitFor } from "#harness/waits";
 import { BULK_DOMAIN, countHandledByGamma, createBacklog } from "../lib/bulk.ts";
 import type { Lab } from "../lib/lab.ts";
 import { readEffectTimes } from "../lib/measure.ts";

@@ -3,9 +3,9 @@
  * the API must stay fast.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { readMemorySettings } from "../../world/deployed.ts";
-import { percentile } from "../../world/figures.ts";
-import { waitFor } from "../../world/waits.ts";
+import { readMemorySettings } from "#harness/deployed";
+import { percentile } from "#harness/figures";
+import { waitFor } from "#harness/waits";
 import { BULK_DOMAIN, countHandledByGamma, createBacklog } from "../lib/bulk.ts";
 import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { assertStatuses, watchMemory } from "../lib/measure.ts";

@@ -1,7 +1,7 @@
 /** First RabbitMQ's disk is full, so it blocks publishers. Then MongoDB's disk is full, so it rejects all writes. */
 import { setTimeout as delay } from "node:timers/promises";
-import { withFailCommand } from "../../world/fail-point.ts";
-import { waitFor } from "../../world/waits.ts";
+import { withFailCommand } from "#harness/fail-point";
+import { waitFor } from "#harness/waits";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

@@ -3,7 +3,7 @@
  * killed, and RabbitMQ is restarted.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import type { Lab } from "../lib/lab.ts";
 import {

@@ -4,8 +4,8 @@
  */
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
-import { CHANGE_STREAM_COMMANDS, withFailCommand } from "../../world/fail-point.ts";
-import { waitFor } from "../../world/waits.ts";
+import { CHANGE_STREAM_COMMANDS, withFailCommand } from "#harness/fail-point";
+import { waitFor } from "#harness/waits";
 import type { Lab } from "../lib/lab.ts";
 import { assertNoDeadLetters, findLongestGap, readEffectTimes } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

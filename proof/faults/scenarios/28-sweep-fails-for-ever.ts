@@ -4,7 +4,7 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { OUTBOX } from "#backbone/operations";
-import { withFailCommand } from "../../world/fail-point.ts";
+import { withFailCommand } from "#harness/fail-point";
 import {
   assertNoDeadLetters,
   findLongestGap,

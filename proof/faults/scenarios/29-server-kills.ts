@@ -4,10 +4,10 @@
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { npmStart, type StartedProcess } from "../../world/npm-start.ts";
-import { Rest } from "../../world/product.ts";
-import { sendSignal } from "../../world/signals.ts";
-import { waitFor } from "../../world/waits.ts";
+import { npmStart, type StartedProcess } from "#harness/npm-start";
+import { Rest } from "#harness/product";
+import { sendSignal } from "#harness/signals";
+import { waitFor } from "#harness/waits";
 import { createFixture } from "../lib/fixture.ts";
 import { ADMIN_PASSWORD, type Lab } from "../lib/lab.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -2,7 +2,7 @@
  * The relay sends as many unconfirmed messages as it may over a 64 kB/s link. It must not mistake the slow RabbitMQ for
  * a dead one and send them again.
  */
-import { TcpProxy } from "../../world/proxy.ts";
+import { TcpProxy } from "#harness/proxy";
 import { waitUntilPublished } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -3,7 +3,7 @@
  * a migration, or when a quota is exceeded.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertRetryAfterOn503,

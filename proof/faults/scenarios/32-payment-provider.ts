@@ -3,8 +3,8 @@
  * in between. Each booking must still be charged only once.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { CARD } from "../../world/paying.ts";
-import { waitFor } from "../../world/waits.ts";
+import { CARD } from "#harness/paying";
+import { waitFor } from "#harness/waits";
 import { withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -2,8 +2,9 @@
  * Payment webhooks arrive late, twice and in reverse order, and some are forged. Only the bookings that were really
  * paid may be confirmed.
  */
+
+import type { Body } from "#harness/product";
 import { Webhooks } from "../../../sandbox/webhooks.ts";
-import type { Body } from "../../world/product.ts";
 import { type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -5,8 +5,8 @@ import { execFileSync } from "node:child_process";
 import { copyFileSync, mkdirSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { INBOX } from "#backbone/operations";
-import { ROOT } from "../../world/root.ts";
-import { waitFor } from "../../world/waits.ts";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { scenario } from "../lib/scenario.ts";
 import { ECHO_EVENT, PROBE_EVENT } from "../probe/contracts.ts";
 

@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import type { MongoSet } from "../../world/mongo-set.ts";
-import { createUniquePrefix } from "../../world/servers.ts";
-import { type ShardedMongo, startShardedMongo } from "../../world/sharded-mongo.ts";
+import type { MongoSet } from "#harness/mongo-set";
+import { createUniquePrefix } from "#harness/servers";
+import { type ShardedMongo, startShardedMongo } from "#harness/sharded-mongo";
 import { TEST_NODE_SERVICES } from "../lib/lab.ts";
 import {
   assertNoDeadLetters,

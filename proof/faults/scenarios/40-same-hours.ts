@@ -2,7 +2,7 @@
  * Three nodes concurrently accept 200 offers for the same time slot of one tradesperson. Exactly one offer may be
  * booked and charged.
  */
-import { buildWorkSlot } from "../../world/market.ts";
+import { buildWorkSlot } from "#harness/market";
 import { withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 

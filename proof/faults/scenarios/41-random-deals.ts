@@ -1,6 +1,6 @@
 /** A customer and a tradesperson perform thousands of random marketplace actions concurrently, across three nodes. */
-import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
-import type { ApiResponse, Person, Rest } from "../../world/product.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
+import type { ApiResponse, Person, Rest } from "#harness/product";
 import { createRandom } from "../lib/chaos-plan.ts";
 import { expireUnpaidJobs, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -3,8 +3,8 @@
  * tradesperson is suspended while customers pay.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
-import { waitFor } from "../../world/waits.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
+import { waitFor } from "#harness/waits";
 import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";
 

@@ -2,9 +2,9 @@
  * The marketplace and billing services are killed at every step of a tradesperson's job. A retry or the restarted
  * process must complete each step.
  */
-import { buildOfferLines, buildWorkSlot } from "../../world/market.ts";
-import type { ApiResponse } from "../../world/product.ts";
-import { waitFor } from "../../world/waits.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
+import type { ApiResponse } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { expireUnpaidJobs, type RunningProduct, withProduct } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";

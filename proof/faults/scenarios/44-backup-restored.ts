@@ -4,10 +4,10 @@
  */
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
-import { dropDatabases } from "../../world/databases.ts";
-import { runOperatorCommand } from "../../world/operate.ts";
-import { allServices, Rest } from "../../world/product.ts";
-import { waitFor } from "../../world/waits.ts";
+import { dropDatabases } from "#harness/databases";
+import { runOperatorCommand } from "#harness/operate";
+import { allServices, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -6,12 +6,12 @@
 import { join } from "node:path";
 import { inspect } from "node:util";
 import { newId } from "#backbone/basics";
-import { MongoSet } from "../../world/mongo-set.ts";
-import { buildSandboxSettings } from "../../world/paying.ts";
-import { type ApiResponse, allServices, Rest } from "../../world/product.ts";
-import { TcpProxy } from "../../world/proxy.ts";
-import { createTicketJourney } from "../../world/ticket-journey.ts";
-import { waitFor, withDeadline } from "../../world/waits.ts";
+import { MongoSet } from "#harness/mongo-set";
+import { buildSandboxSettings } from "#harness/paying";
+import { type ApiResponse, allServices, Rest } from "#harness/product";
+import { TcpProxy } from "#harness/proxy";
+import { createTicketJourney } from "#harness/ticket-journey";
+import { waitFor, withDeadline } from "#harness/waits";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
 import type { Lab } from "../lib/lab.ts";

@@ -5,6 +5,9 @@
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter, OUTBOX } from "#backbone/operations";
+import { buildOpenDeadLetter } from "#harness/dead-letters";
+import { readMemorySettings } from "#harness/deployed";
+import { waitFor } from "#harness/waits";
 import {
   type AuditEntry,
   DEAD_LETTER_AUDIT,
@@ -13,9 +16,6 @@ import { findBulk } from "../../../mixins/operations/bulk/repository.ts";
 import type { BulkView } from "../../../mixins/operations/bulk/schemas.ts";
 import { toBulkView } from "../../../mixins/operations/bulk/views.ts";
 import { createAsk } from "../../../repl/command.ts";
-import { buildOpenDeadLetter } from "../../world/dead-letters.ts";
-import { readMemorySettings } from "../../world/deployed.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { Lab } from "../lib/lab.ts";
 import { watchMemory } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

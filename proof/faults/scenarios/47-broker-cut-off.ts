@@ -3,7 +3,7 @@
  * delivers nothing, so the consumers must move to another server.
  */
 import { setTimeout as delay } from "node:timers/promises";
-import { waitFor } from "../../world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { assertNoDeadLetters, findLongestGap, readEffectTimes } from "../lib/measure.ts";
 import { CLUSTER_PORTS } from "../partitions/broker.ts";
 import {

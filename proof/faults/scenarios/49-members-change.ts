@@ -4,9 +4,9 @@
  */
 import { join } from "node:path";
 import type { Health } from "#backbone/operations";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { runProgram } from "../../../cli/system/processes.ts";
-import { ROOT } from "../../world/root.ts";
-import { waitFor } from "../../world/waits.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";
 import { findLongestGap, readEffectTimes } from "../lib/measure.ts";
 import { readRecommendedSettings } from "../partitions/broker.ts";

@@ -3,11 +3,11 @@
  * while the network is partitioned in three ways.
  */
 import { setTimeout as delay } from "node:timers/promises";
+import type { Machine } from "#harness/machine";
+import { buildSandboxSettings, getWebhookUrl } from "#harness/paying";
+import { allServices, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { LeaseDoc } from "../../../mixins/relay/lease-rules.ts";
-import type { Machine } from "../../world/machine.ts";
-import { buildSandboxSettings, getWebhookUrl } from "../../world/paying.ts";
-import { allServices, Rest } from "../../world/product.ts";
-import { waitFor } from "../../world/waits.ts";
 import type { FaultNode } from "../lib/fault-node.ts";
 import { createFixture } from "../lib/fixture.ts";
 import { type Lab, TEST_NODE_SERVICES } from "../lib/lab.ts";

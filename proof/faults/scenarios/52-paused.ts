@@ -2,8 +2,9 @@
  * An operator pauses a consumer under load. The pause must survive a killed node and a killed RabbitMQ, and no event
  * may be lost.
  */
+
+import { waitFor } from "#harness/waits";
 import { buildOperatorMeta } from "../../../mixins/contracts/schema/checked-action.ts";
-import { waitFor } from "../../world/waits.ts";
 import { type Lab, RELAY_WITHOUT_SWEEPS } from "../lib/lab.ts";
 import { assertNoDeadLetters } from "../lib/measure.ts";
 import { scenario } from "../lib/scenario.ts";

@@ -2,16 +2,16 @@
 import { availableParallelism } from "node:os";
 import { mock } from "node:test";
 import { beforeEach, describe, expect, it } from "@jest/globals";
-import { MAX_SLOT_WAIT_MS } from "../../../mixins/util/process/background-slots.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import { MAX_SLOT_WAIT_MS } from "../../../mixins/util/process/background-slots.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

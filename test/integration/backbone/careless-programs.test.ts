@@ -8,7 +8,7 @@ import { expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { consumerMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
+import { testServers } from "#harness/servers";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const programsByOwner = new Map();

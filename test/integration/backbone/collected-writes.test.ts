@@ -5,10 +5,10 @@ import { type Document, MongoClient } from "mongodb";
 import { consumerMixin, type Tx } from "#backbone";
 import { isDuplicateKey } from "#backbone/support";
 import { isolate } from "#backbone/testing";
+import { withFailCommand } from "#harness/fail-point";
+import { testServers } from "#harness/servers";
 import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
 import { isInfrastructureFailure } from "../../../mixins/util/errors/failure.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 import { type Defer, setUp } from "../../support/fixtures/set-up.ts";
 
 interface Thing {

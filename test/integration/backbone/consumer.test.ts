@@ -3,8 +3,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
 import { Subscription } from "#backbone/operations";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { measureWithRetries, waitFor } from "../../../proof/world/waits.ts";
+import { withFailCommand } from "#harness/fail-point";
+import { measureWithRetries, waitFor } from "#harness/waits";
 import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";
 
 const {

@@ -2,15 +2,15 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp, { type Options } from "amqplib";
 import { newId } from "#backbone/basics";
-import type { ConsumingService } from "../../../mixins/consumer.mixin.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import type { ConsumingService } from "../../../mixins/consumer.mixin.ts";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
 import { analytics } from "../../../services/analytics/contract.ts";
 import { envelope } from "../../support/fixtures/consumer.ts";

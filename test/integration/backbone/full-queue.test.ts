@@ -3,7 +3,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
 import { DAY_S } from "#backbone/basics";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay(10_000);

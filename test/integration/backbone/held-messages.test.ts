@@ -2,9 +2,9 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { queueDepths } from "#backbone/operations";
+import { createVhost, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { createHeldMessageCounter } from "../../../mixins/amqp/held-messages.ts";
-import { createVhost, testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { amqpUrl, connection } = await setUp(async (defer) => {

@@ -2,8 +2,7 @@
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { HOUR_MS } from "#backbone/basics";
 import { INBOX, type InboxEntry } from "#backbone/operations";
-import { readPublicationTimes } from "../../../mixins/outbox/receipts.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
@@ -13,8 +12,9 @@ import {
   type ProbeHandle,
   type ProbePayload,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import { readPublicationTimes } from "../../../mixins/outbox/receipts.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 

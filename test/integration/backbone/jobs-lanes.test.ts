@@ -4,14 +4,14 @@ import type { JobKind, PoolOptions } from "#backbone";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { RateGate } from "#backbone/support";
-import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { toolsFor } from "../../support/tools.ts";
 

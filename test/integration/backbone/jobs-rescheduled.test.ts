@@ -1,7 +1,7 @@
 /** Tests that a job that is rescheduled while it runs starts again after that run, never concurrently. */
 import { expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { jobs, effects, store, runner, schedule } = await setUpJobs();

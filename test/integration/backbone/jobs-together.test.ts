@@ -4,8 +4,8 @@ import { beforeEach, describe, expect, it } from "@jest/globals";
 import type { JobKind } from "#backbone";
 import { newId } from "#backbone/basics";
 import type { JobDoc } from "#backbone/operations";
-import type { LooseTx } from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { LooseTx } from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import { type Data, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { jobs, effects, store, runner } = await setUpJobs();

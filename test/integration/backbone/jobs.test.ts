@@ -3,10 +3,10 @@
 import { expect, it } from "@jest/globals";
 import { MongoServerError } from "mongodb";
 import { UnavailableError } from "#backbone/basics";
+import { waitFor } from "#harness/waits";
 import { unavailablePauseMs } from "../../../mixins/jobs/job.ts";
 import { POLL_MS } from "../../../mixins/jobs/pool.ts";
 import { rethrowFromBackbone } from "../../../mixins/util/errors/origin.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { kind, settles, setUpJobs } from "../../support/fixtures/jobs.ts";
 
 const { clock, jobs, effects, store, runner, schedule } = await setUpJobs();

@@ -3,9 +3,9 @@ import { request } from "node:http";
 import { hostname, networkInterfaces, userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
 import type { MetricName } from "#backbone/support";
+import { createProductWorld, startProduct } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { findFreePort } from "../../../cli/system/ports.ts";
-import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { port, metrics, rest } = await setUp(async (defer) => {

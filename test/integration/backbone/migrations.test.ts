@@ -1,12 +1,12 @@
 /** Tests versioned migrations, which one node runs while it holds a lease, on a real MongoDB. */
 import { afterEach, describe, expect, it } from "@jest/globals";
 import { type Migration, Migrations } from "#backbone/support";
+import { createWorld } from "#harness/cluster";
+import { defineConsumerContract } from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import { domainOf, fewestMigrations } from "#shared/domain/domain";
 import { createTransporter } from "#shared/node/transporter";
 import { MIGRATIONS, type MigrationState } from "../../../mixins/mongo/migrations.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { defineConsumerContract } from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const nodes: Migrations[] = [];

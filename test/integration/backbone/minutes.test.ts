@@ -3,6 +3,7 @@
  */
 import { afterAll, beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { createUniquePrefix, testServers } from "#harness/servers";
 import { API_REQUESTS, buildMetricOptions } from "#shared/metrics/app-metrics";
 import {
   ensureMinuteIndexes,
@@ -10,7 +11,6 @@ import {
   minuteMetrics,
 } from "#shared/metrics/minute-recorder";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import { viewMinute } from "../../../services/ops/minutes.ts";
 
 const toDate = (time: string): Date => new Date(`2026-03-01T12:${time}.000Z`);

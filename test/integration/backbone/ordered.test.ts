@@ -4,14 +4,14 @@ import amqp from "amqplib";
 import type { ServiceBroker } from "moleculer";
 import { newId, UnavailableError } from "#backbone/basics";
 import { HEADER } from "#backbone/operations";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 /** The number of aggregates is odd, so that two alternating nodes both get events of each. */

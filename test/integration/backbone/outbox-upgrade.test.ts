@@ -2,20 +2,20 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
-import { getRetentionSettings } from "#shared/node/backbone";
-import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { countPendingRows } from "../../../mixins/outbox/waiting-rows.ts";
-import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { arePublished } from "../../../proof/world/outbox.ts";
+import { createWorld } from "#harness/cluster";
+import { arePublished } from "#harness/outbox";
 import {
   buildHandlers,
   createConsumerService,
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import { getRetentionSettings } from "#shared/node/backbone";
+import type { OutboxRow } from "../../../mixins/outbox/row.ts";
+import { countPendingRows } from "../../../mixins/outbox/waiting-rows.ts";
+import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -2,18 +2,18 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
-import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
-import type { Relay } from "../../../mixins/relay/relay.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { arePublished, listUnpublishedIds } from "../../../proof/world/outbox.ts";
+import { createWorld } from "#harness/cluster";
+import { arePublished, listUnpublishedIds } from "#harness/outbox";
 import {
   buildHandlers,
   createConsumerService,
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
+import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
+import type { Relay } from "../../../mixins/relay/relay.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

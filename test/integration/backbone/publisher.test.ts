@@ -2,16 +2,13 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { buildTopology, EventConnection } from "#backbone/operations";
+import { defineConsumerContract, producerContract } from "#harness/probe-domain";
+import { TcpProxy } from "#harness/proxy";
+import { createVhost } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { createRegistry } from "#shared/domain/registry";
 import { ConfirmedPublisher, type Outcome } from "../../../mixins/amqp/publisher.ts";
 import { assertTopology, TopologyMismatchError } from "../../../mixins/amqp/topology.ts";
-import {
-  defineConsumerContract,
-  producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { createVhost } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const silent = { info: () => {}, warn: () => {} };

@@ -2,14 +2,14 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, it } from "@jest/globals";
-import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { listUnpublishedIds } from "#harness/outbox";
+import { TcpProxy } from "#harness/proxy";
+import { waitFor } from "#harness/waits";
 import { databaseOf, many, openLab } from "../../support/fixtures/relay.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { lab, proxy } = await setUp(async (defer) => {
-  const { testServers } = await import("../../../proof/world/servers.ts");
+  const { testServers } = await import("#harness/servers");
   const proxy = await TcpProxy.to(testServers().amqpUrl, 5672);
   defer(() => proxy.close());
   const lab = await openLab((world) => proxy.through(world.env.AMQP_URL));

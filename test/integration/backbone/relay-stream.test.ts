@@ -6,14 +6,11 @@
 import { describe, expect, it } from "@jest/globals";
 import { Timestamp } from "mongodb";
 import { newId } from "#backbone/basics";
+import { CHANGE_STREAM_COMMANDS, withFailCommand } from "#harness/fail-point";
+import { listUnpublishedIds } from "#harness/outbox";
+import { waitFor } from "#harness/waits";
 import { RECEIPTS, type Receipt } from "../../../mixins/outbox/receipts.ts";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
-import {
-  CHANGE_STREAM_COMMANDS,
-  withFailCommand,
-} from "../../../proof/world/fail-point.ts";
-import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 const { lab, isHolder, published } = await setUpRelay();

@@ -5,10 +5,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { measureWithRetries, waitFor } from "#harness/waits";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { ReceiptWriter } from "../../../mixins/relay/receipt-writer.ts";
-import { measureWithRetries, waitFor } from "../../../proof/world/waits.ts";
 import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 
 /** The duration of the relay's lease. It is short, because these tests let the lease expire. */

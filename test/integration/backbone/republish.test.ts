@@ -6,13 +6,13 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { buildTopology, inboxKey } from "#backbone/operations";
+import { waitFor } from "#harness/waits";
 import { createRegistry } from "#shared/domain/registry";
 import {
   OUTBOX_AUDIT,
   type OutboxAuditEntry,
 } from "../../../mixins/outbox/failed-rows.ts";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import {
   ADMIN,
   contracts,

@@ -2,16 +2,16 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { settled } from "#backbone/testing";
-import { JobRunner } from "../../../mixins/jobs/runner.ts";
-import { createTestClock } from "../../../proof/world/clock.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createTestClock } from "#harness/clock";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
+} from "#harness/probe-domain";
+import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { envelope } from "../../support/fixtures/consumer.ts";

@@ -1,12 +1,12 @@
 /** Tests that every read of a service's database gets a time limit, even if the calling code sets none. */
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { TcpProxy } from "#harness/proxy";
+import { createUniquePrefix, testServers } from "#harness/servers";
 import { MAX_TIME_MS } from "../../../mixins/mongo/client.ts";
 import { withTimedReads } from "../../../mixins/mongo/timed-reads.ts";
 import { Lease } from "../../../mixins/relay/lease.ts";
 import { isServerUnreachable } from "../../../mixins/util/errors/failure.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 
 describe("default time limit of database reads", () => {
   const client = new MongoClient(testServers().mongoUrl, { monitorCommands: true });

@@ -3,11 +3,11 @@ import { setImmediate } from "node:timers/promises";
 import { beforeEach, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { JOBS, type JobDoc } from "#backbone/operations";
+import { createWorld } from "#harness/cluster";
+import { testServers } from "#harness/servers";
 import { createIdLoader } from "#shared/mongo/by-id";
 import { claimJobs, releaseJob } from "../../../mixins/jobs/job.ts";
 import { DEFAULT_LANE } from "../../../mixins/outbox/job-row.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 interface Thing {

@@ -5,16 +5,12 @@ import Type from "typebox";
 import { onTogether } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { OUTBOX } from "#backbone/operations";
+import { createWorld } from "#harness/cluster";
+import { type LooseTx, type ProbePayload, producerContract } from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import { defineContract, type EventName, event } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
 import type { OutboxRow } from "../../../mixins/outbox/row.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import {
-  type LooseTx,
-  type ProbePayload,
-  producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const LINGER_MS = 300;

@@ -8,16 +8,12 @@ import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
 import { buildQueueSpecs, buildTopology, PARKED_QUEUE } from "#backbone/operations";
+import { ROOT } from "#harness/root";
+import { callManagementApi, createVhost, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { createRegistry } from "#shared/domain/registry";
 import { backboneMiddlewares } from "#shared/node/backbone";
 import { assertTopology, describeQueueUpgrade } from "../../../mixins/amqp/topology.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import {
-  callManagementApi,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -1,7 +1,7 @@
 /** Tests the spans that an OpenTelemetry collector receives for an event on its way from publisher to consumer. */
 import { describe, expect, it } from "@jest/globals";
 import { HOUR_MS, newId } from "#backbone/basics";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
@@ -9,8 +9,8 @@ import {
   defineConsumerContract,
   type LooseTx,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import relay from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { Collector, type ReceivedSpan } from "../../support/peers/collector.ts";

@@ -5,9 +5,9 @@ import { MongoClient } from "mongodb";
 import { CommitUnknownError, outboxMixin, TransactionEndedError } from "#backbone";
 import { isTransient, matching, readTogether } from "#backbone/support";
 import { isolate } from "#backbone/testing";
+import { withFailCommand } from "#harness/fail-point";
+import { testServers } from "#harness/servers";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const appName = `runner-${crypto.randomUUID()}`;

@@ -5,6 +5,7 @@ import Type from "typebox";
 import type { EventHandler } from "#backbone";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
+import { createWorld } from "#harness/cluster";
 import {
   type Contract,
   defineContract,
@@ -14,7 +15,6 @@ import {
   versionedEvent,
 } from "#shared/contract";
 import { domainOf } from "#shared/domain/domain";
-import { createWorld } from "../../../proof/world/cluster.ts";
 import { relay } from "../../../services/relay/contract.ts";
 import relayService from "../../../services/relay/relay.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -1,7 +1,7 @@
 /** Tests what a payer's browser receives when it confirms a payment and billing uses Stripe. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { createWorld } from "../../../proof/world/cluster.ts";
+import { createWorld } from "#harness/cluster";
 import billing from "../../../services/billing/billing.service.ts";
 import { newPayment } from "../../../services/billing/card-payments/model.ts";
 import { payments } from "../../../services/billing/card-payments/repository.ts";

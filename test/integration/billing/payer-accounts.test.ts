@@ -6,12 +6,9 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import {
-  findAccountFaults,
-  loadLedgerAccounts,
-} from "../../../proof/world/payer-accounts.ts";
-import { testServers } from "../../../proof/world/servers.ts";
+import { createWorld } from "#harness/cluster";
+import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
+import { testServers } from "#harness/servers";
 import { transfers } from "../../../services/billing/bank-files/repository.ts";
 import { TransferBooker } from "../../../services/billing/bank-matching/transfer-booker.ts";
 import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts";

@@ -3,8 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { inTransaction } from "#backbone/operations";
+import { createWorld } from "#harness/cluster";
 import { createRegistry } from "#shared/domain/registry";
-import { createWorld } from "../../../proof/world/cluster.ts";
 import { bank, revenue } from "../../../services/billing/ledger/accounts.ts";
 import { BALANCES } from "../../../services/billing/ledger/balances.ts";
 import {

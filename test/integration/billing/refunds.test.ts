@@ -2,10 +2,10 @@
 import { describe, expect, it, jest } from "@jest/globals";
 import type { ServiceBroker } from "moleculer";
 import { newId } from "#backbone/basics";
+import { createWorld } from "#harness/cluster";
+import { buildSandboxSettings, SANDBOX_SECRET } from "#harness/paying";
+import { waitFor } from "#harness/waits";
 import type { Actor } from "#shared/actor";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { buildSandboxSettings, SANDBOX_SECRET } from "../../../proof/world/paying.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { startSandbox } from "../../../sandbox/server.ts";
 import billing from "../../../services/billing/billing.service.ts";
 import {

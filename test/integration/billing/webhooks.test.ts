@@ -3,8 +3,8 @@ import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
 import { inTransaction, OUTBOX } from "#backbone/operations";
+import { createUniquePrefix, testServers } from "#harness/servers";
 import { createRegistry } from "#shared/domain/registry";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 import {
   ensureWebhookIndexes,
   storeWebhook,

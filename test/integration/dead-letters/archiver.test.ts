@@ -4,11 +4,11 @@ import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { ERASED, type ErasedDoc, erasePerson, isErased } from "#backbone/support";
+import { withFailCommand } from "#harness/fail-point";
+import { callManagementApi } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { MOVE_AFTER_DELIVERIES } from "../../../mixins/dead-letters/archiver.ts";
 import { checkErasedInTransaction } from "../../../mixins/outbox/erased-people.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { callManagementApi } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { type DeadLetterDetails, envelope } from "./lab.ts";
 

@@ -9,6 +9,8 @@ import Type from "typebox";
 import type { EventHandler } from "#backbone";
 import { newId } from "#backbone/basics";
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
+import { createWorld, type NodeOptions, type World } from "#harness/cluster";
+import { waitFor } from "#harness/waits";
 import type { Actor } from "#shared/actor";
 import {
   type Contract,
@@ -25,12 +27,6 @@ import {
   buildDeadLetterId,
   DEAD_LETTER_AUDIT,
 } from "../../../mixins/dead-letters/dead-letter.ts";
-import {
-  createWorld,
-  type NodeOptions,
-  type World,
-} from "../../../proof/world/cluster.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { ops } from "../../../services/ops/contract.ts";
 import opsService from "../../../services/ops/ops.service.ts";
 import { relay } from "../../../services/relay/contract.ts";

@@ -1,7 +1,7 @@
 /** Tests the replay of a single dead letter to its consumer. */
 import { beforeEach, describe, expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
 import type { DeadLetterResult } from "../../../mixins/dead-letters/action-schemas.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { envelope, startLab } from "./lab.ts";
 import { listAuditSteps, replay, show, waitUntilResolved } from "./steps.ts";

@@ -2,9 +2,9 @@
 import { describe, expect, it } from "@jest/globals";
 import type { ServiceSchema } from "moleculer";
 import Type from "typebox";
+import { getGatewayUrl } from "#harness/cluster";
+import { waitFor } from "#harness/waits";
 import { action, defineContract } from "#shared/contract";
-import { getGatewayUrl } from "../../../proof/world/cluster.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import gateway from "../../../services/gateway/gateway.service.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { admin, envelope, startLab } from "./lab.ts";

@@ -1,7 +1,7 @@
 /** Helpers for the operator's steps in the dead-letter tests, most of which call the `ops` service. */
 import { DEAD_LETTERS, type DeadLetter } from "#backbone/operations";
-import { buildOpenDeadLetter } from "../../../proof/world/dead-letters.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { buildOpenDeadLetter } from "#harness/dead-letters";
+import { waitFor } from "#harness/waits";
 import { type DeadLetterDetails, envelope, type Lab } from "./lab.ts";
 
 export const listAuditSteps = async (lab: Lab, id: string) =>

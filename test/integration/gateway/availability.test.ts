@@ -5,8 +5,8 @@ import { request } from "node:http";
 import { connect } from "node:net";
 import { describe, expect, it, jest } from "@jest/globals";
 import { RateLimitedError } from "#backbone/basics";
-import { getGatewayUrl } from "../../../proof/world/cluster.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { getGatewayUrl } from "#harness/cluster";
+import { waitFor } from "#harness/waits";
 import {
   type CounterDoc,
   RateLimiter,

@@ -1,14 +1,14 @@
 /** Tests the REST routes for the event log and an event's history, with the real relay, RabbitMQ and consumers. */
 import { describe, expect, it } from "@jest/globals";
-import { createWorld, getGatewayUrl } from "../../../proof/world/cluster.ts";
+import { createWorld, getGatewayUrl } from "#harness/cluster";
 import {
   buildHandlers,
   createConsumerService,
   createProducerService,
   defineConsumerContract,
   producerContract,
-} from "../../../proof/world/probe-domain.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+} from "#harness/probe-domain";
+import { waitFor } from "#harness/waits";
 import analyticsService from "../../../services/analytics/analytics.service.ts";
 import { analytics } from "../../../services/analytics/contract.ts";
 import { relay as relayContract } from "../../../services/relay/contract.ts";

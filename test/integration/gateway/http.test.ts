@@ -1,7 +1,7 @@
 /** Tests the gateway's HTTP behaviour: responses, headers, access, CORS, and errors from local and remote services. */
 
 import { describe, expect, it } from "@jest/globals";
-import { getGatewayUrl } from "../../../proof/world/cluster.ts";
+import { getGatewayUrl } from "#harness/cluster";
 import {
   bodyOf,
   contracts,

@@ -6,8 +6,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { decodeProtectedHeader } from "jose";
 import type { Db } from "mongodb";
-import type { Person } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { Person } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { Keyring } from "../../../services/iam/sessions/keys.ts";
 import {
   forgeries,

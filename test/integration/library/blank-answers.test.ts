@@ -2,12 +2,12 @@
 import { expect, it, jest } from "@jest/globals";
 import { idempotencyMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
+import { testServers } from "#harness/servers";
 import { answerCollection, ERASED_ANSWER } from "../../../mixins/idempotency/answer.ts";
 import {
   blankAnswersWith,
   eraseAnswers,
 } from "../../../mixins/idempotency/blank-answers.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();

@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
 import { ObjectId } from "mongodb";
 import { idempotencyKeys, idempotencyMixin, jobsMixin } from "#backbone";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -7,7 +7,7 @@ import { expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin } from "#backbone";
 import { erasePerson } from "#backbone/support";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

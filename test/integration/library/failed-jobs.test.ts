@@ -8,13 +8,13 @@ import Type from "typebox";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { replCommands } from "#backbone/repl";
+import { waitFor } from "#harness/waits";
 import { archiveBatch } from "../../../mixins/dead-letters/archive-batch.ts";
 import { LetterClosed, rejectIfClosed } from "../../../mixins/dead-letters/closed.ts";
 import { DeadLetterOperations } from "../../../mixins/dead-letters/operations.ts";
 import { FAILED_JOBS } from "../../../mixins/jobs/failed-jobs.ts";
 import { JobRunner } from "../../../mixins/jobs/runner.ts";
 import { newId } from "../../../mixins/util/values/ids.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

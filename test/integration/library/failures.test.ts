@@ -4,9 +4,9 @@ import { describe, expect, it } from "@jest/globals";
 import { Errors } from "moleculer";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
+import { withFailCommand } from "#harness/fail-point";
+import { waitFor } from "#harness/waits";
 import { findFreePort } from "../../../cli/system/ports.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

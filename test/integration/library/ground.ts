@@ -6,14 +6,9 @@ import { ServiceBroker } from "moleculer";
 import { MongoClient } from "mongodb";
 import { backbone } from "#backbone";
 import { settled } from "#backbone/testing";
-import { createResources } from "../../../proof/world/ground.ts";
-import { testServers } from "../../../proof/world/servers.ts";
-import {
-  createWhenSettled,
-  DEADLINE_MS,
-  LONG_LEASE_MS,
-  waitFor,
-} from "../../../proof/world/waits.ts";
+import { createResources } from "#harness/ground";
+import { testServers } from "#harness/servers";
+import { createWhenSettled, DEADLINE_MS, LONG_LEASE_MS, waitFor } from "#harness/waits";
 
 /**
  * Reserves databases and a vhost for one test or file, and returns helpers that start brokers on them. `all` reads the

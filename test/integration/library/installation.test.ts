@@ -5,7 +5,7 @@
 import { describe, expect, it } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { jobsMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
-import { withDeadline } from "../../../proof/world/waits.ts";
+import { withDeadline } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

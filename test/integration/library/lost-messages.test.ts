@@ -3,7 +3,7 @@ import { expect, it, jest } from "@jest/globals";
 import amqp from "amqplib";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

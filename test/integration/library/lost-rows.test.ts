@@ -9,8 +9,8 @@ import { beforeEach, expect, it, jest } from "@jest/globals";
 import { MongoClient, ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
+import { testServers } from "#harness/servers";
 import { refreshCatalog } from "../../../mixins/mongo/catalog.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const commands = [];

@@ -9,7 +9,7 @@ import {
   outboxMixin,
   untilDone,
 } from "#backbone";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

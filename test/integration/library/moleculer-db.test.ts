@@ -7,8 +7,8 @@ import { consumerMixin, idempotencyMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { OutboxAdapter } from "#backbone/db";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -3,8 +3,8 @@ import { expect, it } from "@jest/globals";
 import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
 import { queueDepths } from "#backbone/operations";
+import { waitFor } from "#harness/waits";
 import { omittedServicesMiddleware } from "#shared/installation/middleware";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

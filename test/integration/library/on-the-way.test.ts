@@ -7,9 +7,9 @@ import { Long, ObjectId } from "mongodb";
 import Type from "typebox";
 import { backbone, consumerMixin, outboxMixin } from "#backbone";
 import { defineContract, olderVersion, versionedEvent } from "#backbone/contracts";
+import { callManagementApi, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { createRegistry } from "../../../mixins/contracts/registry.ts";
-import { callManagementApi, testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -3,7 +3,7 @@ import { expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";

@@ -3,8 +3,8 @@ import { expect, it } from "@jest/globals";
 import ApiGateway from "moleculer-web";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { consoleRoute, operationsService } from "#backbone/operations";
-import { testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -5,7 +5,7 @@ import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { UnavailableError } from "#backbone/basics";
 import { checkHealth } from "#backbone/operations";
 import { settled } from "#backbone/testing";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

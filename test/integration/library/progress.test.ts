@@ -7,9 +7,9 @@ import { expect, it } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { checkHealth } from "#backbone/operations";
 import { RateGate } from "#backbone/support";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { withFailCommand } from "#harness/fail-point";
+import { testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -8,7 +8,7 @@ import { ObjectId } from "mongodb";
 import Type from "typebox";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { defineContract, event } from "#backbone/contracts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

@@ -1,9 +1,9 @@
 /** Tests that every wait for RabbitMQ has an end, and that a node without RabbitMQ blocks no other node. */
 import { expect, it } from "@jest/globals";
 import { consumerMixin } from "#backbone";
+import { TcpProxy } from "#harness/proxy";
+import { waitFor } from "#harness/waits";
 import { EventConnection } from "../../../mixins/amqp/connection.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

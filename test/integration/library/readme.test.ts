@@ -5,8 +5,8 @@ import { format } from "node:util";
 import { expect, it } from "@jest/globals";
 import * as moleculer from "moleculer";
 import { settled } from "#backbone/testing";
+import { ROOT } from "#harness/root";
 import * as library from "../../../mixins/index.ts";
-import { ROOT } from "../../../proof/world/root.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

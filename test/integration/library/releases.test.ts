@@ -4,8 +4,8 @@ import { consumerMixin, outboxMixin } from "#backbone";
 import { HOUR_MS, newId } from "#backbone/basics";
 import { event } from "#backbone/contracts";
 import type { InboxEntry } from "#backbone/operations";
+import { waitFor } from "#harness/waits";
 import { findProcessedIds } from "../../../mixins/idempotency/inbox.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

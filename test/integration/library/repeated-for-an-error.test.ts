@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, it, jest } from "@jest/globals";
 import { MongoBulkWriteError, MongoServerError } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
+import { testServers } from "#harness/servers";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const notify = jest.fn();

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "@jest/globals";
 import { consumerMixin, outboxMixin } from "#backbone";
 import { replCommands } from "#backbone/repl";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround, waitForDeadLetter } from "./ground.ts";
 

@@ -3,7 +3,7 @@ import { Readable } from "node:stream";
 import { expect, it, jest } from "@jest/globals";
 import { consumerMixin, idempotencyMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
+import { testServers } from "#harness/servers";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const NO_RETRY = { retry: false };

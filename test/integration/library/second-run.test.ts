@@ -8,7 +8,7 @@ import { ServiceBroker } from "moleculer";
 import { ObjectId } from "mongodb";
 import { outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
+import { testServers } from "#harness/servers";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const { mongoUrl } = testServers();

@@ -10,9 +10,9 @@ import { pathToFileURL } from "node:url";
 import { expect, it } from "@jest/globals";
 import * as today from "#backbone";
 import { checkHealth } from "#backbone/operations";
-import { COMMITS } from "../../../proof/world/releases.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { COMMITS } from "#harness/releases";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

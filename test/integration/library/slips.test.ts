@@ -2,7 +2,7 @@
 import { describe, expect, it, jest } from "@jest/globals";
 import { ObjectId } from "mongodb";
 import { consumerMixin, jobsMixin } from "#backbone";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

@@ -4,10 +4,10 @@ import { connect, createServer } from "node:net";
 import { describe, expect, it } from "@jest/globals";
 import { backbone, jobsMixin, untilDone } from "#backbone";
 import { EventConnection } from "#backbone/operations";
+import { withFailCommand } from "#harness/fail-point";
+import { TcpProxy } from "#harness/proxy";
+import { waitFor } from "#harness/waits";
 import { claimPort } from "../../../cli/system/ports.ts";
-import { withFailCommand } from "../../../proof/world/fail-point.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 import { libraryGround } from "./ground.ts";
 

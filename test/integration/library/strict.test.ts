@@ -2,7 +2,7 @@
 import { describe, expect, it, jest } from "@jest/globals";
 import { consumerMixin, jobsMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
-import { testServers } from "../../../proof/world/servers.ts";
+import { testServers } from "#harness/servers";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const { mongoUrl } = testServers();

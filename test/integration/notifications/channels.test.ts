@@ -5,8 +5,8 @@
 
 import { describe, expect, it, jest } from "@jest/globals";
 import { MongoClient } from "mongodb";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { waitFor } from "#harness/waits";
 import type { Message } from "../../../services/notifications/channels/channel.ts";
 import { embeddedSender } from "../../../services/notifications/channels/embedded.ts";
 import {

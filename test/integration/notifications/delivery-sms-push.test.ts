@@ -2,8 +2,8 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { publishEvents } from "../../../proof/world/crowd.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { publishEvents } from "#harness/crowd";
+import { waitFor } from "#harness/waits";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";
 import type { Browser } from "../../support/peers/push.ts";
 

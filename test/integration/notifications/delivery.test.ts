@@ -3,12 +3,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import {
-  publishEvents,
-  publishMoveIns,
-  publishNewUsers,
-} from "../../../proof/world/crowd.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { publishEvents, publishMoveIns, publishNewUsers } from "#harness/crowd";
+import { waitFor } from "#harness/waits";
 import type { NotificationDoc } from "../../../services/notifications/model.ts";
 import { findJobs } from "../../support/find-jobs.ts";
 import { PER_SECOND, setUpDelivery } from "../../support/fixtures/delivery.ts";

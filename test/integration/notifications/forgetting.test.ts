@@ -5,12 +5,8 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import {
-  type FakeUser,
-  publishEvents,
-  publishNewUsers,
-} from "../../../proof/world/crowd.ts";
+import { createWorld } from "#harness/cluster";
+import { type FakeUser, publishEvents, publishNewUsers } from "#harness/crowd";
 import { contracts } from "../../../services/contracts.ts";
 import { recordOutcome } from "../../../services/notifications/delivery/outcomes.ts";
 import type {

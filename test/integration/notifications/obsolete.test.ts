@@ -5,13 +5,13 @@
 
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { insertJobs } from "../../../mixins/outbox/job-row.ts";
 import {
   type FakeUser,
   publishEvents,
   publishMoveIns,
   publishNewUsers,
-} from "../../../proof/world/crowd.ts";
+} from "#harness/crowd";
+import { insertJobs } from "../../../mixins/outbox/job-row.ts";
 import type { ResidentDoc } from "../../../services/notifications/directory/directory.ts";
 import {
   BROADCAST_JOB_KIND,

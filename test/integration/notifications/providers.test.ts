@@ -4,8 +4,8 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, HOUR_MS, MINUTE_MS, newId } from "#backbone/basics";
-import { createTestClock } from "../../../proof/world/clock.ts";
-import type { FakeUser } from "../../../proof/world/crowd.ts";
+import { createTestClock } from "#harness/clock";
+import type { FakeUser } from "#harness/crowd";
 import { setUpDelivery } from "../../support/fixtures/delivery.ts";
 import type { Sms, SmsOutcome } from "../../support/peers/twilio.ts";
 

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { userInfo } from "node:os";
 import { describe, expect, it } from "@jest/globals";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { COLUMNS, setUpRepl, widest } from "../../support/fixtures/repl.ts";
 
 const { known, type, paste, tab, json } = await setUpRepl();

@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { JOBS, type JobDoc } from "#backbone/operations";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { publishEvents } from "../../../proof/world/crowd.ts";
+import { createWorld } from "#harness/cluster";
+import { publishEvents } from "#harness/crowd";
 import { contracts } from "../../../services/contracts.ts";
 import relay from "../../../services/relay/relay.service.ts";
 import { documentCollection } from "../../../services/search/generation.ts";

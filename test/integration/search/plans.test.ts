@@ -1,7 +1,7 @@
 /** Tests MongoDB's query plans for searches: they use an index, need no sort, and start with the rarest word. */
 import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "#harness/cluster";
 import type { Actor } from "#shared/actor";
-import { createWorld } from "../../../proof/world/cluster.ts";
 import { buildSearchAccess, type SearchAccess } from "../../../services/search/access.ts";
 import { loadHitTexts } from "../../../services/search/candidates.ts";
 import { find } from "../../../services/search/find.ts";

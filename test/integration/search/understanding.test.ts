@@ -5,8 +5,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { ROOT } from "../../../proof/world/root.ts";
+import { createWorld } from "#harness/cluster";
+import { ROOT } from "#harness/root";
 import { answerQuestion } from "../../../services/ai/answering.ts";
 import { find } from "../../../services/search/find.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";

@@ -4,9 +4,9 @@
  */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
+import { createWorld } from "#harness/cluster";
 import type { Actor } from "#shared/actor";
 import { DEFAULT_HOURS } from "#shared/business-time";
-import { createWorld } from "../../../proof/world/cluster.ts";
 import { buildDeskFields } from "../../../services/tickets/desk/desk.ts";
 import { pageOfTickets } from "../../../services/tickets/desk/page.ts";
 import { buildDeskQuery } from "../../../services/tickets/desk/query.ts";

@@ -1,5 +1,5 @@
 /** A model of who has which role in one building, and of the rights that follow. It shares no code with the product. */
-import type { Person } from "../../../proof/world/product.ts";
+import type { Person } from "#harness/product";
 
 export type Role = "manager" | "staff" | "provider";
 

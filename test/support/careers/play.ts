@@ -5,8 +5,8 @@
 import { expect } from "@jest/globals";
 import fc from "fast-check";
 import { DateTime } from "luxon";
-import { seedFees } from "../../../proof/world/fee-house.ts";
-import type { Body, Person } from "../../../proof/world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import type { Body, Person } from "#harness/product";
 import { openProduct } from "../fixtures/product.ts";
 import type { Defer } from "../fixtures/set-up.ts";
 import { computeExpectedRights, type House, isStaff, type Member } from "./model.ts";

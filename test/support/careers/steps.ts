@@ -4,8 +4,8 @@
  */
 import { expect } from "@jest/globals";
 import { DateTime } from "luxon";
-import { buildOfferLines, buildWorkSlot } from "../../../proof/world/market.ts";
-import type { Body, Person } from "../../../proof/world/product.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
+import type { Body, Person } from "#harness/product";
 import {
   type House,
   isManager,

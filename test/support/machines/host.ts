@@ -6,8 +6,8 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { buildMachineCommand, type Machine } from "#harness/machine";
 import { runProgram } from "../../../cli/system/processes.ts";
-import { buildMachineCommand, type Machine } from "../../../proof/world/machine.ts";
 
 const COMMAND_MS = 600_000;
 

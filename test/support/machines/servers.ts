@@ -4,9 +4,9 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { setDefaultCACertificates } from "node:tls";
+import { waitFor } from "#harness/waits";
 import { isListening } from "../../../cli/system/ports.ts";
 import { startServer } from "../../../cli/system/processes.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { ensureTool } from "../../../scripts/testing/tools.ts";
 
 const CONNECT_TIMEOUT_MS = 3_000;

@@ -5,8 +5,8 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { MongoClient } from "mongodb";
 import { matches } from "#backbone/support";
-import type { Rest } from "../../../proof/world/product.ts";
-import { withDeadline } from "../../../proof/world/waits.ts";
+import type { Rest } from "#harness/product";
+import { withDeadline } from "#harness/waits";
 import { contracts } from "../../../services/contracts.ts";
 import { until } from "./servers.ts";
 

@@ -1,9 +1,9 @@
 /** An installation that runs generated programs, and returns all data that they have stored. */
 import { Mongoose } from "mongoose";
 import { backbone, consumerMixin, jobsMixin, outboxMixin } from "#backbone";
+import { DEADLINE_MS, waitFor } from "#harness/waits";
 import { mongooseTransactions } from "../../../mixins/entries/mongoose.ts";
 import { JOBS } from "../../../mixins/outbox/job-row.ts";
-import { DEADLINE_MS, waitFor } from "../../../proof/world/waits.ts";
 import { libraryGround } from "../../integration/library/ground.ts";
 import { findTenant } from "./expected.ts";
 import { STEPS, tenants } from "./steps.ts";

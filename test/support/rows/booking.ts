@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: resources, bookings, series, waiting lists and calendar feeds. */
 
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import { PNG } from "../../../proof/world/product.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import { PNG } from "#harness/product";
 import {
   building,
   failingWith,

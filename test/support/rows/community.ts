@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: posts, notices, moderation and conversations. */
 
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "#harness/matrix";
 import {
   idOf,
   MANAGER,

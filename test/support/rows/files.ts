@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: files of content and of tickets. */
 
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import { PNG } from "../../../proof/world/product.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import { PNG } from "#harness/product";
 import { type Asked, MANAGER, NEIGHBOUR, type Outcomes, type Row, SELF } from "./row.ts";
 
 const OWN: Outcomes = { ok: ["residentA"], others: 404 };

@@ -1,5 +1,5 @@
 /** Rows of the authorization matrix: deputies of managers, and the time zone of a building. */
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "#harness/matrix";
 import { building, idOf, MANAGER, type Outcomes, type Row } from "./row.ts";
 
 const NEXT_WEEK = new Date(Date.now() + 7 * 24 * 3_600_000).toISOString();

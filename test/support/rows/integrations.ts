@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: API keys and webhooks. */
 
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "#harness/matrix";
 import { idOf, MANAGER, type Row, SELF } from "./row.ts";
 
 const KEY = { name: "Lift monitor", scopes: ["tickets:read"] };

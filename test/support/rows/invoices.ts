@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: invoices, house fees, bank statements, books. */
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import { waitFor } from "#harness/waits";
 import { camt, IBAN } from "../camt.ts";
 import { building, idOf, MANAGER, PAYER_OR_MANAGER, PUBLIC, type Row } from "./row.ts";
 

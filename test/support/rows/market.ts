@@ -1,10 +1,10 @@
 /** The marketplace's rows of the authorization matrix. */
 
 import { newId } from "#backbone/basics";
-import { buildWorkSlot, WINDOW_CLEANING } from "../../../proof/world/market.ts";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import { type Body, type Person, PNG } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { buildWorkSlot, WINDOW_CLEANING } from "#harness/market";
+import type { MatrixFixture } from "#harness/matrix";
+import { type Body, type Person, PNG } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { ADMIN, building, failingWith, MANAGER, type Outcomes, SELF } from "./row.ts";
 
 interface Firm {

@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: inboxes, preferences, and how a building's e-mails look. */
 
 import { newId } from "#backbone/basics";
-import { PNG } from "../../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { ADMIN, building, failingWith, MANAGER, PUBLIC, type Row, SELF } from "./row.ts";
 
 /** The subscription has the shape of the browser's Push API, and the example keys of RFC 8291. */

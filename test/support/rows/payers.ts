@@ -1,8 +1,8 @@
 /** Rows of the authorization matrix: payer accounts, and decisions about transfers. */
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import type { Body } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import type { Body } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { camt } from "../camt.ts";
 import { canBill, issued, received } from "./invoices.ts";
 import {

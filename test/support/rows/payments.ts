@@ -1,9 +1,9 @@
 /** Rows of the authorization matrix: payments and refunds. */
 
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import type { startProductWithPayments } from "../../../proof/world/paying.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import type { startProductWithPayments } from "#harness/paying";
+import { waitFor } from "#harness/waits";
 import { booked } from "./booking.ts";
 import {
   ADMIN,

@@ -1,7 +1,7 @@
 /** Rows of the authorization matrix: buildings, units, contacts and residencies. */
 
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { MatrixFixture } from "#harness/matrix";
 import { ADMIN, building, failingWith, idOf, MANAGER, type Row, SELF } from "./row.ts";
 
 const code = async ({ as, unitId }: MatrixFixture) =>

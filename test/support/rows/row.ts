@@ -1,5 +1,5 @@
 /** A row of the authorization matrix: what each kind of caller gets for a well-formed request about building A. */
-import type { ActorName, MatrixFixture } from "../../../proof/world/matrix.ts";
+import type { ActorName, MatrixFixture } from "#harness/matrix";
 
 export interface Asked {
   /** Each field goes into the path, the query or the body, as the route defines. */

@@ -1,8 +1,8 @@
 /** Rows of the authorization matrix: tickets and the service desk. */
 
 import { newId } from "#backbone/basics";
-import type { MatrixFixture } from "../../../proof/world/matrix.ts";
-import { PNG } from "../../../proof/world/product.ts";
+import type { MatrixFixture } from "#harness/matrix";
+import { PNG } from "#harness/product";
 import { building, idOf, MANAGER, MEMBER, type Outcomes, type Row, SELF } from "./row.ts";
 
 const STAFF: Outcomes = {

@@ -1,5 +1,5 @@
 import { DAY_MS } from "#backbone/basics";
-import type { TestClock } from "../../../proof/world/clock.ts";
+import type { TestClock } from "#harness/clock";
 
 /**
  * Advances the clock to the next noon in UTC. The building then has the same date as UTC, and no test crosses midnight.

@@ -5,12 +5,9 @@ import { afterEach, expect } from "@jest/globals";
 import { composeIBAN } from "ibantools";
 import type { CallingOptions } from "moleculer";
 import { newId } from "#backbone/basics";
+import { findDailyFaults } from "#harness/daily-books";
+import { findAccountFaults, loadLedgerAccounts } from "#harness/payer-accounts";
 import type { ParamsOf, ResultOf } from "#shared/contract";
-import { findDailyFaults } from "../../../proof/world/daily-books.ts";
-import {
-  findAccountFaults,
-  loadLedgerAccounts,
-} from "../../../proof/world/payer-accounts.ts";
 import schema from "../../../services/billing/billing.service.ts";
 import { camt, type Entry } from "../camt.ts";
 import { newActor } from "./actors.ts";

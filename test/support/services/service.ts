@@ -12,6 +12,10 @@ import { type Db, type Filter, MongoClient } from "mongodb";
 import type { Envelope } from "#backbone";
 import { asMiddleware, matches } from "#backbone/support";
 import type { Isolated } from "#backbone/testing";
+import { createTestClock, type TestClock } from "#harness/clock";
+import { acquirePooledDatabases } from "#harness/ground";
+import { testServers } from "#harness/servers";
+import { DEADLINE_MS } from "#harness/waits";
 import type { Actor } from "#shared/actor";
 import type {
   ActionName,
@@ -28,10 +32,6 @@ import { backboneOptions } from "#shared/node/backbone";
 import type { Env } from "#shared/settings/env";
 import { OUTBOX, type OutboxRow } from "../../../mixins/outbox/row.ts";
 import { isolateWithPrefix } from "../../../mixins/testing/isolate.ts";
-import { createTestClock, type TestClock } from "../../../proof/world/clock.ts";
-import { acquirePooledDatabases } from "../../../proof/world/ground.ts";
-import { testServers } from "../../../proof/world/servers.ts";
-import { DEADLINE_MS } from "../../../proof/world/waits.ts";
 import { contracts } from "../../../services/contracts.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { setUp } from "../fixtures/set-up.ts";

@@ -1,8 +1,8 @@
 /** Measures the built-in triage and moderation on their model-labelled sets. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { ROOT } from "#harness/root";
 import { recogniseDangers } from "#shared/danger/recognise";
-import { ROOT } from "../../../proof/world/root.ts";
 import { moderate } from "../../../services/ai/local/moderation.ts";
 import { triage } from "../../../services/ai/local/triage.ts";
 

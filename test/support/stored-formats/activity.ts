@@ -1,9 +1,9 @@
 /** Adds data to a recording of a release's stored format, beyond the demo's data, through the REST API. */
 import { generate } from "otplib";
 import { DAY_MS, HOUR_MS } from "#backbone/basics";
-import { createPaymentClient } from "../../../proof/world/paying.ts";
-import { type Body, type Person, PNG, type Rest } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createPaymentClient } from "#harness/paying";
+import { type Body, type Person, PNG, type Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { MARK } from "./effects.ts";
 import { PASSWORD, type Secrets } from "./recording.ts";
 

@@ -2,8 +2,8 @@
  * Adds a second building with bookkeeping data to a recording: payer accounts, bank statements, a closed period and a
  * connected account.
  */
-import { createPaymentClient } from "../../../proof/world/paying.ts";
-import type { Body, Person } from "../../../proof/world/product.ts";
+import { createPaymentClient } from "#harness/paying";
+import type { Body, Person } from "#harness/product";
 import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { LINKED, PASSWORD } from "./recording.ts";

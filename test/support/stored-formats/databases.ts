@@ -1,6 +1,6 @@
 /** Dumps and restores the databases of a test installation, with their indexes and exact BSON types. */
 import { BSON, type Document, type IndexDescription, type MongoClient } from "mongodb";
-import { listDatabases } from "../../../proof/world/databases.ts";
+import { listDatabases } from "#harness/databases";
 
 interface Contents {
   service: string;

@@ -2,7 +2,7 @@
  * Reads what users see after a recording's waiting events are handled, without the ids and times that differ in each
  * run.
  */
-import { ADMIN, type Body, type Rest } from "../../../proof/world/product.ts";
+import { ADMIN, type Body, type Rest } from "#harness/product";
 import type { Recording } from "./recording.ts";
 import { MANAGER } from "./recording.ts";
 

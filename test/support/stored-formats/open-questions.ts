@@ -2,7 +2,7 @@
  * Adds the data that releases have from format 9 on: a cancelled ticket about a danger, a deleted photo and a credit
  * note, which all still need a decision.
  */
-import { PNG } from "../../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { type House, report, send } from "./activity.ts";
 import type { Office } from "./books.ts";
 

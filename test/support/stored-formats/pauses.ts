@@ -3,7 +3,7 @@
  * picture, and a booking that ended early.
  */
 import { MINUTE_MS } from "#backbone/basics";
-import { PNG } from "../../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { camt } from "../camt.ts";
 import { type House, send } from "./activity.ts";
 import { IBAN, type Office } from "./books.ts";

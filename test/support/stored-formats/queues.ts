@@ -1,6 +1,6 @@
 /** Dumps and restores the durable queues of a vhost, with their arguments, bindings and messages. */
 import amqp, { type ConfirmChannel, type Options } from "amqplib";
-import { callManagementApi } from "../../../proof/world/servers.ts";
+import { callManagementApi } from "#harness/servers";
 
 export interface StoredMessage {
   queue: string;

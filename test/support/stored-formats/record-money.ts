@@ -5,8 +5,8 @@
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { gzipSync } from "node:zlib";
-import { getGatewayUrl } from "../../../proof/world/cluster.ts";
-import { type Body, Rest } from "../../../proof/world/product.ts";
+import { getGatewayUrl } from "#harness/cluster";
+import { type Body, Rest } from "#harness/product";
 import { ANN, BOB } from "../bank-files.ts";
 import { camt, IBAN } from "../camt.ts";
 import { dumpDatabases, loadDatabases, type StoredCollection } from "./databases.ts";

@@ -4,9 +4,9 @@
  */
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import type { Body } from "../../../proof/world/product.ts";
-import { createVhost } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import type { Body } from "#harness/product";
+import { createVhost } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { dumpDatabases, movePublicationTimes } from "./databases.ts";
 import { putMessages, readTopology, takeMessages, withChannel } from "./queues.ts";
 import { installLibrary, type ShopRecording, shopRecordingFile } from "./shop.ts";

@@ -6,17 +6,13 @@ import { resolve } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import { MINUTE_MS } from "#backbone/basics";
+import { getGatewayUrl, type World } from "#harness/cluster";
+import { listDatabases } from "#harness/databases";
+import { buildSandboxSettings, getWebhookUrl, SANDBOX_SECRET } from "#harness/paying";
+import { ADMIN, type Body, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { Env } from "#shared/settings/env";
 import { parseOperations } from "../../../proof/fuzz/operations.ts";
-import { getGatewayUrl, type World } from "../../../proof/world/cluster.ts";
-import { listDatabases } from "../../../proof/world/databases.ts";
-import {
-  buildSandboxSettings,
-  getWebhookUrl,
-  SANDBOX_SECRET,
-} from "../../../proof/world/paying.ts";
-import { ADMIN, type Body, Rest } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import {
   addFilesAndSecrets,
   addWebhook,

@@ -5,7 +5,7 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync, gzipSync } from "node:zlib";
-import { ROOT } from "../../../proof/world/root.ts";
+import { ROOT } from "#harness/root";
 import type { Reading } from "./answers.ts";
 import type { StoredCollection } from "./databases.ts";
 import type { Effects } from "./effects.ts";

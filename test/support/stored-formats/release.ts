@@ -3,10 +3,10 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { ServiceBroker } from "moleculer";
+import type { NodeOptions, World } from "#harness/cluster";
+import type { Body } from "#harness/product";
+import { testServers } from "#harness/servers";
 import { listServiceNames } from "../../../cli/supervisor/nodes.ts";
-import type { NodeOptions, World } from "../../../proof/world/cluster.ts";
-import type { Body } from "../../../proof/world/product.ts";
-import { testServers } from "../../../proof/world/servers.ts";
 
 export interface Release {
   world: World;
@@ -24,7 +24,11 @@ export async function openRelease(root: string): Promise<Release> {
     const file = files.map((name) => join(root, name)).find(existsSync);
     return file && import(pathToFileURL(file).href);
   };
-  const { createWorld } = await load("proof/world/cluster.ts", "test/support/cluster.ts");
+  const { createWorld } = await load(
+    "test/harness/cluster.ts",
+    "proof/world/cluster.ts",
+    "test/support/cluster.ts",
+  );
   const { contracts } = await load("services/contracts.ts");
   const settings = { RELAY_LEASE_MS: 5_000, REQUEST_TIMEOUT_MS: 60_000 };
   const world: World = await createWorld(settings, testServers());

@@ -5,8 +5,8 @@
 import { cpSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { MongoClient } from "mongodb";
+import { ROOT } from "#harness/root";
 import { startMongod } from "../../../cli/servers/mongod.ts";
-import { ROOT } from "../../../proof/world/root.ts";
 import { buildLibrary } from "../../../scripts/build/library.ts";
 import { writeFiles } from "../../../scripts/released/library.ts";
 import { makeScratch } from "../compiler.ts";

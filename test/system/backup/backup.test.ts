@@ -4,10 +4,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
 import { type Db, GridFSBucket, MongoClient } from "mongodb";
-import { dropDatabases } from "../../../proof/world/databases.ts";
-import { runOperatorCommand } from "../../../proof/world/operate.ts";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
-import { acquireServerLock } from "../../../proof/world/turns.ts";
+import { dropDatabases } from "#harness/databases";
+import { runOperatorCommand } from "#harness/operate";
+import { createUniquePrefix, testServers } from "#harness/servers";
+import { acquireServerLock } from "#harness/turns";
 import {
   canResumeAfter,
   formatPosition,

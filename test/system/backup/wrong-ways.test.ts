@@ -16,6 +16,10 @@ import { afterEach, beforeEach, describe, expect, it } from "@jest/globals";
 import { connect } from "amqplib";
 import { MongoClient } from "mongodb";
 import { claimQueues } from "#backbone/operations";
+import { type CommandResult, runOperatorCommand, spawnCommand } from "#harness/operate";
+import { createUniquePrefix, createVhost, testServers } from "#harness/servers";
+import { acquireServerLock } from "#harness/turns";
+import { waitFor } from "#harness/waits";
 import {
   assertNoUnfinishedRestore,
   unfinishedRestores,
@@ -23,18 +27,6 @@ import {
 import { chooseBackup } from "../../../cli/backup/choose.ts";
 import { readManifest, writeManifest } from "../../../cli/backup/manifest.ts";
 import { makeFolder } from "../../../cli/system/make-folder.ts";
-import {
-  type CommandResult,
-  runOperatorCommand,
-  spawnCommand,
-} from "../../../proof/world/operate.ts";
-import {
-  createUniquePrefix,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
-import { acquireServerLock } from "../../../proof/world/turns.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const SERVICES = ["ai", "booking", "tickets"];

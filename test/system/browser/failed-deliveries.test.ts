@@ -1,7 +1,7 @@
 /** Tests the console's page of permanently failed deliveries in a real browser. */
 import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { ADMIN } from "../../../proof/world/product.ts";
+import { ADMIN } from "#harness/product";
 import { recordDirectMailFailure } from "../../../services/notifications/delivery/failures.ts";
 import { describeInChromium, setUpPages } from "../../support/fixtures/pages.ts";
 

@@ -5,8 +5,8 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Locator } from "playwright-core";
 import { newId } from "#backbone/basics";
-import { ADMIN } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { ADMIN } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { buildPortal } from "../../../scripts/build/portal.ts";
 import {
   AXE,

@@ -1,8 +1,8 @@
 /** Tests a paid booking in a browser: the payment provider's page, and the booking's saga in the console. */
 import { expect, it } from "@jest/globals";
-import { CARD } from "../../../proof/world/paying.ts";
-import { ADMIN } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { CARD } from "#harness/paying";
+import { ADMIN } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { openChromium } from "../../support/fixtures/chromium.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { setUpPaidBooking } from "../../support/fixtures/paid-booking.ts";

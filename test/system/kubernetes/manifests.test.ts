@@ -8,8 +8,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, it } from "@jest/globals";
 import { parse } from "yaml";
+import { ROOT } from "#harness/root";
 import type { Env } from "#shared/settings/env";
-import { ROOT } from "../../../proof/world/root.ts";
 import { readEnv } from "../../../services/settings.ts";
 import { all, only, secretOf } from "../../support/fixtures/kubernetes.ts";
 import {

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import type { Page, Request } from "playwright-core";
 import sharp from "sharp";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { IBAN } from "../../support/camt.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";

@@ -2,8 +2,8 @@
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { seedFees } from "../../../proof/world/fee-house.ts";
-import type { Body } from "../../../proof/world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import type { Body } from "#harness/product";
 import { camt, IBAN } from "../../support/camt.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";

@@ -4,7 +4,7 @@
  */
 import { expect, it } from "@jest/globals";
 import type { Page } from "playwright-core";
-import { PNG } from "../../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, openBrowser, PHONE } from "../../support/fixtures/portal.ts";
 import { openHouse } from "../../support/fixtures/product.ts";

@@ -1,8 +1,8 @@
 /** Tests the guided first steps of the demo in a browser. */
 import { expect, it } from "@jest/globals";
+import { ADMIN, createProductWorld, startProduct } from "#harness/product";
 import { OPERATORS, PEOPLE } from "../../../cli/demo/accounts.ts";
 import { seedDemo } from "../../../cli/demo/demo.ts";
-import { ADMIN, createProductWorld, startProduct } from "../../../proof/world/product.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import { button, link, sees } from "../../support/fixtures/portal-steps.ts";

@@ -3,8 +3,8 @@
 import { expect, it } from "@jest/globals";
 import type { Locator, Page } from "playwright-core";
 import { DAY_MS } from "#backbone/basics";
-import { seedFees } from "../../../proof/world/fee-house.ts";
-import { type Body, PNG } from "../../../proof/world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import { type Body, PNG } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 import {

@@ -1,6 +1,6 @@
 /** Tests that the firm's name, logo and legal pages from the settings appear in the portal. */
 import { expect, it } from "@jest/globals";
-import { ADMIN } from "../../../proof/world/product.ts";
+import { ADMIN } from "#harness/product";
 import { createFirmSettings } from "../../support/fixtures/firm.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { link, sees } from "../../support/fixtures/portal-steps.ts";

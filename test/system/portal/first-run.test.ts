@@ -5,7 +5,7 @@
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import type { Page } from "playwright-core";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import {

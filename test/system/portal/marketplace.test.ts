@@ -1,10 +1,10 @@
 /** Tests the marketplace in the portal, as providers, residents and managers use it. */
 import { expect, it } from "@jest/globals";
 import sharp from "sharp";
+import { buildOfferLines, WINDOW_CLEANING } from "#harness/market";
+import { allServices, PNG } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { toWallClock } from "../../../portal/marketplace/wall-clock.ts";
-import { buildOfferLines, WINDOW_CLEANING } from "../../../proof/world/market.ts";
-import { allServices, PNG } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUpMarketplace } from "../../support/fixtures/marketplace.ts";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";

@@ -1,9 +1,9 @@
 /** Tests a manager's occasional billing tasks in the portal. Each test depends on the one before. */
 
 import { expect, it } from "@jest/globals";
-import { buildOfferLines } from "../../../proof/world/market.ts";
-import { allServices } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { buildOfferLines } from "#harness/market";
+import { allServices } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { toLocalDay } from "../../../services/billing/ledger/calendar.ts";
 import { BOB, balance, entry, message } from "../../support/bank-files.ts";
 import { IBAN } from "../../support/camt.ts";

@@ -2,7 +2,7 @@
 import { expect, it } from "@jest/globals";
 import { DateTime } from "luxon";
 import { generate } from "otplib";
-import type { Body, Person } from "../../../proof/world/product.ts";
+import type { Body, Person } from "#harness/product";
 import { recordSelfCheck } from "../../../services/ops/self-check.ts";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";

@@ -1,7 +1,7 @@
 /** Tests printing from the portal: tickets, lists, account statements and notices. */
 import { expect, it } from "@jest/globals";
-import { seedFees } from "../../../proof/world/fee-house.ts";
-import { type Body, PNG } from "../../../proof/world/product.ts";
+import { seedFees } from "#harness/fee-house";
+import { type Body, PNG } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, print, setUpPortal } from "../../support/fixtures/portal.ts";
 import {

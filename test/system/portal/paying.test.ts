@@ -2,9 +2,9 @@
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import { createCourtFixture } from "../../../proof/world/court.ts";
-import { CARD, startProductWithPayments } from "../../../proof/world/paying.ts";
-import { createProductWorld } from "../../../proof/world/product.ts";
+import { createCourtFixture } from "#harness/court";
+import { CARD, startProductWithPayments } from "#harness/paying";
+import { createProductWorld } from "#harness/product";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { whilePaused } from "../../support/fixtures/pauses.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";

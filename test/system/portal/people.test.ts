@@ -1,7 +1,7 @@
 /** Tests how people get into a building through the portal: imported lists, invitations and claims. */
 import { readFile } from "node:fs/promises";
 import { expect, it } from "@jest/globals";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { waitFor } from "#harness/waits";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { download, inDialog } from "../../support/fixtures/portal-steps.ts";

@@ -1,6 +1,6 @@
 /** Tests what remains in the portal after an account is deleted or a manager leaves, and what a tradesperson can see. */
 import { expect, it } from "@jest/globals";
-import { buildOfferLines, buildWorkSlot } from "../../../proof/world/market.ts";
+import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { look, setUpPortal } from "../../support/fixtures/portal.ts";
 

@@ -1,6 +1,6 @@
 /** Tests booking rooms in the portal. */
 import { expect, it } from "@jest/globals";
-import { PNG } from "../../../proof/world/product.ts";
+import { PNG } from "#harness/product";
 import { describeInChromium, tabTo } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 import { inDialog, link, row, sees } from "../../support/fixtures/portal-steps.ts";

@@ -3,8 +3,8 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "@jest/globals";
 import { generate } from "otplib";
 import webPush from "web-push";
-import { PNG } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { PNG } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, setUpPortal } from "../../support/fixtures/portal.ts";
 

@@ -1,7 +1,7 @@
 /** Tests the portal in an installation without the optional services: billing, marketplace and ai. */
 import { expect, it } from "@jest/globals";
 import { DAY_MS } from "#backbone/basics";
-import { allServices } from "../../../proof/world/product.ts";
+import { allServices } from "#harness/product";
 import { describeInChromium } from "../../support/fixtures/pages.ts";
 import { DESK, look, openBrowser } from "../../support/fixtures/portal.ts";
 import { button, link, sees } from "../../support/fixtures/portal-steps.ts";

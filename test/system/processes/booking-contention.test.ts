@@ -3,10 +3,10 @@
  * 5xx.
  */
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import type { ApiResponse, Person, Rest } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { type NodeProcess, startNode } from "#harness/node-process";
+import type { ApiResponse, Person, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { addBuffers, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
 import { type BookingDoc, RELEASED_STATUSES } from "../../../services/booking/model.ts";
 import type { BookableDoc } from "../../../services/booking/resources/resource.ts";

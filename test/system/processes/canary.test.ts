@@ -4,10 +4,10 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { listDatabases } from "../../../proof/world/databases.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import type { ApiResponse, Rest } from "../../../proof/world/product.ts";
+import { createWorld } from "#harness/cluster";
+import { listDatabases } from "#harness/databases";
+import { startNode } from "#harness/node-process";
+import type { ApiResponse, Rest } from "#harness/product";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const secrets: Record<string, string> = {

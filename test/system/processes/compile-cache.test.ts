@@ -5,12 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "@jest/globals";
+import { createWorld } from "#harness/cluster";
+import { IMAGE_FLAGS } from "#harness/deployed";
+import { NODE_READY_TIMEOUT_MS, startNode } from "#harness/node-process";
+import { allServices } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { NODE_FLAGS } from "../../../cli/supervisor/nodes.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { IMAGE_FLAGS } from "../../../proof/world/deployed.ts";
-import { NODE_READY_TIMEOUT_MS, startNode } from "../../../proof/world/node-process.ts";
-import { allServices } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { buildImage, dockerfile } from "../../support/fixtures/image.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 

@@ -11,17 +11,13 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { dropDatabases } from "#harness/databases";
+import { allServices, Rest } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { callManagementApi, createUniquePrefix, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { LATEST } from "../../../cli/servers/versions.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
-import { dropDatabases } from "../../../proof/world/databases.ts";
-import { allServices, Rest } from "../../../proof/world/product.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import {
-  callManagementApi,
-  createUniquePrefix,
-  testServers,
-} from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { buildImage, dockerfile, stepWith } from "../../support/fixtures/image.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 

@@ -3,10 +3,10 @@
  * a heartbeat that is not in the URL.
  */
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import { callManagementApi } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { startNode } from "#harness/node-process";
+import { callManagementApi } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 interface Connection {

@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
 import { newId } from "#backbone/basics";
-import { buildContent, buildLine } from "../../../proof/world/invoice.ts";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { buildContent, buildLine } from "#harness/invoice";
+import { createUniquePrefix, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { openFile } from "../../../services/billing/invoices/files.ts";
 import { type InvoiceDoc, newDraft } from "../../../services/billing/invoices/model.ts";
 import {

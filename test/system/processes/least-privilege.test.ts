@@ -3,17 +3,13 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { MongoClient } from "mongodb";
+import { createWorld } from "#harness/cluster";
+import { NODE_READY_TIMEOUT_MS, startNode } from "#harness/node-process";
+import { allServices } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { callManagementApi, createVhost, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { NODE_READY_TIMEOUT_MS, startNode } from "../../../proof/world/node-process.ts";
-import { allServices } from "../../../proof/world/product.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import {
-  callManagementApi,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 

@@ -18,12 +18,12 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import { allServices } from "../../../proof/world/product.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import { testServers, useServers } from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { startNode } from "#harness/node-process";
+import { allServices } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { testServers, useServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import {
   addToContainer,
   addToContracts,
@@ -43,6 +43,7 @@ const COPIED = [
   "repl",
   "docs",
   "proof",
+  "test/harness",
   "test/released/events",
   "test/support",
 ];

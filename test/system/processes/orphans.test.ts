@@ -3,9 +3,9 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "@jest/globals";
+import { createUniquePrefix, testServers } from "#harness/servers";
 import { createMongoClient } from "../../../mixins/mongo/client.ts";
 import { withTransaction } from "../../../mixins/mongo/with-transaction.ts";
-import { createUniquePrefix, testServers } from "../../../proof/world/servers.ts";
 
 const CLIENT = fileURLToPath(new URL("../../../mixins/mongo/client.ts", import.meta.url));
 const DYING = `

@@ -4,13 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { createProductWorld, startProduct } from "#harness/product";
+import { ROOT } from "#harness/root";
+import { waitFor } from "#harness/waits";
 import { buildMetricOptions } from "#shared/metrics/app-metrics";
 import { PrometheusMetrics } from "#shared/metrics/prometheus";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
-import { createProductWorld, startProduct } from "../../../proof/world/product.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import {
   ensurePrometheus,
   prometheusBinary,

@@ -5,14 +5,14 @@
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { MAX_PAYLOAD_BYTES, OUTBOX } from "#backbone/operations";
+import { createWorld } from "#harness/cluster";
+import { readMemorySettings } from "#harness/deployed";
+import { startNode } from "#harness/node-process";
+import { countUnpublished } from "#harness/outbox";
+import { DEADLINE_MS, waitFor } from "#harness/waits";
 import { getRetentionSettings } from "#shared/node/backbone";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
 import { ensureBackboneIndexes } from "../../../mixins/service/indexes.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { readMemorySettings } from "../../../proof/world/deployed.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import { countUnpublished } from "../../../proof/world/outbox.ts";
-import { DEADLINE_MS, waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const ROWS = 600;

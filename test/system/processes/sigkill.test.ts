@@ -3,9 +3,9 @@
  * nothing is done twice.
  */
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { startNode } from "#harness/node-process";
+import { waitFor } from "#harness/waits";
 import { deferPerTest, setUp } from "../../support/fixtures/set-up.ts";
 
 const { world, first, resident, unitId } = await setUp(async (defer) => {

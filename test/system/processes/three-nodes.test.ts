@@ -1,11 +1,11 @@
 /** Tests what must hold across three processes of one cluster, each of which runs every service. */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { type NodeProcess, startNode } from "../../../proof/world/node-process.ts";
-import { listUnpublishedIds } from "../../../proof/world/outbox.ts";
-import type { Person, Rest } from "../../../proof/world/product.ts";
-import { measureAccessMs, waitFor } from "../../../proof/world/waits.ts";
+import { createWorld } from "#harness/cluster";
+import { type NodeProcess, startNode } from "#harness/node-process";
+import { listUnpublishedIds } from "#harness/outbox";
+import type { Person, Rest } from "#harness/product";
+import { measureAccessMs, waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { allowServerErrors } from "../../support/server-errors.ts";
 

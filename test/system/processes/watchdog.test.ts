@@ -4,11 +4,11 @@
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "#harness/cluster";
+import { startNode } from "#harness/node-process";
+import { TcpProxy } from "#harness/proxy";
+import { waitFor } from "#harness/waits";
 import { WATCHDOG_EXIT_CODE } from "#shared/node/watchdog";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { startNode } from "../../../proof/world/node-process.ts";
-import { TcpProxy } from "../../../proof/world/proxy.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 /** The limit is longer than Moleculer's delay before it reconnects. */

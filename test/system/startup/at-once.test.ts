@@ -13,9 +13,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { describe, expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
 import { withLock } from "../../../cli/system/lock.mjs";
 import { claimPort, claimRandomPort, isPortFree } from "../../../cli/system/ports.ts";
-import { ROOT } from "../../../proof/world/root.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const afterTest = deferPerTest();

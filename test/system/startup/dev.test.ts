@@ -5,8 +5,8 @@
 import { utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { npmStart } from "../../../proof/world/npm-start.ts";
-import { ROOT } from "../../../proof/world/root.ts";
+import { npmStart } from "#harness/npm-start";
+import { ROOT } from "#harness/root";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const START_MS = 180_000;

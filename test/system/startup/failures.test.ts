@@ -5,21 +5,17 @@ import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { createWorld } from "#harness/cluster";
+import { NODE_READY_TIMEOUT_MS } from "#harness/node-process";
+import { npmStart, type StartedProcess } from "#harness/npm-start";
+import { ROOT } from "#harness/root";
+import { createUniquePrefix, createVhost, testServers } from "#harness/servers";
 import { claimForRestore } from "../../../cli/backup/queues.ts";
 import { BIN_DIR } from "../../../cli/installation/folders.ts";
 import { assessMongo } from "../../../cli/servers/mongo-check.ts";
 import { findMongod } from "../../../cli/servers/mongod-binary.ts";
 import { findFreePort } from "../../../cli/system/ports.ts";
 import { startServer, stopProcess } from "../../../cli/system/processes.ts";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { NODE_READY_TIMEOUT_MS } from "../../../proof/world/node-process.ts";
-import { npmStart, type StartedProcess } from "../../../proof/world/npm-start.ts";
-import { ROOT } from "../../../proof/world/root.ts";
-import {
-  createUniquePrefix,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
 import { createFirmSettings } from "../../support/fixtures/firm.ts";
 import { guardedMongod, PASSWORD } from "../../support/fixtures/guarded-mongod.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";

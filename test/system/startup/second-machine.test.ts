@@ -2,14 +2,10 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "@jest/globals";
-import { NODE_READY_TIMEOUT_MS } from "../../../proof/world/node-process.ts";
-import { npmStart } from "../../../proof/world/npm-start.ts";
-import { ADMIN, allServices, Rest } from "../../../proof/world/product.ts";
-import {
-  createUniquePrefix,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
+import { NODE_READY_TIMEOUT_MS } from "#harness/node-process";
+import { npmStart } from "#harness/npm-start";
+import { ADMIN, allServices, Rest } from "#harness/product";
+import { createUniquePrefix, createVhost, testServers } from "#harness/servers";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
 const defer = deferPerTest();

@@ -7,9 +7,9 @@ import { fileURLToPath } from "node:url";
 import { describe, expect } from "@jest/globals";
 import amqp from "amqplib";
 import { MongoClient } from "mongodb";
+import { waitFor } from "#harness/waits";
 import { type Servers, startServers } from "../../../cli/servers/servers.ts";
 import { isAlive } from "../../../cli/system/processes.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { isLinux, itOnLinux as it } from "../../support/linux.ts";
 

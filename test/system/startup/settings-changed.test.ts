@@ -3,10 +3,10 @@
 import { describe, expect, it } from "@jest/globals";
 import type { Collection } from "mongodb";
 import { ERASED, makeIndexes } from "#backbone/support";
+import { createWorld } from "#harness/cluster";
+import { startProduct } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import type { Env } from "#shared/settings/env";
-import { createWorld } from "../../../proof/world/cluster.ts";
-import { startProduct } from "../../../proof/world/product.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const DAY_S = 24 * 3600;

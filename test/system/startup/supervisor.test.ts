@@ -5,14 +5,10 @@ import { request } from "node:http";
 import { type AddressInfo, createServer } from "node:net";
 import { join } from "node:path";
 import { describe, expect, it } from "@jest/globals";
+import { npmStart } from "#harness/npm-start";
+import { createUniquePrefix, createVhost, testServers } from "#harness/servers";
+import { waitFor } from "#harness/waits";
 import { isAlive } from "../../../cli/system/processes.ts";
-import { npmStart } from "../../../proof/world/npm-start.ts";
-import {
-  createUniquePrefix,
-  createVhost,
-  testServers,
-} from "../../../proof/world/servers.ts";
-import { waitFor } from "../../../proof/world/waits.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const { started, env, taken } = await setUp(async (defer) => {

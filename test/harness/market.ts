@@ -110,13 +110,11 @@ export class Market {
     listing: Body,
     overrides: object = {},
   ): Promise<ApiResponse> =>
-    this.rest
-      .as(person)
-      .post("/quotes", {
-        listingId: listing.id,
-        description: "Six windows.",
-        ...overrides,
-      });
+    this.rest.as(person).post("/quotes", {
+      listingId: listing.id,
+      description: "Six windows.",
+      ...overrides,
+    });
 
   /**
    * Requests a quote as the customer, and makes an offer as the provider. Returns the quote, which now awaits the
