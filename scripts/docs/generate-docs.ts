@@ -1,7 +1,7 @@
 /**
  * Generates documentation from the code.
  * - `npm run docs` writes the generated pages in docs/ (API, limits, metrics, privacy, domains and error codes),
- *   .env.example, and the snapshots of the notifications in test/unit/snapshots.
+ *   .env.example, and the snapshots of the notifications in test/unit/notifications/snapshots.
  * - `npm run contracts:release` passes `--contracts`. It records each event's schemas in test/released/events, unless
  *   a change breaks compatibility. It also writes the OpenAPI and AsyncAPI documents to release/, which is not
  *   committed.
@@ -35,7 +35,7 @@ import { renderPrivacyPage } from "./privacy-page.ts";
 const DOCS_DIR = new URL("../../docs/", import.meta.url);
 const DOMAINS_DIR = new URL("contributors/domains/", DOCS_DIR);
 const SNAPSHOTS_DIR = new URL(
-  "../../test/unit/snapshots/notifications/",
+  "../../test/unit/notifications/snapshots/",
   import.meta.url,
 );
 const RELEASED_EVENTS_DIR = new URL("../../test/released/events/", import.meta.url);
@@ -67,7 +67,7 @@ async function writeDocs(): Promise<void> {
   for (const locale of PREVIEW_LOCALES)
     writeFileSync(new URL(`${locale}.md`, SNAPSHOTS_DIR), renderPreviewMarkdown(locale));
   console.log(
-    "Written: .env.example, docs/developers/api.md, docs/developers/limits.md, docs/operators/metrics.md, docs/operators/privacy.md, docs/developers/errors.md, docs/contributors/domains, test/unit/snapshots",
+    "Written: .env.example, docs/developers/api.md, docs/developers/limits.md, docs/operators/metrics.md, docs/operators/privacy.md, docs/developers/errors.md, docs/contributors/domains, test/unit/notifications/snapshots",
   );
 }
 

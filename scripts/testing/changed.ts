@@ -20,12 +20,12 @@ export interface AffectedTests {
 }
 
 const PRODUCT_FILE = "test/harness/product.ts";
-const AUTHORIZATION_TEST = "test/e2e/authorization.test.ts";
+const AUTHORIZATION_TEST = "test/e2e/platform/authorization.test.ts";
 /** A change to one of these files selects all tests, because every test depends on them without importing them. */
 const AFFECTS_ALL_TESTS =
   /^(package(-lock)?\.json|jest\.config\.js|test\/support\/jest\/.*)$/;
 /** These tests are selected for any change, because they read all source files without importing them. */
-const TESTS_OF_ALL_SOURCES = /^test\/(arch\/|unit\/released-surface)/;
+const TESTS_OF_ALL_SOURCES = /^test\/(arch\/|unit\/scripts\/released-surface)/;
 
 /**
  * Returns the tracked files that differ from the commit, and all untracked files.

@@ -22,15 +22,15 @@ export const PROMOTED_TESTS: readonly string[] = [
   // The most important tests of the library.
   "integration/backbone/outbox",
   "integration/backbone/transaction",
-  "integration/backbone/careless-programs",
+  "integration/backbone/random-transactions",
   "integration/backbone/collected-writes",
   "integration/backbone/relay",
   "integration/backbone/publisher",
   "integration/backbone/consumer",
   "integration/library/mixins",
   // These two tests follow a ticket through the whole product, and check the demo data with their payments.
-  "e2e/journey",
-  "e2e/demo",
+  "e2e/platform/ticket-journey",
+  "e2e/platform/demo",
   // These tests cover compatibility with earlier releases, both npm packages, start-up, a backup, a sharded MongoDB,
   // and the main tasks in the portal.
   "system/stored-formats",

@@ -23,7 +23,7 @@ it("every file in PROMOTED_TESTS exists, so a rename can't silently move it to a
 it.each([
   ["test/services/new.test.ts", 1],
   ["test/a-new-folder/new.test.ts", 1],
-  ["test/e2e/journey.test.ts", 1],
+  ["test/e2e/platform/ticket-journey.test.ts", 1],
   ["test/e2e/new.test.ts", 2],
   ["test/system/stored-formats.test.ts", 2],
   ["test/system/portal/new.test.ts", 3],

@@ -1,5 +1,5 @@
 /**
- * Tests rights and debts against a model, with more random sequences of changes than test/e2e/careers.test.ts. Set
+ * Tests rights and debts against a model, with more random sequences of changes than test/e2e/platform/random-life-events.test.ts. Set
  * `CAREER_SEEDS=7,8` to use other seeds.
  */
 import { expect, it } from "@jest/globals";

@@ -165,7 +165,7 @@ export const mutants: readonly Mutant[] = [
         replace: "if (mustWait(item)) continue;",
       },
     ],
-    noticedBy: { test: "test/unit/consumer-properties.test.ts" },
+    noticedBy: { test: "test/unit/consumer/scheduling.test.ts" },
   },
   {
     name: "refund-without-claim",
@@ -208,7 +208,7 @@ export const mutants: readonly Mutant[] = [
         replace: '{ upsert: true, returnDocument: "after" }',
       },
     ],
-    noticedBy: { test: "test/services/billing.test.ts" },
+    noticedBy: { test: "test/services/billing/billing.test.ts" },
   },
   {
     name: "late-money-kept",
@@ -220,7 +220,7 @@ export const mutants: readonly Mutant[] = [
         replace: "late: false,",
       },
     ],
-    noticedBy: { test: "test/unit/booking-payment.test.ts" },
+    noticedBy: { test: "test/unit/booking/payment.test.ts" },
   },
 ];
 

@@ -6,7 +6,7 @@ const Sequencer = require("@jest/test-sequencer").default;
 
 const SLOWEST = [
   "system/package",
-  "e2e/authorization",
+  "platform/authorization",
   "backbone/consumer",
   "dead-letters/staged-replay",
   "notifications/delivery",

@@ -1,0 +1,172 @@
+/**
+ * Tests how payer accounts interact with user accounts, card payments and bookings. Their other rules are tested in
+ * test/services.
+ */
+import { afterEach, describe, expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import type { Body } from "#harness/product";
+import type { PaymentDoc } from "../../../services/billing/card-payments/model.ts";
+import { payments } from "../../../services/billing/card-payments/repository.ts";
+import { recordCardReturn } from "../../../services/billing/card-settlement/payer-items.ts";
+import { disputeReserve, receivable } from "../../../services/billing/ledger/accounts.ts";
+import { buildCardEntry } from "../../../services/billing/ledger/card-entries.ts";
+import { credit, debit, postEntry } from "../../../services/billing/ledger/postings.ts";
+import { day, setUpPayers } from "../../support/fixtures/payers.ts";
+
+const world = await setUpPayers({ services: ["billing", "booking"] });
+const { rest, admin, till, as, db, get, post, house, rests, balanceOf } = world;
+afterEach(world.checkBooks);
+const cash = { way: "cash", day };
+
+describe("linking payer accounts to users", () => {
+  it("a payer who registers gets their account with earlier invoices, and it survives their account deletion", async () => {
+    const { path, owe, debtors, draftFees, issueFees } = await house();
+    const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
+    const listed = {
+      email: "cleo@example.com",
+      name: "Cleo Owner",
+      relation: "owner",
+      from: "2020-01-01",
+    };
+    await post(`/units/${unitId}/contacts`, listed);
+    await issueFees(await draftFees("2026-01"));
+    const february = await draftFees("2026-02");
+    await post(`${path}/payer-accounts`, {
+      name: "Cleo's Cafe",
+      email: "Cleo@Example.com",
+    });
+    await owe(300, "Cleo's Cafe");
+    const namesake = await rest.newPerson(admin, "Namesake");
+    await rest.ok(
+      200,
+      rest.as(namesake).patch("/users/me", { displayName: "Cleo Owner" }),
+    );
+    const cleo = await rest.newPerson(admin, "Cleo");
+    for (const person of [namesake, cleo]) await rest.moveIn(person, admin, unitId);
+    await issueFees(february);
+    expect((await rest.as(namesake).get("/invoices")).body.items).toEqual([]);
+    const own = rest.as(cleo);
+    expect((await own.get("/invoices")).body.items).toHaveLength(3);
+    const [invoice] = (await own.get("/invoices")).body.items;
+    await till.pay(
+      await till.confirm(cleo, (await own.post(`/invoices/${invoice.id}/pay`)).body.id),
+    );
+    await world.until(cleo, `/invoices/${invoice.id}`, ({ rest }) => rest === 0);
+    const { items } = (await own.get("/payer-accounts")).body;
+    expect(items).toMatchObject([
+      { payerId: cleo.id, balances: [{ balance: 50_000, prepaid: 0 }] },
+    ]);
+    expect(
+      (await as.patch(`/payer-accounts/${items[0].id}`, { payerId: namesake.id })).body
+        .code,
+    ).toBe("ACCOUNT_OF_OTHER_LOGIN");
+    await rest.ok(204, own.delete("/users/me"));
+    await rest.settled();
+    expect(await get(`/payer-accounts/${items[0].id}`)).toMatchObject({
+      payerId: null,
+      email: null,
+    });
+    expect(await debtors()).toEqual(["Cleo Owner 50000"]);
+  });
+
+  it("unlinking a user turns their card payments into their own credit, including a payment in progress", async () => {
+    const { path, owe } = await house();
+    const { id: unitId } = await post(`${path}/units`, { name: "1", floor: 1 });
+    const tom = await rest.newPerson(admin, "Tom");
+    await rest.moveIn(tom, admin, unitId);
+    const [first, second] = [await owe(3_000), await owe(500)];
+    const account = `/payer-accounts/${first.accountId}`;
+    await rest.ok(200, as.patch(account, { payerId: tom.id }));
+    const begin = async ({ id }: Body) =>
+      till.confirm(tom, (await rest.as(tom).post(`/invoices/${id}/pay`)).body.id);
+    await till.pay(await begin(first));
+    await world.until(tom, `/invoices/${first.id}`, ({ rest }) => rest === 0);
+    const underWay = await begin(second);
+    await post(`${account}/unlink`, { payerId: tom.id });
+    await till.pay(underWay);
+    await world.until(
+      tom,
+      "/payer-accounts",
+      ({ items }) => items[0].balances[0].credit === 3_500,
+    );
+    expect(await balanceOf(first)).toMatchObject({ balance: 3_500, open: 3_500 });
+  });
+});
+
+describe("payer credit", () => {
+  it("paying by card and cash at once leaves credit, and refunding the duplicate creates no credit note", async () => {
+    const { ann, draft, issue, until } = world;
+    const invoice = await issue((await draft()).id);
+    const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
+    const page = await till.confirm(ann, payment.id);
+    const { webhooks } = till.sandbox;
+    const { url } = webhooks;
+    webhooks.url = "";
+    await till.pay(page);
+    await post(`/invoices/${invoice.id}/receipts`, cash);
+    webhooks.url = url;
+    await until(ann, `/payments/${payment.id}`, ({ status }) => status === "succeeded");
+    expect(await balanceOf(invoice)).toMatchObject({ balance: -2_500, credit: 2_500 });
+    const next = await issue((await draft()).id);
+    expect(next).toMatchObject({ status: "paid", previousBalance: -2_500 });
+    await post(`/payments/${payment.id}/refunds`, { reason: "duplicate" });
+    await rest.settled();
+    expect(await rests(invoice, next)).toEqual([0, 2_500]);
+    expect((await rest.as(ann).get("/invoices?kind=credit_note")).body.items).toEqual([]);
+    await post(`/invoices/${next.id}/receipts`, cash);
+  });
+
+  it("existing credit pays an invoice whose card payment is refunded as a duplicate", async () => {
+    const { ann, draft, issue, until } = world;
+    const invoice = await issue((await draft()).id);
+    const payment = (await rest.as(ann).post(`/invoices/${invoice.id}/pay`)).body;
+    await till.pay(await till.confirm(ann, payment.id));
+    await until(ann, `/payments/${payment.id}`, ({ status }) => status === "succeeded");
+    const again = { ...cash, amount: invoice.total, separate: true };
+    await post(`/payer-accounts/${invoice.accountId}/receipts`, again);
+    await post(`/payments/${payment.id}/refunds`, { reason: "duplicate" });
+    await rest.settled();
+    expect(await get(`/invoices/${invoice.id}`)).toMatchObject({
+      status: "paid",
+      credited: 0,
+    });
+    expect(await balanceOf(invoice)).toMatchObject({ balance: 0 });
+  });
+});
+
+describe("returned card payments", () => {
+  it("a return reopens the invoice without a credit note, and reversing the return marks it paid again", async () => {
+    const { ann, paidBooking, invoiceOf } = world;
+    const booking = await paidBooking(ann);
+    const invoice = await invoiceOf(ann, booking.id);
+    const payment = (await payments(db).findOne({
+      "subject.id": booking.id,
+    })) as PaymentDoc;
+    const store = till.broker.backbone.store("billing", {
+      correlationId: newId(),
+      actorId: "system:test",
+    });
+    const returned = (amount: number) =>
+      store.inTransaction(async (tx) => {
+        const lines = [
+          debit(receivable(payment.account), amount),
+          credit(disputeReserve, amount),
+        ];
+        await postEntry(
+          tx,
+          buildCardEntry(payment, `payment.returned/${newId()}`, lines),
+        );
+        await recordCardReturn(tx, payment, amount);
+      });
+    await returned(1_300);
+    expect(await get(`/invoices/${invoice.id}`)).toMatchObject({
+      rest: 1_200,
+      credited: 0,
+    });
+    expect(await balanceOf(invoice)).toMatchObject({ balance: 1_300, open: 1_300 });
+    await world.checkBooks();
+    await returned(-1_300);
+    expect(await get(`/invoices/${invoice.id}`)).toMatchObject({ status: "paid" });
+    expect(await balanceOf(invoice)).toMatchObject({ balance: 0, open: 0, credit: 0 });
+  });
+});

@@ -1,0 +1,214 @@
+/**
+ * Tests the authorization matrix: every route is called over REST by every kind of caller.
+ * Each route needs a row in test/support/rows/, or the test fails. A row lists the status that each caller gets for a
+ * valid request about building A, where `ok` means any 2xx.
+ * The matrix also verifies the OpenAPI document: the TypeScript client sends each request as the document describes it,
+ * and each response must match the document.
+ */
+
+import { beforeAll, describe, expect, it } from "@jest/globals";
+import { createTestClock } from "#harness/clock";
+import { ACTORS, type ActorName, seedMatrixFixture } from "#harness/matrix";
+import { startProductWithPayments } from "#harness/paying";
+import { createProductWorld, type Person } from "#harness/product";
+import { contracts } from "../../../services/contracts.ts";
+import {
+  buildRoutes,
+  honoursIfMatch,
+  type Route,
+} from "../../../services/gateway/routes.ts";
+import { buildClient, documentedCalls } from "../../support/fixtures/client.ts";
+import { setUp } from "../../support/fixtures/set-up.ts";
+import { allRows } from "../../support/rows/all.ts";
+import { type Asked, findOutcome, PUBLIC, type Row } from "../../support/rows/row.ts";
+
+const RENEW_AFTER_MS = 5 * 60_000;
+const routes = buildRoutes(contracts);
+/** The services whose routes are tested. `npm test -- --changed` sets this list. Without it, all routes are tested. */
+const selectedServices = process.env.TEST_SERVICES?.split(",");
+const getServiceName = ({ action }: Route): string => action.split(".")[0] ?? "";
+/**
+ * Returns 1 for routes that must run last, otherwise 0. The tests of `iam` and `residency` add people to the building,
+ * who would then be notified of everything that later tests do.
+ */
+const getRunOrder = (route: Route): number =>
+  Number(["iam", "residency"].includes(getServiceName(route)));
+const selectedRoutes = routes
+  .filter((route) => selectedServices?.includes(getServiceName(route)) ?? true)
+  .sort((a, b) => getRunOrder(a) - getRunOrder(b));
+
+/**
+ * Returns whether the observer role may call the route: the read-only `/ops/` routes. Sent messages and disabled
+ * addresses are excluded, because they contain tokens and people's addresses.
+ */
+const isObserverRoute = ({ method, path, action }: Route): boolean =>
+  method === "GET" &&
+  path.startsWith("/ops/") &&
+  !["notifications.listDeliveries", "notifications.listDisabledAddresses"].includes(
+    action,
+  );
+
+const client = await buildClient();
+
+const { send, rows, house, expired, revoked } = await setUp(async (defer) => {
+  const clock = createTestClock();
+  const world = await createProductWorld();
+  defer(() => world.dispose());
+  const till = await startProductWithPayments(world, { clock });
+  defer(() => till.close());
+  const { rest } = till;
+  const admin = await rest.admin();
+  // Prepares two invalid administrator tokens: one that has expired, and one that is revoked by a logout.
+  await clock.setAhead(-3_600_000);
+  const expired = (await rest.admin()).token;
+  await clock.setAhead(0);
+  const gone = await rest.admin();
+  await rest.as(gone).post("/auth/logout");
+  const revoked = gone.token;
+  const house = await seedMatrixFixture(rest, admin);
+  return {
+    send: await documentedCalls(client, rest),
+    rows: allRows(till),
+    house,
+    expired,
+    revoked,
+  };
+});
+
+it("a client generated from the OpenAPI document logs in, reports a ticket, and sees it move to in_progress", async () => {
+  const { rest, residentA, unitId } = house;
+  // Defining the matrix's tests has blocked the event loop. Waiting lets the HTTP client notice which idle connections
+  // were closed meanwhile.
+  await rest.settled();
+  let begun: Promise<unknown> | undefined;
+  const done = await client.reportAndWait(
+    { url: rest.url, ...residentA, unitId },
+    ({ id }) => {
+      begun = rest.ok(
+        200,
+        house.as("managerA").post(`/tickets/${id}/transitions`, { to: "in_progress" }),
+      );
+    },
+  );
+  await begun;
+  expect(done).toMatchObject({ status: "in_progress" });
+});
+
+describe("authorization matrix", () => {
+  const signedIn = { at: Date.now() };
+
+  it("every route has a row in the matrix, and every row has a route", () => {
+    expect(Object.keys(rows).sort()).toEqual(routes.map(({ action }) => action).sort());
+  });
+
+  const buildRequest = async (row: Row, person: Person | undefined): Promise<Asked> => ({
+    ...(await row.asks?.(house)),
+    ...(person && {
+      currentPassword: person.password,
+      newPassword: `${person.password} and more`,
+    }),
+  });
+
+  describe.each(
+    selectedRoutes.map((route) => [`${route.method} ${route.path}`, route] as const),
+  )("%s", (_, route) => {
+    const row = rows[route.action] as Row;
+    if (!row) return;
+    /** GET requests and rejected requests change nothing, so they all reuse one prepared request. */
+    const cache: { asked?: Promise<Asked> } = {};
+    const sharedRequest = () => {
+      cache.asked ??= buildRequest(row, undefined);
+      return cache.asked;
+    };
+    // Renews the tokens regularly, because they expire after 15 minutes and this file can take longer on a busy
+    // machine.
+    beforeAll(async () => {
+      if (Date.now() - signedIn.at < RENEW_AFTER_MS) return;
+      await house.renew();
+      signedIn.at = Date.now();
+    });
+    const getOutcome = (actor: ActorName): string =>
+      row.gets === PUBLIC ? PUBLIC : String(findOutcome(row.gets, actor));
+
+    it.each(ACTORS.map((actor) => [actor, getOutcome(actor)] as const))(
+      "the caller %s gets the result %s",
+      async (actor, outcome) => {
+        const person =
+          row.ends && actor !== "anonymous" ? await house.another(actor) : undefined;
+        const as = person ? house.rest.as(person) : house.as(actor as ActorName);
+        const changesNothing =
+          person === undefined && (route.method === "GET" || /^4/.test(outcome));
+        const asked = await (changesNothing
+          ? sharedRequest()
+          : buildRequest(row, person));
+        const { status, problem } = await send(route, asked, as);
+        expect(status).toBeLessThan(500);
+        if (outcome === PUBLIC)
+          expect(["UNAUTHENTICATED", "FORBIDDEN", "NOT_FOUND"]).not.toContain(
+            problem?.code,
+          );
+        else if (outcome === "ok")
+          expect([status < 300, problem]).toEqual([true, undefined]);
+        else
+          expect([status, problem]).toMatchObject([
+            Number(outcome),
+            { status: Number(outcome) },
+          ]);
+      },
+    );
+
+    if (isObserverRoute(route))
+      it("an observer gets the same status as an administrator", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        const administrators = getOutcome("admin");
+        expect(status).toBe(administrators === "ok" ? 200 : Number(administrators));
+      });
+    else if (!["public", "user"].includes(route.def.access))
+      it("an observer gets 403", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        expect(status).toBe(403);
+      });
+    // On the remaining routes, an observer may do only what a resident of another building may do: manage their own
+    // account.
+    else if (/^4/.test(getOutcome("residentB")))
+      it("an observer is rejected like a resident of another building", async () => {
+        const { status } = await send(route, await sharedRequest(), house.observer);
+        expect(Math.floor(status / 100)).toBe(4);
+      });
+
+    // The next tests use an authorized caller to check the HTTP features that the OpenAPI document lists for the route.
+    const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
+    if (allowed && honoursIfMatch(route))
+      it(`returns 412 when ${allowed} sends If-Match with a wrong version`, async () => {
+        const { status, problem } = await send(
+          route,
+          await sharedRequest(),
+          house.as(allowed),
+          {
+            "if-match": '"987654"',
+          },
+        );
+        expect([status, problem?.code]).toEqual([412, "VERSION_MISMATCH"]);
+      });
+
+    if (route.def.rest?.problems?.includes(416))
+      it("returns 206 for a Range request, and 304 for a matching If-None-Match", async () => {
+        const asked = await sharedRequest();
+        const as = house.as(allowed ?? "anonymous");
+        const part = await send(route, asked, as, { range: "bytes=0-3" });
+        const known = await send(route, asked, as, {
+          "if-none-match": part.etag ?? "",
+        });
+        expect([part.status, known.status]).toEqual([206, 304]);
+      });
+
+    it("an expired or revoked administrator token gets 401, unless the route is public", async () => {
+      const asked = await sharedRequest();
+      for (const token of [expired, revoked]) {
+        const { status } = await send(route, asked, house.rest.as({ token }));
+        if (row.gets === PUBLIC) expect(status).not.toBe(403);
+        else expect([token === expired, status]).toEqual([token === expired, 401]);
+      }
+    });
+  });
+});

@@ -1,0 +1,80 @@
+/** Tests the analytics service: the event log, the counts per building, and stuck sagas. */
+import { expect, it } from "@jest/globals";
+import { newId } from "#backbone/basics";
+import schema from "../../../services/analytics/analytics.service.ts";
+import { events } from "../../../services/analytics/repository.ts";
+import { closeRefundWaits } from "../../../services/analytics/saga/close-refund-waits.ts";
+import { sagas } from "../../../services/analytics/saga/saga-state.ts";
+import { upgradeTicketTitles } from "../../../services/analytics/upgrade-ticket-titles.ts";
+import { newActor } from "../../support/services/actors.ts";
+import { ticketCreated, userCreated } from "../../support/services/events.ts";
+import { setUpService } from "../../support/services/service.ts";
+
+const analytics = await setUpService(schema);
+
+it("logs an event only once when it is delivered twice", async () => {
+  const [payload, eventId] = [userCreated(newId()), newId()];
+  await analytics.deliver("user.created", payload, { eventId });
+  await analytics.deliver("user.created", payload, { eventId });
+  const { items } = await analytics.call("analytics.readLog", {
+    eventTypes: ["user.created"],
+    limit: 10,
+  });
+  expect(items).toMatchObject([{ eventId, payload }]);
+});
+
+it("a manager's event counts include only their own building", async () => {
+  const id = newId();
+  for (const buildingId of [id, newId()])
+    await analytics.deliver("ticket.created", ticketCreated({ buildingId }));
+  const { items } = await analytics.as(newActor("manager", id))(
+    "analytics.buildingCounts",
+    { id },
+  );
+  expect(items).toMatchObject([{ eventType: "ticket.created", count: 1 }]);
+});
+
+it("the upgrade closes stuck sagas that wait for a refund, and leaves other stuck sagas open", async () => {
+  const until = new Date(analytics.clock().getTime() - 86_400_000);
+  await sagas(analytics.db).insertMany(
+    ["the refund", "the work"].map((step) => ({
+      _id: `job/${newId()}`,
+      buildingId: null,
+      waitsFor: { for: step, by: "provider", until: until.toISOString() },
+      until,
+      at: until,
+    })),
+  );
+  await closeRefundWaits(analytics.db);
+  const { items } = await analytics.as(newActor("admin"))("analytics.listStuckSagas", {});
+  expect(items).toMatchObject([{ waitsFor: { for: "the work" } }]);
+});
+
+it.each([
+  ["before the migration", ""],
+  ["after the migration", ""],
+  ["never", "The tap drips"],
+])(
+  "a ticket's title that a node of 1.6.0 has logged is erased only with its reporter's account (deleted: %s)",
+  async (when, expectedTitle) => {
+    const [eventId, reporterId] = [newId(), newId()];
+    const { ticketId, number, buildingId, title } = ticketCreated();
+    const assigned = { assigneeId: newId(), actorId: newId(), version: 2 };
+    await analytics.deliver(
+      "ticket.assigned",
+      { ticketId, number, buildingId, title, reporterId, ...assigned },
+      { eventId },
+    );
+    await events(analytics.db).updateOne({ _id: eventId }, { $set: { personId: null } });
+    const deleteAccount = () =>
+      analytics.deliver("user.deleted", { userId: reporterId, version: 2 });
+    if (when.startsWith("before")) await deleteAccount();
+    await upgradeTicketTitles(analytics.db, { info() {} });
+    if (when.startsWith("after")) await deleteAccount();
+    const { payload } = await events(analytics.db).findOne({ _id: eventId });
+    expect(JSON.parse(payload)).toMatchObject({
+      number,
+      title: expectedTitle,
+    });
+  },
+);

@@ -1,0 +1,416 @@
+/**
+ * Tests that undoing a flat's removal restores everything, and that a fee correction keeps the credit notes and
+ * write-offs that a manager has granted.
+ */
+import { describe, expect, it } from "@jest/globals";
+import { setUpBillingWithResidency } from "../../support/services/fee-houses.ts";
+
+const { billing, residency, records, bill, openHouse, join, travelTo } =
+  await setUpBillingWithResidency();
+const [MARCH, APRIL] = ["2025-03", "2025-04"];
+
+const previewCharges = async (house, period) =>
+  (await house.preview(period)).charges.map(({ name, amount }) => `${name} ${amount}`);
+const listPeople = async ({ id }) =>
+  (await records("listHouseholds", { id })).items.flatMap(({ people }) => people);
+async function remove(id, more = {}) {
+  const { affected } = await records("previewUnitRetirement", { id });
+  return records("retireUnit", { id, affected, ...more });
+}
+
+async function openCharged(person = { name: "Ann" }, fee = {}) {
+  const house = await openHouse(fee);
+  const flat = await house.addFlat("A1", person, { share: 1 });
+  const { id: runId } = await house.charge(MARCH);
+  const [{ id: invoiceId, accountId }] = await house.invoices();
+  const change = (fields) => records("updateContact", { id: flat.contactId, ...fields });
+  return { ...house, ...flat, runId, invoiceId, accountId, change };
+}
+
+describe("restoring a removed flat", () => {
+  it("restores the flat's fees, people and e-mail addresses", async () => {
+    const house = await openCharged({ name: "Ann", email: "ann@example.com" });
+    await house.list(house.unitId, { name: "Kid", relation: "family" });
+    await join(house.unitId, "Tim", { relation: "tenant" });
+    const describePeople = async () =>
+      (await listPeople(house)).map(({ name, email, status }) => [name, email, status]);
+    const before = await describePeople();
+    await remove(house.unitId);
+    await records("restoreUnit", { id: house.unitId });
+    expect(await describePeople()).toEqual(before);
+    expect(await previewCharges(house, billing.day().slice(0, 7))).toEqual(["Ann 31000"]);
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Ann 62000"]);
+  });
+
+  it("re-entering the restored people reuses their records instead of duplicating them", async () => {
+    const house = await openCharged();
+    const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
+    await remove(house.unitId);
+    await records("restoreUnit", { id: house.unitId });
+    const ann = { name: "Ann", email: "ann@example.com" };
+    expect(await house.list(house.unitId, ann)).toMatchObject({
+      id: house.contactId,
+      ...ann,
+    });
+    await records("addResident", { id: house.unitId, userId, relation: "tenant" });
+    expect(await listPeople(house)).toHaveLength(2);
+    await expect(house.list(house.unitId, ann)).rejects.toMatchObject({
+      code: "CONTACT_EXISTS",
+    });
+  });
+
+  it("an owner with a user account is charged without a gap, in a single charge", async () => {
+    const house = await openHouse();
+    const { unitId } = await house.addFlat("A1");
+    await join(unitId, "Lou");
+    await house.charge(MARCH);
+    await remove(unitId, { lastDay: "2025-03-10" });
+    await records("restoreUnit", { id: unitId });
+    expect(await house.corrections()).toEqual([]);
+    expect(await previewCharges(house, billing.day().slice(0, 7))).toEqual(["Lou 31000"]);
+  });
+
+  it("does not restore a user account or e-mail address that was erased in the meantime", async () => {
+    const house = await openCharged({ name: "Ann", email: "gone@example.com" });
+    const { userId } = await join(house.unitId, "Tim", { relation: "tenant" });
+    await remove(house.unitId);
+    await residency.call("residency.forgetAddress", {
+      email: "gone@example.com",
+      account: { userId, displayName: "Tim" },
+    });
+    await records("restoreUnit", { id: house.unitId });
+    expect(await listPeople(house)).toMatchObject([{ name: "Ann", email: null }]);
+  });
+
+  it("a second correction reverts the fees of the flat and of the flats that took over its share", async () => {
+    const house = await openHouse({ basis: "share", amount: 62_000 });
+    const { unitId } = await house.addFlat("A1", { name: "Ann" }, { share: 1 });
+    await house.addFlat("A2", { name: "Ben" }, { share: 1 });
+    await house.charge(MARCH);
+    await remove(unitId, { lastDay: "2025-03-10" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 10000", "Ben 52000"]);
+    await records("restoreUnit", { id: unitId });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 31000", "Ben 31000"]);
+    expect([await house.corrections(), (await house.preview(MARCH)).missing]).toEqual([
+      [],
+      [],
+    ]);
+  });
+
+  it("the owner is still charged when the flat is removed again with a later last day", async () => {
+    const house = await openCharged();
+    await remove(house.unitId, { lastDay: "2025-03-31" });
+    await records("restoreUnit", { id: house.unitId });
+    await remove(house.unitId, { lastDay: "2025-04-30" });
+    expect(await previewCharges(house, APRIL)).toEqual(["Ann 31000"]);
+  });
+
+  it("restoring from a later first day leaves a gap in the fees and restores no people", async () => {
+    const house = await openCharged();
+    await remove(house.unitId, { lastDay: "2025-03-31" });
+    await records("restoreUnit", { id: house.unitId, firstDay: "2025-04-16" });
+    expect(await listPeople(house)).toEqual([]);
+    await house.list(house.unitId, { name: "Ann" });
+    expect(await previewCharges(house, APRIL)).toEqual(["Ann 15500"]);
+  });
+});
+
+describe("a removed flat's last day", () => {
+  const importCharge = ({ id }, due) =>
+    bill("importCharges", {
+      id,
+      dryRun: true,
+      rows: [{ unit: "A1", text: "Water", amount: 100, due }],
+    });
+
+  it("imports find the removed flat up to its last day, and a new flat of the same name after that", async () => {
+    const house = await openCharged();
+    const { id, planId } = house;
+    await remove(house.unitId, { lastDay: "2025-04-30" });
+    expect((await importCharge(house, "2025-04-30")).charges).toMatchObject([
+      { name: "Ann" },
+    ]);
+    const rows = [{ unit: "A1", amount: 500 }];
+    const contacts = [{ unit: "A1", email: "neo@example.com" }];
+    for (const { rejected } of [
+      await importCharge(house, "2025-05-01"),
+      await bill("importOpeningBalances", { id, day: "2025-05-01", rows, dryRun: true }),
+      await bill("importUnitAmounts", {
+        id: planId,
+        period: "2025-05",
+        rows,
+        dryRun: true,
+      }),
+      await records("importContacts", { id, contacts, dryRun: true }),
+    ])
+      expect(rejected).toMatchObject([
+        { code: "UNIT_UNKNOWN", values: { lastDay: "2025-04-30" } },
+      ]);
+    await bill("importOpeningBalances", { id, day: "2025-01-01", rows });
+    await bill("importUnitAmounts", { id: planId, period: APRIL, rows });
+    await house.charge(APRIL);
+    expect(await house.balances()).toEqual(["Ann 32000"]);
+    await house.addFlat("A1", { name: "Neo" }, { firstDay: "2025-05-01" });
+    for (const [due, name] of [
+      ["2025-04-30", "Ann"],
+      ["2025-05-01", "Neo"],
+    ])
+      expect((await importCharge(house, due)).charges).toMatchObject([{ name }]);
+  });
+
+  it("a flat with a future last day keeps its people and accepts changes, and is removed automatically after that day", async () => {
+    const house = await openCharged();
+    const kept = await house.addFlat("A2", { name: "Ben" });
+    const year = Number(billing.day().slice(0, 4)) + 1;
+    for (const { unitId } of [house, kept])
+      await remove(unitId, { lastDay: `${year}-01-05` });
+    await records("restoreUnit", { id: kept.unitId });
+    expect(await remove(house.unitId, { lastDay: `${year}-01-10` })).toMatchObject({
+      retiredAt: null,
+      lastDay: `${year}-01-10`,
+    });
+    await travelTo(`${year}-01-10`);
+    await join(house.unitId, "Tim", { relation: "tenant" });
+    await records("importHouse", { id: house.id, rows: [{ unit: "A1", floor: 2 }] });
+    expect((await records("listHouseholds", { id: house.id })).items).toMatchObject([
+      { unitName: "A1", floor: 2, lastDay: `${year}-01-10`, people: [{}, {}] },
+      { unitName: "A2", lastDay: null },
+    ]);
+    await travelTo(`${year}-01-11`);
+    expect(await listPeople(house)).toMatchObject([{ name: "Ben" }]);
+    expect(await previewCharges(house, `${year}-01`)).toEqual(["Ann 10000", "Ben 31000"]);
+    await records("restoreUnit", { id: house.unitId });
+    expect(await listPeople(house)).toHaveLength(3);
+  });
+});
+
+describe("fee corrections with credit notes and write-offs", () => {
+  const credit = ({ invoiceId: id }, amount, isMistake = false) =>
+    bill("creditInvoice", { id, amount, reason: "Agreed", isMistake });
+  const writeOff = ({ accountId: id, invoiceId }) =>
+    bill("createWriteOff", { id, invoiceId, day: billing.day(), reason: "Hopeless" });
+  async function sell(house, from = "2025-03-11") {
+    await house.change({ name: "Bert", from });
+    await house.correct();
+  }
+  const findNoteId = async (house) => (await house.corrections())[0].creditNotes[0].id;
+  async function undoSale(house) {
+    await house.change({ name: "Ann", from: null });
+    await house.correct();
+  }
+
+  it("keeps the whole credit note even if it exceeds the price of the payer's remaining days", async () => {
+    const house = await openCharged();
+    await credit(house, 15_000);
+    await sell(house);
+    await house.charge(MARCH);
+    expect(await house.balances()).toEqual(["Ann 0", "Bert 21000"]);
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 16000", "Bert 0"]);
+  });
+
+  it.each([
+    [21_000, 0, [10_000, 10_000, 5_000, 10_000], [11_000, 10_000]],
+    [21_000, 500, [9_500, 9_500, 4_500, 9_500], [11_000, 10_000]],
+    [3_000, 0, [20_000, 10_000, 5_000, 28_000], [3_000]],
+  ])(
+    "offsets a credit note of %d against the removed days, and keeps a goodwill note of %d",
+    async (mistake, goodwill, owed, setOffs) => {
+      const house = await openCharged({ name: "Ann" }, { payer: "tenant" });
+      await credit(house, mistake, true);
+      const answers = { usedNoteIds: [] };
+      if (goodwill) await credit(house, goodwill);
+      for (const [index, to] of [
+        "2025-03-20",
+        "2025-03-10",
+        "2025-03-05",
+        null,
+      ].entries()) {
+        await house.change({ to });
+        if (index === 0) answers.usedNoteIds = [await findNoteId(house)];
+        expect((await house.corrections(answers))[0].setOff).toBe(setOffs[index]);
+        await house.correct(answers);
+        expect([await house.balances(), (await house.preview(MARCH)).missing]).toEqual([
+          [`Ann ${owed[index]}`],
+          [],
+        ]);
+      }
+    },
+  );
+
+  /** Opens a rented flat whose fee for March is €930. The days after the 20th cost €330 of that. */
+  const openRented = () =>
+    openCharged({ name: "Ann" }, { payer: "tenant", amount: 93_000 });
+
+  it.each([
+    [5_000, true, undefined, 60_000],
+    [5_000, true, "keptNoteIds", 55_000],
+    [5_000, false, undefined, 55_000],
+    [33_000, true, undefined, 60_000],
+    [32_999, true, undefined, 60_000],
+    [33_000, false, undefined, 27_000],
+    [33_000, true, "keptNoteIds", 27_000],
+    [33_000, false, "usedNoteIds", 60_000],
+    [5_000, true, "usedNoteIds", 60_000],
+  ])(
+    "after a move-out, a credit note of %d (mistake: %s) with the answer %s leaves %d to pay",
+    async (amount, isMistake, answer, owed) => {
+      const house = await openRented();
+      await credit(house, amount, isMistake);
+      await house.change({ to: "2025-03-20" });
+      const answers = answer ? { [answer]: [await findNoteId(house)] } : {};
+      expect(await house.corrections(answers)).toMatchObject([
+        {
+          removedDays: [{ from: "2025-03-21", to: "2025-03-31" }],
+          creditNotes: [{ text: "Agreed", amount, isMistake, isUsed: owed === 60_000 }],
+          recharges: [{ amount: owed }],
+        },
+      ]);
+      await house.correct(answers);
+      expect(await house.balances()).toEqual([`Ann ${owed}`]);
+    },
+  );
+
+  it("offsets two credit notes that together were for the removed days", async () => {
+    const house = await openRented();
+    for (const amount of [15_000, 16_000]) await credit(house, amount, true);
+    await house.change({ to: "2025-03-20" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 60000"]);
+  });
+
+  it("offsets only one of two credit notes that each equal the price of the removed days", async () => {
+    const house = await openRented();
+    for (const _ of [1, 2]) await credit(house, 33_000, true);
+    await house.change({ to: "2025-03-20" });
+    await house.correct();
+    expect(await house.balances()).toEqual(["Ann 27000"]);
+  });
+
+  it("asks again about a replaced invoice's credit note until the manager has answered", async () => {
+    const house = await openRented();
+    await credit(house, 33_000);
+    await credit(house, 5_000);
+    await house.change({ to: "2025-03-25" });
+    const [{ creditNotes }] = await house.corrections();
+    await house.correct({ keptNoteIds: [creditNotes[1].id] });
+    await house.change({ to: "2025-03-20" });
+    expect(await house.corrections()).toMatchObject([{ creditNotes: [creditNotes[0]] }]);
+    await house.correct({ usedNoteIds: [creditNotes[0].id] });
+    expect(await house.balances()).toEqual(["Ann 37000"]);
+  });
+
+  it("asks about no credit note if no day is removed, and rejects unknown or contradictory answers", async () => {
+    const house = await openRented();
+    await credit(house, 5_000, true);
+    await bill("updatePlan", { id: house.planId, amount: 90_000 });
+    expect((await house.corrections({ runId: house.runId }))[0]).not.toHaveProperty(
+      "creditNotes",
+    );
+    await house.change({ to: "2025-03-20" });
+    const ids = [await findNoteId(house)];
+    for (const answers of [
+      { usedNoteIds: [house.invoiceId] },
+      { usedNoteIds: ids, keptNoteIds: ids },
+    ])
+      await expect(house.correct(answers)).rejects.toMatchObject({
+        code: "NOTE_ANSWER_INVALID",
+      });
+  });
+
+  it.each([true, false])(
+    "offsets a credit note once against a removed flat's days (note issued before the removal: %s)",
+    async (isFirst) => {
+      const house = await openCharged();
+      if (isFirst) await credit(house, 25_000, true);
+      await remove(house.unitId, { lastDay: "2025-03-10" });
+      if (!isFirst) await credit(house, 25_000, true);
+      await house.correct({ usedNoteIds: [await findNoteId(house)] });
+      expect(await house.balances()).toEqual(["Ann 6000"]);
+    },
+  );
+
+  it("keeps a credit note and a write-off when the cancelled days are charged again", async () => {
+    const house = await openCharged();
+    await credit(house, 1_000);
+    await writeOff(house);
+    await remove(house.unitId, { lastDay: "2025-02-28" });
+    await house.correct();
+    await records("restoreUnit", { id: house.unitId });
+    await house.charge(MARCH);
+    expect(await house.invoices()).toMatchObject([{ total: 30_000, writtenOff: 30_000 }]);
+    expect(await house.corrections()).toEqual([]);
+  });
+
+  it.each([
+    [31_000, "Ann 37000"],
+    [34_000, "Ann 40000"],
+  ])(
+    "a price increase keeps a credit note on a fee of %d, unless the note reversed an overcharge",
+    async (amount, owed) => {
+      const house = await openCharged({ name: "Ann" }, { amount });
+      await bill("updatePlan", { id: house.planId, amount: 31_000 });
+      await credit(house, 3_000, true);
+      await bill("updatePlan", { id: house.planId, amount: 40_000 });
+      await house.correct({ runId: house.runId });
+      expect(await house.balances()).toEqual([owed]);
+    },
+  );
+
+  it("a write-off stays with its payer and its fee, and does not cover other debts", async () => {
+    const house = await openCharged();
+    await house.charge("2025-02");
+    await writeOff(house);
+    await sell(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 21000"]);
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 0"]);
+    await bill("updatePlan", { id: house.planId, amount: 40_000 });
+    await house.correct({ runId: house.runId });
+    expect(await house.balances()).toEqual(["Ann 40000", "Bert 0"]);
+  });
+
+  it("does not restore a write-off that was reversed", async () => {
+    const house = await openCharged();
+    const { id } = await writeOff(house);
+    await sell(house);
+    await bill("reverseAccountItem", { id, reason: "She will pay" });
+    await undoSale(house);
+    expect(await house.balances()).toEqual(["Ann 31000", "Bert 0"]);
+  });
+
+  it("offers no correction for a period whose invoices were later cancelled", async () => {
+    const house = await openCharged();
+    await sell(house);
+    const [{ id }] = await house.invoices();
+    await bill("creditInvoice", { id, reason: "Waived" });
+    expect(await house.corrections()).toEqual([]);
+    await bill("creditRun", { id: house.runId, reason: "Wrong" });
+    expect(await house.corrections()).toEqual([]);
+  });
+
+  it("lists the new payer's manual invoices, except those for other days", async () => {
+    const house = await openCharged();
+    async function issueManualInvoice(name, text, period) {
+      const buyer = { name, address: "1 Elm Street" };
+      const lines = [{ text, unitPrice: 21_000 }];
+      const { id } = await bill("createInvoice", {
+        buildingId: house.id,
+        buyer,
+        lines,
+        period,
+      });
+      await bill("issueInvoice", { id });
+    }
+    await issueManualInvoice("Bert", "Rest of March");
+    await issueManualInvoice("Bert", "May", { from: "2025-05-01", to: "2025-05-31" });
+    await issueManualInvoice("Ann", "Lost key");
+    await house.change({ name: "Bert", from: "2025-03-11" });
+    expect(await house.corrections()).toMatchObject([
+      { byHand: [{ name: "Bert", text: "Rest of March", amount: 21_000 }] },
+    ]);
+  });
+});

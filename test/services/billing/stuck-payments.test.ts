@@ -1,0 +1,291 @@
+/**
+ * Tests the periodic check that each successful payment has bought something or was refunded. The payments are stored
+ * as earlier releases stored them.
+ */
+import { expect, it } from "@jest/globals";
+import { MINUTE_MS, newId, UnavailableError } from "#backbone/basics";
+import { newPayment } from "../../../services/billing/card-payments/model.ts";
+import { payments, refunds } from "../../../services/billing/card-payments/repository.ts";
+import { newActor } from "../../support/services/actors.ts";
+import { setUpBilling } from "../../support/services/billing.ts";
+
+/**
+ * The booking service's mocked response for each payment id. By default, the payment has bought a booking that is over.
+ */
+const uses = new Map<string, object>();
+const queriedPaymentIds: string[] = [];
+const billing = await setUpBilling({
+  answers: {
+    "booking.listPaymentUses": ({ payments: some }) => ({
+      uses: some.map(({ paymentId }) => {
+        queriedPaymentIds.push(paymentId);
+        return { paymentId, bought: "yes", isFinal: true, ...uses.get(paymentId) };
+      }),
+    }),
+    "marketplace.listPaymentUses": () =>
+      Promise.reject(new UnavailableError("marketplace is down.")),
+  },
+});
+const asOperator = billing.as(newActor("admin"));
+
+async function storePayments(use = {}, fields = {}, count = 1) {
+  const docs = Array.from({ length: count }, () => {
+    const subject = { type: "booking" as const, id: newId() };
+    const charge = {
+      subject,
+      payerId: newId(),
+      buildingId: newId(),
+      amount: 1_200,
+      currency: "EUR",
+      expiresAt: null,
+    };
+    return {
+      ...newPayment(newId(), charge, null, billing.clock()),
+      status: "succeeded",
+      ...fields,
+    };
+  });
+  for (const { _id } of docs) uses.set(_id, use);
+  await payments(billing.db).insertMany(docs);
+  return docs[0]._id;
+}
+async function findStuckReason(id) {
+  for (const minutes of [1, 3]) await billing.clock.advance(minutes * MINUTE_MS);
+  const { items } = await asOperator("billing.listStuckPayments", {});
+  return items.find(({ payment }) => payment.id === id)?.reason;
+}
+
+it("lists the one unrefunded payment among 600 good ones, refunds nothing, and rechecks only that payment", async () => {
+  const id = await storePayments({ bought: "no" });
+  await storePayments({}, {}, 600);
+  expect(await findStuckReason(id)).toBe(
+    "The booking did not come about, and €12.00 has not been refunded.",
+  );
+  expect((await asOperator("billing.billingState", {})).stuck).toBe(1);
+  expect(await refunds(billing.db).countDocuments()).toBe(0);
+  queriedPaymentIds.length = 0;
+  await billing.clock.advance(MINUTE_MS);
+  expect(new Set(queriedPaymentIds)).toEqual(new Set([id]));
+});
+
+it.each([
+  ["a cancellation without a refund", { refundAmount: 0 }, {}],
+  [
+    "a refund that a manager has made by hand",
+    { bought: "no" },
+    { refundedAmount: 1_200 },
+  ],
+  [
+    "a refund that waits for a dispute",
+    { refundAmount: 600 },
+    { dispute: "opened", promised: { key: "k", amount: 600 } },
+  ],
+  ["a service that is down", {}, { subject: { type: "quote", id: newId() } }],
+  ["an invoice", { bought: "no" }, { subject: { type: "invoice", id: newId() } }],
+])("does not list a payment as stuck in the case of %s", async (_, use, fields) => {
+  expect(await findStuckReason(await storePayments(use, fields))).toBeUndefined();
+});
+
+it("lists a payment when its booking is later cancelled, until the refund has reached the provider", async () => {
+  const paymentId = await storePayments({ isFinal: false });
+  expect(await findStuckReason(paymentId)).toBeUndefined();
+  uses.set(paymentId, { refundAmount: 600 });
+  expect(await findStuckReason(paymentId)).toBe(
+    "The booking was cancelled, and €6.00 has not been refunded.",
+  );
+  await payments(billing.db).updateOne(
+    { _id: paymentId },
+    { $set: { refundedAmount: 600 } },
+  );
+  await refunds(billing.db).insertOne({
+    _id: newId(),
+    paymentId,
+    key: "k",
+    status: "pending",
+    ref: null,
+  });
+  expect(await findStuckReason(paymentId)).toContain("has not reached the provider");
+  await refunds(billing.db).updateOne({ paymentId }, { $set: { ref: "re_1" } });
+  expect(await findStuckReason(paymentId)).toBeUndefined();
+});
+
+it.each([
+  [600, "goodwill", "manager", "6.00"],
+  [900, "goodwill", "manager", "3.00"],
+  [200, "cancellation", "manager", "4.00"],
+  [200, "goodwill", "provider", "4.00"],
+])(
+  "after a refund of %i cents for %s by the %s, lists and refunds the missing €%s of the €6 due",
+  async (amount, reason, by, missing) => {
+    const id = await storePayments({ refundAmount: 600 }, { refundedAmount: amount });
+    await refunds(billing.db).insertOne({
+      _id: newId(),
+      paymentId: id,
+      key: `${by}/${id}`,
+      status: "succeeded",
+      amount,
+      reason,
+    });
+    expect(await findStuckReason(id)).toContain(`€${missing} has not`);
+    const after = await asOperator("billing.resolvePayment", {
+      id,
+      outcome: "refunded",
+      reason: "Lost.",
+    });
+    expect(after.refundedAmount).toBe(amount + missing * 100);
+  },
+);
+
+it("an operator can resolve a stuck payment as kept, but can't refund a payment that is not stuck", async () => {
+  const resolve = (id, outcome) =>
+    asOperator("billing.resolvePayment", { id, outcome, reason: "Paid back in cash." });
+  const id = await storePayments({ bought: "no" });
+  expect(await findStuckReason(id)).toBeDefined();
+  await resolve(id, "kept");
+  expect(await findStuckReason(id)).toBeUndefined();
+  expect(await billing.published("intervention.made", { paymentId: id })).toMatchObject([
+    { outcome: "kept", reason: "Paid back in cash." },
+  ]);
+  await expect(resolve(await storePayments(), "refunded")).rejects.toMatchObject({
+    code: "NO_REFUND_DUE",
+  });
+});
+
+it("a resumed saga's refund-due job stays until the marketplace responds", async () => {
+  const subject = { type: "quote" as const, id: newId() };
+  const paymentId = await storePayments({}, { subject });
+  const findJob = () => billing.db.collection("jobs").findOne({ kind: "refund-due" });
+  const payload = { subject, buildingId: null, reason: "Overdue.", actorId: "operator" };
+  await billing.deliver("saga.resumed", payload);
+  expect(await findJob()).toMatchObject({ data: { paymentId } });
+  billing.answers["marketplace.listPaymentUses"] = {
+    uses: [{ paymentId, bought: "yes", isFinal: true }],
+  };
+  await billing.clock.advance(MINUTE_MS);
+  expect(await findJob()).toBeNull();
+});
+
+/**
+ * Stores a paid booking of €12 whose cancellation promises a refund of €6. The booking service reports the time of the
+ * cancellation only if `hasTime` is set.
+ */
+async function bookForCancelling(hasTime = true) {
+  const id = await storePayments({ isFinal: false });
+  const { subject, buildingId, payerId } = await payments(billing.db).findOne({
+    _id: id,
+  });
+  const tick = () => billing.clock.advance(1_000);
+  const time = billing.clock().toISOString();
+  return {
+    id,
+    async refund(amount, reason) {
+      await asOperator("billing.createRefund", { id, amount, reason });
+      await tick();
+    },
+    async cancel() {
+      await tick();
+      const cancelledAt = billing.clock().toISOString();
+      uses.set(id, { refundAmount: 600, ...(hasTime && { cancelledAt }) });
+      await tick();
+    },
+    deliver: () =>
+      billing.deliver("booking.cancelled", {
+        ...{
+          bookingId: subject.id,
+          buildingId,
+          userId: payerId,
+          resourceId: newId(),
+          resourceName: "Sauna",
+        },
+        ...{
+          startsAt: time,
+          endsAt: time,
+          reason: null,
+          actorId: payerId,
+          refundAmount: 600,
+          currency: "EUR",
+          version: 3,
+        },
+      }),
+    resolve: (outcome) =>
+      asOperator("billing.resolvePayment", { id, outcome, reason: "Lost." }),
+    preview: () => asOperator("billing.previewRefund", { id }),
+    refunded: async () =>
+      (await payments(billing.db).findOne({ _id: id })).refundedAmount,
+  };
+}
+
+it.each([
+  ["before", "error", true, 600],
+  ["before", "cancellation", true, 600],
+  ["after", "error", true, 400],
+  ["after", "cancellation", true, 400],
+  ["after", "goodwill", true, 600],
+  ["before", "error", false, 400],
+  ["before", "goodwill", false, 600],
+])(
+  "a refund of €2 %s the cancellation, for %s (cancellation time known: %s), leaves %i cents to refund",
+  async (when, reason, hasTime, promised) => {
+    const booking = await bookForCancelling(hasTime);
+    if (when === "before") await booking.refund(200, reason);
+    await booking.cancel();
+    if (when === "after") await booking.refund(200, reason);
+    expect(await booking.preview()).toEqual({ promised, underWay: 200 });
+    expect((await booking.resolve("refunded")).refundedAmount).toBe(200 + promised);
+    expect(await booking.preview()).toEqual({ promised: 0, underWay: 200 + promised });
+  },
+);
+
+it.each([
+  ["this release", {}],
+  ["release 1.6.0", { isKept: "" }],
+])(
+  "refunds nothing after an operator has resolved the payment as kept in %s",
+  async (_, $unset) => {
+    const booking = await bookForCancelling();
+    await booking.cancel();
+    await booking.resolve("kept");
+    await payments(billing.db).updateOne({ _id: booking.id }, { $unset });
+    await booking.deliver();
+    await expect(booking.resolve("refunded")).rejects.toMatchObject({
+      code: "NO_REFUND_DUE",
+    });
+    expect(await booking.refunded()).toBe(0);
+  },
+);
+
+it("refunds a cancellation from before the upgrade whose event arrives after the check has closed the payment", async () => {
+  const booking = await bookForCancelling(false);
+  await booking.refund(600, "error");
+  await refunds(billing.db).updateOne(
+    { paymentId: booking.id },
+    { $set: { status: "succeeded", createdAt: new Date(0) } },
+  );
+  await booking.cancel();
+  await billing.clock.advance(MINUTE_MS);
+  expect(await payments(billing.db).findOne({ _id: booking.id })).toMatchObject({
+    isAccountedFor: true,
+  });
+  await booking.deliver();
+  expect(await booking.refunded()).toBe(1_200);
+});
+
+it("an operator can resolve a stuck payment whose job's completion event was lost", async () => {
+  billing.answers["marketplace.listPaymentUses"] = ({ payments: asked }) => ({
+    uses: asked.map(({ paymentId }) => ({
+      paymentId,
+      bought: "yes",
+      jobId: newId(),
+      hasJobEnded: true,
+      isFinal: true,
+    })),
+  });
+  const id = await storePayments({}, { subject: { type: "quote", id: newId() } });
+  expect(await findStuckReason(id)).toContain("its provider will not be paid");
+  await asOperator("billing.resolvePayment", {
+    id,
+    outcome: "kept",
+    reason: "Paid by bank.",
+  });
+  expect(await findStuckReason(id)).toBeUndefined();
+});

@@ -1,0 +1,308 @@
+/** Tests the booking service: booking, paying, check-in, finishing early, lists and usage figures. */
+import { describe, expect, it } from "@jest/globals";
+import { DAY_MS, HOUR_MS, newId } from "#backbone/basics";
+import schema from "../../../services/booking/booking.service.ts";
+import { newActor, newResident } from "../../support/services/actors.ts";
+import { paymentSucceeded } from "../../support/services/events.ts";
+import { setUpService } from "../../support/services/service.ts";
+
+const [buildingId, unitId] = [newId(), newId()];
+const [manager, ann] = [newActor("manager", buildingId), newResident(buildingId, unitId)];
+const booking = await setUpService(schema, {
+  answers: {
+    "residency.getBuilding": {
+      id: buildingId,
+      version: 1,
+      createdAt: "2020-01-01T00:00:00.000Z",
+      updatedAt: "2020-01-01T00:00:00.000Z",
+      name: "Elm",
+      address: "1 Elm Street",
+      timeZone: "UTC",
+      businessHours: { days: [1, 2, 3, 4, 5], from: "08:00", to: "17:00" },
+      managerId: manager.userId,
+      contact: null,
+      findable: true,
+      retiredAt: null,
+    },
+    "residency.homes": { unitIds: [unitId] },
+    "iam.displayNames": { names: [] },
+    "residency.placeNames": { names: [] },
+  },
+});
+const asAnn = booking.as(ann);
+
+/** Creates a room, and returns the parameters that book it for one hour at noon in three days. */
+async function openRoom(name: string, price: number, rules = {}) {
+  const openingHours = [{ days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" }];
+  const { id } = await booking.as(manager)("booking.createResource", {
+    id: buildingId,
+    name,
+    kind: "room",
+    unit: "hour",
+    openingHours,
+    price,
+    currency: "EUR",
+    ...rules,
+  });
+  const noon = booking.clock().setUTCHours(12, 0, 0, 0) + 3 * DAY_MS;
+  return {
+    resourceId: id,
+    from: new Date(noon).toISOString(),
+    to: new Date(noon + HOUR_MS).toISOString(),
+  };
+}
+
+it("confirms the first booking of a slot, and rejects the second with SLOT_TAKEN", async () => {
+  const hour = await openRoom("Sauna", 0);
+  const { id: bookingId } = await asAnn("booking.create", hour);
+  await expect(
+    booking.as(newResident(buildingId, unitId))("booking.create", hour),
+  ).rejects.toMatchObject({ code: "SLOT_TAKEN" });
+  expect(await booking.published("booking.created", hour)).toMatchObject([
+    { bookingId, status: "confirmed" },
+  ]);
+});
+
+it("confirms a booking when it is paid", async () => {
+  const { id, status } = await asAnn("booking.create", await openRoom("Hall", 1_200));
+  expect(status).toBe("pending_payment");
+  const paid = paymentSucceeded({
+    subject: { type: "booking", id },
+    payerId: ann.userId,
+    buildingId,
+    amount: 1_200,
+    currency: "EUR",
+  });
+  await booking.deliver("payment.succeeded", paid);
+  expect(await asAnn("booking.get", { id })).toMatchObject({
+    status: "confirmed",
+    paymentId: paid.paymentId,
+  });
+});
+
+it("an unpaid booking expires, with the reason in the reader's language", async () => {
+  const { id } = await asAnn("booking.create", await openRoom("Court", 1_200));
+  await booking.clock.advance(DAY_MS);
+  expect(await booking.as({ ...ann, locale: "de" })("booking.get", { id })).toMatchObject(
+    {
+      status: "expired",
+      reason: "It was not paid in time.",
+      reasonText: "Es wurde nicht rechtzeitig bezahlt.",
+    },
+  );
+});
+
+it.each([
+  ["no_show", HOUR_MS / 2],
+  ["completed", 30 * DAY_MS],
+])(
+  "a booking without a check-in becomes %s if its timer runs %i ms after its start",
+  async (status, ms) => {
+    const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
+    const hour = await openRoom(`Gym ${status}`, 0, { checkIn });
+    const { id } = await asAnn("booking.create", hour);
+    await booking.clock.advance(Date.parse(hour.from) + ms - booking.clock().getTime());
+    expect(await asAnn("booking.get", { id })).toMatchObject({ status });
+  },
+);
+
+it.each([
+  [0.1, false, { status: "no_show" }, []],
+  [14, false, { status: "cancelled" }, [{ refundAmount: 1_200 }]],
+  [14, true, { status: "checked_in" }, []],
+])(
+  "a booking whose payment arrives %d minutes after its start (checks in: %s) becomes %j",
+  async (minutes, checksIn, end, refunds) => {
+    const checkIn = { opensMinutesBefore: 15, closesMinutesAfter: 15 };
+    const hour = await openRoom(`Spa ${end.status}`, 1_200, { checkIn });
+    const { id } = await asAnn("booking.create", hour);
+    // Deletes the timer that would expire the hold. This simulates a pause, during which that timer waits for the
+    // payment's event.
+    await booking.db.collection("jobs").deleteOne({ "data.bookingId": id });
+    await booking.clock.advance(
+      Date.parse(hour.from) + minutes * 60_000 - booking.clock().getTime(),
+    );
+    const subject = { type: "booking", id };
+    await booking.deliver(
+      "payment.succeeded",
+      paymentSucceeded({
+        subject,
+        payerId: ann.userId,
+        buildingId,
+        amount: 1_200,
+        currency: "EUR",
+      }),
+    );
+    if (checksIn) await asAnn("booking.checkIn", { id });
+    await booking.clock.advance(HOUR_MS / 2);
+    expect(await asAnn("booking.get", { id })).toMatchObject(end);
+    expect(await booking.published("booking.cancelled", { bookingId: id })).toMatchObject(
+      refunds,
+    );
+  },
+);
+
+describe("finishing a booking early", () => {
+  const shift = (time, hours) =>
+    new Date(Date.parse(time) + hours * HOUR_MS).toISOString();
+  const goTo = (time) =>
+    booking.clock.advance(Date.parse(time) - booking.clock().getTime());
+  const asBob = booking.as(newResident(buildingId, unitId));
+
+  it("frees the remaining time after the buffer, offers it to the waiting list, and refunds nothing", async () => {
+    const { resourceId, from } = await openRoom("Studio", 500, {
+      bufferAfterMinutes: 60,
+    });
+    const hours = (first, end) => ({ from: shift(from, first), to: shift(from, end) });
+    const { id, to } = await asAnn("booking.create", { resourceId, ...hours(0, 4) });
+    const subject = { type: "booking", id };
+    await booking.deliver(
+      "payment.succeeded",
+      paymentSucceeded({
+        subject,
+        payerId: ann.userId,
+        buildingId,
+        amount: 2_000,
+        currency: "EUR",
+      }),
+    );
+    const waiting = await asBob("booking.joinWaiting", {
+      id: resourceId,
+      ...hours(3, 4),
+    });
+    await goTo(shift(from, 0.5));
+    await expect(asBob("booking.finish", { id })).rejects.toMatchObject({
+      code: "NOT_FOUND",
+    });
+
+    const finished = await asAnn("booking.finish", { id });
+    expect(finished).toMatchObject({
+      status: "completed",
+      bookedTo: to,
+      amount: 2_000,
+      refundAmount: null,
+    });
+    expect(finished.to).toBe(finished.updatedAt);
+    expect(await booking.published("booking.refund_due", { bookingId: id })).toEqual([]);
+    expect(await booking.call("booking.receipt", { id })).toMatchObject({ from, to });
+    expect(await asBob("booking.getWaiting", { id: waiting.id })).toMatchObject({
+      status: "offered",
+    });
+    await asBob("booking.leaveWaiting", { id: waiting.id });
+    await expect(
+      asBob("booking.create", { resourceId, ...hours(1, 2) }),
+    ).rejects.toMatchObject({ code: "SLOT_TAKEN" });
+    await asBob("booking.create", { resourceId, ...hours(2, 4) });
+  });
+
+  it("rejects finishing a booking before its start or after its end", async () => {
+    const hour = await openRoom("Cellar", 0);
+    const { id } = await asAnn("booking.create", hour);
+    const notRunning = { code: "BOOKING_NOT_RUNNING" };
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(notRunning);
+    await goTo(shift(hour.to, 1));
+    await expect(asAnn("booking.finish", { id })).rejects.toMatchObject(notRunning);
+    expect(await asAnn("booking.get", { id })).toMatchObject({
+      status: "completed",
+      to: hour.to,
+      bookedTo: null,
+    });
+  });
+});
+
+describe("upcoming bookings", () => {
+  const postpone = (hour: { from: string; to: string }, hours: number) => ({
+    ...hour,
+    from: new Date(Date.parse(hour.from) + hours * HOUR_MS).toISOString(),
+    to: new Date(Date.parse(hour.to) + hours * HOUR_MS).toISOString(),
+  });
+
+  it("lists upcoming bookings soonest first, across pages", async () => {
+    const dora = newResident(buildingId, unitId);
+    const asDora = booking.as(dora);
+    const hour = await openRoom("Studio", 0, { capacity: 2 });
+    const ids: string[] = [];
+    for (const hours of [2, 0, 5, 2])
+      ids.push((await asDora("booking.create", postpone(hour, hours))).id);
+    const params = { upcoming: true, limit: 2 };
+    const first = await asDora("booking.list", params);
+    const second = await asDora("booking.list", { ...params, cursor: first.nextCursor });
+    const toIndexes = (items) => items.map(({ id }) => ids.indexOf(id));
+    expect(toIndexes([...first.items, ...second.items])).toEqual([1, 0, 3, 2]);
+    expect(second.nextCursor).toBeNull();
+    expect(toIndexes((await asDora("booking.list", {})).items)).toEqual([3, 2, 1, 0]);
+
+    await asDora("booking.cancel", { id: ids[1] });
+    await asDora("booking.create", await openRoom("Unpaid", 500));
+    expect(await booking.call("booking.getNext", { userId: dora.userId })).toMatchObject({
+      booking: { id: ids[0] },
+    });
+  });
+
+  it("availability ignores the booking that is being moved, both for its slot and for the quota", async () => {
+    const hour = await openRoom("Bath", 0, { quotaPerWeek: 1, slotMinutes: 60 });
+    const { id: movedBookingId } = await asAnn("booking.create", hour);
+    await asAnn("booking.create", postpone(hour, 168));
+    const other = await booking.as(manager)("booking.create", postpone(hour, 2));
+    async function listReasons(actor, hours: number, more = {}) {
+      const range = {
+        from: postpone(hour, hours).from,
+        to: postpone(hour, hours + 2).to,
+      };
+      const { days } = await booking.as(actor)("booking.availability", {
+        id: hour.resourceId,
+        ...range,
+        ...more,
+      });
+      return days[0].slots.map(({ reason }) => reason);
+    }
+    expect(await listReasons(ann, 0)).toEqual(["taken", "quota", "taken"]);
+    expect(await listReasons(ann, 0, { movedBookingId })).toEqual([null, null, "taken"]);
+    expect(await listReasons(manager, 168, { movedBookingId })).toEqual([
+      "taken",
+      "quota",
+      "quota",
+    ]);
+    await expect(listReasons(ann, 0, { movedBookingId: other.id })).rejects.toMatchObject(
+      { code: "NOT_FOUND" },
+    );
+  });
+});
+
+it("reports a resource's usage as a share of its opening hours times its capacity", async () => {
+  booking.answers["residency.getBuilding"].timeZone = "Asia/Tokyo";
+  const id = newId();
+  const asManager = booking.as(newActor("manager", id));
+  const day = (days: number) =>
+    new Date(booking.clock().getTime() + days * DAY_MS).toISOString().slice(0, 10);
+  const { id: resourceId } = await asManager("booking.createResource", {
+    id,
+    name: "Desks",
+    kind: "room",
+    unit: "day",
+    capacity: 2,
+    openingHours: [{ days: [1, 2, 3, 4, 5, 6, 7], from: "06:00", to: "23:00" }],
+    exceptions: [{ date: day(6), hours: [] }],
+  });
+  booking.answers["residency.getBuilding"].timeZone = "UTC";
+  await asManager("booking.create", {
+    resourceId,
+    from: `${day(3)}T06:00`,
+    to: `${day(4)}T23:00`,
+  });
+  const readUsage = async (from: number, to: number) =>
+    (
+      await booking.call("booking.getUsage", {
+        buildingId: id,
+        from: `${day(from)}T00:00:00+09:00`,
+        to: `${day(to)}T00:00:00+09:00`,
+      })
+    ).items[0];
+  expect(await readUsage(2, 7)).toMatchObject({
+    bookings: 1,
+    minutes: 41 * 60,
+    share: 0.25,
+  });
+  expect(await readUsage(4, 5)).toMatchObject({ share: 0.5 });
+  expect(await readUsage(-9, -2)).not.toHaveProperty("share");
+});

@@ -1,0 +1,412 @@
+/**
+ * Tests that a ticket that has alerted staff to a danger stays open and urgent until staff lower its priority or end
+ * it.
+ */
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { DAY_MS, HOUR_MS, later, newId } from "#backbone/basics";
+import schema from "../../../services/tickets/tickets.service.ts";
+import { newActor, newResident } from "../../support/services/actors.ts";
+import { setUpService } from "../../support/services/service.ts";
+
+const tickets = await setUpService(schema, {
+  answers: {
+    "residency.contactOf": { contact: null },
+    "iam.displayNames": { names: [] },
+    "residency.placeNames": { names: [] },
+  },
+});
+const [TAP, GAS, SMOKE] = [
+  "The tap drips.",
+  "It smells strongly of gas.",
+  "There is thick smoke coming from the boiler room.",
+];
+
+/** Sets up a building with business hours around the clock, in which each ticket has its own reporter. */
+function openBuilding() {
+  const [buildingId, unitId] = [newId(), newId()];
+  tickets.answers["residency.membership"] = {
+    verified: true,
+    buildingId,
+    relation: "owner",
+    timeZone: "UTC",
+    businessHours: { days: [1, 2, 3, 4, 5, 6, 7], from: "00:00", to: "24:00" },
+  };
+  const staff = tickets.as(newActor("staff", buildingId));
+  async function report(description: string) {
+    const reporter = tickets.as(newResident(buildingId, unitId));
+    const sent = { unitId, category: "other", title: "Come", description };
+    const { id } = await reporter("tickets.create", sent);
+    const step = (to: string, more = {}) =>
+      staff("tickets.transition", { id, to, ...more });
+    const withdrawal = { id, to: "cancelled", reason: "It is gone." };
+    return {
+      id,
+      get: () => staff("tickets.get", { id }),
+      say: (body: string, isEmergency?: boolean) =>
+        reporter("tickets.createComment", { id, body, isEmergency }),
+      edit: (description: string) => reporter("tickets.update", { id, description }),
+      withdraw: () =>
+        reporter("tickets.transition", { ...withdrawal, keepDangerOpen: true }),
+      withdrawOutright: () => reporter("tickets.transition", withdrawal),
+      reopen: (reason: string) =>
+        reporter("tickets.transition", { id, to: "open", reason }),
+      accept: () => reporter("tickets.transition", { id, to: "closed" }),
+      rate: () => reporter("tickets.rate", { id, rating: 5 }),
+      merge: (duplicate) => staff("tickets.merge", { id, duplicateIds: [duplicate.id] }),
+      lower: () => staff("tickets.update", { id, priority: "normal" }),
+      defer: () =>
+        step("deferred", { deferUntil: later(tickets.clock(), DAY_MS).toISOString() }),
+      cancel: () => step("cancelled", { reason: "Nothing found." }),
+      async resolve() {
+        if ((await this.get()).status === "open") await step("in_progress");
+        return step("resolved", { resolution: "Done." });
+      },
+    };
+  }
+  const list = async (filter = {}) =>
+    (await staff("tickets.list", { buildingId, ...filter })).items;
+  const listAlarms = async () =>
+    [
+      ...(await tickets.published("ticket.danger_reported", { buildingId })),
+      ...(await tickets.published("ticket.emergency_reported", { buildingId })),
+    ].map(({ ticketId, version }) => ({ ticketId, key: `${ticketId}/${version}` }));
+  return { buildingId, staff, report, list, listAlarms };
+}
+
+describe("comments that report a danger", () => {
+  it.each(["resolve", "defer", "merge"])(
+    "a comment about a new danger reopens a ticket as urgent after a %s",
+    async (step) => {
+      const { report, list } = openBuilding();
+      const ticket = await report(TAP);
+      await (step === "merge" ? (await report(TAP)).merge(ticket) : ticket[step]());
+      await ticket.say("When do you come?");
+      expect(await list({ danger: true })).toEqual([]);
+      await tickets.clock.advance(HOUR_MS);
+      await ticket.say(SMOKE);
+      const [found] = await list({ danger: true });
+      expect(found).toMatchObject({
+        id: ticket.id,
+        status: "open",
+        priority: "urgent",
+        danger: { kind: "fire", reportedAt: found.updatedAt },
+      });
+      expect(new Date(found.dueAt) <= later(tickets.clock(), 4 * HOUR_MS)).toBe(true);
+    },
+  );
+
+  it.each([
+    [GAS, true],
+    [SMOKE, false],
+  ])(
+    "the comment %j on a gas leak's duplicate alerts staff (stays merged: %s)",
+    async (text, staysMerged) => {
+      const { report, listAlarms } = openBuilding();
+      const [main, duplicate] = [await report(GAS), await report(TAP)];
+      await main.merge(duplicate);
+      await duplicate.say(text);
+      expect(await listAlarms()).toHaveLength(2);
+      expect((await duplicate.get()).mergedInto !== null).toBe(staysMerged);
+    },
+  );
+
+  describe("after a danger comment has reopened a resolved ticket", () => {
+    async function reopenByComment() {
+      const ticket = await openBuilding().report(TAP);
+      await ticket.resolve();
+      await ticket.say(GAS);
+      return ticket;
+    }
+    const illegal = { code: "ILLEGAL_TRANSITION" };
+
+    it("the reporter's own request to reopen still succeeds, but only once", async () => {
+      const ticket = await reopenByComment();
+      const { dueAt } = await ticket.get();
+      expect(await ticket.reopen("Not fixed.")).toMatchObject({
+        status: "open",
+        reason: "Not fixed.",
+        resolution: null,
+        danger: { kind: "gas" },
+        dueAt,
+      });
+      expect(
+        await tickets.published("ticket.status_changed", {
+          ticketId: ticket.id,
+          to: "open",
+        }),
+      ).toHaveLength(1);
+      await expect(ticket.reopen("Again.")).rejects.toMatchObject(illegal);
+    });
+
+    it("the reporter can still rate and close the ticket", async () => {
+      const ticket = await reopenByComment();
+      await ticket.rate();
+      expect(await ticket.accept()).toMatchObject({
+        status: "closed",
+        resolution: "Done.",
+        rating: 5,
+      });
+    });
+
+    it("the reporter can no longer close the ticket once staff have changed its status", async () => {
+      const ticket = await reopenByComment();
+      await ticket.defer();
+      await expect(ticket.accept()).rejects.toMatchObject(illegal);
+    });
+  });
+
+  it("a comment about a resolved danger alerts staff only on a duplicate that had not reported that danger", async () => {
+    const { report, listAlarms } = openBuilding();
+    const [main, gasDuplicate, tapDuplicate] = [
+      await report(GAS),
+      await report(GAS),
+      await report(TAP),
+    ];
+    for (const duplicate of [gasDuplicate, tapDuplicate]) await main.merge(duplicate);
+    await main.resolve();
+    for (const ticket of [main, gasDuplicate]) {
+      await ticket.say(GAS);
+      expect((await ticket.get()).status).toBe("resolved");
+    }
+    expect(await listAlarms()).toHaveLength(2);
+    await tapDuplicate.say(GAS);
+    expect(await listAlarms()).toHaveLength(3);
+    expect((await tapDuplicate.get()).status).toBe("open");
+  });
+
+  it("a danger comment on a resolved main ticket alerts staff, and duplicates can still be rated and closed", async () => {
+    const { report, listAlarms } = openBuilding();
+    const [main, duplicate] = [await report(TAP), await report(TAP)];
+    await main.merge(duplicate);
+    await main.resolve();
+    await main.say(GAS);
+    expect(await listAlarms()).toHaveLength(1);
+    await duplicate.rate();
+    await main.accept();
+    expect(await duplicate.get()).toMatchObject({
+      status: "closed",
+      resolution: "Done.",
+    });
+  });
+
+  it("a repeated alarm and a merge both keep the time of the first danger report", async () => {
+    const { report, listAlarms } = openBuilding();
+    const [main, ticket] = [await report(TAP), await report(GAS)];
+    const { reportedAt } = (await ticket.get()).danger;
+    await tickets.clock.advance(HOUR_MS);
+    await ticket.say(GAS, true);
+    expect(await listAlarms()).toHaveLength(2);
+    expect((await main.merge(ticket)).danger.reportedAt).toBe(reportedAt);
+  });
+});
+
+it("a danger that staff add to a description marks an open ticket as dangerous, but not a resolved one", async () => {
+  const { report, staff, list } = openBuilding();
+  const [open, resolved] = [await report(TAP), await report(TAP)];
+  await resolved.resolve();
+  for (const { id } of [open, resolved])
+    await staff("tickets.update", { id, description: GAS });
+  expect(await list({ danger: true })).toMatchObject([{ id: open.id }]);
+});
+
+describe("withdrawal of a ticket by its reporter", () => {
+  async function mergeThree() {
+    const building = openBuilding();
+    const all = [
+      await building.report(TAP),
+      await building.report(GAS),
+      await building.report(TAP),
+    ];
+    for (const duplicate of all.slice(1)) await all[0].merge(duplicate);
+    return { ...building, all, main: all[0] };
+  }
+
+  it("withdrawing a main ticket leaves its duplicates open, with running deadlines and without the reason", async () => {
+    const { main, list } = await mergeThree();
+    expect((await main.withdraw()).status).toBe("cancelled");
+    const open = { mergedInto: null, reason: null, sla: [{}, { paused: false }] };
+    expect(await list({ status: ["open"], sort: "created" })).toMatchObject([
+      { ...open, danger: { kind: "gas" } },
+      { ...open, danger: null },
+    ]);
+    await tickets.clock.advance(5 * HOUR_MS);
+    expect(await list({ breached: true })).toMatchObject([{ danger: { kind: "gas" } }]);
+  });
+
+  it("withdrawing a main ticket does not restore a danger whose priority staff have lowered", async () => {
+    const { main, list } = await mergeThree();
+    await main.lower();
+    await main.withdraw();
+    expect(await list({ status: ["open"], danger: false })).toHaveLength(2);
+  });
+
+  it("unlike a withdrawal, a cancellation by staff also cancels all duplicates", async () => {
+    const { main, all } = await mergeThree();
+    await main.cancel();
+    for (const ticket of all) expect((await ticket.get()).status).toBe("cancelled");
+  });
+
+  it("without keepDangerOpen, the reporter's danger ticket is cancelled, but a neighbour's stays listed", async () => {
+    const { report, list } = openBuilding();
+    const [ownTicket, neighbours] = [await report(GAS), await report(GAS)];
+    await ownTicket.merge(neighbours);
+    expect((await ownTicket.withdrawOutright()).status).toBe("cancelled");
+    expect(await list({ danger: true })).toMatchObject([{ id: neighbours.id }]);
+  });
+
+  it("with keepDangerOpen, withdrawing a danger only adds a comment, until staff have lowered the priority", async () => {
+    const { report, staff } = openBuilding();
+    const ticket = await report(GAS);
+    const { id } = ticket;
+    expect(await ticket.withdraw()).toMatchObject({ status: "open", priority: "urgent" });
+    expect((await staff("tickets.listComments", { id })).items).toMatchObject([
+      { body: "It is gone.", isWithdrawal: true },
+    ]);
+    expect(
+      await tickets.published("ticket_comment.created", { ticketId: id }),
+    ).toHaveLength(1);
+    await ticket.lower();
+    expect((await ticket.withdraw()).status).toBe("cancelled");
+  });
+});
+
+it.each([
+  [GAS, "system:marketplace", "in_progress"],
+  [GAS, newId(), "resolved"],
+  [TAP, "system:marketplace", "resolved"],
+])(
+  "a completed job resolves the ticket, unless it is a danger and the system completed the job: “%s” (%#)",
+  async (text, actorId, status) => {
+    const { report, buildingId } = openBuilding();
+    const ticket = await report(text);
+    const now = tickets.clock().toISOString();
+    const job = {
+      jobId: newId(),
+      quoteId: newId(),
+      title: "A new valve",
+      providerId: newId(),
+      providerUserId: newId(),
+      customerId: newId(),
+      buildingId,
+      ticketId: ticket.id,
+      startsAt: now,
+      endsAt: now,
+      reason: null,
+      amount: 5_000,
+      currency: "EUR",
+      commission: 500,
+      refundAmount: null,
+      paymentId: null,
+      actorId,
+    };
+    for (const step of [
+      { from: "payment_pending", to: "booked", version: 2 },
+      { from: "delivered", to: "completed", version: 5 },
+    ])
+      await tickets.deliver("job.status_changed", { ...job, ...step });
+    expect((await ticket.get()).status).toBe(status);
+  },
+);
+
+it("the danger filter includes dangers stored by earlier releases, and excludes tickets that are only urgent", async () => {
+  const { report, list, staff } = openBuilding();
+  const [old, urgent] = [await report(GAS), await report(TAP)];
+  await staff("tickets.update", { id: urgent.id, priority: "urgent" });
+  await tickets.db
+    .collection("tickets")
+    .updateOne({ _id: old.id }, { $unset: { toldDanger: "" } });
+  expect(await list({ danger: true })).toMatchObject([{ id: old.id }]);
+  expect(await list({ danger: false })).toMatchObject([{ id: urgent.id }]);
+});
+
+/** Set `DANGER_SEED` and `DANGER_RUNS` to repeat a run or to try more sequences. */
+it("in random sequences of actions, a ticket that alerted staff stays open and urgent until staff act on it", async () => {
+  const BY_STAFF = ["lower", "defer", "resolve", "cancel"];
+  const weights = { report: 2, say: 5, merge: 4, withdraw: 3, reopen: 2, resolve: 2 };
+  const names = Object.entries(weights).flatMap(([name, n]) => Array(n).fill(name));
+  const texts = fc.constantFrom(TAP, GAS, SMOKE);
+  const steps = fc.record({
+    name: fc.constantFrom(...names, ...BY_STAFF, "edit", "accept", "findLater"),
+    at: fc.nat(11),
+    other: fc.nat(11),
+    text: texts,
+    answer: fc.constantFrom(undefined, undefined, true, false),
+  });
+  const sequences = fc.tuple(
+    fc.array(texts, { minLength: 3, maxLength: 3 }),
+    fc.array(steps, { maxLength: 25, size: "max" }),
+  );
+
+  async function play([first, sequence]) {
+    const { report, list, listAlarms } = openBuilding();
+    const allTickets = [];
+    for (const text of first) allTickets.push(await report(text));
+    const [seen, alerted] = [new Set<string>(), new Set<string>()];
+    async function noteAlarms() {
+      for (const { ticketId, key } of await listAlarms())
+        if (!seen.has(key)) {
+          seen.add(key);
+          alerted.add(ticketId);
+        }
+    }
+    const loadAll = () => Promise.all(allTickets.map((ticket) => ticket.get()));
+    await noteAlarms();
+    let before = await loadAll();
+    for (const { name, at, other, text, answer } of sequence) {
+      const ticket = allTickets[at % allTickets.length];
+      const special = {
+        report: async () => allTickets.push(await report(text)),
+        merge: () => ticket.merge(allTickets[other % allTickets.length]),
+        // Closes the ticket only if it is resolved, because the portal offers closing only then.
+        accept: async () => (await ticket.get()).status === "resolved" && ticket.accept(),
+        findLater: () =>
+          tickets.deliver("ai.danger_found", {
+            ticketId: ticket.id,
+            writtenAt: tickets.clock().toISOString(),
+            danger: "medical",
+            provider: "local",
+            model: "any",
+          }),
+      };
+      const isDone = await (special[name]?.() ?? ticket[name](text, answer)).then(
+        () => true,
+        (error) => (error.status < 500 ? false : Promise.reject(error)),
+      );
+      if (isDone && BY_STAFF.includes(name))
+        for (const { id, mergedInto } of before)
+          if ([id, mergedInto?.id].includes(ticket.id)) alerted.delete(id);
+      const alarmsBefore = seen.size;
+      await noteAlarms();
+
+      const after = await loadAll();
+      // There is one exception: a resolved ticket with duplicates is not reopened when only the text rules find a
+      // danger, without the reporter declaring an emergency.
+      const isResolvedMain = before.some(
+        ({ status, mergedInto }) => status === "resolved" && mergedInto?.id === ticket.id,
+      );
+      if (isResolvedMain && ["say", "edit"].includes(name) && !(name === "say" && answer))
+        alerted.delete(ticket.id);
+      const dangerList = await list({ danger: true });
+      for (const { id, mergedInto } of after.filter(({ id }) => alerted.has(id)))
+        expect(
+          dangerList.find((item) => item.id === (mergedInto?.id ?? id)),
+        ).toMatchObject({
+          status: expect.stringMatching(/^(open|in_progress)$/),
+          priority: "urgent",
+          danger: { advice: expect.any(String) },
+        });
+      const changed = before.filter(({ status }, n) => status !== after[n].status);
+      if (name === "withdraw")
+        expect(changed.filter(({ id }) => id !== ticket.id)).toEqual([]);
+      if (name === "say" && !answer && seen.size === alarmsBefore)
+        expect(changed).toEqual([]);
+      before = after;
+    }
+  }
+
+  await fc.assert(fc.asyncProperty(sequences, play), {
+    seed: Number(process.env.DANGER_SEED ?? 1),
+    numRuns: Number(process.env.DANGER_RUNS ?? 20),
+  });
+});

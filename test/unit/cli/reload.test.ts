@@ -1,0 +1,50 @@
+/** Tests which saved files trigger a reload in `npm run dev`. */
+import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { waitFor } from "#harness/waits";
+import { findPart } from "../../../cli/supervisor/reload.ts";
+import { watchFolders } from "../../../cli/supervisor/watch-folders.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+
+it.each([
+  ["services/tickets/contract.ts", "nodes"],
+  ["mixins", "nodes"],
+  ["moleculer.config.ts", "nodes"],
+  ["portal/theme.css", "portal"],
+  [".env", "settings"],
+  ["portal/built", undefined],
+  ["mixins/dist/index.js", undefined],
+  ["mixins/README.md", undefined],
+  ["services/tickets/.contract.ts.swp", undefined],
+  [".data", undefined],
+])("a change to %s reloads: %s", (path, part) => {
+  expect(findPart(path)).toBe(part);
+});
+
+it("detects every save in a newly created folder, even if the editor replaces the file", async () => {
+  const root = mkdtempSync(join(tmpdir(), "residents-watch-"));
+  defer(() => rmSync(root, { recursive: true }));
+  const changedPaths: string[] = [];
+  defer(
+    watchFolders(root, {
+      includes: (path) => !path.endsWith("~"),
+      onChange: async (paths) => void changedPaths.push(...paths),
+    }),
+  );
+  const waitForChange = () =>
+    waitFor(() => changedPaths.length > 0 && changedPaths.splice(0), {
+      message: "a change",
+    });
+  mkdirSync(join(root, "parcels/actions"), { recursive: true });
+  expect(await waitForChange()).toEqual(["parcels"]);
+  const file = join(root, "parcels/actions/create.ts");
+  for (const text of ["first", "second", "third"]) {
+    writeFileSync(`${file}~`, text);
+    renameSync(`${file}~`, file);
+    expect(await waitForChange()).toEqual(["parcels/actions/create.ts"]);
+  }
+});

@@ -1,0 +1,99 @@
+/** Tests refresh tokens, role grants, and iam's copy of the residencies. */
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import {
+  buildRoleGrant,
+  decideRefresh,
+  listMemberships,
+  REFRESH_GRACE_MS,
+  type ResidencyCopy,
+  type SessionDoc,
+  withResidency,
+} from "../../../services/iam/model.ts";
+
+const now = new Date("2026-03-01T10:00:00Z");
+const at = (ms: number) => new Date(now.getTime() + ms);
+const session: SessionDoc = {
+  _id: "s",
+  userId: "u",
+  tokenHash: "present",
+  previousHash: "previous",
+  rotatedAt: now,
+  expiresAt: at(1_000_000),
+  endedAt: null,
+  createdAt: now,
+};
+
+describe("refresh tokens", () => {
+  it("a token rotates once, may be repeated for 10 s, and counts as reused after that", () => {
+    expect(decideRefresh(session, "present", now)).toBe("rotate");
+    expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS))).toBe("repeat");
+    expect(decideRefresh(session, "previous", at(REFRESH_GRACE_MS + 1))).toBe("reused");
+    expect(decideRefresh(session, "long ago", now)).toBe("reused");
+    expect(decideRefresh({ ...session, previousHash: null }, "other", now)).toBe(
+      "reused",
+    );
+  });
+
+  it("no token works for an ended or expired session", () => {
+    for (const hash of ["present", "previous", "long ago"]) {
+      expect(decideRefresh({ ...session, endedAt: now }, hash, now)).toBe("ended");
+      expect(decideRefresh(session, hash, session.expiresAt)).toBe("ended");
+    }
+  });
+});
+
+describe("roles", () => {
+  it("building roles need a building, admin must have none, and resident can't be granted", () => {
+    for (const role of ["manager", "staff", "provider"] as const) {
+      expect(buildRoleGrant(role, "house")).toEqual({ role, buildingId: "house" });
+      expect(() => buildRoleGrant(role, undefined)).toThrow(
+        `The role ${role} needs a buildingId.`,
+      );
+    }
+    expect(buildRoleGrant("admin", undefined)).toEqual({
+      role: "admin",
+      buildingId: null,
+    });
+    expect(() => buildRoleGrant("admin", "house")).toThrow(
+      "can't be restricted to a building",
+    );
+    expect(() => buildRoleGrant("resident", "house")).toThrow("verified residency");
+  });
+});
+
+describe("iam's copy of residencies", () => {
+  const residencyCopy = (residencyId: string, version: number): ResidencyCopy => ({
+    residencyId,
+    version,
+    verified: version % 2 === 0,
+    buildingId: "house",
+    unitId: "unit",
+    relation: "tenant",
+  });
+
+  it("reaches the same state for any order and repetition of events", () => {
+    const events = ["a", "b", "c"].flatMap((id) =>
+      [1, 2, 3].map((version) => residencyCopy(id, version)),
+    );
+    const apply = (updates: readonly ResidencyCopy[]) =>
+      updates.reduce<ResidencyCopy[]>(
+        (copies, copy) => withResidency(copies, copy) ?? copies,
+        [],
+      );
+    const byId = (copies: ResidencyCopy[]) =>
+      Object.fromEntries(copies.map((copy) => [copy.residencyId, copy.version]));
+    fc.assert(
+      fc.property(
+        fc.shuffledSubarray([...events, ...events], { minLength: 18, maxLength: 18 }),
+        (order) => expect(byId(apply(order))).toEqual({ a: 3, b: 3, c: 3 }),
+      ),
+    );
+  });
+
+  it("only a verified residency counts as a membership", () => {
+    expect(
+      listMemberships({ residencies: [residencyCopy("a", 1), residencyCopy("b", 2)] }),
+    ).toEqual([{ buildingId: "house", unitId: "unit", relation: "tenant" }]);
+  });
+});

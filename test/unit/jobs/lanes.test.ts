@@ -1,0 +1,91 @@
+/** Tests the weighted scheduling between the lanes (priority queues) of a job pool. */
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { Lanes } from "../../../mixins/jobs/lanes.ts";
+
+/**
+ * Returns the lanes that get the next `count` turns. Each lane is reopened after its turn, as if it always had more
+ * jobs.
+ */
+const takeTurns = (lanes: Lanes, count: number): string[] =>
+  Array.from({ length: count }, () => {
+    const lane = lanes.take() as string;
+    lanes.open(lane);
+    return lane;
+  });
+
+describe("job lanes", () => {
+  it("distributes turns by weight, and serves every lane in each round", () => {
+    const lanes = new Lanes({ a: 4, b: 2, c: 1 });
+    for (const lane of lanes.names) lanes.open(lane);
+    const round = takeTurns(lanes, 7);
+    expect([...round].sort()).toEqual(["a", "a", "a", "a", "b", "b", "c"]);
+    expect(takeTurns(lanes, 7)).toEqual(round);
+  });
+
+  it("a lane that was empty does not accumulate extra turns", () => {
+    const lanes = new Lanes({ bulk: 1, urgent: 1 });
+    lanes.open("bulk");
+    takeTurns(lanes, 50);
+    lanes.open("urgent");
+    expect(takeTurns(lanes, 4).filter((lane) => lane === "urgent")).toHaveLength(2);
+    lanes.take();
+    lanes.take();
+    lanes.empty("bulk");
+    lanes.empty("urgent");
+    expect([lanes.take(), lanes.hasEligibleLane]).toEqual([undefined, false]);
+  });
+
+  it("announced jobs get one turn each, without an extra search for more", () => {
+    const lanes = new Lanes({ a: 1, b: 1 });
+    lanes.add("a");
+    lanes.add("a");
+    const taken = [lanes.take(), lanes.take()];
+    lanes.found("a");
+    expect([...taken, lanes.take(), lanes.hasEligibleLane]).toEqual([
+      "a",
+      "a",
+      undefined,
+      false,
+    ]);
+  });
+
+  it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
+    const lanes = new Lanes({ a: 1 });
+    for (const lane of lanes.names) lanes.open(lane);
+    lanes.take();
+    lanes.found("a");
+    expect(lanes.take()).toBe("a");
+    lanes.add("a");
+    lanes.empty("a");
+    expect([lanes.take(), lanes.take()]).toEqual(["a", undefined]);
+  });
+
+  it("ignores unknown lanes", () => {
+    const lanes = new Lanes({ a: 1 });
+    lanes.open("b");
+    lanes.add("b");
+    expect(lanes.take()).toBeUndefined();
+  });
+
+  it("every busy lane gets its exact share of turns, for any weights", () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 }),
+        (weights) => {
+          const lanes = new Lanes(
+            Object.fromEntries(weights.map((weight, index) => [`l${index}`, weight])),
+          );
+          for (const lane of lanes.names) lanes.open(lane);
+          const total = weights.reduce((sum, weight) => sum + weight, 0);
+          const takenLanes = takeTurns(lanes, total * 3);
+          weights.forEach((weight, index) => {
+            expect(takenLanes.filter((lane) => lane === `l${index}`)).toHaveLength(
+              weight * 3,
+            );
+          });
+        },
+      ),
+    );
+  });
+});

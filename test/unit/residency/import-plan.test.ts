@@ -1,0 +1,425 @@
+/** Tests the changes that importing a manager's list of units and people would make. */
+
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import { contactKey } from "../../../services/residency/contacts/contacts.ts";
+import type { ImportRow } from "../../../services/residency/spreadsheets/list-rows.ts";
+import { readList } from "../../../services/residency/spreadsheets/list-table.ts";
+import { contact, house, plan, unit } from "../../support/fixtures/residency-list.ts";
+
+describe("importing a resident list", () => {
+  it("creates each unit once, however its name is spelled, and adds its people", () => {
+    const { units, people, faults } = plan([
+      {
+        unit: "A 1",
+        floor: "2",
+        share: "120",
+        name: "Ann",
+        email: "Ann@Example.com",
+        relation: "Eigentümerin",
+      },
+      {
+        unit: "a1",
+        name: "Bob",
+        phone: "\u202a٠٠٤٩ (0)30 / 90 18 20\u202c",
+        from: "1.4.2026",
+        to: "2026-12-31",
+      },
+      { unit: "B 1" },
+    ]);
+    expect(faults).toEqual([]);
+    expect(units.added).toMatchObject([
+      { name: "A 1", floor: 2, share: 120 },
+      { name: "B 1" },
+    ]);
+    const unitId = units.added[0]?._id;
+    expect(people.added).toMatchObject([
+      { unitId, name: "Ann", email: "ann@example.com", relation: "owner" },
+      {
+        unitId,
+        name: "Bob",
+        email: null,
+        phone: "+4930901820",
+        from: "2026-04-01",
+        to: "2026-12-31",
+      },
+    ]);
+  });
+
+  it("updates values that differ, and keeps values that the list leaves blank", () => {
+    const existing = house(
+      [unit("1", "A1", { floor: 1, share: 50 })],
+      [contact("1", { email: "ann@example.com", name: "Ann", phone: "+4930901820" })],
+    );
+    const unchangedPlan = plan(
+      [{ unit: "A1", floor: "1", email: "ann@example.com", phone: "" }],
+      existing,
+    );
+    expect([unchangedPlan.units, unchangedPlan.people]).toEqual([
+      { added: [], changed: [], unchanged: 1 },
+      { added: [], changed: [], unchanged: 1 },
+    ]);
+    const changedPlan = plan(
+      [{ unit: "A1", floor: "2", email: "ann@example.com", name: "Ann Lee" }],
+      existing,
+    );
+    expect(changedPlan.units.changed).toMatchObject([
+      { floor: 2, share: 50, version: 2 },
+    ]);
+    expect(changedPlan.people.changed).toMatchObject([
+      { name: "Ann Lee", phone: "+4930901820" },
+    ]);
+  });
+
+  it("recognises an existing person when the list adds their e-mail address", () => {
+    const existing = house(
+      [unit("1", "A1")],
+      [contact("1", { email: null, name: "Ann" })],
+    );
+    const { people, replaced } = plan(
+      [{ unit: "A1", name: "ann", email: "ann@example.com" }],
+      existing,
+    );
+    expect(replaced).toEqual([contactKey({ unitId: "1", email: null, name: "Ann" })]);
+    expect(people.added).toMatchObject([
+      { id: existing.people[0]?.id, email: "ann@example.com" },
+    ]);
+  });
+
+  it.each<[string, ImportRow["row"], string, string]>([
+    [
+      "a blank unit",
+      { name: "Ann" },
+      "unit",
+      "is blank: it contains no visible characters",
+    ],
+    [
+      "007 as a number",
+      { unit: "7" },
+      "unit",
+      "is not a unit of this building; did you mean 007?",
+    ],
+    [
+      "a number with decimals",
+      { unit: "7.0" },
+      "unit",
+      "is not a unit of this building; did you mean 007?",
+    ],
+    [
+      "a floor in words",
+      { unit: "A1", floor: "first" },
+      "floor",
+      "must be a whole number from -20 to 300",
+    ],
+    [
+      "a share below one",
+      { unit: "A1", share: "0" },
+      "share",
+      "must be a whole number from 1 to 100000000",
+    ],
+    [
+      "a local number",
+      { unit: "A1", name: "A", phone: "030 901820" },
+      "phone",
+      "country code",
+    ],
+    [
+      "a number that there is not",
+      { unit: "A1", name: "A", phone: "+49 1" },
+      "phone",
+      "numbering plan",
+    ],
+    [
+      "an American day",
+      { unit: "A1", name: "A", from: "04/05/2026" },
+      "from",
+      "must be a date",
+    ],
+    [
+      "the 31st of June",
+      { unit: "A1", name: "A", from: "2026-06-31" },
+      "from",
+      "must be a date",
+    ],
+    [
+      "days turned round",
+      { unit: "A1", name: "A", from: "2026-05-01", to: "2026-04-01" },
+      "to",
+      "is before",
+    ],
+    [
+      "another relation",
+      { unit: "A1", name: "A", relation: "cat" },
+      "relation",
+      "must be owner, tenant or family",
+    ],
+    [
+      "nobody's phone",
+      { unit: "A1", phone: "+4930901820" },
+      "name",
+      "is required without an e-mail address",
+    ],
+  ])(
+    "reports %s with its column, and imports nothing from that row",
+    (_, row, column, message) => {
+      const { faults, units, people } = plan([row], house([unit("1", "007")]));
+      expect(faults).toMatchObject([
+        { path: `line 2, column ${column}`, message: expect.stringContaining(message) },
+      ]);
+      expect([...units.added, ...people.added]).toEqual([]);
+    },
+  );
+
+  it("reports a row that contradicts an earlier row about the same unit", () => {
+    const { faults, units } = plan([
+      { unit: "A1", floor: "1" },
+      { unit: "A1", floor: "2" },
+      { unit: "A1" },
+    ]);
+    expect(faults).toMatchObject([
+      { path: "line 3, column floor", message: "differs from an earlier row" },
+    ]);
+    expect(units.added).toMatchObject([{ floor: 1 }]);
+  });
+
+  it("among units with equivalent names, picks the exact spelling or reports the ambiguity", () => {
+    const units = [unit("1", "Straße 1"), unit("2", "Gasse 2"), unit("3", "GASSE 2")];
+    const resolveUnit = (name: string) => {
+      const { people, faults } = plan(
+        [{ unit: name, email: "Ann@Example.com" }],
+        house(units),
+        false,
+      );
+      return people.added[0]?.unitId ?? faults[0]?.message;
+    };
+    for (const name of ["STRASSE\u00a01", " stra\u1e9ee  1", "Stra\u00adße 1\u200b"])
+      expect(resolveUnit(name)).toBe("1");
+    expect(resolveUnit("GASSE 2 ")).toBe("3");
+    expect(resolveUnit("gasse 2")).toBe(
+      "is the name of several units in this building; rename one",
+    );
+    expect(resolveUnit("Gasse 3")).toBe("is not a unit of this building");
+  });
+
+  it("importing any list a second time adds nothing", () => {
+    const text = fc.constantFrom(
+      "",
+      "A1",
+      "a1",
+      "B 2",
+      "007",
+      "7",
+      "Ann",
+      "ann@example.com",
+      "2026-04-01",
+      "3",
+    );
+    const row = fc.record({
+      unit: text,
+      floor: text,
+      share: text,
+      name: text,
+      email: text,
+      from: text,
+    });
+    const faultyLines = (faults: readonly { path: string }[]) =>
+      new Set(faults.map(({ path }) => path.split(",")[0]));
+    fc.assert(
+      fc.property(fc.array(row, { maxLength: 12 }), (rows) => {
+        const first = plan(rows);
+        const secondPlan = plan(rows, house(first.units.added, first.people.added));
+        expect(secondPlan.units.added).toEqual([]);
+        expect(secondPlan.people.added).toEqual([]);
+        expect(secondPlan.replaced).toEqual([]);
+        // A rejected row may get an additional error the second time, because a unit from a later row exists by then.
+        expect(secondPlan.faults).toEqual(expect.arrayContaining(first.faults));
+        expect(faultyLines(secondPlan.faults)).toEqual(faultyLines(first.faults));
+      }),
+    );
+  });
+});
+
+describe("a file with an owner and a tenant in one row", () => {
+  const read = (csv: string) =>
+    readList(csv, { required: ["unit"], now: new Date() }, { country: "DE" });
+
+  it.each([
+    "Wohnung;Eigentümer;E-Mail Eigentümer;Mieter;Mieter E-Mail;Wohnfläche;Aufgang;Hausgeld",
+    "Wohnung;Eigentümer;E-Mail;Mieter;E-Mail;Fläche (m²);Treppenhaus;Hausgeld",
+  ])(
+    "imports both e-mail addresses, the area and the staircase, and reports the skipped column: %s",
+    async (header) => {
+      const { rows, leftOut } = await read(
+        `${header}\n1;Ida;ida@example.com;Tom;tom@example.com;72,505;A;250,00`,
+      );
+      expect(leftOut).toMatchObject([{ path: "column H", code: "COLUMN_LEFT_OUT" }]);
+      expect(plan(rows.map(({ row }) => row))).toMatchObject({
+        units: { added: [{ staircase: "A" }] },
+        areas: [{ area: 7_251 }],
+        people: {
+          added: [
+            { name: "Ida", email: "ida@example.com", relation: "owner" },
+            { name: "Tom", email: "tom@example.com", relation: "tenant" },
+          ],
+        },
+      });
+    },
+  );
+});
+
+it.each([
+  ["Size (sq ft)", ["750"], ["69.68"]],
+  ["Size （sq ft）", ["750"], ["69.68"]],
+  ["Size", ["750 sq ft"], [undefined]],
+  ["Größe", ["3 Zi."], [undefined]],
+  ["Größe (Zimmer)", ["3"], [undefined]],
+  ["Größe", ["72 m²", "3 Zi.", "0"], ["72", undefined, undefined]],
+  ["Größe;Fläche", ["3 Zi.;72"], ["72"]],
+  ["Nutzfläche;Fläche", ["9;72"], [undefined]],
+])(
+  'reads the column "%s" with %j as square metres or skips it, without an error',
+  async (head, cells, areas) => {
+    const csv = [
+      `Wohnung;${head}`,
+      ...cells.map((cell, index) => `${index + 1};${cell}`),
+    ];
+    const { rows } = await readList(csv.join("\n"), {
+      required: ["unit"],
+      now: new Date(),
+    });
+    expect(rows.map(({ row, faults }) => [row.area, faults])).toEqual(
+      areas.map((area) => [area, {}]),
+    );
+  },
+);
+
+describe("sale of a unit in an imported list", () => {
+  const sam = {
+    name: "Sam",
+    email: "sam@example.com",
+    phone: "+4930901820",
+    relation: "owner",
+  };
+  const bea = {
+    unit: "1",
+    name: "Bea",
+    email: "bea@example.com",
+    relation: "owner",
+    from: "2026-02-16",
+  };
+  const buildingWith = (...people) => house([unit("1", "1")], people);
+  const listed = buildingWith(contact("1", sam));
+  const joined = (status) => ({
+    ...buildingWith(),
+    joined: [
+      {
+        _id: "r",
+        unitId: "1",
+        userId: "sam",
+        status,
+        relation: "owner",
+        account: { displayName: "Sam", email: sam.email },
+      },
+    ],
+  });
+
+  it.each([listed, joined("verified")])(
+    "warns if the list names a new owner and omits the current one, and keeps the current owner",
+    (existing) => {
+      const { warnings, people, stays } = plan([bea], existing);
+      expect(warnings).toMatchObject([
+        { code: "OWNER_OMITTED", values: { formerName: "Sam", name: "Bea" } },
+      ]);
+      expect([people.added.length, people.changed, stays]).toEqual([1, [], []]);
+    },
+  );
+
+  it.each([
+    ["both owners are in the file", [bea, { unit: "1", ...sam }], listed],
+    [
+      "the other owner has joined and is in the file",
+      [bea, { unit: "1", ...sam }],
+      joined("verified"),
+    ],
+    [
+      "the seller has a last day",
+      [bea],
+      buildingWith(contact("1", { ...sam, to: "2026-02-15" })),
+    ],
+    ["the new person is a tenant", [{ ...bea, relation: "tenant" }], listed],
+    [
+      "the omitted person is a tenant",
+      [bea],
+      buildingWith(contact("1", { ...sam, relation: "tenant" })),
+    ],
+    [
+      "both are known",
+      [bea],
+      buildingWith(contact("1", sam), contact("1", { name: "Bea", email: null })),
+    ],
+  ])("does not warn of a sale if %s", (_, rows, existing) => {
+    expect(plan(rows, existing).warnings).toEqual([]);
+  });
+
+  const sell = (row, existing = listed) =>
+    plan([{ ...bea, email: sam.email, ...row }], existing, true, { isSamePerson: false });
+
+  it.each([
+    ["", null, 1],
+    [sam.phone, sam.phone, 2],
+  ])(
+    "the buyer gets only her own row's details, with a warning for each that was the seller's: %j",
+    (cell, phone, count) => {
+      const { people, warnings } = sell({ phone: cell });
+      expect(people.changed).toMatchObject([
+        { name: "Bea", phone, predecessors: [{ name: "Sam", isConfirmed: true }] },
+      ]);
+      expect(warnings).toMatchObject(
+        Array(count).fill({ code: "DETAIL_OF_PREDECESSOR" }),
+      );
+    },
+  );
+
+  it("another import can correct the buyer's name or undo the sale", () => {
+    const sold = buildingWith(...sell({}).people.changed);
+    expect(sell({ name: "Bee" }, sold).people).toMatchObject({
+      added: [],
+      changed: [{ name: "Bee", predecessors: [{ name: "Sam" }] }],
+    });
+    expect(plan([{ unit: "1", ...sam, phone: "" }], sold).people).toMatchObject({
+      added: [],
+      changed: [{ ...sam, predecessors: [] }],
+    });
+  });
+
+  it("a joint owner may have the same phone number as the existing owner", () => {
+    expect(plan([{ ...bea, phone: sam.phone }], listed).people.added[0].phone).toBe(
+      sam.phone,
+    );
+  });
+
+  it.each([
+    ["the tenant buys", { name: "Bea", relation: "tenant" }],
+    ["the buyer is typed over one of two sellers", { name: "Sue", relation: "owner" }],
+  ])("warns of the omitted owner if %s", (_, otherPerson) => {
+    const existing = buildingWith(
+      contact("1", sam),
+      contact("1", { email: bea.email, ...otherPerson }),
+    );
+    expect(plan([bea], existing).warnings.at(-1)).toMatchObject({
+      code: "OWNER_OMITTED",
+      values: { formerName: "Sam" },
+    });
+  });
+
+  it("a buyer keeps her own phone number, and a name correction keeps the person's contact details", () => {
+    const row = { ...bea, email: sam.email };
+    const sold = plan([{ ...row, phone: "+4930901821" }], listed, true, {
+      isSamePerson: false,
+    });
+    expect(sold.people.changed[0].phone).toBe("+4930901821");
+    expect(
+      plan([row], listed, true, { isSamePerson: true }).people.changed,
+    ).toMatchObject([{ ...sam, name: "Bea" }]);
+  });
+});

@@ -1,0 +1,101 @@
+/** Checks that the library still offers the entry points, exports, types and options of every release. */
+import { readFileSync, rmSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "@jest/globals";
+import { ROOT } from "#harness/root";
+import { toEntryFile } from "../../../scripts/build/library-entries.ts";
+import {
+  findLibraryBreaks,
+  readLibrary,
+  writeFiles,
+} from "../../../scripts/released/library.ts";
+import { readEntries } from "../../../scripts/released/library-surface.ts";
+import { readFrozenLibraries } from "../../../scripts/released/releases.ts";
+import { toTypeChecks } from "../../../scripts/released/type-checks.ts";
+import { makeScratch } from "../../support/compiler.ts";
+import { deferPerTest } from "../../support/fixtures/set-up.ts";
+
+const defer = deferPerTest();
+const libraries = readFrozenLibraries();
+
+it("the library has no breaking change against any release", async () => {
+  expect(await findLibraryBreaks(libraries)).toEqual([]);
+});
+
+it("the type checks for the next release include the types re-exported from compat/", async () => {
+  const { declarations, entries } = await readLibrary();
+  expect(toTypeChecks(declarations, entries)["names.check.ts"]).toContain(
+    "checks onTogether",
+  );
+});
+
+it("the check reports injected breaking changes, but not additions", async () => {
+  const real = join(ROOT, "mixins");
+  const modifiedLibrary = makeScratch();
+  defer(() => rmSync(modifiedLibrary, { recursive: true }));
+  const manifest = JSON.parse(readFileSync(join(real, "package.json"), "utf8"));
+  const entries = readEntries(real).map(toEntryFile);
+  const files = Object.fromEntries(
+    entries.map((file) => [
+      file,
+      `export * from "${real}/${file}"; import * as real from "${real}/${file}";`,
+    ]),
+  );
+  delete manifest.exports["./repl"];
+  manifest.peerDependencies.moleculer = "^0.15.0";
+  files["package.json"] = JSON.stringify(manifest);
+  files["entries/db.ts"] = "export {};";
+  files["index.ts"] += `
+    export type BackboneOptions = Omit<real.BackboneOptions, "clock">;
+    export type OutboxOptions = real.OutboxOptions & { added?: string };
+    export function backbone(options: BackboneOptions) {
+      if (options.prefetch === 2000) throw new real.SetupError("Too many", "take fewer");
+      return real.backbone({ exchange: "events", ...options });
+    }`;
+  files["entries/testing.ts"] += `
+    export type Isolated = Omit<real.Isolated, "published">;
+    export type SettleOptions = real.SettleOptions & { everyMs: number };`;
+  files["entries/basics.ts"] += `
+    export const newId = (kind: string): string => kind;
+    export const added = 1;`;
+  writeFiles(modifiedLibrary, files);
+
+  const breaks = await findLibraryBreaks(
+    libraries.filter(([release]) => release === "1.0.0"),
+    modifiedLibrary,
+  );
+  const subjects = breaks.map((line) => /^1\.0\.0 ([^:]+)/.exec(line)?.[1] ?? line);
+  expect([...new Set(subjects)].sort()).toEqual([
+    "defaults of backbone()",
+    "entry @residents/backbone/db",
+    "entry @residents/backbone/repl",
+    "option prefetch",
+    "peer moleculer",
+    "type BackboneOptions",
+    "type Isolated",
+    "type OutboxAdapter",
+    "type SettleOptions",
+    "type newId",
+  ]);
+});
+
+it("every export is listed in the manual, unless it is a deprecated export of release 1.0.0", () => {
+  const read = (file) => readFileSync(join(ROOT, "mixins", file), "utf8");
+  const released = new Map(libraries).get("1.0.0").declarations;
+  for (const entry of readEntries(join(ROOT, "mixins"))) {
+    const source = read(toEntryFile(entry)).replace(
+      /^export \* from "\.+\/(.*)";/gm,
+      (_, file) => read(file),
+    );
+    const names = [...source.matchAll(/^export [^{]*\{([^}]*)\} from/gm)]
+      .flatMap(([, list]) => list.split(","))
+      .filter((exportName) => exportName.trim());
+    const row = read("docs/options.md")
+      .split("\n")
+      .find((line) => line.startsWith(`| \`${join("/", entry)}\` |`));
+    for (const exportName of names)
+      expect(
+        exportName.includes("@deprecated") ? released[join(entry, "index.ts")] : row,
+      ).toMatch(new RegExp(`\\b${exportName.trim().split(" ").at(-1)}\\b`));
+  }
+});

@@ -1,0 +1,18 @@
+/** Tests the options that a node passes to the library. */
+import { expect, it } from "@jest/globals";
+import { createRegistry } from "#shared/domain/registry";
+import { backboneOptions } from "#shared/node/backbone";
+import { contracts } from "../../../services/contracts.ts";
+import { readEnv } from "../../../services/settings.ts";
+
+it("restoreInput is enabled only if the node has a domain written for an earlier release", () => {
+  const env = readEnv({ NODE_ENV: "test" });
+  const isRestoreEnabled = (nodeContracts) =>
+    backboneOptions({ env, registry: createRegistry(nodeContracts) }).restoreInput;
+  const current = contracts.filter((contract) => "restoreInput" in contract);
+  const legacyContract = { service: "parcels", events: {}, actions: {}, consumes: [] };
+  expect([
+    isRestoreEnabled(current),
+    isRestoreEnabled([...current, legacyContract]),
+  ]).toEqual([false, true]);
+});

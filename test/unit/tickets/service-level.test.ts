@@ -1,0 +1,97 @@
+/** Tests the SLA clocks of a ticket: first response and solution. */
+
+import { describe, expect, it } from "@jest/globals";
+import fc from "fast-check";
+import {
+  applyAutomaticChange,
+  assign,
+  listAllowedStatuses,
+  type TicketDoc,
+  transition,
+} from "../../../services/tickets/model.ts";
+import {
+  all,
+  full,
+  later,
+  now,
+  reporter,
+  staff,
+  ticket,
+} from "../../support/fixtures/tickets-model.ts";
+
+describe("SLA clocks", () => {
+  const at = (text: string) => new Date(`2026-03-${text}:00Z`);
+  const getDueTime = (current: TicketDoc) =>
+    current.sla.solution.dueAt.toISOString().slice(8, 16);
+
+  it("staff's first transition or assignment counts as the first response, but the reporter's does not", () => {
+    expect(
+      transition(ticket(), full("cancelled"), reporter, later).sla.first_response.metAt,
+    ).toBeNull();
+    expect(
+      transition(ticket(), full("in_progress"), staff, later).sla.first_response.metAt,
+    ).toEqual(later);
+    expect(assign(ticket(), "staff", later).sla.first_response.metAt).toEqual(later);
+    const assigned = assign(ticket(), "staff", later);
+    expect(
+      transition(assigned, full("in_progress"), staff, at("02T12:00")).sla.first_response
+        .metAt,
+    ).toEqual(later);
+  });
+
+  it("the solution clock pauses while a ticket is deferred, and resumes with the remaining time", () => {
+    // The ticket is due on Thursday at 11:00 in Berlin. Two of its thirty business hours have passed when it is
+    // deferred.
+    expect(getDueTime(ticket())).toBe("05T10:00");
+    const deferred = transition(
+      ticket(),
+      { to: "deferred", deferUntil: at("10T07:00") },
+      staff,
+      at("02T12:00"),
+    );
+    expect(deferred.sla.solution.leftMs).toBe(28 * 3_600_000);
+    const reopened = applyAutomaticChange(deferred, { to: "open" }, at("10T07:00"));
+    // The remaining 28 hours count from Tuesday 08:00: ten on Tuesday, ten on Wednesday and eight on Thursday.
+    expect(getDueTime(reopened)).toBe("12T15:00");
+  });
+
+  it("resolving meets the solution target, and reopening resumes the clock with the remaining time", () => {
+    const resolved = transition(
+      ticket({ status: "in_progress" }),
+      full("resolved"),
+      staff,
+      at("02T12:00"),
+    );
+    expect(resolved.sla.solution.metAt).toEqual(at("02T12:00"));
+    const returned = transition(resolved, full("open"), reporter, at("04T12:00"));
+    expect(returned.sla.solution).toMatchObject({ metAt: null, leftMs: null });
+    expect(getDueTime(returned)).toBe("09T10:00");
+  });
+
+  it("for any sequence of steps, the solution clock runs only while the ticket is open or in progress", () => {
+    fc.assert(
+      fc.property(
+        fc.array(fc.tuple(fc.constantFrom(...all), fc.integer({ min: 1, max: 200 })), {
+          maxLength: 20,
+        }),
+        (steps) => {
+          let current = ticket();
+          let time = now.getTime();
+          for (const [to, hours] of steps) {
+            time += hours * 3_600_000;
+            const moment = new Date(time);
+            const step = { ...full(to), deferUntil: new Date(time + 1) };
+            if (listAllowedStatuses(current, staff).includes(to))
+              current = transition(current, step, staff, moment);
+            const isRunning =
+              current.status === "open" || current.status === "in_progress";
+            expect([current.status, current.sla.solution.leftMs === null]).toEqual([
+              current.status,
+              isRunning,
+            ]);
+          }
+        },
+      ),
+    );
+  });
+});
