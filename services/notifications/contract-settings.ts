@@ -24,7 +24,7 @@ function isVapidPair(publicKey: string, privateKey: string): boolean {
   }
 }
 
-const table = {
+const settingDefinitions = {
   SMTP_URL: {
     read: url("", ["smtp:", "smtps:"]),
     help: "SMTP server for outgoing e-mail, smtp:// or smtps://. Not set: e-mails are stored; see GET /api/v1/ops/deliveries.",
@@ -104,7 +104,7 @@ const table = {
 };
 
 export const settings: DomainSettings = {
-  table,
+  table: settingDefinitions,
   together: [
     ["TWILIO_ACCOUNT_SID", "TWILIO_AUTH_TOKEN", "TWILIO_FROM"],
     ["VAPID_PUBLIC_KEY", "VAPID_PRIVATE_KEY"],
@@ -124,5 +124,5 @@ export const settings: DomainSettings = {
 };
 
 declare module "#shared/settings/env" {
-  interface Env extends SettingValues<typeof table> {}
+  interface Env extends SettingValues<typeof settingDefinitions> {}
 }

@@ -10,7 +10,7 @@ import { isInstalled } from "#shared/installation/optional-services";
 import { getAppUrl, getServerUrl } from "#shared/settings/addresses";
 import { EXTERNAL_CHANNELS } from "./channels/schemas.ts";
 import { createSenders, type Senders } from "./channels/senders.ts";
-import { FOLLOW_LANE } from "./delivery/follow-job.ts";
+import { POLL_LANE } from "./delivery/follow-job.ts";
 import { withAttemptMetrics } from "./delivery/metrics.ts";
 import { INVITATION_LANE } from "./letters/invitation.ts";
 import { createLinks, type Links } from "./mail/links.ts";
@@ -52,8 +52,9 @@ declare module "#shared/contract" {
 /** The number of messages that one channel sends at once. It also limits the connections to the channel's provider. */
 const CONCURRENCY = 5;
 /**
- * The number of messages that are stored at once if a channel has no provider. A busy node was measured to finish only
- * two or three batches a second, so smaller batches would fall behind the tickets that cause the messages.
+ * The number of messages that are handled at once on a channel that has no provider and only stores them. A busy node
+ * finishes only two or three batches a second (measured), so smaller batches could not keep up with the messages that
+ * new tickets cause.
  */
 const STORE_BATCH_SIZE = 200;
 
@@ -74,12 +75,14 @@ export function buildJobPools({ senders }: NotificationDeps): PoolOptions[] {
         {
           lanes: Object.assign(lanes, ...invitationLanes),
           concurrency: CONCURRENCY,
-          // 0 means no limit. It becomes an infinite rate, so that the pool still pauses when the provider asks it to.
+          // A configured rate of 0 means no limit. The pool gets an infinite rate instead of none, because only a pool
+          // with a rate can be paused when the provider asks us to slow down.
           perSecond: perSecond || Number.POSITIVE_INFINITY,
         },
       ];
-    // A channel without a provider needs no rate limit. Invitations get a separate, small pool, because each one calls
-    // two services, and hundreds at once would delay all other work.
+    // A channel without a provider only stores its messages, so it needs no rate limit. Invitations get a separate,
+    // small job pool, because sending an invitation calls two other services, and hundreds at once would delay all
+    // other work.
     return [
       { lanes, concurrency: STORE_BATCH_SIZE },
       ...invitationLanes.map((invitationLane) => ({
@@ -91,7 +94,7 @@ export function buildJobPools({ senders }: NotificationDeps): PoolOptions[] {
   return [
     ...channelPools,
     { concurrency: 4, lanes: BROADCAST_LANES },
-    { concurrency: CONCURRENCY, lanes: { [FOLLOW_LANE]: 1 } },
+    { concurrency: CONCURRENCY, lanes: { [POLL_LANE]: 1 } },
   ];
 }
 

@@ -36,7 +36,10 @@ export const AddressUnknownError = failure("ADDRESS_UNKNOWN");
  * status or code, never the provider's text.
  */
 export const ChannelUnavailableError = failure("CHANNEL_AWAY");
-/** The mail server has got the whole e-mail, but has not responded, so it may have delivered it. */
+/**
+ * The mail server has received the whole e-mail but has not confirmed it, so the e-mail may or may not have been
+ * delivered.
+ */
 export const UnconfirmedError = failure("UNCONFIRMED");
 
 /** The provider's rate limit is exceeded, so all messages of the channel must wait for `retryAfterMs`. */

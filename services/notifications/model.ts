@@ -34,7 +34,10 @@ export interface NotificationDoc {
   title?: string;
   body?: string;
   subject?: NotificationSubject | null;
-  /** The id of another user whose name or text is in `variables`. These are erased if that user deletes their account. */
+  /**
+   * The id of another user whose name or text is in `variables`. The name and text are erased if that user deletes
+   * their account.
+   */
   namedId?: string | null;
   /**
    * Set if the notification is a broadcast to a building. It is not sent if the recipient has left that building by
@@ -48,8 +51,8 @@ export interface NotificationDoc {
   /** The id of the chat message that the notification is about. */
   messageId?: string;
   /**
-   * Set if the notification must not be shown any more. For example, its content was hidden, the content's author
-   * deleted their account, or the recipient may no longer read the content.
+   * Set if the notification is hidden from its recipient. This happens if the post or message that it quotes was
+   * hidden, if that text's author deleted their account, or if the recipient may no longer read it.
    */
   blank?: true;
   causeEventId: string;

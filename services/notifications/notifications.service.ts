@@ -4,7 +4,7 @@ import * as actions from "./actions/index.ts";
 import { notifications } from "./contract.ts";
 import { deliver } from "./delivery/deliver.ts";
 import { digest } from "./delivery/digest.ts";
-import { followDelivery } from "./delivery/follow-delivery.ts";
+import { pollDeliveryStatus } from "./delivery/follow-delivery.ts";
 import { sampleFailures } from "./delivery/metrics.ts";
 import { buildJobPools, closeDeps, createDeps } from "./deps.ts";
 import { secondErasureJob } from "./directory/forget.ts";
@@ -41,7 +41,7 @@ import { mailInvoice } from "./letters/invoice.ts";
 import { broadcastChunk } from "./planning/broadcast.ts";
 import { createBatchHandlers } from "./planning/notifying-handlers.ts";
 import { ensureIndexes, NOTIFICATIONS } from "./repository.ts";
-import { hideAgain } from "./withdrawal/hidden-content.ts";
+import { repeatHidingJob } from "./withdrawal/hidden-content.ts";
 import { scheduleMissedWithdrawals, withdrawUnreadable } from "./withdrawal/withdraw.ts";
 
 export default domain(notifications, {
@@ -56,11 +56,11 @@ export default domain(notifications, {
   deps: createDeps,
   close: closeDeps,
   jobs: [
-    // These jobs are not kept after they fail permanently, because operators find their messages in the list of failed
-    // deliveries.
+    // These jobs are deleted when they fail permanently. They record the message in the list of failed deliveries
+    // instead, where operators can retry it.
     ...[
       deliver,
-      followDelivery,
+      pollDeliveryStatus,
       digest,
       mailContact,
       mailInvitation,
@@ -70,7 +70,7 @@ export default domain(notifications, {
     broadcastChunk,
     listContacts,
     secondErasureJob,
-    hideAgain,
+    repeatHidingJob,
     withdrawUnreadable,
   ],
   pools: buildJobPools,

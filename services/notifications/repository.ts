@@ -117,8 +117,8 @@ export async function ensureIndexes(db: Db, retentionDays: number): Promise<void
       // Allows only one stored delivery per notification and address.
       { key: { notificationId: 1, to: 1 }, unique: true },
       { key: { userId: 1, _id: 1 } },
-      // This index leaves out e-mails. Most deliveries are e-mails, so a scan from the newest delivery finds them
-      // quickly.
+      // Supports listing deliveries by channel. E-mails are left out of the index, because most deliveries are e-mails,
+      // so a scan from the newest delivery finds them quickly.
       {
         name: "other_channels",
         key: { channel: 1, _id: -1 },

@@ -54,7 +54,10 @@ export const events = {
   "unit.updated": event({ ...unit, changed: ChangedFields }),
   "unit.retired": event(unit),
   "unit.restored": event(unit),
-  /** An import has set the areas of these units. The billing service stores the areas, and this service does not. */
+  /**
+   * Published when a spreadsheet import contains the floor areas of units. The billing service stores the areas from
+   * this event, because the residency service does not keep them.
+   */
   "unit_areas.imported": event({
     buildingId: Id,
     units: Type.Array(

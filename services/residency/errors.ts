@@ -34,9 +34,13 @@ export const AlreadyClaimedError = conflict(
 );
 export const IllegalResidencyStepError = conflict(
   "ILLEGAL_RESIDENCY_STEP",
-  (from: ResidencyStatus, to: ResidencyStatus, legal: readonly ResidencyStatus[]) =>
-    `A ${from} residency can't become ${to}; ${legalText(residencyStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal: [...legal] }),
+  (
+    from: ResidencyStatus,
+    to: ResidencyStatus,
+    allowedStatuses: readonly ResidencyStatus[],
+  ) =>
+    `A ${from} residency can't become ${to}; ${legalText(residencyStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: [...allowedStatuses] }),
 );
 export const ManagerUnknownError = invalid(
   "MANAGER_UNKNOWN",
@@ -102,8 +106,8 @@ export const NotRetiredError = conflict(
   (what: "unit" | "building") => `This ${what} is not retired.`,
 );
 /**
- * The numbers that the request confirms differ from what the retirement would affect now. The error contains the
- * current numbers.
+ * The caller must confirm a retirement by sending the counts from its preview, such as the number of residents. This
+ * error means that those counts differ from the current ones, which it contains.
  */
 export const RetirementUnconfirmedError = conflict(
   "RETIREMENT_UNCONFIRMED",
@@ -111,8 +115,8 @@ export const RetirementUnconfirmedError = conflict(
   (affected: Readonly<Record<string, number>>) => ({ affected }),
 );
 /**
- * The numbers that the request confirms differ from what the change of time zone would affect now. The error contains
- * the current numbers.
+ * The caller must confirm a change of time zone by sending the counts from its preview, such as the number of bookings.
+ * This error means that those counts differ from the current ones, which it contains.
  */
 export const TimeZoneUnconfirmedError = conflict(
   "TIME_ZONE_UNCONFIRMED",

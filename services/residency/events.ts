@@ -142,7 +142,7 @@ export function publishCreated(
 }
 
 /** Publishes `residency.waiting`, which reminds the managers of a request to join that nobody has decided yet. */
-export function publishWaiting(
+export function publishDecisionReminder(
   tx: ResidencyTx,
   residency: ResidencyDoc,
   { name: unitName }: Pick<UnitDoc, "name">,
@@ -155,7 +155,7 @@ export function publishWaiting(
  * Publishes that a residency was approved: `residency.planned` if it begins on a later day, and otherwise
  * `resident.verified` and `unit.assigned_to_user`.
  */
-export function publishAdmitted(
+export function publishApproved(
   tx: ResidencyTx,
   residency: ResidencyDoc,
   unit: UnitDoc,
@@ -202,7 +202,7 @@ export function publishStayUpdated(tx: ResidencyTx, residency: ResidencyDoc): vo
  * Publishes that a residency was rejected, ended or revoked. The event says whether the user still lives in another
  * unit of the building, so that somebody who moves within the building is not told that they have left.
  */
-export async function publishUnverified(
+export async function publishResidencyClosed(
   tx: ResidencyTx,
   residency: ResidencyDoc,
   reason: "rejected" | "ended" | "revoked",

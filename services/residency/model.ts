@@ -40,11 +40,14 @@ export interface BuildingDoc extends ResourceDoc {
   /** When the building was retired. It is null or absent while the building is in use. */
   retiredAt?: Date | null;
 }
-/** A retirement of a unit (`value` is false), or its return to use (`value` is true). */
+/**
+ * An entry in a unit's history. The unit was either retired, which takes it out of use (`value` is false), or put back
+ * into use (`value` is true).
+ */
 export interface UnitUseChange extends Change<boolean> {
   /**
-   * When the residents were moved out, if the retirement was planned for a later day. If absent, that happened at the
-   * time `at`.
+   * When the unit's residents were moved out. It is set only for a retirement that was planned for a later day.
+   * Otherwise they were moved out when the retirement was entered (`at`).
    */
   clearedAt?: string;
 }
@@ -78,8 +81,8 @@ export interface UnitDoc extends ResourceDoc {
   /** When the unit was retired. It is null or absent while the unit is in use, even if a future last day is set. */
   retiredAt?: Date | null;
   /**
-   * A counter that is never read. Transactions increment it to lock the unit, so that moving in conflicts with a
-   * concurrent retirement.
+   * A counter that serves as a lock and is never read. A transaction that moves somebody in increments it, and so gets
+   * a write conflict if the unit is being retired at the same time.
    */
   entries?: number;
 }
@@ -89,7 +92,10 @@ export interface CodeDoc {
   unitId: string;
   /** The code's SHA-256 hash. The code itself is shown once, and is not stored. */
   codeHash: string;
-  /** The relation that a person gets by joining with this code, unless they choose another one. */
+  /**
+   * The relation to the unit (owner, tenant or family) that a person gets by joining with this code, unless they choose
+   * another.
+   */
   relation?: Relation;
   maxUses: number;
   uses: number;
@@ -141,9 +147,11 @@ export interface ResidencyDoc extends ResourceDoc {
    */
   verifiedAt?: Date;
   /**
-   * True if this residency has ended, but the person still owns or rents the unit. Either the account was deleted and a
-   * contact has taken over, or the unit was restored and a new residency has taken over. It becomes false when a
-   * manager deletes that contact.
+   * True if this residency has ended only technically, and the person still owns or rents the unit. This has two
+   * causes:
+   * - The account was deleted, and a contact now represents the person. Deleting that contact sets the field to
+   *   false.
+   * - The unit was retired and restored, and the person got a new residency.
    */
   isContinued?: boolean;
   /**
@@ -166,7 +174,7 @@ export interface ResidencyDoc extends ResourceDoc {
 export const ACCOUNT_DELETED = "The account was deleted.";
 
 /** The statuses of a residency that has not ended. A user can have only one such residency in a unit. */
-const LIVE_STATUSES: readonly ResidencyStatus[] = ["pending", "upcoming", "verified"];
+const ACTIVE_STATUSES: readonly ResidencyStatus[] = ["pending", "upcoming", "verified"];
 
 export const listNextStatuses = (from: ResidencyStatus): readonly ResidencyStatus[] =>
   residencyStates.steps[from];
@@ -181,13 +189,13 @@ export function changeStatus(
   decision: { actorId: string; reason?: string; method?: VerificationMethod },
   now: Date,
 ): ResidencyDoc {
-  const legal = listNextStatuses(residency.status);
-  if (!legal.includes(to))
-    throw new IllegalResidencyStepError(residency.status, to, legal);
+  const allowedStatuses = listNextStatuses(residency.status);
+  if (!allowedStatuses.includes(to))
+    throw new IllegalResidencyStepError(residency.status, to, allowedStatuses);
   const { live, ...rest } = residency;
   return {
     ...rest,
-    ...(LIVE_STATUSES.includes(to) && live !== undefined && { live }),
+    ...(ACTIVE_STATUSES.includes(to) && live !== undefined && { live }),
     ...(to === "verified" && { verifiedAt: now }),
     status: to,
     method: decision.method ?? residency.method,
@@ -206,11 +214,11 @@ export function checkHours({ from, to }: BusinessHours): void {
   if (to <= from) throw new HoursEmptyError();
 }
 
-export const buildLiveKey = (userId: string, unitId: string): string =>
+export const buildActiveResidencyKey = (userId: string, unitId: string): string =>
   `${userId}/${unitId}`;
 
-/** Builds a claim: a user's request to join a unit, which is a residency with the status `pending`. */
-export const newClaim = (
+/** Builds a user's request to join a unit, which is a residency with the status `pending`. */
+export const buildJoinRequest = (
   id: string,
   userId: string,
   unit: Pick<UnitDoc, "_id" | "buildingId">,
@@ -223,7 +231,7 @@ export const newClaim = (
   buildingId: unit.buildingId,
   relation,
   status: "pending",
-  live: buildLiveKey(userId, unit._id),
+  live: buildActiveResidencyKey(userId, unit._id),
   method: null,
   reason: null,
   actorId: userId,

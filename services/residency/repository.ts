@@ -27,8 +27,8 @@ export const BUILDINGS = "buildings";
 export const UNITS = "units";
 export const CONTACTS = "contacts";
 /**
- * The former contacts of retired units who are owners or tenants. They are kept because they owe the fees up to the
- * unit's last day.
+ * The collection that keeps the owners and tenants from the contact lists of retired units, because they still owe the
+ * fees up to the unit's last day.
  */
 export const removedContacts = declareCollection<ContactDoc>("removed_contacts");
 export const RESIDENCIES = "residencies";
@@ -44,16 +44,16 @@ export const residencies = declareCollection<ResidencyDoc>(RESIDENCIES);
  * A snapshot of a unit's contacts and residents at its retirement, so that the retirement can be undone. `_id` is the
  * unit's id.
  */
-interface RemovalDoc {
+interface RetirementSnapshotDoc {
   _id: string;
   at: Date;
   contacts: ContactDoc[];
   residents: Pick<ResidencyDoc, "_id" | "userId">[];
 }
-export const removals = declareCollection<RemovalDoc>("removals");
+export const retirementSnapshots = declareCollection<RetirementSnapshotDoc>("removals");
 
 export const CODE_ATTEMPTS_WINDOW_S = 900;
-const REMOVAL_TTL_S = 30 * 86_400;
+const SNAPSHOT_TTL_S = 30 * 86_400;
 
 export async function ensureIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -77,11 +77,11 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "invitation.sentBy": 1 }, sparse: true },
     ]),
     removedContacts(db).createIndex({ buildingId: 1 }),
-    makeIndexes(removals(db), [
+    makeIndexes(retirementSnapshots(db), [
       { key: { "contacts.userId": 1 } },
       { key: { "contacts.email": 1 } },
       { key: { "residents.userId": 1 } },
-      { key: { at: 1 }, expireAfterSeconds: REMOVAL_TTL_S },
+      { key: { at: 1 }, expireAfterSeconds: SNAPSHOT_TTL_S },
     ]),
     codes(db).createIndexes([
       { key: { unitId: 1, codeHash: 1 }, unique: true },
@@ -196,8 +196,9 @@ export async function findManagedContact(
 const HALF_A_DAY_MS = 12 * 3_600_000;
 
 /**
- * Builds a filter for the contacts that let the owner of this e-mail address join a unit. The check of the last day is
- * lenient by half a day, because buildings have different time zones. The exact check happens when the user joins.
+ * Builds a filter for the contacts through which a user with this e-mail address can join a unit. Contacts whose last
+ * day (`to`) has passed are left out, with a tolerance of half a day because buildings have different time zones. The
+ * exact day is checked when the user joins.
  */
 export function buildJoinableContactsFilter(
   email: string,
@@ -240,18 +241,18 @@ export async function replaceUnit(
 }
 
 /**
- * Inserts the residency if `old` is null, and otherwise updates it.
+ * Inserts the residency if `previous` is null, and otherwise updates it.
  * @throws AlreadyClaimedError if the user already has a current residency in the unit
- * @throws VersionMismatchError if the residency has changed since `old` was read
+ * @throws VersionMismatchError if the residency has changed since `previous` was read
  */
 export async function saveResidency(
   tx: Tx<"residency">,
   next: ResidencyDoc,
-  old: ResidencyDoc | null,
+  previous: ResidencyDoc | null,
 ): Promise<void> {
   const collection = residencies(tx);
   try {
-    if (!old) {
+    if (!previous) {
       await collection.insertOne(next);
       return;
     }
@@ -261,10 +262,11 @@ export async function saveResidency(
       ...(next.live === undefined && { $unset: { live: "" as const } }),
     };
     const { matchedCount } = await collection.updateOne(
-      { _id, version: old.version },
+      { _id, version: previous.version },
       update,
     );
-    if (matchedCount === 0) throw new VersionMismatchError(old.version, old.version + 1);
+    if (matchedCount === 0)
+      throw new VersionMismatchError(previous.version, previous.version + 1);
   } catch (error) {
     throw isDuplicateKey(error) ? new AlreadyClaimedError() : error;
   }
@@ -284,10 +286,12 @@ export async function deleteLinkedContacts(
  */
 export async function copyContacts(
   tx: Tx<"residency">,
-  old: Pick<ResidencyDoc, "unitId" | "userId">,
+  oldResidency: Pick<ResidencyDoc, "unitId" | "userId">,
   { unitId, userId, from = null, to = null }: ResidencyDoc,
 ): Promise<void> {
-  const oldContacts = await contacts(tx).find({ unitId: old.unitId, userId }).toArray();
+  const oldContacts = await contacts(tx)
+    .find({ unitId: oldResidency.unitId, userId })
+    .toArray();
   for (const {
     _id,
     userId: _,

@@ -72,8 +72,9 @@ export async function raiseAlarmIfNew(
 }
 
 /**
- * Returns true if a new danger must neither reopen nor unmerge the ticket. That is the case for a resolved ticket with
- * duplicates, and for a duplicate that only repeats its main ticket's danger.
+ * Returns true if a newly reported danger must leave the ticket's status and merge as they are. This applies in two
+ * cases: the ticket is resolved and has duplicates merged into it, or it is itself a duplicate whose main ticket
+ * already has the same danger.
  */
 async function keepsStatusDueToMerge(
   tx: Tx<"tickets">,
@@ -111,8 +112,8 @@ async function repeatsMainDanger(
 }
 
 /**
- * Handles an emergency that somebody declares on an existing ticket. The person's daily limit can suppress the alarm,
- * but not if the built-in rules have found a new danger in the text.
+ * Alerts the staff when a user marks an existing ticket as an emergency. No alert is sent if the user has reached their
+ * daily limit of alarms, unless the automatic check of the text has also found a new danger.
  */
 export async function raiseDeclaredAlarm(
   tx: Tx<"tickets">,

@@ -32,7 +32,7 @@ export const reportedTextFields = {
  * Declares the reporter's text as personal data. When the reporter deletes their account, the text is blanked in stored
  * copies of the event. The ticket itself is kept, without a reporter.
  */
-const personal = {
+const personalTextFields = {
   of: "reporterId",
   blank: buildRecord(typedKeys(reportedTextFields), () => ""),
 } as const;
@@ -163,7 +163,7 @@ export const events = {
   "ticket.created": versionedEvent(
     [olderVersion(TicketCreatedV1, (payload) => ({ ...payload, dueAt: null }))],
     TicketCreatedV2,
-    { personal },
+    { personal: personalTextFields },
   ),
   "ticket.updated": event(
     {
@@ -180,7 +180,7 @@ export const events = {
       actorId: Type.String(),
       version,
     },
-    { personal },
+    { personal: personalTextFields },
   ),
   "ticket.danger_reported": event(
     { ...ticketFields, reporterId: nullable(Id), danger: DangerSchema, ...alarmFields },

@@ -20,28 +20,30 @@ type JobStatusChange = Pick<
 >;
 
 /**
- * Returns the ticket after a status change of its marketplace job, or undefined if the event must be ignored, for
- * example because it is outdated. A closed or cancelled ticket keeps its status, and only its `work` field changes.
+ * Returns the ticket as updated by a status change of its marketplace job (a contractor's repair order). Returns
+ * undefined if the event must be ignored, for example because it is outdated. For a closed or cancelled ticket, only
+ * the stored job (`work`) changes, and not the status.
  */
 export function applyJobStatus(
   ticket: TicketDoc,
   job: JobStatusChange,
   now: Date,
 ): TicketDoc | undefined {
-  const { work = null } = ticket;
-  const isSameJob = work?.jobId === job.jobId;
+  const { work: currentJob = null } = ticket;
+  const isSameJob = currentJob?.jobId === job.jobId;
   const isFinal = FINAL_STATUSES.includes(ticket.status);
-  if (isSameJob ? work.version >= job.version : isFinal) return undefined;
-  // The ticket belongs to a different job. Only a newly booked job may replace that job.
-  if (work && !isSameJob && job.to !== "booked") return undefined;
+  if (isSameJob ? currentJob.version >= job.version : isFinal) return undefined;
+  // The event is about a different marketplace job than the one stored in the ticket. It is ignored, unless that job
+  // has just been booked and so replaces the stored one.
+  if (currentJob && !isSameJob && job.to !== "booked") return undefined;
   const { jobId, providerUserId: contractorId, version, to } = job;
-  const nextWork =
+  const nextJob =
     to === "cancelled"
       ? null
       : { jobId, contractorId, isOpen: to !== "completed", version };
   const after = {
     ...(to === "booked" ? recordFirstResponse(ticket, now) : ticket),
-    work: nextWork,
+    work: nextJob,
   };
   // The marketplace completes a job automatically if nobody confirms the work for some days. That must not resolve a
   // ticket with an active danger, because nobody has checked that the danger is over.

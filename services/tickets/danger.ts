@@ -18,74 +18,81 @@ export const detectDangers = ({
   recogniseDangers(`${title}\n${description}`);
 
 /**
- * Returns the danger that the ticket's alerts and safety advice name, or undefined if the ticket has never had a
- * danger.
+ * Returns the ticket's primary danger, which alerts and safety advice refer to. Returns undefined if the ticket has
+ * never had a danger.
  */
-export const getAnnouncedDanger = (ticket: TicketDoc): Danger | undefined =>
+export const getPrimaryDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.toldDanger ?? ticket.dangers?.[0];
 
 /**
- * Returns the danger to alert the staff to. Returns undefined if there is none, or if the reporter's daily limit has
- * suppressed the alarm.
+ * Returns the danger to alert the staff to. Returns undefined if there is none, or if the alarm was suppressed because
+ * the reporter had reached their daily limit of alarms.
  */
 export const findAlarmDanger = (ticket: TicketDoc): Danger | undefined =>
-  ticket.isAlarmWithheld ? undefined : getAnnouncedDanger(ticket);
+  ticket.isAlarmWithheld ? undefined : getPrimaryDanger(ticket);
 
 /**
- * Returns the ticket's fields that record these findings, or an empty object if there are no findings.
- * @param findings the dangers found in a text, the most serious first
+ * Returns the ticket fields for these detected dangers: all kinds so far (`dangers`), and the one that alerts name
+ * (`toldDanger`). Returns an empty object if no danger was detected.
+ * @param detectedDangers the dangers found in a text, the most serious first
  */
 export const buildDangerFields = (
-  findings: readonly DetectedDanger[],
+  detectedDangers: readonly DetectedDanger[],
   earlierDangers: readonly Danger[] = [],
 ): Pick<TicketDoc, "dangers" | "toldDanger"> =>
-  findings[0]
+  detectedDangers[0]
     ? {
-        dangers: [...new Set([...findings.map(({ kind }) => kind), ...earlierDangers])],
-        toldDanger: toReportedDanger(findings[0]),
+        dangers: [
+          ...new Set([...detectedDangers.map(({ kind }) => kind), ...earlierDangers]),
+        ],
+        toldDanger: toReportedDanger(detectedDangers[0]),
       }
     : {};
 
 export type Alarm = Pick<TicketDoc, "dangers" | "toldDanger" | "isAlarmWithheld">;
 
 /**
- * Returns the alarm for the findings that are new for this ticket, or undefined if none is new. Each kind of danger
- * causes only one alarm, so a priority that staff have lowered stays low until a different danger is reported.
+ * Returns the alarm for those detected dangers that are new for this ticket, or undefined if none is new. Each kind of
+ * danger causes only one alarm. So if staff have lowered the ticket's priority, only a different kind of danger makes
+ * it urgent again.
  */
 export function findNewDanger(
   ticket: TicketDoc,
-  findings: readonly DetectedDanger[],
+  detectedDangers: readonly DetectedDanger[],
 ): Alarm | undefined {
   const { dangers = [] } = ticket;
-  // If the active danger was only a guess (`other`), a certain finding of the same kind counts as new too. So far,
-  // people have got only general safety advice.
-  const isOnlyGuessed = findActiveDanger(ticket) === "other";
-  const newFindings = findings.filter(
-    (finding) =>
-      !dangers.includes(finding.kind) ||
-      (isOnlyGuessed && toReportedDanger(finding) !== "other"),
+  // An uncertain detection is shown as the danger `other`, with only general safety advice. If a later text clearly
+  // reports the danger, it therefore counts as new, even if its kind is already in `dangers`.
+  const isActiveDangerUnspecified = findActiveDanger(ticket) === "other";
+  const newDangers = detectedDangers.filter(
+    (detectedDanger) =>
+      !dangers.includes(detectedDanger.kind) ||
+      (isActiveDangerUnspecified && toReportedDanger(detectedDanger) !== "other"),
   );
-  if (!newFindings[0]) return undefined;
-  // An uncertain finding does not replace the active danger, so that the specific safety advice for that danger is
-  // still shown.
-  const activeDanger = newFindings[0].isSure ? undefined : findActiveDanger(ticket);
+  if (!newDangers[0]) return undefined;
+  // An uncertain detection does not replace the ticket's active danger, so that people still see the specific safety
+  // advice for the active danger.
+  const activeDanger = newDangers[0].isSure ? undefined : findActiveDanger(ticket);
   return {
-    ...buildDangerFields(newFindings, dangers),
+    ...buildDangerFields(newDangers, dangers),
     ...(activeDanger && { toldDanger: activeDanger }),
     isAlarmWithheld: false,
   };
 }
 
 /**
- * Returns the alarm for an emergency that a person has declared, which makes the ticket urgent every time. It adds
- * nothing to `dangers`, so each kind of danger can still cause its own alarm later.
+ * Returns the alarm for a ticket that a user has marked as an emergency. Unlike a detected danger, this makes the
+ * ticket urgent every time. The ticket's list of detected `dangers` stays unchanged, so detecting one later still
+ * causes an alarm.
  */
 export const declareEmergency = (
   ticket: TicketDoc,
-  [finding]: readonly DetectedDanger[],
+  [detectedDanger]: readonly DetectedDanger[],
   isAlarmWithheld: boolean,
 ): Alarm => ({
-  toldDanger: finding?.isSure ? finding.kind : (findActiveDanger(ticket) ?? "other"),
+  toldDanger: detectedDanger?.isSure
+    ? detectedDanger.kind
+    : (findActiveDanger(ticket) ?? "other"),
   isAlarmWithheld,
 });
 
@@ -93,7 +100,8 @@ export function applyAlarm(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDo
   const { sla, priority, calendar, targets } = ticket;
   return revise(ticket, now, {
     ...alarm,
-    // `dangerAt` is kept if the same danger is reported again, so that staff see how long it has been waiting.
+    // `dangerAt` is when the danger was first reported. It is reset only for a different danger, so that staff see how
+    // long the current one has existed.
     ...(alarm.toldDanger !== findActiveDanger(ticket) && { dangerAt: now }),
     isDangerInherited: false,
     isReopenedWithoutAlarm: false,
@@ -106,14 +114,15 @@ export function applyAlarm(ticket: TicketDoc, alarm: Alarm, now: Date): TicketDo
 }
 
 /**
- * Returns true if a danger that the AI finds later, in a text from `writtenAt`, may still cause an alarm. It may not if
- * the ticket is done, if staff have set its priority since that time, or if it is already urgent because of an alarm.
+ * Returns true if a danger that the AI has found in a text may still cause an alarm. The AI's result arrives some time
+ * after the text was written (`writtenAt`). It is ignored if the ticket is done, if staff have set the priority since,
+ * or if an alarm has already made the ticket urgent.
  */
-export function acceptsLateFinding(ticket: TicketDoc, writtenAt: Date): boolean {
+export function canAiRaiseAlarm(ticket: TicketDoc, writtenAt: Date): boolean {
   const { status, priority, prioritisedAt } = ticket;
-  const isJudgedByStaff = prioritisedAt !== undefined && prioritisedAt >= writtenAt;
-  const isAlarmed = priority === "urgent" && findAlarmDanger(ticket) !== undefined;
-  return !DONE_STATUSES.includes(status) && !isJudgedByStaff && !isAlarmed;
+  const isPrioritisedByStaff = prioritisedAt !== undefined && prioritisedAt >= writtenAt;
+  const hasAlarm = priority === "urgent" && findAlarmDanger(ticket) !== undefined;
+  return !DONE_STATUSES.includes(status) && !isPrioritisedByStaff && !hasAlarm;
 }
 
 /**
@@ -122,7 +131,7 @@ export function acceptsLateFinding(ticket: TicketDoc, writtenAt: Date): boolean 
  */
 export const findActiveDanger = (ticket: TicketDoc): Danger | undefined =>
   ticket.priority === "urgent" && !DONE_STATUSES.includes(ticket.status)
-    ? getAnnouncedDanger(ticket)
+    ? getPrimaryDanger(ticket)
     : undefined;
 
 export const hasOwnDanger = (ticket: TicketDoc): boolean =>

@@ -16,14 +16,14 @@ const UNCHECKED_FILTER = {
 };
 const CHECK_JOB = { kind: JOB_KIND, key: JOB_KIND, data: {} };
 
-export async function scheduleEarlierJobsCheck(backbone: Backbone): Promise<void> {
+export async function scheduleJobStateBackfill(backbone: Backbone): Promise<void> {
   const cause = { correlationId: newId(), actorId: "system:tickets" };
   const store = backbone.store("tickets", cause);
   if (await tickets(store.db).findOne(UNCHECKED_FILTER))
     await store.inTransaction((tx) => tx.schedule(CHECK_JOB));
 }
 
-export const checkEarlierJobs: JobKind<"tickets", object> = {
+export const backfillJobStates: JobKind<"tickets", object> = {
   kind: JOB_KIND,
   async run(_, { store, call }) {
     const batch = await tickets(store.db)

@@ -234,7 +234,7 @@ export function publishBreach(
 export function publishMerged(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
-  main: TicketDoc,
+  mainTicket: TicketDoc,
   extraFields: Pick<
     PayloadOf<"ticket.merged">,
     "actorId" | "formerAssigneeId" | "watcherIds" | "isBulk"
@@ -243,9 +243,9 @@ export function publishMerged(
   const payload = {
     ...buildTicketFields(ticket),
     ...pickReporterAndTitle(ticket),
-    mainId: main._id,
-    into: main.number,
-    assigneeId: main.assigneeId,
+    mainId: mainTicket._id,
+    into: mainTicket.number,
+    assigneeId: mainTicket.assigneeId,
     ...extraFields,
   };
   tx.publish("ticket.merged", payload, aggregateOf(ticket));
@@ -263,7 +263,7 @@ export function publishComment(
   authorId: string,
   {
     watcherIds,
-    main,
+    main: mainTicket,
   }: { watcherIds?: string[] | undefined; main?: TicketDoc | null | undefined } = {},
 ): void {
   const { version: _, ...ticketFields } = buildTicketFields(ticket);
@@ -272,11 +272,11 @@ export function publishComment(
     assigneeId: ticket.assigneeId,
     contractorId: findContractorId(ticket),
     ...(watcherIds && { watcherIds }),
-    ...(main && {
+    ...(mainTicket && {
       main: {
-        ticketId: main._id,
-        number: main.number,
-        contractorId: findContractorId(main),
+        ticketId: mainTicket._id,
+        number: mainTicket.number,
+        contractorId: findContractorId(mainTicket),
       },
     }),
     ...(comment.copyOf && { copyOf: comment.copyOf }),

@@ -50,8 +50,8 @@ export interface TicketDoc extends ResourceDoc {
   /** The kinds of danger that have been found in the ticket's texts, the latest first. It is absent if there are none. */
   dangers?: Danger[];
   /**
-   * The danger that alerts and safety advice name. It is `other` if the kind is uncertain. If it is absent, the first
-   * entry of `dangers` is used.
+   * The ticket's primary danger, which alerts and safety advice refer to. It is `other` if the kind of danger is
+   * uncertain. If it is absent, the first entry of `dangers` is used.
    */
   toldDanger?: Danger;
   /** When the current danger was reported. If it is absent, the danger was reported when the ticket was created. */
@@ -59,9 +59,9 @@ export interface TicketDoc extends ResourceDoc {
   /** True if the ticket's danger comes only from a duplicate that was merged into it. */
   isDangerInherited?: boolean;
   /**
-   * The status and resolution that the ticket had before a danger in a new text reopened it automatically. The app that
-   * sent the text may not notice the reopening, so the API still accepts its requests to reopen, rate or close the
-   * ticket. The next change of status clears this field.
+   * Set if the ticket was reopened automatically because a new text reported a danger. It holds the previous status and
+   * resolution. A client may not have noticed the reopening, so requests to reopen, rate or close the ticket are also
+   * checked against that previous status. The next change of status clears this field.
    */
   reopenedFrom?: Pick<TicketDoc, "status" | "resolution"> | null;
   /**
@@ -72,8 +72,8 @@ export interface TicketDoc extends ResourceDoc {
   /** The ticket was reopened after its danger had ended, and staff have not been alerted again since. */
   isReopenedWithoutAlarm?: boolean;
   /**
-   * Set if the author has said that nobody is in danger. It lists the dangers that the built-in rules found in the
-   * current text anyway.
+   * Set if the ticket's author has stated that nobody is in danger. It lists the dangers that the automatic check of
+   * the current text found despite that statement.
    */
   deniedDangers?: Danger[] | null;
   /** When staff last set the ticket's priority. */
@@ -166,8 +166,8 @@ export const listAllowedStatuses = (
     : (REPORTER_TRANSITIONS[ticket.status] ?? []);
 
 /**
- * Returns true if a member of staff has recorded the ticket for a caller without an account. That member of staff is
- * stored as the reporter, but gets no reporter's rights from it.
+ * Returns true if a member of staff has created the ticket for somebody who phoned and has no account (the `caller`).
+ * The member of staff is then stored as the reporter, but does not get a reporter's access to the ticket.
  */
 export const isForCaller = (
   ticket: Pick<TicketDoc, "caller" | "recordedById">,
@@ -355,8 +355,8 @@ function checkDetails(ticket: TicketDoc, statusChange: StatusChange, now: Date):
 }
 
 /**
- * Turns a duplicate back into a separate ticket. The visit time is removed, because the ticket would miss later changes
- * to the main ticket's visit.
+ * Returns a copy of a duplicate that is a separate ticket again. Its visit time is removed, because that time came from
+ * the main ticket and would not be updated any more.
  */
 export const unmerge = (ticket: TicketDoc): TicketDoc => ({
   ...ticket,
@@ -425,7 +425,10 @@ function updateClocks(
   };
 }
 
-/** Marks the deadline for the first response as met. Call it when staff do something that the reporter can see. */
+/**
+ * Returns a copy of the ticket in which the deadline for the first response is marked as met. Call it when staff do
+ * something that the reporter can see.
+ */
 export const recordFirstResponse = (ticket: TicketDoc, now: Date): TicketDoc => ({
   ...ticket,
   sla: {
@@ -496,11 +499,14 @@ export interface CommentDoc extends ResourceDoc {
   visibility: Visibility;
   /** Set if this comment was copied from a main ticket to its duplicate. It is the id of the original comment. */
   copyOf?: string;
-  /** Set if the comment is the reason with which the reporter tried to withdraw a ticket about a danger. */
+  /**
+   * Set if the reporter tried to cancel a ticket that reports a danger. The ticket stayed open, and this comment holds
+   * the reporter's reason.
+   */
   isWithdrawal?: true;
   /**
-   * Set if the author has said that nobody is in danger. It lists the dangers that the built-in rules found in the
-   * comment anyway.
+   * Set if the comment's author has stated that nobody is in danger. It lists the dangers that the automatic check of
+   * the comment's text found despite that statement.
    */
   deniedDangers?: Danger[];
 }

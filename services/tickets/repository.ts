@@ -116,7 +116,10 @@ export const loadActiveDuplicates = (
 type TicketIdFilter = { ticketId: string | { $in: string[] } };
 
 /** Returns the filter for the comments or attachments of a ticket and of all its duplicates. */
-export async function filterWithDuplicates(db: Db, id: string): Promise<TicketIdFilter> {
+export async function buildFilterWithDuplicates(
+  db: Db,
+  id: string,
+): Promise<TicketIdFilter> {
   const duplicateIds = await tickets(db).distinct("_id", { "mergedInto.id": id });
   return { ticketId: { $in: [id, ...duplicateIds] } };
 }
@@ -125,25 +128,25 @@ export async function filterWithDuplicates(db: Db, id: string): Promise<TicketId
  * Returns the filter for the ticket's comments or attachments. It includes those of the duplicates if the actor may
  * read them. The caller must have checked that the actor can see the ticket.
  */
-export const filterReadable = async (
+export const buildReadableFilter = async (
   db: Db,
   ticket: TicketDoc,
   actor: Actor,
 ): Promise<TicketIdFilter> =>
   canReadDuplicates(actor, ticket)
-    ? filterWithDuplicates(db, ticket._id)
+    ? buildFilterWithDuplicates(db, ticket._id)
     : { ticketId: ticket._id };
 
 /**
  * Returns the filter for the ticket's attachments that the actor may read.
  * @throws NotFoundError if the ticket does not exist, or the actor may not see it
  */
-export const filterAttachments = async (
+export const buildAttachmentsFilter = async (
   db: Db,
   id: string,
   actor: Actor,
 ): Promise<TicketIdFilter> =>
-  filterReadable(db, await loadVisibleTicket(db, id, actor), actor);
+  buildReadableFilter(db, await loadVisibleTicket(db, id, actor), actor);
 
 export interface ChangeRequest {
   id: string;

@@ -52,7 +52,10 @@ export function startSla(
   };
 }
 
-/** Stops the clock because its target is met. The remaining time is kept, in case the ticket is reopened. */
+/**
+ * Returns the deadline's clock stopped and marked as met, because the response or solution has happened. The remaining
+ * time is kept, in case the ticket is reopened.
+ */
 export const markTargetMet = (
   clock: SlaClock,
   calendar: Calendar,
@@ -66,16 +69,16 @@ export const pauseClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaC
     : { ...clock, leftMs: openTimeBetween(now, clock.dueAt, calendar) };
 
 /**
- * Restarts a stopped clock with its remaining time. A clock whose target was met stays stopped, unless `reopensTarget`
- * is true.
+ * Returns the stopped clock of a deadline restarted with its remaining time. A clock whose deadline is marked as met
+ * stays stopped, unless `resumeIfMet` is true.
  */
 export function resumeClock(
   clock: SlaClock,
   calendar: Calendar,
   now: Date,
-  reopensTarget = false,
+  resumeIfMet = false,
 ): SlaClock {
-  if (clock.leftMs === null || (clock.metAt && !reopensTarget)) return clock;
+  if (clock.leftMs === null || (clock.metAt && !resumeIfMet)) return clock;
   return {
     ...clock,
     dueAt: addOpenTime(now, clock.leftMs, calendar),
@@ -125,9 +128,9 @@ export interface ServiceLevel {
 }
 
 /**
- * Returns the clocks after the building's service hours or targets have changed. The service time that has passed still
- * counts, and the remaining time is counted in the new hours. Clocks whose target is already met or missed don't
- * change.
+ * Returns a ticket's deadlines recalculated for the building's new service hours or time targets. Service time that has
+ * already passed still counts, and the remaining time is spread over the new service hours. Deadlines that are already
+ * met or missed don't change.
  */
 export function recalculate(
   sla: Sla,

@@ -32,7 +32,8 @@ export async function handleStatusChange(
   actorId: string,
   { isBulk = false, isByReporter = false }: Options = {},
 ): Promise<void> {
-  // The status stays the same if somebody reopens a ticket that a reported danger has already reopened automatically.
+  // A request to reopen the ticket leaves the status unchanged if a reported danger has already reopened it
+  // automatically. Only `ticket.updated` is published then.
   if (after.status === before.status) return publishUpdated(tx, after, actorId);
   // A reopened ticket needs attention, so the team is notified if the assignee is away or there is none.
   const watcherIds = after.status === "open" ? await findStandIns(tx, after) : undefined;

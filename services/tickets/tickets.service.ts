@@ -7,7 +7,7 @@ import { ATTACHMENTS } from "./attachments.ts";
 import { tickets } from "./contract.ts";
 import { upgradeDesk } from "./desk/indexes.ts";
 import { ensureViewIndexes } from "./desk/views.ts";
-import { checkEarlierJobs, scheduleEarlierJobsCheck } from "./earlier-jobs.ts";
+import { backfillJobStates, scheduleJobStateBackfill } from "./earlier-jobs.ts";
 import { onAi } from "./handlers/on-ai.ts";
 import { onBuildingUpdated } from "./handlers/on-building-updated.ts";
 import { onDangerFound } from "./handlers/on-danger-found.ts";
@@ -21,7 +21,7 @@ import { ensureIndexes } from "./indexes.ts";
 import { TICKETS } from "./repository.ts";
 import { ensureTeamIndexes } from "./teams/team.ts";
 import { ticketTimers, upgradeTickets } from "./timer-jobs.ts";
-import { upgradeReplyMarks } from "./upgrade-reply-marks.ts";
+import { backfillAwaitsReply } from "./upgrade-reply-marks.ts";
 
 export default domain(tickets, {
   reads: TICKETS,
@@ -34,16 +34,16 @@ export default domain(tickets, {
       ensureViewIndexes(db),
     ]);
   },
-  migrations: [upgradeTickets, upgradeDesk, upgradeReplyMarks],
+  migrations: [upgradeTickets, upgradeDesk, backfillAwaitsReply],
   async prepare(backbone) {
     await deleteOrphanedFiles(
       backbone.database("tickets"),
       ATTACHMENTS,
       backbone.clock(),
     );
-    await scheduleEarlierJobsCheck(backbone);
+    await scheduleJobStateBackfill(backbone);
   },
-  jobs: [...ticketTimers, recalculateTickets, checkEarlierJobs],
+  jobs: [...ticketTimers, recalculateTickets, backfillJobStates],
   actions,
   handlers: {
     ...createNameHandlers<"tickets">(),

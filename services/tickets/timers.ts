@@ -24,10 +24,10 @@ export interface SlaTimer {
  */
 function buildTimers(ticket: TicketDoc): NewJob<StatusTimer | SlaTimer>[] {
   if (ticket.mergedInto) return [];
-  const { _id: ticketId, status, stepAt, deferUntil, sla } = ticket;
+  const { _id: ticketId, status, stepAt: statusChangedAt, deferUntil, sla } = ticket;
   const statusTimerFields = {
-    key: `${ticketId}/${stepAt.getTime()}`,
-    data: { ticketId, stepAt },
+    key: `${ticketId}/${statusChangedAt.getTime()}`,
+    data: { ticketId, stepAt: statusChangedAt },
   };
   const timers: NewJob<StatusTimer | SlaTimer>[] = [];
   if (status === "deferred" && deferUntil)
@@ -36,7 +36,7 @@ function buildTimers(ticket: TicketDoc): NewJob<StatusTimer | SlaTimer>[] {
     timers.push({
       kind: "auto-close",
       ...statusTimerFields,
-      dueAt: later(stepAt, AUTO_CLOSE_DAYS * DAY_MS),
+      dueAt: later(statusChangedAt, AUTO_CLOSE_DAYS * DAY_MS),
     });
   for (const clock of CLOCKS) {
     const { dueAt } = sla[clock];
@@ -51,8 +51,8 @@ export const setTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =
   tx.schedule(...buildTimers(ticket));
 
 /**
- * Sets the timers of a ticket that this transaction has created. `hasNewKey` tells the scheduler that these timers
- * can't exist yet.
+ * Schedules the timers of a ticket that this transaction has created. `hasNewKey` tells the scheduler that no job with
+ * the same key can exist yet.
  */
 export const setFirstTimers = (tx: Tx<"tickets">, ticket: TicketDoc): Promise<void> =>
   tx.schedule(...buildTimers(ticket).map((job): NewJob => ({ ...job, hasNewKey: true })));

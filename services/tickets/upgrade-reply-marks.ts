@@ -13,7 +13,7 @@ import { isPhotoReply } from "./reply-mark.ts";
 import { comments, tickets } from "./repository.ts";
 import { FINAL_STATUSES } from "./states.ts";
 
-export async function upgradeReplyMarks(
+export async function backfillAwaitsReply(
   db: Db,
   logger: Pick<Logger, "info">,
 ): Promise<void> {

@@ -6,7 +6,7 @@ import { buildOfferLines, buildWorkSlot, Market } from "#harness/market";
 import { startProductWithPayments } from "#harness/paying";
 import { type Body, createProductWorld, type Person } from "#harness/product";
 import { waitFor } from "#harness/waits";
-import { GATHER_WINDOW_MS } from "../../services/notifications/planning/gather.ts";
+import { DIGEST_WINDOW_MS } from "../../services/notifications/planning/gather.ts";
 import { ALWAYS_OPEN } from "../support/bookable.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 
@@ -47,7 +47,7 @@ async function captureMails<T>(action: () => Promise<T>) {
   const read = () => Promise.all([ann, manager, pat].map(({ email }) => mailbox(email)));
   // Starts the action at the beginning of a gathering window, so that all its events fall into that window.
   await rest.settled();
-  await clock.advance(GATHER_WINDOW_MS - (clock().getTime() % GATHER_WINDOW_MS) + 1);
+  await clock.advance(DIGEST_WINDOW_MS - (clock().getTime() % DIGEST_WINDOW_MS) + 1);
   const existingIds = new Set((await read()).flat().map(({ id }) => id));
   const result = await action();
   // Advances the clock, because e-mails about several objects are held back to be combined.
@@ -463,9 +463,9 @@ it("a reminder and the invoice for its fee come in one e-mail, with both referen
   const { reference } = await post(manager, `/invoices/${id}/issue`);
   await rest.settled();
   await clock.advance(
-    72 * HOUR + GATHER_WINDOW_MS - (clock().getTime() % GATHER_WINDOW_MS) + 1,
+    72 * HOUR + DIGEST_WINDOW_MS - (clock().getTime() % DIGEST_WINDOW_MS) + 1,
   );
-  await clock.advance(2 * GATHER_WINDOW_MS);
+  await clock.advance(2 * DIGEST_WINDOW_MS);
   await rest.renew(admin);
   const mails = (await mailbox(pat.email)).map(({ text }) => text as string);
   const feeMails = mails.filter((text) => text.includes("€2.50"));

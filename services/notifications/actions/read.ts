@@ -12,9 +12,9 @@ const buildUnreadFilter = (userId: string) =>
 export const countUnread = implement(
   "notifications.countUnread",
   async ({ actor, store: { db } }) => {
-    const unread = buildUnreadFilter(actor.userId);
+    const unreadFilter = buildUnreadFilter(actor.userId);
     return {
-      notifications: await notifications(db).countDocuments(unread, {
+      notifications: await notifications(db).countDocuments(unreadFilter, {
         limit: MAX_UNREAD_COUNT,
       }),
     };
@@ -41,8 +41,8 @@ export const read = implement("notifications.read", async ({ params, actor, stor
 
 export const readAll = implement("notifications.readAll", ({ actor, store }) =>
   store.inTransaction(async (tx) => {
-    const unread = buildUnreadFilter(actor.userId);
-    const { modifiedCount } = await notifications(tx).updateMany(unread, {
+    const unreadFilter = buildUnreadFilter(actor.userId);
+    const { modifiedCount } = await notifications(tx).updateMany(unreadFilter, {
       $set: { readAt: tx.now, updatedAt: tx.now },
     });
     return { updated: modifiedCount };

@@ -24,7 +24,7 @@ export interface BuildingBrand {
 export const LOGO_ID = "logo";
 
 export interface Message {
-  /** The id stays the same in every attempt, so a sender can use it as an idempotency key. */
+  /** The notification's id. It stays the same in every attempt to send, so it can serve as an idempotency key. */
   notificationId: string;
   userId: string;
   address: Address;
@@ -46,15 +46,15 @@ export interface Message {
     link?: string | null;
   };
   /**
-   * The id of another user whom the text names or quotes. A stored copy keeps it, so that the copy can be found if that
-   * user deletes their account.
+   * The id of another user whom the text names or quotes. If the message is stored instead of sent, this id is stored
+   * too, so that the message can be deleted when that user deletes their account.
    */
   namedId: string | null;
   /** True if this is a retry. An earlier attempt may have succeeded although its response was lost. */
   repeated: boolean;
   /**
-   * No attempt to send this message was made before this time. A retry uses it to search the provider for an earlier
-   * copy.
+   * The earliest time at which this message can have been sent. A retry asks the provider whether it has received the
+   * same message since then.
    */
   since: Date;
 }
@@ -89,7 +89,7 @@ export interface Sender {
    * Asks the provider for the status of a message that it has queued.
    * @throws if the request to the provider fails. The message itself may still be delivered.
    */
-  fetchProgress?(receipt: ProviderMessageId): Promise<DeliveryProgress>;
+  fetchProgress?(providerMessageId: ProviderMessageId): Promise<DeliveryProgress>;
   close?(): void;
 }
 

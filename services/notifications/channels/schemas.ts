@@ -14,8 +14,8 @@ const ADDRESS_SOURCES = {
 } as const;
 
 /**
- * The channels that each earlier version of the events `notification.sent` and `notification.failed` allows. Adding a
- * channel needs a new version of these events.
+ * For each older version of the events `notification.sent` and `notification.failed`, the channels that its schema
+ * allows. A new channel changes these schemas, so it needs a new event version.
  */
 export const EARLIER_CHANNELS: readonly (readonly Channel[])[] = [
   ["in_app", "email"], // v1

@@ -126,8 +126,8 @@ function classifyRejection(
   const isRecipientCommand = command === "RCPT TO";
   // Before `RCPT TO`, the server knows neither the recipient nor the message, so neither can be the cause.
   if (!isRecipientCommand && command !== "DATA") return ChannelUnavailableError;
-  // A problem with our sender address or login is an outage. This is checked first, because Postfix and Exim reject a
-  // bad sender only at `RCPT TO`, with the same words as for an unknown recipient.
+  // A problem with our own sender address or login affects all e-mails, so it counts as an outage. Postfix and Exim
+  // report a bad sender in the same words as an unknown recipient, so this check must come before the recipient checks.
   if (
     [530, 535].includes(code) ||
     OUTAGE_CODES.includes(enhancedCode) ||
@@ -135,8 +135,8 @@ function classifyRejection(
   )
     return ChannelUnavailableError;
   if (DEAD_ADDRESS_CODES.includes(enhancedCode)) return AddressDeadError;
-  // Exchange rejects a "submission" after `DATA` if our own mailbox is full. That is an outage, although the code is
-  // the same as for a recipient's full mailbox.
+  // If our own mailbox is full, Microsoft Exchange responds to `DATA` with the code for a full mailbox and the word
+  // "submission". This affects all e-mails, so it counts as an outage.
   if (!isRecipientCommand && mentionsAny(["submission"])) return ChannelUnavailableError;
   if (
     SIZE_LIMIT_CODES.includes(enhancedCode) ||

@@ -9,9 +9,9 @@ import { classifySmtpFailure, type SmtpFailure } from "./smtp-verdict.ts";
 
 const CONNECT_TIMEOUT_MS = 10_000;
 /**
- * The time limit for sending one e-mail. A mail server may scan a message before it confirms it, and a timeout during
- * that scan causes a duplicate (RFC 5321, 4.5.3.2.6). So this limit is only just below the 48 s that `SEND_DEADLINE_MS`
- * allows on any channel.
+ * The time limit for sending one e-mail. It is long, because a mail server may scan a message before confirming it, and
+ * a retry after an early timeout would deliver a duplicate (RFC 5321, 4.5.3.2.6). It must stay below the 48 s after
+ * which the delivery job abandons an attempt (`SEND_DEADLINE_MS`).
  */
 const SEND_TIMEOUT_MS = 45_000;
 

@@ -24,7 +24,7 @@ import { getCatalogue, render } from "../templates/render.ts";
 import { TEMPLATES, type TemplateVariables } from "../templates/templates.ts";
 import { isCritical, TOPICS } from "../topics.ts";
 import { findObsolete } from "../withdrawal/obsolete.ts";
-import { buildFollowJob } from "./follow-job.ts";
+import { buildPollJob } from "./follow-job.ts";
 import {
   type DeliveryResult,
   disableAddresses,
@@ -51,36 +51,39 @@ export interface DeliverData {
 export type DeliverTools = JobTools<"notifications">;
 
 const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000, 600_000, 3_600_000] as const;
-/** The result of a run that has nothing to record, for example because another run has already sent the notification. */
+/**
+ * The result of a delivery job that has nothing to record, for example because the notification has already been sent.
+ */
 const NO_RESULT: DeliveryResult = { ids: [], outcome: { status: "dropped" } };
 /**
- * If the mail server has not confirmed an e-mail, a retry may deliver a duplicate. So such an e-mail is retried only if
- * at most this many attempts have failed, for whatever reason.
+ * Limits the retries of an e-mail that the mail server has received but not confirmed, because each retry may deliver a
+ * duplicate. Such an e-mail is given up once more than this many attempts have failed, for whatever reason.
  */
 const MAX_UNCONFIRMED_RESENDS = 2;
 /** How long after its due time a notification is still retried. */
 export const MAX_AGE_MS = DAY_MS;
 
 /**
- * Returns when to retry a failed message, or null if it has failed permanently. Retries end one day after `since`.
- * Waiting for the provider's rate limit or the recipient's quiet hours is `free`: it does not count as an attempt.
+ * Returns when to retry a failed message, or null if it has failed permanently. Retries end one day after `firstDueAt`.
+ * A wait for the provider's rate limit or the recipient's quiet hours is marked `free`, which means that it does not
+ * count as a failed attempt.
  */
 export function computeRetry(
-  failures: number,
+  failureCount: number,
   error: unknown,
-  since: Date,
+  firstDueAt: Date,
   now: Date,
 ): Retry | null {
   if (error instanceof RefusedError || error instanceof AddressDeadError) return null;
-  if (error instanceof UnconfirmedError && failures > MAX_UNCONFIRMED_RESENDS)
+  if (error instanceof UnconfirmedError && failureCount > MAX_UNCONFIRMED_RESENDS)
     return null;
   if (error instanceof QuietHoursError)
     return { inMs: error.until.getTime() - now.getTime(), free: true };
   const isThrottled = error instanceof ThrottledError;
   const delayMs = isThrottled
     ? error.retryAfterMs
-    : (BACKOFF_MS[failures - 1] ?? BACKOFF_MS[5]);
-  if (now.getTime() + delayMs - since.getTime() > MAX_AGE_MS) return null;
+    : (BACKOFF_MS[failureCount - 1] ?? BACKOFF_MS[5]);
+  if (now.getTime() + delayMs - firstDueAt.getTime() > MAX_AGE_MS) return null;
   return isThrottled ? { inMs: delayMs, free: true } : delayMs;
 }
 
@@ -92,8 +95,8 @@ export const deliver: JobKind<"notifications", DeliverData, DeliveryResult> = {
     for (const { tx, end } of ends) if (end.next) await tx.schedule(end.next);
     await recordOutcomes(ends);
   },
-  // An announcement is sent after a short delay, so that its author can undo it. The job therefore waits until any
-  // pending `post.status_changed` event about that post has been handled.
+  // An announcement is sent after a short delay, in which its author can withdraw it. The job waits until any pending
+  // `post.status_changed` event about the announcement has been handled, so that a withdrawn announcement is not sent.
   async waitsFor({ data, isTimer }, { deps }) {
     const doc = isTimer ? await deps.read.notification(data.notificationId) : null;
     if (doc?.template !== "announcement" || !doc.subject) return undefined;
@@ -101,8 +104,8 @@ export const deliver: JobKind<"notifications", DeliverData, DeliveryResult> = {
     return { eventType: "post.status_changed", where: ({ postId }) => postId === id };
   },
   run: (job, tools) => attemptDelivery(tools, job),
-  retryAfter: (failures, error, { data, dueAt }, now) =>
-    computeRetry(failures, error, data.since ?? dueAt, now),
+  retryAfter: (failureCount, error, { data, dueAt }, now) =>
+    computeRetry(failureCount, error, data.since ?? dueAt, now),
   giveUp: ({ data: { notificationId } }, error) => ({
     ids: [notificationId],
     outcome: { status: "failed", reason: getErrorCode(error), unlessReached: true },
@@ -114,7 +117,7 @@ async function attemptDelivery(
   { data, attempts }: JobDoc<DeliverData>,
 ): Promise<DeliveryResult> {
   const { read, clock } = tools.deps;
-  const { notificationId, resent = 0 } = data;
+  const { notificationId, resent: resendCount = 0 } = data;
   const ids = [notificationId];
   const doc = await read.notification(notificationId);
   if (doc?.status !== "queued" || doc.channel === "in_app") return NO_RESULT;
@@ -137,27 +140,42 @@ async function attemptDelivery(
     data.variables);
   const message = await buildMessage(tools, doc, person, variables);
   if (!message) return { ids, outcome: { status: "dropped" } };
-  const since = data.since ?? doc.createdAt;
+  const firstDueAt = data.since ?? doc.createdAt;
   const result = await sendToAll(tools, doc, person, {
     ...message,
     repeated: attempts > 1,
-    since,
+    since: firstDueAt,
   });
-  const { dead, retryableError, receipt } = result;
+  const { dead: invalidAddresses, retryableError, receipt: providerMessageId } = result;
   if (retryableError !== undefined) {
-    if (dead.length > 0) await tools.store.inTransaction(disableAddresses(dead, doc));
+    if (invalidAddresses.length > 0)
+      await tools.store.inTransaction(disableAddresses(invalidAddresses, doc));
     throw retryableError;
   }
-  if (receipt === undefined) return { ids, outcome: toOutcome(result), dead };
-  const takenAt = clock();
-  const followData = { notificationId, receipt, takenAt, since, resent };
-  return { ...NO_RESULT, next: buildFollowJob(followData, takenAt) };
+  if (providerMessageId === undefined)
+    return { ids, outcome: toOutcome(result), dead: invalidAddresses };
+  const acceptedAt = clock();
+  const pollData = {
+    notificationId,
+    receipt: providerMessageId,
+    takenAt: acceptedAt,
+    since: firstDueAt,
+    resent: resendCount,
+  };
+  return { ...NO_RESULT, next: buildPollJob(pollData, acceptedAt) };
 }
 
 /** Returns `sent` if at least one of the recipient's addresses has received the message, and otherwise `failed`. */
-function toOutcome({ reachedCount, dead, rejectionCode }: SendResult): Outcome {
+function toOutcome({
+  reachedCount,
+  dead: invalidAddresses,
+  rejectionCode,
+}: SendResult): Outcome {
   if (reachedCount > 0) return { status: "sent" };
-  return { status: "failed", reason: rejectionCode ?? dead[0]?.reason ?? "NO_ADDRESS" };
+  return {
+    status: "failed",
+    reason: rejectionCode ?? invalidAddresses[0]?.reason ?? "NO_ADDRESS",
+  };
 }
 
 async function shouldSend(

@@ -38,8 +38,8 @@ const DIGEST_JOB_KIND = "digest";
  */
 const MAX_DIGEST_ENTRIES = 50;
 /**
- * If one action causes up to this many notifications, the e-mail contains their full texts. More are shown as a short
- * list.
+ * A digest with up to this many notifications contains their full texts. A larger digest normally shows a short list
+ * instead.
  */
 const MAX_FULL_TEXTS = 3;
 
@@ -60,8 +60,8 @@ export const digest: JobKind<"notifications", DigestData> = {
   kind: DIGEST_JOB_KIND,
   run: async (job, tools) =>
     combineWrites(await attemptDigest(tools, job), rescheduleIfMoreQueued(job.data)),
-  retryAfter: (failures, error, { data }, now) =>
-    computeRetry(failures, error, data.digestAt, now),
+  retryAfter: (failureCount, error, { data }, now) =>
+    computeRetry(failureCount, error, data.digestAt, now),
   giveUp:
     ({ data }, error) =>
     async (tx) => {
@@ -90,8 +90,9 @@ const rescheduleIfMoreQueued =
   };
 
 /**
- * Derives the digest's Message-ID from the ids of its notifications. Mail servers drop an e-mail with a known id, so a
- * plain retry causes no duplicate, while a retry with additional notifications is delivered.
+ * Derives the digest e-mail's Message-ID from the ids of its notifications. Mail servers drop an e-mail whose id they
+ * have seen before, so a retry causes no duplicate. If notifications were added before the retry, the id changes and
+ * the e-mail is delivered.
  */
 const computeDigestId = (ids: readonly string[]): string =>
   `digest-${createHash("sha256").update(ids.join()).digest("base64url").slice(0, 32)}`;
@@ -190,10 +191,10 @@ const combineWrites =
  * contain only this notification.
  */
 const sendSeparately =
-  ({ _id }: NotificationDoc, since: Date): Settle<"notifications"> =>
+  ({ _id }: NotificationDoc, firstDueAt: Date): Settle<"notifications"> =>
   async (tx) => {
     await notifications(tx).updateOne({ _id }, { $unset: { digestAt: 1 } });
-    const data: DeliverData = { notificationId: _id, since };
+    const data: DeliverData = { notificationId: _id, since: firstDueAt };
     await tx.schedule({
       kind: DELIVER_JOB_KIND,
       key: _id,

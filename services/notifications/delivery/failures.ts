@@ -22,8 +22,8 @@ export interface FailureDoc {
   cause: string;
   failedAt: Date;
   /**
-   * The job that an operator's retry schedules again. It is set only for an e-mail that has no notification, such as an
-   * invitation.
+   * The delivery job, which is scheduled again if an operator retries the message. It is stored only for an e-mail that
+   * has no notification document, such as an invitation.
    */
   job?: NewJob;
 }
@@ -48,8 +48,8 @@ export const buildFailureDoc = (
 });
 
 /**
- * Returns the write that records the permanent failure of an e-mail that has no notification, such as an invitation.
- * The record includes the job, so that an operator can retry it.
+ * Returns a function that records in a transaction that an e-mail has failed permanently. It is for e-mails that have
+ * no notification document, such as invitations. The record includes the job, so that an operator can retry it.
  */
 export const recordDirectMailFailure =
   (

@@ -18,13 +18,13 @@ import {
   MAX_AGE_MS,
 } from "./deliver.ts";
 import {
-  buildFollowJob,
+  buildPollJob,
   computePollDelayMs,
-  FOLLOW_JOB_KIND,
-  type FollowData,
+  POLL_JOB_KIND,
+  type PollJobData,
 } from "./follow-job.ts";
 import { countAttempt } from "./metrics.ts";
-import { type DeadAddress, recordOutcome } from "./outcomes.ts";
+import { type InvalidAddress, recordOutcome } from "./outcomes.ts";
 
 /**
  * Some mobile carriers never confirm a delivery. So a message that the carrier has received counts as sent if no
@@ -32,27 +32,27 @@ import { type DeadAddress, recordOutcome } from "./outcomes.ts";
  */
 const ASSUME_SENT_AFTER_MS = HOUR_MS;
 /**
- * If the provider charges for a failed message, the message is sent again at most this often, to limit the cost.
- * Resends after free failures count towards this limit too.
+ * Limits the cost of messages that the provider charges for although they fail. After such a failure, the message is
+ * given up if it has already been resent this many times, for whatever reason.
  */
 const MAX_BILLED_RESENDS = 2;
 
-const computeAgeMs = ({ takenAt }: FollowData, now: Date): number =>
+const computeAgeMs = ({ takenAt }: PollJobData, now: Date): number =>
   now.getTime() - takenAt.getTime();
 
 const recordFailure = (
-  { notificationId }: FollowData,
+  { notificationId }: PollJobData,
   error: unknown,
-  dead: readonly DeadAddress[] = [],
+  invalidAddresses: readonly InvalidAddress[] = [],
 ): Settle<"notifications"> =>
   recordOutcome(
     [notificationId],
     { status: "failed", reason: getErrorCode(error) },
-    dead,
+    invalidAddresses,
   );
 
-export const followDelivery: JobKind<"notifications", FollowData> = {
-  kind: FOLLOW_JOB_KIND,
+export const pollDeliveryStatus: JobKind<"notifications", PollJobData> = {
+  kind: POLL_JOB_KIND,
   run: ({ data }, tools) => checkProgress(data, tools),
   retryAfter: (_failures, _error, { data }, now) =>
     computeAgeMs(data, now) > MAX_AGE_MS ? null : computePollDelayMs(data, now),
@@ -60,7 +60,7 @@ export const followDelivery: JobKind<"notifications", FollowData> = {
 };
 
 async function checkProgress(
-  data: FollowData,
+  data: PollJobData,
   { deps: { read, senders, metrics, clock }, logger }: DeliverTools,
 ): Promise<Settle<"notifications">> {
   const doc = await read.notification(data.notificationId);
@@ -85,7 +85,7 @@ async function checkProgress(
   }
   if (ageMs > MAX_AGE_MS)
     throw new ChannelUnavailableError("The provider has not sent it.");
-  return (tx) => tx.schedule(buildFollowJob(data, now));
+  return (tx) => tx.schedule(buildPollJob(data, now));
 }
 
 /**
@@ -93,7 +93,7 @@ async function checkProgress(
  * one. Otherwise it records the failure, and disables the address if that is invalid.
  */
 function handleFailure(
-  data: FollowData,
+  data: PollJobData,
   { _id, userId, template }: NotificationDoc,
   channel: ExternalChannel,
   { error, to: address, isBilled }: Extract<DeliveryProgress, { status: "failed" }>,
@@ -103,15 +103,19 @@ function handleFailure(
     return recordFailure(data, error, [
       { userId, channel, address, reason: getErrorCode(error) },
     ]);
-  const resent = data.resent + 1;
-  const retry = computeRetry(resent, error, data.since, now);
-  if (retry === null || (isBilled && resent > MAX_BILLED_RESENDS))
+  const resendCount = data.resent + 1;
+  const retry = computeRetry(resendCount, error, data.since, now);
+  if (retry === null || (isBilled && resendCount > MAX_BILLED_RESENDS))
     return recordFailure(data, error);
   return (tx) =>
     tx.schedule({
       kind: DELIVER_JOB_KIND,
       key: _id,
-      data: { notificationId: _id, since: data.since, resent } satisfies DeliverData,
+      data: {
+        notificationId: _id,
+        since: data.since,
+        resent: resendCount,
+      } satisfies DeliverData,
       lane: laneName(channel, chooseLane(template, false)),
       dueAt: later(now, typeof retry === "number" ? retry : retry.inMs),
     });

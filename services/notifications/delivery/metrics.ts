@@ -26,8 +26,9 @@ export const countAttempt = (
   });
 
 /**
- * Wraps a sender so that its attempts are counted. A sender without a provider is returned unchanged. If the provider
- * only queues a message and returns an id, the polling job counts the attempt later, when the result is known.
+ * Wraps a sender so that its attempts are counted in a metric. The built-in sender, which only stores messages, is
+ * returned unchanged. If a provider only queues a message, the attempt is counted later, by the job that polls for the
+ * result.
  */
 export function withAttemptMetrics(sender: Sender, metrics: Metrics): Sender {
   if (sender.perSecond === null) return sender;
@@ -36,8 +37,9 @@ export function withAttemptMetrics(sender: Sender, metrics: Metrics): Sender {
     send(message) {
       const sendResult = sender.send(message);
       (sendResult as Promise<unknown>).then(
-        (receipt) => {
-          if (typeof receipt !== "string") countAttempt(metrics, sender.channel);
+        (providerMessageId) => {
+          if (typeof providerMessageId !== "string")
+            countAttempt(metrics, sender.channel);
         },
         (error: unknown) => countAttempt(metrics, sender.channel, error),
       );

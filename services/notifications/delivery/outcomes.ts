@@ -18,18 +18,19 @@ export type Outcome =
   | { status: "sent" }
   | { status: "dropped" }
   /**
-   * With `unlessReached`, the notification counts as sent if at least one of the recipient's addresses has received it.
+   * If `unlessReached` is set and one of the recipient's addresses has already received the message, the outcome is
+   * stored as `sent` instead of `failed`.
    */
   | { status: "failed"; reason: string; unlessReached?: true };
 
 /**
  * The result of a job that sends notifications: their ids, their common outcome, and the addresses that turned out to
- * be invalid (`dead`).
+ * be invalid.
  */
 export interface DeliveryResult {
   ids: readonly string[];
   outcome: Outcome;
-  dead?: readonly DeadAddress[];
+  dead?: readonly InvalidAddress[];
   /** The job that polls the provider for the outcome, if the provider has only queued the message. */
   next?: NewJob;
 }
@@ -38,21 +39,21 @@ export const recordOutcome =
   (
     ids: readonly string[],
     outcome: Outcome,
-    dead: readonly DeadAddress[] = [],
+    invalidAddresses: readonly InvalidAddress[] = [],
   ): Settle<"notifications"> =>
   (tx) =>
-    recordOutcomes([{ tx, end: { ids, outcome, dead } }]);
+    recordOutcomes([{ tx, end: { ids, outcome, dead: invalidAddresses } }]);
 
 /**
- * Stores the outcomes of several jobs in one transaction, and publishes an event for each sent or failed notification.
- * A notification's variables are deleted, because they hold personal data. Only a failed notification keeps them, for a
- * retry.
+ * Stores the outcomes of several delivery jobs in one transaction, and publishes an event for each sent or failed
+ * notification. The template variables of sent and dropped notifications are deleted, because they hold personal data.
+ * Failed notifications keep their variables for a retry.
  */
 export const recordOutcomes: EndTogether<"notifications", DeliveryResult> = async (
-  ends,
+  jobEnds,
 ) => {
-  const ids = ends.flatMap(({ end }) => end.ids);
-  const [first] = ends;
+  const ids = jobEnds.flatMap(({ end }) => end.ids);
+  const [first] = jobEnds;
   if (!first || ids.length === 0) return;
   const { tx } = first;
   const collection = notifications(tx);
@@ -61,7 +62,7 @@ export const recordOutcomes: EndTogether<"notifications", DeliveryResult> = asyn
   const queuedById = new Map(
     existingDocs.filter(({ status }) => status === "queued").map((doc) => [doc._id, doc]),
   );
-  const jobResults = ends.map((jobResult) => ({
+  const jobResults = jobEnds.map((jobResult) => ({
     ...jobResult,
     docs: jobResult.end.ids.flatMap((id) => queuedById.get(id) ?? []),
   }));
@@ -102,17 +103,21 @@ function resolveOutcome(
   return hasReachedRecipient ? { status: "sent" } : outcome;
 }
 
-/** Returns the write that disables the given invalid addresses and notifies their owners in the portal. */
+/**
+ * Returns a function that, in a transaction, disables the given invalid addresses and notifies their owners in the
+ * portal.
+ */
 export const disableAddresses =
   (
-    dead: readonly DeadAddress[],
+    invalidAddresses: readonly InvalidAddress[],
     cause: Pick<NotificationDoc, "causeEventId">,
   ): Settle<"notifications"> =>
   async (tx) => {
-    for (const deadAddress of dead) await disableAddressAndNotify(tx, deadAddress, cause);
+    for (const invalidAddress of invalidAddresses)
+      await disableAddressAndNotify(tx, invalidAddress, cause);
   };
 
-/** Deletes the stored copies of messages whose notifications were deleted while they were being sent. */
+/** Deletes the stored message (in `deliveries`) of each notification that was deleted while it was being sent. */
 async function deleteOrphanedCopies(
   tx: Tx<"notifications">,
   ids: readonly string[],
@@ -124,7 +129,7 @@ async function deleteOrphanedCopies(
     await deliveries(tx).deleteMany({ notificationId: { $in: deletedIds } });
 }
 
-export interface DeadAddress {
+export interface InvalidAddress {
   userId: string;
   channel: ExternalChannel;
   address: string;
@@ -139,7 +144,7 @@ export interface DeadAddress {
  */
 export async function disableAddressAndNotify(
   tx: Tx<"notifications">,
-  { userId, channel, address, subscriptionId, reason }: DeadAddress,
+  { userId, channel, address, subscriptionId, reason }: InvalidAddress,
   cause: Pick<NotificationDoc, "causeEventId">,
 ): Promise<void> {
   if (
@@ -175,14 +180,14 @@ export async function disableAddressAndNotify(
 }
 
 /**
- * Deletes a push subscription, or marks an e-mail address or phone number as `dead`.
+ * Deletes a push subscription, or marks an e-mail address or phone number as disabled (in the field `dead`).
  * @returns false if the address was already disabled, removed or replaced
  */
 async function disableAddress(
   tx: Tx<"notifications">,
-  deadAddress: DeadAddress,
+  invalidAddress: InvalidAddress,
 ): Promise<boolean> {
-  const { userId, channel, address, subscriptionId, reason } = deadAddress;
+  const { userId, channel, address, subscriptionId, reason } = invalidAddress;
   if (!isProfileChannel(channel)) {
     const result = await pushSubscriptions(tx).deleteOne({ _id: subscriptionId ?? "" });
     return result.deletedCount > 0;

@@ -18,11 +18,12 @@ import {
 } from "../errors.ts";
 import type { NotificationDoc } from "../model.ts";
 import { notifications, pushSubscriptions } from "../repository.ts";
-import type { DeadAddress } from "./outcomes.ts";
+import type { InvalidAddress } from "./outcomes.ts";
 
 /**
- * The time limit for sending a message. A job may first wait 10 s for the rate limit, and its lock expires after 60 s if
- * it can't be renewed. The attempt must end before then, or another node could send the same message.
+ * The time limit for sending a message. The delivery job's lock expires after 60 s unless it is renewed, and up to 10 s
+ * of that may be spent waiting for the rate limit. Sending must end before the lock expires, or another node could send
+ * the same message.
  */
 export const SEND_DEADLINE_MS = 48_000;
 
@@ -32,7 +33,7 @@ export interface SendResult {
   /** The provider's id of the message. It is set if the provider has only queued the message. */
   receipt?: ProviderMessageId;
   /** The addresses that turned out to be invalid. */
-  dead: DeadAddress[];
+  dead: InvalidAddress[];
   /** The error's code, if the provider has rejected the message permanently. */
   rejectionCode?: string;
   /** The error of a temporary failure. If it is set, the message should be retried. */
@@ -56,8 +57,11 @@ export async function sendToAll(
       await withSendTimeout(
         SEND_DEADLINE_MS,
         traced({ name: `send ${channel}`, kind: "client" }, async () => {
-          const receipt = await tools.deps.senders[channel].send({ ...draft, address });
-          if (typeof receipt === "string") result.receipt = receipt;
+          const providerMessageId = await tools.deps.senders[channel].send({
+            ...draft,
+            address,
+          });
+          if (typeof providerMessageId === "string") result.receipt = providerMessageId;
         }),
       );
       result.reachedCount += 1;

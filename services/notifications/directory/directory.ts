@@ -44,7 +44,7 @@ export interface RoleDoc {
   userId: string;
   buildingId: string;
   role: string;
-  /** False if the role has been revoked. */
+  /** True while the user holds the role, and false after it has been revoked. */
   held: boolean;
   version: number;
 }
@@ -230,12 +230,14 @@ async function findVerifiedResidents(
 }
 
 /** Returns the ids of the users who claim to live in the building, but are not verified yet. */
-export async function findClaimants(
+export async function findUnverifiedResidents(
   tx: Tx<"notifications">,
   buildingId: string,
 ): Promise<string[]> {
-  const claims = await residents(tx).find({ buildingId, pending: true }).toArray();
-  return claims.map(({ userId }) => userId);
+  const pendingResidencies = await residents(tx)
+    .find({ buildingId, pending: true })
+    .toArray();
+  return pendingResidencies.map(({ userId }) => userId);
 }
 
 /**

@@ -40,7 +40,7 @@ export async function forgetPerson(
   await roles(tx).deleteMany({ userId });
 }
 
-/** Removes the person's name and texts from other people's notifications, including texts that have been withdrawn. */
+/** Removes a user's name and texts from other people's notifications, including notifications that are already hidden. */
 async function anonymizeMentions(
   notifications: SessionCollection<NotificationDoc>,
   userId: string,
@@ -63,8 +63,9 @@ async function anonymizeMentions(
 }
 
 /**
- * Removes a provider's name from the notifications that ask managers to review the provider. They are found by the
- * provider's id, because those that an earlier release created don't store the id of the provider's user.
+ * Removes a marketplace provider's name from the notifications that ask managers to review the provider's application.
+ * The notifications are found by the provider's id, because those of earlier releases don't store the provider's user
+ * id.
  */
 export async function forgetProvider(
   tx: Tx<"notifications">,

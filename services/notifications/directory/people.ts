@@ -29,8 +29,8 @@ export interface PersonDoc {
   /** The person's disabled addresses, by channel. Nothing is sent to them. */
   dead?: Partial<Record<ProfileChannel, DisabledAddress>>;
   /**
-   * Set once the person has lost any role or other right. An event may then still name them for something that they may
-   * no longer read, so their notifications get an extra access check.
+   * Set once the person has lost any role or other right. Later events may still list the person as a recipient of
+   * something that they may no longer read, so their notifications get an extra access check.
    */
   hasLostRights?: true;
   /** True if the user account was deleted. The document then contains no personal data. */
@@ -58,8 +58,8 @@ const createEmptyPerson = (userId: string): PersonDoc => ({
 });
 
 /**
- * Returns the person with those of the event's fields that are newer than the stored ones, or undefined if none is. If
- * the e-mail address or phone number changes, that channel is enabled again.
+ * Returns a copy of the person, updated with each of the event's fields whose stored version is older. Returns
+ * undefined if there is no such field. A changed e-mail address or phone number is no longer marked as disabled.
  */
 export function applyNewerFields(
   person: PersonDoc | null,
@@ -68,8 +68,8 @@ export function applyNewerFields(
   version: number,
 ): PersonDoc | undefined {
   if (person?.deleted) return undefined;
-  const next = { ...(person ?? createEmptyPerson(userId)) };
-  const versions = { ...next.fieldVersions };
+  const updatedPerson = { ...(person ?? createEmptyPerson(userId)) };
+  const versions = { ...updatedPerson.fieldVersions };
   // Documents of earlier releases have no `fieldVersions`, so the document's version applies to all their fields.
   const fallbackVersion = person && !person.fieldVersions ? person.version : 0;
   const isNewer = (name: string): boolean =>
@@ -79,18 +79,18 @@ export function applyNewerFields(
   );
   if (newerFields.length === 0) return undefined;
   for (const [name, value] of newerFields) {
-    Object.assign(next, { [name]: value });
+    Object.assign(updatedPerson, { [name]: value });
     versions[name] = version;
   }
   const changedNames = new Set(newerFields.map(([name]) => name));
-  const dead = { ...next.dead };
+  const disabledAddresses = { ...updatedPerson.dead };
   for (const channel of PROFILE_CHANNELS)
-    if (changedNames.has(getAddressField(channel))) delete dead[channel];
+    if (changedNames.has(getAddressField(channel))) delete disabledAddresses[channel];
   return {
-    ...next,
-    dead,
+    ...updatedPerson,
+    dead: disabledAddresses,
     fieldVersions: versions,
-    version: Math.max(next.version, version),
+    version: Math.max(updatedPerson.version, version),
   };
 }
 

@@ -11,7 +11,10 @@ const recheckDocumentAccess = (
 export const onAccess = {
   "payer_account.unlinked": ({ payload: { userId } }, tx) =>
     scheduleAccessChecks(tx, { userId }),
-  /** An owner may have become a tenant, who may read less, so the user's notifications are checked again. */
+  /**
+   * The user may have changed from owner to tenant, and tenants may read less than owners. So this checks whether the
+   * user may still read what their notifications are about.
+   */
   "residency.updated": {
     when: ({ relation, status }) => relation !== "owner" && status === "verified",
     handle: ({ payload: { userId } }, tx) => scheduleAccessChecks(tx, { userId }),

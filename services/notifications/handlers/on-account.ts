@@ -6,8 +6,9 @@ import { findPerson } from "../repository.ts";
 
 export const onAccount = {
   /**
-   * Notifies the old address, and also the new address unless another account has it. The new address and the
-   * confirmation links are fetched from the iam service only when the e-mails are sent.
+   * Sends e-mails about a requested change of address to the old address, and also to the new address if no other
+   * account uses it (`isFree`). The new address and the confirmation links are fetched from the iam service only when
+   * the e-mails are sent.
    */
   "email_change.created": async (event, tx) => {
     const { userId, changeId, isFree } = event.payload;

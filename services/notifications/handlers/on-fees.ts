@@ -8,10 +8,18 @@ import { notify } from "../planning/notify.ts";
 
 export const onFees = {
   "charge_plan.charged": async (event, tx) => {
-    const { buildingId, name, period, invoices, total, currency, isIssued, open } =
-      event.payload;
-    // No invoice was created and no unit lacks a payer (`open` counts those units), so the managers have nothing to do.
-    if (invoices === 0 && open === 0) return;
+    const {
+      buildingId,
+      name,
+      period,
+      invoices,
+      total,
+      currency,
+      isIssued,
+      open: unitsWithoutPayer,
+    } = event.payload;
+    // If no invoice was created and no unit lacks a payer, the managers have nothing to do and are not notified.
+    if (invoices === 0 && unitsWithoutPayer === 0) return;
     await notify(tx, event, {
       to: await findManagers(tx, buildingId),
       template: "fees_charged",
@@ -20,7 +28,7 @@ export const onFees = {
         period,
         invoices,
         isIssued,
-        open,
+        open: unitsWithoutPayer,
         total: { amount: total, currency },
       },
       subject: { type: "building", id: buildingId },

@@ -28,7 +28,7 @@ const inviteStaffOrManager: Handle<
 > = async (event, tx) => {
   const { invitationId, buildingId, locale, actorId } = event.payload;
   const buildingDoc = await findBuilding(tx, buildingId);
-  const work = {
+  const workplace = {
     building: buildingDoc?.name ?? "",
     timeZone: buildingDoc?.timeZone ?? "UTC",
   };
@@ -38,7 +38,7 @@ const inviteStaffOrManager: Handle<
       eventId,
       invitationId,
       locale: await findInvitationLocale(tx, locale, actorId),
-      work,
+      work: workplace,
     }),
   );
 };
@@ -49,13 +49,13 @@ const inviteStaffOrManager: Handle<
  */
 const inviteResidents: BatchHandler<"invitation.created", "notifications"> = {
   ...SHORT_LINGER,
-  async handleAll(arrivals) {
-    const [{ tx }] = arrivals;
+  async handleAll(batchItems) {
+    const [{ tx }] = batchItems;
     const locales = new Map<string, string>();
-    for (const actorId of new Set(arrivals.map(({ event }) => event.payload.actorId)))
+    for (const actorId of new Set(batchItems.map(({ event }) => event.payload.actorId)))
       locales.set(actorId, await findInvitationLocale(tx, null, actorId));
     await tx.schedule(
-      ...arrivals.map(({ event: { eventId, payload }, tx: { cause } }) => ({
+      ...batchItems.map(({ event: { eventId, payload }, tx: { cause } }) => ({
         ...buildInvitationJob({
           eventId,
           invitationId: payload.invitationId,

@@ -7,8 +7,8 @@ export const onInvoice = {
     const { invoiceId, kind, number, payerId, buildingId, currency, isPaid, dueAt } =
       payload;
     const timeZone = (await findBuilding(tx, buildingId))?.timeZone ?? "UTC";
-    // A credit note that corrects no invoice has its own id as `subject`. It gets the status "credit", whose text says
-    // that the amount is credited to the payer's account.
+    // A credit note normally corrects an invoice. A stand-alone credit note names itself in `payload.subject`, and gets
+    // the status "credit", for which the message says that the amount is credited to the payer's account.
     const creditNoteStatus = payload.subject?.id === invoiceId ? "credit" : "credit_note";
     const status = kind === "credit_note" ? creditNoteStatus : isPaid ? "paid" : "due";
     const total = { amount: payload.total, currency };

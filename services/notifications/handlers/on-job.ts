@@ -50,8 +50,9 @@ function buildStatusNotices(
       ...notice,
       to: [customerId === providerUserId ? null : customerId],
       except: refundedAmount > 0 ? null : actorId,
-      // The e-mail with the invoice replaces this e-mail if the job was completed, or cancelled by the customer. The
-      // decision of a dispute, or a cancellation by somebody else, gets its own e-mail, which gives the reason.
+      // `coveredBy` suppresses this e-mail if the customer gets an invoice e-mail for the same change: when the job was
+      // completed, or when the customer cancelled it. After a dispute or somebody else's cancellation, this e-mail is
+      // still sent, because it gives the reason.
       coveredBy:
         isInvoiced &&
         from !== "disputed" &&
@@ -111,8 +112,9 @@ export const onJob = {
   "job.move_proposed": (event, tx) => notifyOfMove(tx, event, "job_move_proposed"),
   "job.moved": (event, tx) => notifyOfMove(tx, event, "job_moved"),
   /**
-   * Notifies the side that did not make the change. If the job is paid in advance (not `onAccount`), its booking and
-   * its expiry or cancellation before payment are skipped, because other events cause those notifications.
+   * Notifies the job's customers and provider, except for whoever made the change. For a job that is paid in advance
+   * (not `onAccount`), changes to `booked` or from `payment_pending` are skipped, because other events cause those
+   * notifications.
    */
   "job.status_changed": async (event, tx) => {
     const {

@@ -4,16 +4,19 @@ import type { NoticeRules } from "../planning/notifying-handlers.ts";
 const toSubject = (paymentId: string) => ({ type: "payment", id: paymentId }) as const;
 
 /**
- * For each thing that can be paid, the template whose e-mail already confirms the payment. The payer then gets no
- * separate e-mail about the payment.
+ * For each kind of purchase, the template of another e-mail that already confirms the payment, or false if there is
+ * none. A payer who gets that e-mail gets no separate e-mail about the payment.
  */
-const PAYMENT_COVERED_BY = {
+const PAYMENT_CONFIRMATION_TEMPLATES = {
   booking: "invoice_issued",
   quote: "job_booked",
   invoice: false,
 } as const;
-/** For each thing that can be paid, the template whose e-mail already announces a refund. */
-const REFUND_COVERED_BY = {
+/**
+ * For each kind of purchase, the template of another e-mail that already announces the refund, or false if there is
+ * none.
+ */
+const REFUND_NOTICE_TEMPLATES = {
   booking: "booking_cancelled",
   quote: "job_status_changed",
   invoice: false,
@@ -27,7 +30,7 @@ export const onPayment = {
       {
         to: [payerId],
         template: "payment_succeeded",
-        coveredBy: PAYMENT_COVERED_BY[subject.type],
+        coveredBy: PAYMENT_CONFIRMATION_TEMPLATES[subject.type],
         variables,
         subject: toSubject(paymentId),
       },
@@ -66,7 +69,7 @@ export const onPayment = {
       {
         to: [payerId],
         template: "refund_issued",
-        coveredBy: isPromised && REFUND_COVERED_BY[subject.type],
+        coveredBy: isPromised && REFUND_NOTICE_TEMPLATES[subject.type],
         variables,
         subject: toSubject(paymentId),
       },

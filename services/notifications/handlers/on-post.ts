@@ -1,6 +1,10 @@
 import type { HandlersOf } from "#backbone";
 import { excerpt } from "#backbone/basics";
-import { findAudience, findBuilding, findClaimants } from "../directory/directory.ts";
+import {
+  findAudience,
+  findBuilding,
+  findUnverifiedResidents,
+} from "../directory/directory.ts";
 import { buildEmergencyJob } from "../letters/emergency.ts";
 import { broadcast } from "../planning/broadcast.ts";
 import { findPerson } from "../repository.ts";
@@ -20,10 +24,12 @@ export const onPost = {
     const { postId, buildingId, authorId, kind, audience, title, body } = event.payload;
     const { undoUntil, batchId, expiresAt } = event.payload;
     const isEmergency = kind === "emergency";
-    const claimantIds = isEmergency ? await findClaimants(tx, buildingId) : [];
+    const unverifiedResidentIds = isEmergency
+      ? await findUnverifiedResidents(tx, buildingId)
+      : [];
     const audienceIds = new Set([
       ...(await findAudience(tx, buildingId, audience, event.timestamp)),
-      ...claimantIds,
+      ...unverifiedResidentIds,
     ]);
     const readers = [...audienceIds].filter((userId) => userId !== authorId);
     const buildingDoc = await findBuilding(tx, buildingId);

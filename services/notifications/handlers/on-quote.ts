@@ -35,8 +35,8 @@ export const onQuote = {
       to,
       expiresAt: until,
     } = event.payload;
-    const work = await loadWorkTime(tx, event.payload, from, to);
-    const variables = { title, price: { amount, currency }, work, until };
+    const workTime = await loadWorkTime(tx, event.payload, from, to);
+    const variables = { title, price: { amount, currency }, work: workTime, until };
     await notify(tx, event, {
       to: await findCustomers(tx, event.payload),
       template: "quote_offered",
@@ -68,12 +68,12 @@ export const onQuote = {
       to,
       payBefore: payBy,
     } = event.payload;
-    const work = await loadWorkTime(tx, event.payload, from, to);
+    const workTime = await loadWorkTime(tx, event.payload, from, to);
     const subject = toSubject(quoteId);
     await notify(tx, event, {
       to: [providerUserId],
       template: "quote_accepted",
-      variables: { title, price: { amount, currency }, work, payBy },
+      variables: { title, price: { amount, currency }, work: workTime, payBy },
       subject,
     });
   },

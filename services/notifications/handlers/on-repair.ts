@@ -19,8 +19,8 @@ type VisitEvent =
 type JobHandler<E> = (event: E, tx: Tx<"notifications">, call: Call) => Promise<void>;
 
 /**
- * Returns true if the ticket was started because a marketplace job was booked for it. This status change needs no
- * notification, because the notification about the provider's visit already reports it.
+ * Returns true if the ticket moved to `in_progress` because a marketplace job was booked for it. This status change
+ * needs no notification, because the notification about the provider's visit already reports it.
  */
 export const isStartedByJob = ({
   to,
@@ -38,8 +38,8 @@ const createVisitHandler =
   async (event, tx, call) => {
     const { jobId, ticketId, buildingId, providerUserId } = event.payload;
     if (ticketId === null) return;
-    // The visit is fetched from the marketplace, because no event contains the provider's name, and because a late
-    // event must not announce an outdated time.
+    // The visit's details are fetched from the marketplace service. The events lack the provider's name, and a delayed
+    // event could contain a time that has changed since.
     const {
       name,
       isOff: isVisitCancelled,
@@ -56,14 +56,16 @@ const createVisitHandler =
     const staff =
       mainTicket.caretakerIds.length === 0 ? await findStaff(tx, buildingId) : [];
     const timeZone = await findTimeZone(tx, buildingId);
-    // Collects who must not be notified again. The job's customers and provider get other notifications about the job.
+    // The users to skip, so that nobody is notified twice. The set starts with the job's customers and provider, who
+    // get other notifications about the job.
     const notifiedIds = new Set([
       ...(await findCustomers(tx, event.payload)),
       providerUserId,
     ]);
     const notices = tickets.map((ticket): AddressedNotice => {
       const { id, number, title, reporterId, caretakerIds } = ticket;
-      // A cancellation reopens the ticket. Its reporter and caretakers are notified of that, so they are left out here.
+      // Cancelling the visit reopens the ticket. The reporter and the responsible staff are notified of the reopening,
+      // so they are left out here.
       const ticketUserIds = isCancellation ? [] : [reporterId, ...caretakerIds];
       const to = (
         ticket === mainTicket ? [...ticketUserIds, ...staff] : ticketUserIds

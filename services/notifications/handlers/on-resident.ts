@@ -9,13 +9,13 @@ import { scheduleAccessChecks } from "../withdrawal/withdraw.ts";
 const toSubject = (residencyId: string) =>
   ({ type: "residency", id: residencyId }) as const;
 
-type Claim = Pick<
+type ResidencyClaim = Pick<
   PayloadOf<"residency.created">,
   "residencyId" | "userId" | "buildingId" | "unitName"
 >;
 
 async function askManagersToVerify(
-  event: { eventId: string; payload: Claim },
+  event: { eventId: string; payload: ResidencyClaim },
   tx: Tx<"notifications">,
 ): Promise<void> {
   const { residencyId, userId, buildingId, unitName = null } = event.payload;
@@ -82,7 +82,8 @@ export const onResident = {
    * them why.
    */
   "resident.unverified": async (event, tx) => {
-    const { residencyId, userId, buildingId, unitId, version, ...ending } = event.payload;
+    const { residencyId, userId, buildingId, unitId, version, ...endDetails } =
+      event.payload;
     const result = await putResident(tx, {
       _id: residencyId,
       userId,
@@ -93,17 +94,17 @@ export const onResident = {
       version,
     });
     await scheduleAccessChecks(tx, { userId });
-    if (ending.isContinued) return;
+    if (endDetails.isContinued) return;
     // The person withdrew their own unverified claim and never moved in, so no notification is needed.
-    if (ending.reason === "ended" && result?.before?.pending) return;
+    if (endDetails.reason === "ended" && result?.before?.pending) return;
     await notify(tx, event, {
       to: [userId],
       template: "resident_unverified",
       variables: {
-        unit: ending.unitName ?? null,
-        reason: ending.reason,
-        explanation: ending.explanation ?? null,
-        stays: ending.stays ?? false,
+        unit: endDetails.unitName ?? null,
+        reason: endDetails.reason,
+        explanation: endDetails.explanation ?? null,
+        stays: endDetails.stays ?? false,
       },
       subject: toSubject(residencyId),
     });

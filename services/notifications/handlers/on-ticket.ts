@@ -75,12 +75,12 @@ export const onTicket = {
    */
   "ticket.created": {
     ...SHORT_LINGER,
-    async handleAll(arrivals) {
+    async handleAll(batchItems) {
       const { getManagers, getCaretakers, getReporterName } = await loadTicketPeople(
-        arrivals[0].tx,
-        arrivals.map(({ event }) => event.payload),
+        batchItems[0].tx,
+        batchItems.map(({ event }) => event.payload),
       );
-      const eventNotices = arrivals.map(({ tx, event }): EventNotices => {
+      const eventNotices = batchItems.map(({ tx, event }): EventNotices => {
         const {
           ticketId,
           number,
@@ -127,17 +127,18 @@ export const onTicket = {
       buildingId,
       reporterId = null,
     } = event.payload;
-    // Version 1 means that the ticket was assigned when it was reported. An assignee who is the reporter or a manager
-    // already gets an e-mail about the new ticket, and needs none about the assignment.
+    // Version 1 means that the ticket was assigned when it was created. If the assignee is then the reporter or a
+    // manager, they already get an e-mail about the new ticket, so `coveredBy` suppresses the e-mail about the
+    // assignment.
     const isNew = event.payload.version === 1;
-    const coverage = event.payload.isDanger
+    const emailSuppression = event.payload.isDanger
       ? { coveredBy: "danger_alert" as const }
       : {
           coveredBy: "ticket_reported" as const,
           coveredFor: isNew ? [reporterId, ...(await findManagers(tx, buildingId))] : [],
         };
     await notify(tx, event, {
-      ...coverage,
+      ...emailSuppression,
       to: [assigneeId],
       except: actorId,
       template: "ticket_assigned",
@@ -197,9 +198,9 @@ export const onTicket = {
     } = event.payload;
     const staff = await findResponsibleStaff(tx, event.payload);
     await notify(tx, event, {
-      // `follows` is set if this ticket is a duplicate that takes over the status of its main ticket. The staff then
-      // get no e-mail, because they work on the main ticket. At the merge itself the reporter gets none either, because
-      // the merge has its own e-mail.
+      // `follows` is set if this ticket is a duplicate whose status was copied from its main ticket. `coveredFor` then
+      // lists who gets no e-mail: the staff, because they work on the main ticket, and during the merge also the
+      // reporter, who gets an e-mail about the merge.
       coveredBy: follows !== undefined && "ticket_merged",
       coveredFor:
         follows === "merge"
@@ -273,8 +274,8 @@ export const onTicket = {
     const to = copyOf
       ? [reporterId]
       : [reporterId, contractorId, ...(await findResponsibleStaff(tx, event.payload))];
-    // If the comment was written on a duplicate, the main ticket's provider gets a notice that links to the main
-    // ticket. The provider can read the comment there, but may not open the duplicate.
+    // A comment on a duplicate ticket is also shown on the main ticket. The main ticket's contractor may not open the
+    // duplicate, so their notification links to the main ticket.
     const providerNotices =
       main && !to.includes(main.contractorId)
         ? [buildNotice(main.ticketId, main.number, [main.contractorId])]
@@ -282,8 +283,8 @@ export const onTicket = {
     await notify(tx, event, buildNotice(ticketId, number, to), ...providerNotices);
   },
   /**
-   * Tells the duplicate's reporter in which ticket the work continues, and notifies the staff responsible for either
-   * ticket.
+   * Handles the merge of a duplicate ticket into a main ticket. Tells the duplicate's reporter in which ticket the work
+   * continues, and notifies the staff responsible for either ticket.
    */
   "ticket.merged": async (event, tx) => {
     const { ticketId, mainId, reporterId, into, actorId } = event.payload;

@@ -10,14 +10,14 @@ async function savePerson(
   fields: PersonFields,
   version: number,
 ): Promise<void> {
-  const next = applyNewerFields(
+  const updatedPerson = applyNewerFields(
     await people(tx).findOne({ _id: userId }),
     userId,
     fields,
     version,
   );
-  if (!next) return;
-  const { _id, ...personFields } = next;
+  if (!updatedPerson) return;
+  const { _id, ...personFields } = updatedPerson;
   await people(tx).updateOne({ _id }, { $set: personFields }, { upsert: true });
 }
 

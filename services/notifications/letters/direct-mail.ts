@@ -10,7 +10,7 @@ import { brandMail } from "../mail/branding.ts";
 import type { Template } from "../templates/templates.ts";
 
 export interface DirectMail {
-  /** The same for every attempt to send this e-mail, so that a repeated attempt can be told from a new e-mail. */
+  /** Identifies the e-mail. It stays the same in every attempt to send, so that duplicates can be detected. */
   id: string;
   template: Template;
   email: string;
@@ -23,15 +23,15 @@ export interface DirectMail {
 
 export async function sendDirectMail(
   { deps: { senders, links, firm } }: Pick<DeliverTools, "deps">,
-  { id, template, email, title, body, locale, house = null }: DirectMail,
+  { id, template, email, title, body, locale, house: brand = null }: DirectMail,
   { attempts, dueAt }: { attempts: number; dueAt: Date },
 ): Promise<void> {
-  const sending = senders.email.send({
+  const sendPromise = senders.email.send({
     notificationId: id,
     userId: "",
     address: { to: email },
     ...brandMail(
-      { subject: title, text: body, locale, house },
+      { subject: title, text: body, locale, house: brand },
       await firm(),
       links.prefixes,
     ),
@@ -42,5 +42,5 @@ export async function sendDirectMail(
     repeated: attempts > 1,
     since: dueAt,
   });
-  return withSendTimeout(SEND_DEADLINE_MS, sending);
+  return withSendTimeout(SEND_DEADLINE_MS, sendPromise);
 }

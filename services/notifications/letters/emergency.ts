@@ -18,8 +18,8 @@ import type { TemplateVariables } from "../templates/templates.ts";
 const LIST_JOB_KIND = "emergency-contacts";
 const MAIL_JOB_KIND = "mail-contact";
 /**
- * The job lane (waiting line) that is also used for residents' emergency notifications. It has priority over normal
- * broadcasts.
+ * The job queue ("lane") for these e-mails. Emergency notifications to residents use the same queue, which has priority
+ * over normal broadcasts.
  */
 const LANE = "broadcast:emergency";
 
@@ -77,7 +77,7 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
     const body = addGreetingAndLinks("emergency", text, getCatalogue(data.locale), {
       name: "",
     });
-    const sending = senders.email.send({
+    const sendPromise = senders.email.send({
       notificationId: `${data.eventId}-${hashAddress(data.address)}`,
       userId: "",
       address: { to: data.address },
@@ -93,7 +93,7 @@ export const mailContact: JobKind<"notifications", ContactMail> = {
       repeated: attempts > 1,
       since: dueAt,
     });
-    await withSendTimeout(SEND_DEADLINE_MS, sending);
+    await withSendTimeout(SEND_DEADLINE_MS, sendPromise);
     return async () => {};
   },
   retryAfter: (failures, error, { dueAt }, now) =>

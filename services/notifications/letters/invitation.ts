@@ -31,10 +31,10 @@ export const buildInvitationJob = (data: InvitationData): NewJob<InvitationData>
  * Fetches the invitation and renders its e-mail. Returns undefined if the invitation was withdrawn or already accepted.
  */
 async function loadInvitationMail(
-  { eventId, invitationId: id, locale, work }: InvitationData,
+  { eventId, invitationId: id, locale, work: workplace }: InvitationData,
   { call, deps: { links } }: DeliverTools,
 ): Promise<DirectMail | undefined> {
-  const { invitation } = work
+  const { invitation } = workplace
     ? await call("iam.staffInvitation", { id })
     : await call("residency.showInvitation", { id });
   if (!invitation || ("acceptedBy" in invitation && invitation.acceptedBy !== null))
@@ -43,9 +43,9 @@ async function loadInvitationMail(
   const { token } = await call("iam.invitationToken", { id });
   const linkVariables = { link: links.join(token), expiresAt };
   const mailFields = { id: eventId, email, locale };
-  if (work && "role" in invitation) {
+  if (workplace && "role" in invitation) {
     const template = "staff_invitation";
-    const variables = { ...work, role: invitation.role, ...linkVariables };
+    const variables = { ...workplace, role: invitation.role, ...linkVariables };
     return { ...mailFields, template, ...render(template, "email", variables, locale) };
   }
   if (!("unitName" in invitation)) return undefined;

@@ -26,13 +26,13 @@ export function brandMail(
 ): Required<Pick<Message, "subject" | "text" | "html" | "house">> {
   const name = building?.name ?? firm.name;
   const logo = building?.logo ?? firm.logo?.png ?? null;
-  const house = name || logo ? { senderName: null, ...building, name, logo } : null;
+  const brand = name || logo ? { senderName: null, ...building, name, logo } : null;
   const footer = renderFooter(firm, locale);
   return {
     subject,
     text: joinParagraphs(text, footer.text),
-    html: renderHtml(subject, text, locale, linkPrefixes, house, footer.html),
-    house,
+    html: renderHtml(subject, text, locale, linkPrefixes, brand, footer.html),
+    house: brand,
   };
 }
 

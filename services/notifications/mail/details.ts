@@ -106,9 +106,9 @@ async function loadTicketDetails(
 ): Promise<LoadedDetails> {
   const { commentId } = variables as { commentId?: string };
   const params = { id, ...(commentId !== undefined && { commentId }) };
-  const brief = await ignoreFailure(tools, tools.call("tickets.brief", params));
-  if (!brief) return { details: {} };
-  const { description, comment, ...ticket } = brief;
+  const ticketSummary = await ignoreFailure(tools, tools.call("tickets.brief", params));
+  if (!ticketSummary) return { details: {} };
+  const { description, comment, ...ticket } = ticketSummary;
   const quotedText = TEMPLATES_QUOTING_DESCRIPTION.includes(template)
     ? description
     : comment;

@@ -17,7 +17,7 @@ import { loadMembershipCheck } from "../directory/directory.ts";
 import { buildNotificationKey } from "../model.ts";
 import { notifications } from "../repository.ts";
 import { isEmergency } from "../templates/templates.ts";
-import { getGatherStart } from "./gather.ts";
+import { getDigestWindowStart } from "./gather.ts";
 import { type Notice, notify } from "./notify.ts";
 
 export const BROADCAST_JOB_KIND = "broadcast";
@@ -46,7 +46,7 @@ export async function broadcast(
   notice: Notice,
 ): Promise<void> {
   const { eventId } = event;
-  const actionTime = getGatherStart(event);
+  const actionTime = getDigestWindowStart(event);
   const lane = `broadcast:${isEmergency(notice.template) ? "emergency" : "normal"}`;
   const chunks = Array.from(
     { length: Math.ceil(userIds.length / CHUNK_SIZE) },
@@ -75,8 +75,8 @@ export async function broadcast(
 export const shortBackOff = (failures: number): number => backOff(failures, 250, 60_000);
 
 /**
- * Returns the users who already have a notification with this `batchId`. An announcement to several buildings has one
- * event per building, all with the same `batchId`, and a member of two buildings must be notified only once.
+ * Returns the users who have already been notified of this announcement. An announcement to several buildings causes
+ * one event per building, all with the same `batchId`, and a member of two buildings must be notified only once.
  */
 async function findAlreadyNotified(
   tx: Tx<"notifications">,
@@ -112,8 +112,8 @@ async function notifyChunk(
 }
 
 /**
- * Limits the attempts after duplicate-key errors. Each such error means that the job of another building has just
- * notified one of the same people, whom the next attempt skips.
+ * The maximum number of attempts to notify a chunk of recipients when duplicate-key errors occur. Such an error means
+ * that another building's job has just notified one of the same people. The next attempt skips that person.
  */
 const MAX_CONFLICT_ATTEMPTS = 20;
 
@@ -138,8 +138,8 @@ export const broadcastChunk: JobKind<"notifications", BroadcastData> = {
   kind: BROADCAST_JOB_KIND,
   async run({ data }, { store }): Promise<Settle<"notifications">> {
     if (data.news.batchId === undefined) return (tx) => notifyChunk(tx, data);
-    // This commits before the job is marked as done. If the process dies in between, the next run skips the people who
-    // were notified.
+    // The notifications are committed before the job is marked as done. If the process dies in between, the job runs
+    // again and skips the people who were already notified.
     await notifyChunkWithRetries(store, data);
     return async () => {};
   },

@@ -7,12 +7,15 @@ import type { IncomingEvent } from "#backbone";
 import type { EventName } from "#shared/contract";
 import type { ChannelPlan } from "./plan.ts";
 
-/** The minimum time for which an e-mail waits for the other events of the same action. */
-export const GATHER_WINDOW_MS = 30_000;
+/**
+ * One user action can cause several events. Their e-mails wait at least this long after the event, so that they can be
+ * combined into one e-mail (a digest).
+ */
+export const DIGEST_WINDOW_MS = 30_000;
 
 /**
- * For each event type, a test whether the action behind an event may have caused other events too. Events with `isBulk`
- * in their payload always count as such, and need no entry here.
+ * For each event type, a function that tells whether the user action that caused the event may have caused other events
+ * too. This is always assumed for events with `isBulk` in their payload, so they need no entry here.
  */
 const HAS_RELATED_EVENTS: {
   readonly [E in EventName]?: (event: IncomingEvent<E>) => boolean;
@@ -33,8 +36,11 @@ const HAS_RELATED_EVENTS: {
   "booking.moved": () => true,
 };
 
-/** Returns the event's time if its e-mails should wait for other e-mails of the same action, and otherwise undefined. */
-export function getGatherStart(cause: object): Date | undefined {
+/**
+ * Returns the event's time if the same user action may have caused other events, whose e-mails should be combined with
+ * this event's. Otherwise it returns undefined.
+ */
+export function getDigestWindowStart(cause: object): Date | undefined {
   if (!("eventType" in cause)) return undefined;
   const event = cause as IncomingEvent;
   const { isBulk = false } = event.payload as { isBulk?: boolean };
@@ -44,11 +50,11 @@ export function getGatherStart(cause: object): Date | undefined {
 }
 
 /**
- * Delays an e-mail and marks it for a digest, which combines a reader's e-mails that have the same due time. An e-mail
- * that already waits for the end of quiet hours keeps its due time, because the reader's other e-mails wait for the
- * same time.
+ * Returns a copy of the plan that delays the e-mail and adds it to a digest, which combines a reader's e-mails that
+ * have the same due time. If the e-mail is already delayed until the end of the reader's quiet hours, it keeps that due
+ * time.
  */
-export function delayForGathering(
+export function delayForDigest(
   plan: ChannelPlan,
   actionTime: Date | undefined,
   now: Date,
@@ -56,7 +62,7 @@ export function delayForGathering(
   if (!actionTime || plan.channel !== "email" || plan.digest) return plan;
   // Rounds up to a half minute and adds 30 seconds, so events at 10:00:05 and 10:00:25 are both due at 10:01:00. If the
   // events of one action fall into different half minutes, the reader gets two e-mails.
-  const windowIndex = Math.ceil(actionTime.getTime() / GATHER_WINDOW_MS) + 1;
-  const dueAt = plan.dueAt > now ? plan.dueAt : new Date(windowIndex * GATHER_WINDOW_MS);
+  const windowIndex = Math.ceil(actionTime.getTime() / DIGEST_WINDOW_MS) + 1;
+  const dueAt = plan.dueAt > now ? plan.dueAt : new Date(windowIndex * DIGEST_WINDOW_MS);
   return { ...plan, dueAt, digest: true };
 }

@@ -23,7 +23,7 @@ import {
 import { findAboutHiddenContent } from "../withdrawal/hidden-content.ts";
 import type { SubjectType } from "../withdrawal/subject-access.ts";
 import { buildAccessCheckJob } from "../withdrawal/withdraw.ts";
-import { delayForGathering, getGatherStart } from "./gather.ts";
+import { delayForDigest, getDigestWindowStart } from "./gather.ts";
 import {
   type ChannelPlan,
   chooseLane,
@@ -40,7 +40,10 @@ interface TemplateNotice<T extends Template> {
    * notification.
    */
   subject?: NotificationSubject & { type: SubjectType };
-  /** The id of another user whose name or text is in `variables`. These are erased if that user deletes their account. */
+  /**
+   * The id of another user whose name or text is in `variables`. The name and text are erased if that user deletes
+   * their account.
+   */
   namedId?: string;
   /** The id of the comment that the notification is about. */
   commentId?: string;
@@ -60,8 +63,9 @@ interface TemplateNotice<T extends Template> {
   /** Events that share this id notify each person only once. The default is the event's own id. */
   batchId?: string;
   /**
-   * The event's time, if the e-mails wait to be combined with others of the same action. Only a broadcast sets it,
-   * because its notifications are created later, by a job that doesn't have the event.
+   * The time of the causing event. It is set if the e-mails should wait to be combined with others that the same user
+   * action causes. Only broadcasts need it, because their notifications are created later, by a job that doesn't have
+   * the event.
    */
   gatheredSince?: Date;
 }
@@ -86,12 +90,12 @@ export type AddressedNotice = Notice & {
   /** A user who is not notified even if listed in `to`, usually the one who caused the event. */
   except?: string | null;
   /**
-   * The template of another notification that the same action causes, and whose e-mail makes this e-mail unnecessary.
-   * Recipients who have e-mails enabled for that template's topic get no e-mail for this notice. Other channels are not
-   * affected.
+   * Suppresses this notice's e-mail, because the same user action causes another e-mail that says enough. The value is
+   * that other e-mail's template. Recipients who have turned off the other e-mail still get this one, and other
+   * channels are not affected.
    */
   coveredBy?: Template | false;
-  /** Limits `coveredBy` to these recipients. By default it applies to all recipients. */
+  /** The recipients whose e-mail `coveredBy` suppresses. The default is all recipients. */
   coveredFor?: readonly (string | null)[];
 };
 
@@ -153,18 +157,18 @@ function buildNotifications(
   getRecipient: (userId: string) => Recipient,
   now: Date,
 ): { doc: NotificationDoc; job: NewJob | undefined }[] {
-  const actionTime = notice.gatheredSince ?? getGatherStart(event);
+  const actionTime = notice.gatheredSince ?? getDigestWindowStart(event);
   return listRecipientIds(notice).flatMap((userId) =>
     planChannels(getRecipient(userId), notice.template, now).flatMap((plan) => {
       if (plan.channel === "email" && isCoveredByOtherEmail(notice, getRecipient(userId)))
         return [];
       const delayedPlan = applyNotBefore(
-        delayForGathering(plan, actionTime, now),
+        delayForDigest(plan, actionTime, now),
         notice.notBefore,
       );
       const doc = buildNotificationDoc(userId, delayedPlan, event, notice, now);
-      // If the recipient has ever lost a right, a job checks whether they may read the subject of an in-app
-      // notification. The other channels need no such job, because the same check runs before they send.
+      // If the recipient has ever lost a role or other right, a job checks whether they may read what the in-app
+      // notification is about. E-mail, SMS and push need no such job, because their delivery job makes the same check.
       const needsAccessCheck =
         plan.channel === "in_app" && getRecipient(userId).person?.hasLostRights;
       const job =

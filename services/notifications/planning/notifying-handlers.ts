@@ -27,9 +27,9 @@ export function createBatchHandlers<K extends EventName>(
 ): Record<K, BatchHandler<K, "notifications">> {
   const handler: BatchHandler<K, "notifications"> = {
     lingerMs: 100,
-    async handleAll(arrivals) {
+    async handleAll(batchItems) {
       const eventNotices: EventNotices[] = [];
-      for (const { event, tx } of arrivals) {
+      for (const { event, tx } of batchItems) {
         const result = await rules[event.eventType](event, tx);
         if (Array.isArray(result)) eventNotices.push({ tx, event, notices: result });
         else await tx.schedule(result);

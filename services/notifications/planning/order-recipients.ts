@@ -3,9 +3,9 @@ import type { Order } from "#shared/access/rights";
 import { findManagers } from "../directory/directory.ts";
 
 /**
- * Returns the users who are notified as the customer of a quote or job: the person who placed the order and, if it is a
- * building's order, the managers. That person is included even if they have left the building, because a later access
- * check drops notifications about things that the recipient may no longer read.
+ * Returns the users who are notified as the customer of a quote or job: the person who ordered it and, if they ordered
+ * it for the building, the managers. The person is included even if they have left the building. A later access check
+ * drops the notification if they may no longer read the order.
  */
 export async function findCustomers(
   tx: Tx<"notifications">,

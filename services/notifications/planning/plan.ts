@@ -82,16 +82,16 @@ function planExternalChannel(
 }
 
 /**
- * The job lanes (waiting lines) that each external channel has. A lane's weight sets its share of the provider's rate
- * limit.
+ * The job queues ("lanes") of each external channel, with their weights. A queue's weight sets its share of the
+ * provider's rate limit.
  */
 export const LANE_WEIGHTS = { urgent: 8, emergency: 4, normal: 4, bulk: 1 } as const;
 export type Lane = keyof typeof LANE_WEIGHTS;
 export const LANES = typedKeys(LANE_WEIGHTS);
 
 /**
- * Returns the job lane for a message. Messages about the account come first, and broadcasts other than emergencies come
- * last.
+ * Returns the job queue ("lane") for a message, which sets its priority. Messages about the user's account have the
+ * highest priority, and broadcasts other than emergencies have the lowest.
  */
 export function chooseLane(template: Template, isBroadcast: boolean): Lane {
   const { topic } = TEMPLATES[template];

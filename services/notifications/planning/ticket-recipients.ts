@@ -20,8 +20,8 @@ type NewTicket = Pick<
 export interface TicketPeople {
   getManagers(buildingId: string): string[];
   /**
-   * Returns all staff of the building if no team is responsible for the ticket (`teamId` is null), and otherwise
-   * nobody. Events of earlier releases have no `teamId`, and also yield nobody.
+   * Returns the ids of all the building's staff if no team is responsible for the ticket (`teamId` is null). Returns an
+   * empty list if it has a team, or if the event comes from an earlier release and lacks `teamId`.
    */
   getCaretakers(ticket: NewTicket): string[];
   /** Returns a reporter's name, or null if the user is unknown or has deleted their account. */

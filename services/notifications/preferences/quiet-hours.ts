@@ -16,8 +16,8 @@ export interface QuietHours {
 
 const MINUTES_PER_DAY = 24 * 60;
 /**
- * The longest step in the search for the end of quiet hours. Daylight saving time starts and ends only at multiples of
- * 15 minutes.
+ * The end of quiet hours is found by advancing the clock in steps of at most this many minutes. Daylight saving time
+ * starts and ends only at multiples of 15 minutes, so no step jumps over such a change.
  */
 const STEP_MINUTES = 15;
 

@@ -14,9 +14,11 @@ const isMoney = (value: unknown): value is Money =>
   typeof value === "object" && value !== null && "currency" in value;
 
 /**
- * Returns the values for the placeholders in a template's messages. Amounts and times are formatted, and some values
- * are added: a variable `name` also gives the flag `hasName`, a time `dueAt` also gives its date as `dueAtDay`, and
- * `startsAt` and `endsAt` give the period `when`.
+ * Returns the values for the placeholders in a template's messages, with amounts and times formatted. It also adds
+ * derived values:
+ * - a flag for each variable, such as `hasName` for `name`
+ * - the date of each time, such as `dueAtDay` for `dueAt`
+ * - `when`, the period from `startsAt` to `endsAt`
  */
 export function toMessageValues(
   template: Template,

@@ -34,8 +34,9 @@ const MAX_SMS_LENGTH = 320;
 const MAX_PUSH_LENGTH = 500;
 
 /**
- * Returns the variables so that times are shown in the reader's time zone. A period such as a booking is shown in both
- * the building's and the reader's zone. "UTC" is the default of accounts that have set no zone, so it changes nothing.
+ * Returns a copy of the variables in which the reader's time zone replaces the building's. A period, such as a booking,
+ * keeps both zones, because it is shown in both. If `readerZone` is "UTC", the default of accounts that have set no
+ * zone, the variables are returned unchanged.
  */
 function applyReaderZone<V extends object>(variables: V, readerZone: string): V {
   if (readerZone === "UTC" || !("timeZone" in variables)) return variables;

@@ -10,8 +10,8 @@ import { residents } from "../directory/directory.ts";
 import { notifications } from "../repository.ts";
 
 /**
- * How long the external messages about an offer are delayed. If the person joins the flat in that time, they are not
- * sent.
+ * How long the e-mail, SMS and push messages that offer a user to join a flat are delayed. If the user joins the flat
+ * in that time, the messages are not sent.
  */
 export const OFFER_DELAY_MS = 10_000;
 
@@ -26,7 +26,7 @@ export async function hasResidency(
   return residencies.length > 0;
 }
 
-/** Hides the offer in the app, and keeps it from being sent. */
+/** Hides the notification that offers the user to join this flat, and keeps its queued messages from being sent. */
 export async function withdrawOffer(
   tx: Tx<"notifications">,
   { userId, unitId }: { userId: string; unitId: string },

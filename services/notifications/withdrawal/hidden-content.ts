@@ -133,7 +133,7 @@ async function hideInNotifications(
   return true;
 }
 
-export const hideAgain: JobKind<"notifications", ContentDoc> = {
+export const repeatHidingJob: JobKind<"notifications", ContentDoc> = {
   kind: HIDE_JOB_KIND,
   run:
     async ({ data }) =>

@@ -20,8 +20,8 @@ export async function findObsolete(
   now: Date,
 ): Promise<Set<NotificationDoc>> {
   const reader: DbOrTx = tools.store.db;
-  const obsolete = await findAboutHiddenContent(reader, docs);
-  for (const doc of docs) if (hasExpired(doc, now)) obsolete.add(doc);
+  const obsoleteDocs = await findAboutHiddenContent(reader, docs);
+  for (const doc of docs) if (hasExpired(doc, now)) obsoleteDocs.add(doc);
   const broadcasts = docs.filter(({ buildingId }) => buildingId !== undefined);
   const isMember = await loadMembershipCheck(
     reader,
@@ -30,17 +30,17 @@ export async function findObsolete(
   );
   for (const doc of broadcasts)
     if (!isMember(doc.userId, doc.buildingId as string, isEmergency(doc.template)))
-      obsolete.add(doc);
+      obsoleteDocs.add(doc);
   for (const doc of docs)
     if (
       doc.template === "residency_offered" &&
       (doc.blank || (await hasResidency(reader, doc.userId, doc.subject?.id ?? "")))
     )
-      obsolete.add(doc);
+      obsoleteDocs.add(doc);
   const docsToCheck = person?.hasLostRights
-    ? docs.filter((doc) => !obsolete.has(doc))
+    ? docs.filter((doc) => !obsoleteDocs.has(doc))
     : [];
-  return new Set([...obsolete, ...(await findUnreadable(tools, docsToCheck))]);
+  return new Set([...obsoleteDocs, ...(await findUnreadable(tools, docsToCheck))]);
 }
 
 async function findUnreadable(
@@ -54,9 +54,9 @@ async function findUnreadable(
     isEmergency(doc.template)
       ? doc.buildingId !== undefined || mayRead(doc).catch(() => true)
       : mayRead(doc);
-  const unreadable: NotificationDoc[] = [];
-  for (const doc of docs) if (!(await isAllowed(doc))) unreadable.push(doc);
-  return unreadable;
+  const unreadableDocs: NotificationDoc[] = [];
+  for (const doc of docs) if (!(await isAllowed(doc))) unreadableDocs.push(doc);
+  return unreadableDocs;
 }
 
 /**

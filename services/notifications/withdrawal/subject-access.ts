@@ -8,8 +8,8 @@ import type { NotificationDoc, NotificationSubject } from "../model.ts";
 import type { Template } from "../templates/templates.ts";
 
 /**
- * For each type of subject, the action that reads it. A user has access if that action succeeds for them. Null means
- * that no such check is needed, because the notification only concerns its recipient.
+ * For each type of object that a notification can be about (its subject), the action that reads the object. A user has
+ * access if that action succeeds for them. Null means that the object is not read to check access.
  */
 const READ_ACTIONS = {
   booking: "booking.get",
@@ -35,12 +35,15 @@ const READ_ACTIONS = {
 } as const;
 
 /**
- * The types of subject that a notice may have. A new type must be added to `READ_ACTIONS`, so that its access check
- * isn't forgotten.
+ * The types of object that a notification can be about. They are derived from `READ_ACTIONS`, so that a new type can't
+ * be used without choosing its access check.
  */
 export type SubjectType = keyof typeof READ_ACTIONS;
 
-/** The templates that only managers may see, although other users may read their subject too. */
+/**
+ * The templates whose notifications only managers may see, even if other users may read the object that a notification
+ * is about.
+ */
 const MANAGER_TEMPLATES: readonly Template[] = [
   "fees_blocked",
   "fees_charged",

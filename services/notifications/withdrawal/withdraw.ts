@@ -28,9 +28,9 @@ export const buildAccessCheckJob = (data: Scope, dueAt: Date): NewJob<Scope> => 
 });
 
 /**
- * Schedules two jobs that withdraw notifications whose subject the recipient may no longer read. Call it for every
- * event that can end a right. The second, delayed job finds notifications that were still being written during the
- * first.
+ * Schedules two jobs that hide the notifications whose recipient may no longer read what they are about. Call it for
+ * every event that can take away a right. The second job runs later, to catch notifications that were not yet committed
+ * when the first job ran.
  */
 export async function scheduleAccessChecks(
   tx: Tx<"notifications">,
@@ -63,26 +63,26 @@ export const withdrawUnreadable: JobKind<"notifications", Scope> = {
     const filter = { ...scopeFilter, ...subjectFilter, ...NOT_WITHDRAWN };
     const mayRead = createAccessCheck(tools);
     const unreadableDocs: NotificationDoc[] = [];
-    // If a service is down, the notifications about its type of subject are skipped and the others are still checked.
-    // The job then fails at the end, so that it is retried.
-    const outages = new Map<string | undefined, unknown>();
+    // If the service that checks access to one type of object (such as tickets) is down, the notifications about that
+    // type are skipped, and the others are still checked. The job then fails at the end, so that it is retried.
+    const errorsBySubjectType = new Map<string | undefined, unknown>();
     for await (const doc of notifications(store.db).find(filter, {
       batchSize: BATCH_SIZE,
     })) {
-      if (outages.has(doc.subject?.type)) continue;
+      if (errorsBySubjectType.has(doc.subject?.type)) continue;
       try {
         if (!(await mayRead(doc))) unreadableDocs.push(doc);
       } catch (error) {
         if (!isInfrastructureFailure(error)) throw error;
-        outages.set(doc.subject?.type, error);
+        errorsBySubjectType.set(doc.subject?.type, error);
       }
       if (unreadableDocs.length < BATCH_SIZE) continue;
       const batch = unreadableDocs.splice(0);
       await store.inTransaction((tx) => withdraw(tx, batch));
     }
-    if (outages.size === 0) return (tx) => withdraw(tx, unreadableDocs);
+    if (errorsBySubjectType.size === 0) return (tx) => withdraw(tx, unreadableDocs);
     await store.inTransaction((tx) => withdraw(tx, unreadableDocs));
-    throw [...outages.values()][0];
+    throw [...errorsBySubjectType.values()][0];
   },
   ...untilDone,
 };
@@ -118,9 +118,9 @@ async function withdraw(
 }
 
 /**
- * Schedules access checks for users whose rights ended under an earlier release. Providers are checked too, because
- * earlier releases notified them as if they were residents. This runs at startup and not as a migration, because
- * migrations can't schedule jobs.
+ * Schedules jobs that hide notifications from users who lost access while an earlier release was running. Marketplace
+ * providers are checked too, because earlier releases notified them as if they were residents. This runs at startup and
+ * not as a migration, because migrations can't schedule jobs.
  */
 export async function scheduleMissedWithdrawals(backbone: Backbone): Promise<void> {
   const cause = { correlationId: newId(), actorId: "system:notifications" };

@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { loadPlaceNames } from "../buildings/place-names.ts";
 import { type ContactDoc, viewContact } from "../contacts/contacts.ts";
 import { viewResidency } from "../model.ts";
-import { contacts, removals, residencies } from "../repository.ts";
+import { contacts, residencies, retirementSnapshots } from "../repository.ts";
 
 export const exportPerson = implement(
   "residency.exportPerson",
@@ -13,7 +13,7 @@ export const exportPerson = implement(
     const [userResidencies, currentContacts, retiredContacts] = await Promise.all([
       residencies(db).find({ userId }).sort({ _id: 1 }).toArray(),
       contacts(db).find(contactFilter).sort({ _id: 1 }).toArray(),
-      removals(db)
+      retirementSnapshots(db)
         .aggregate<ContactDoc>([
           {
             $match: {

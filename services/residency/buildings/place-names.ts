@@ -13,7 +13,7 @@ import {
 import { BUILDINGS, UNITS } from "../repository.ts";
 
 type PlaceIds = Pick<ResidencyDoc, "unitId" | "buildingId">;
-/** Anything that can read a collection, so that both a database and a transaction fit. */
+/** The part of a database or transaction that is needed to read a collection. Callers can pass either. */
 interface CollectionReader {
   collection<D extends Doc>(
     name: string,

@@ -32,8 +32,8 @@ const formatCode = (code: string): string =>
 /**
  * Builds the link for the QR code. The code is in the URL's fragment, which browsers don't send, so no server logs it.
  */
-export const buildJoinLink = (home: string, code: string): string =>
-  `${home}/join#code=${encodeURIComponent(code)}`;
+export const buildJoinLink = (appUrl: string, code: string): string =>
+  `${appUrl}/join#code=${encodeURIComponent(code)}`;
 
 export const drawSheet = (sheet: Sheet): Promise<Buffer> =>
   drawPdf(

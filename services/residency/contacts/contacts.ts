@@ -39,9 +39,9 @@ export interface ContactDoc extends ContactFields {
   /** The user who has joined the unit as this contact, or null if nobody has. */
   userId: string | null;
   /**
-   * The manager who entered the e-mail address. Because of that manager's approval, the address's owner can join the
-   * unit without a further check. It is null once that manager has lost the role, which disables joining in this way.
-   * Contacts from earlier releases lack the field, and count as approved.
+   * The id of the manager who entered, and thereby approved, the e-mail address. A user with that address can then join
+   * the unit without further checks. The field becomes null when the manager loses the role, which withdraws the
+   * approval. Contacts from earlier releases lack the field, and count as approved.
    */
   vouchedBy?: string | null;
   invitation?: Invitation;
@@ -56,8 +56,8 @@ export interface ContactDoc extends ContactFields {
    */
   formerNames?: string[];
   /**
-   * The id by which the billing service identifies the person. It is set when another person, such as a buyer, takes
-   * over this contact, and defaults to `id`.
+   * The id by which the billing service identifies the person. It defaults to `id`. If the contact is overwritten with
+   * another person, such as the unit's buyer, that person gets a new `recordId`.
    */
   recordId?: string;
   predecessors?: Predecessor[];
@@ -77,9 +77,9 @@ export interface ContactDoc extends ContactFields {
 }
 
 /**
- * A person whom a contact described before it was overwritten with another name and a later first day, such as the
- * seller of a unit. Unless `isConfirmed` is set, the billing service decides whether the change was a sale or only a
- * correction.
+ * The previous person of a contact, such as the seller of a unit. It is recorded when a manager overwrites the contact
+ * with another name and a later first day. Unless `isConfirmed` is set, the billing service decides whether that edit
+ * was a sale or only a correction.
  */
 export interface Predecessor
   extends Pick<ContactDoc, "recordId" | "formerNames" | "formerLogin" | "relation">,
@@ -101,10 +101,13 @@ export const getRecordId = ({
   recordId = id,
 }: Partial<ContactDoc> = {}): string | undefined => recordId;
 
-/** Returns the ids by which the billing service knows this contact's current person and all previous people. */
-export const listRecordIds = (entry: ContactDoc): string[] =>
-  [entry, ...(entry.predecessors ?? [])].flatMap(
-    ({ recordId = entry.id }) => recordId ?? [],
+/**
+ * Returns the billing service's ids for the contact's current person and for its previous people, such as the unit's
+ * sellers.
+ */
+export const listRecordIds = (contact: ContactDoc): string[] =>
+  [contact, ...(contact.predecessors ?? [])].flatMap(
+    ({ recordId = contact.id }) => recordId ?? [],
   );
 
 export interface FormerLogin {
@@ -130,8 +133,8 @@ const NAMESPACE = "0193a1f0-5d1c-7000-8000-6c6973740001";
 export const deriveContactId = (key: string): string => v5(key, NAMESPACE);
 
 /**
- * Matches the contacts whose e-mail address lets its owner join the unit, because the manager who entered it still has
- * the role.
+ * Matches the contacts whose e-mail address is approved, so that a user with that address can join the unit. The
+ * approval ends (`vouchedBy` becomes null) when the manager who entered the address loses the role.
  */
 export const VOUCHED_FILTER = { vouchedBy: { $not: { $type: "null" } } } as const;
 

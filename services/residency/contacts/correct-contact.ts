@@ -3,17 +3,17 @@ import { nameKey } from "#shared/text/name-key";
 import type { ContactDoc, ContactFields, Predecessor } from "./contacts.ts";
 
 /**
- * Returns true if the changes give a contact who has not joined both another name and a later first day. That may be a
- * mere correction, but it may also mean that the unit was sold or has a new tenant.
+ * Returns true if the changes may describe a different person: the contact has no user account, and gets both another
+ * name and a later first day. Such an edit can mean a sale or a new tenant, or only a correction.
  */
 export const mayBeNewPerson = (
-  old: ContactDoc,
-  { name = old.name, from }: Partial<ContactFields>,
+  oldContact: ContactDoc,
+  { name = oldContact.name, from }: Partial<ContactFields>,
 ): boolean =>
-  old.userId === null &&
-  !!old.name &&
-  (from ?? "") > (old.from ?? "") &&
-  nameKey(old.name) !== nameKey(name ?? "");
+  oldContact.userId === null &&
+  !!oldContact.name &&
+  (from ?? "") > (oldContact.from ?? "") &&
+  nameKey(oldContact.name) !== nameKey(name ?? "");
 
 export const buildSaleWarning = (formerName: string, name: string): Finding =>
   createFinding(
@@ -23,34 +23,34 @@ export const buildSaleWarning = (formerName: string, name: string): Finding =>
   );
 
 /**
- * Returns the e-mail address and phone number to use when a contact changes person, so that nobody receives another
- * person's invoices. A confirmed sale clears both, and undoing the sale restores the seller's. Returns undefined for
- * all other changes.
+ * Returns the e-mail address and phone number that a contact gets when its person is replaced, so that nobody receives
+ * another person's invoices. After a confirmed sale of the unit, both are null. If the sale is undone, they are the
+ * seller's again. Returns undefined for all other edits.
  */
 export function chooseContactDetails(
-  old: ContactDoc,
+  oldContact: ContactDoc,
   changes: Partial<ContactFields>,
   isSamePerson: boolean | undefined,
 ): Predecessor["contactDetails"] {
-  if (isSamePerson === false && mayBeNewPerson(old, changes))
+  if (isSamePerson === false && mayBeNewPerson(oldContact, changes))
     return { email: null, phone: null };
-  const lastPredecessor = old.predecessors?.at(-1);
+  const lastPredecessor = oldContact.predecessors?.at(-1);
   const isUndone =
     lastPredecessor &&
-    old.userId === null &&
-    changes.name !== old.name &&
+    oldContact.userId === null &&
+    changes.name !== oldContact.name &&
     nameKey(lastPredecessor.name) === nameKey(changes.name ?? "") &&
-    (isSamePerson || !mayBeNewPerson(old, changes));
+    (isSamePerson || !mayBeNewPerson(oldContact, changes));
   return isUndone ? lastPredecessor.contactDetails : undefined;
 }
 
 /**
- * Returns the contact with the changes applied. Another name with a later first day means a new person, unless
- * `isSamePerson` is true, and the previous person is then added to `predecessors`. Changing the name back restores that
- * previous person.
+ * Returns a copy of the contact with the changes applied. Another name with a later first day is treated as a new
+ * person, such as a buyer, unless `isSamePerson` is true. The previous person is then added to `predecessors`, and is
+ * restored if the name is changed back.
  */
 export function applyContactChanges(
-  old: ContactDoc,
+  oldContact: ContactDoc,
   changes: Partial<ContactFields>,
   {
     now,
@@ -58,36 +58,46 @@ export function applyContactChanges(
     isSamePerson,
   }: { now: Date; newId(): string; isSamePerson?: boolean | undefined },
 ): ContactDoc {
-  const { isRestored: _, ...next } = { ...old, ...changes };
-  if (!old.name || old.name === next.name) return next;
-  const { recordId, formerNames, formerLogin, predecessors = [], ...entry } = next;
+  const { isRestored: _, ...updatedContact } = { ...oldContact, ...changes };
+  if (!oldContact.name || oldContact.name === updatedContact.name) return updatedContact;
+  const {
+    recordId,
+    formerNames,
+    formerLogin,
+    predecessors = [],
+    ...contactFields
+  } = updatedContact;
   const matchesNewName = (name: string): boolean =>
-    nameKey(name) === nameKey(next.name ?? "");
-  if (!isSamePerson && next.from && mayBeNewPerson(old, changes)) {
+    nameKey(name) === nameKey(updatedContact.name ?? "");
+  if (!isSamePerson && updatedContact.from && mayBeNewPerson(oldContact, changes)) {
     const predecessor: Predecessor = {
-      ...pickIdentity(old),
-      name: old.name,
-      relation: old.relation ?? null,
-      from: old.from ?? null,
-      to: old.to ?? null,
+      ...pickIdentity(oldContact),
+      name: oldContact.name,
+      relation: oldContact.relation ?? null,
+      from: oldContact.from ?? null,
+      to: oldContact.to ?? null,
       replacedAt: now,
-      replacedFrom: next.from,
+      replacedFrom: updatedContact.from,
       ...(isSamePerson === false && {
         isConfirmed: true,
-        contactDetails: { email: old.email, phone: old.phone ?? null },
+        contactDetails: { email: oldContact.email, phone: oldContact.phone ?? null },
       }),
     };
-    return { ...entry, recordId: newId(), predecessors: [...predecessors, predecessor] };
+    return {
+      ...contactFields,
+      recordId: newId(),
+      predecessors: [...predecessors, predecessor],
+    };
   }
   const lastPredecessor = predecessors.at(-1);
   if (lastPredecessor && matchesNewName(lastPredecessor.name))
     return {
-      ...entry,
+      ...contactFields,
       ...pickIdentity(lastPredecessor),
       predecessors: predecessors.slice(0, -1),
     };
-  const otherNames = (formerNames ?? []).filter((name) => name !== next.name);
-  return { ...next, formerNames: [...otherNames, old.name] };
+  const otherNames = (formerNames ?? []).filter((name) => name !== updatedContact.name);
+  return { ...updatedContact, formerNames: [...otherNames, oldContact.name] };
 }
 
 const pickIdentity = ({

@@ -6,9 +6,14 @@ import { type JobKind, type Tx, untilDone } from "#backbone";
 import { later, MINUTE_MS, newId } from "#backbone/basics";
 import { blankAnswersWith } from "#backbone/support";
 import { loadPlaceNames } from "../buildings/place-names.ts";
-import { publishUnverified } from "../events.ts";
+import { publishResidencyClosed } from "../events.ts";
 import { ACCOUNT_DELETED, changeStatus, type ResidencyDoc } from "../model.ts";
-import { contacts, removals, residencies, saveResidency } from "../repository.ts";
+import {
+  contacts,
+  residencies,
+  retirementSnapshots,
+  saveResidency,
+} from "../repository.ts";
 import { type Account, findMatchingContact } from "../residencies/occupants.ts";
 import { type ContactDoc, deriveContactId } from "./contacts.ts";
 import { buildPayerRecord, isCurrentPayer, toPayerRecord } from "./payer-records.ts";
@@ -22,18 +27,20 @@ const JOB_KIND = "erase-login";
  */
 const WAIT_FOR_NAME_MS = 10 * MINUTE_MS;
 
-async function savePayerRecord(tx: ResidencyTx, record: ContactDoc): Promise<void> {
+async function savePayerRecord(tx: ResidencyTx, payerContact: ContactDoc): Promise<void> {
   const {
     buildingId,
     unitId,
-    id: contactId = deriveContactId(record._id),
+    id: contactId = deriveContactId(payerContact._id),
     formerLogin,
-  } = record;
-  const sameKeyContact = await contacts(tx).findOne({ _id: record._id });
+  } = payerContact;
+  const sameKeyContact = await contacts(tx).findOne({ _id: payerContact._id });
   await contacts(tx).insertOne(
-    sameKeyContact ? { ...record, _id: `${record._id} ${contactId}` } : record,
+    sameKeyContact
+      ? { ...payerContact, _id: `${payerContact._id} ${contactId}` }
+      : payerContact,
   );
-  const { unitName } = (await loadPlaceNames(tx, [record]))(record);
+  const { unitName } = (await loadPlaceNames(tx, [payerContact]))(payerContact);
   const residencyId = formerLogin?.residency?.id ?? null;
   tx.publish(
     "contact.login_deleted",
@@ -42,19 +49,25 @@ async function savePayerRecord(tx: ResidencyTx, record: ContactDoc): Promise<voi
   );
 }
 
-async function endResidency(tx: ResidencyTx, old: ResidencyDoc): Promise<void> {
-  const to = old.status === "pending" ? "rejected" : "ended";
-  const next = {
-    ...changeStatus(old, to, { actorId: old.userId, reason: ACCOUNT_DELETED }, tx.now),
-    ...(isCurrentPayer(old) && { isContinued: true }),
+async function endResidency(tx: ResidencyTx, residency: ResidencyDoc): Promise<void> {
+  const to = residency.status === "pending" ? "rejected" : "ended";
+  const endedResidency = {
+    ...changeStatus(
+      residency,
+      to,
+      { actorId: residency.userId, reason: ACCOUNT_DELETED },
+      tx.now,
+    ),
+    ...(isCurrentPayer(residency) && { isContinued: true }),
   };
-  await saveResidency(tx, next, old);
-  await publishUnverified(tx, next, to);
+  await saveResidency(tx, endedResidency, residency);
+  await publishResidencyClosed(tx, endedResidency, to);
 }
 
 /**
- * Ends a deleted user's residencies and deletes their contacts. An owner or tenant gets a contact without an account
- * instead. It is safe to run more than once, and before or after `eraseOrAwaitName`.
+ * Ends a deleted user's residencies and deletes their contacts. An owner or tenant still owes fees, so they get a new
+ * contact that has their name but no account. It is safe to call this more than once, and before or after the event
+ * `user.deleted` is handled.
  */
 export async function eraseDeletedUser(
   tx: ResidencyTx,
@@ -67,26 +80,26 @@ export async function eraseDeletedUser(
   const erasedContacts = await contacts(tx).find({ userId }).toArray();
   for (const residency of userResidencies) {
     const unitContacts = await contacts(tx).find({ unitId: residency.unitId }).toArray();
-    // Looks for the user's contact in this unit. An unverified claim has no contact, and the contacts that an earlier
-    // run of this function has created are skipped.
+    // Looks for the user's entry on this unit's contact list. A request to join that was never approved has none.
+    // Replacement contacts, which an earlier call of this function created for this user, are skipped.
     const canHaveContact =
       residency.method !== null && residency.isContinued === undefined;
     const candidates = unitContacts.filter(
       ({ formerLogin }) => formerLogin?.residency?.userId !== userId,
     );
-    const entry = canHaveContact
+    const contact = canHaveContact
       ? findMatchingContact(candidates, residency, account)
       : undefined;
-    if (entry) {
-      erasedContacts.push(entry);
-      await contacts(tx).deleteOne({ _id: entry._id });
+    if (contact) {
+      erasedContacts.push(contact);
+      await contacts(tx).deleteOne({ _id: contact._id });
     }
     if (isCurrentPayer(residency))
-      await savePayerRecord(tx, buildPayerRecord(residency, entry, account, tx.now));
+      await savePayerRecord(tx, buildPayerRecord(residency, contact, account, tx.now));
     if (residency.live !== undefined) await endResidency(tx, residency);
   }
   await contacts(tx).deleteMany({ userId });
-  await removals(tx).updateMany(
+  await retirementSnapshots(tx).updateMany(
     { "residents.userId": userId },
     { $pull: { residents: { userId }, contacts: { userId } } },
   );
@@ -103,19 +116,20 @@ export async function eraseDeletedUser(
 export async function eraseAddress(tx: ResidencyTx, email: string): Promise<void> {
   const contactDocs = await contacts(tx).find({ email }).toArray();
   await contacts(tx).deleteMany({ email });
-  await removals(tx).updateMany(
+  await retirementSnapshots(tx).updateMany(
     { "contacts.email": email },
     { $pull: { contacts: { email } } },
   );
-  for (const entry of contactDocs) {
-    const record = toPayerRecord(entry, tx.now);
-    if (record) await savePayerRecord(tx, record);
+  for (const contact of contactDocs) {
+    const payerContact = toPayerRecord(contact, tx.now);
+    if (payerContact) await savePayerRecord(tx, payerContact);
   }
 }
 
 /**
- * Call it when a manager deletes the contact of a person whose account was deleted. The contact's dates are copied to
- * the person's ended residency, which stores no name, so that past fees stay correct.
+ * Finishes the erasure when a manager deletes the contact of a person whose account was already deleted. The contact's
+ * first and last day are copied to the person's ended residency, which stores no name, so that past fees can still be
+ * calculated.
  */
 export async function erasePayerRecord(
   tx: ResidencyTx,

@@ -4,7 +4,7 @@
  */
 import { type JobKind, type NewJob, type Tx, untilDone } from "#backbone";
 import { loadPlaceNames } from "../buildings/place-names.ts";
-import { buildLiveKey } from "../model.ts";
+import { buildActiveResidencyKey } from "../model.ts";
 import { buildJoinableContactsFilter, contacts, residencies } from "../repository.ts";
 import type { ContactDoc } from "./contacts.ts";
 
@@ -84,7 +84,9 @@ async function publishOffers(
   offers: readonly Offer[],
 ): Promise<void> {
   if (offers.length === 0) return;
-  const keys = offers.map(({ userId, contact }) => buildLiveKey(userId, contact.unitId));
+  const keys = offers.map(({ userId, contact }) =>
+    buildActiveResidencyKey(userId, contact.unitId),
+  );
   const liveResidencies = await residencies(tx)
     .find({ live: { $in: keys } }, { projection: { live: 1 } })
     .toArray();
@@ -96,7 +98,7 @@ async function publishOffers(
   for (const { userId, contact } of offers) {
     const { unitId, buildingId } = contact;
     const { unitName } = getPlaceNames(contact);
-    if (!liveKeys.has(buildLiveKey(userId, unitId)))
+    if (!liveKeys.has(buildActiveResidencyKey(userId, unitId)))
       tx.publish(
         "residency.offered",
         { userId, unitId, unitName, buildingId },

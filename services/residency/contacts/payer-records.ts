@@ -15,24 +15,30 @@ export const PAYING_RELATIONS: readonly Relation[] = ["owner", "tenant"];
 export const isCurrentPayer = ({ relation, status }: ResidencyDoc): boolean =>
   PAYING_RELATIONS.includes(relation) && (status === "verified" || status === "upcoming");
 
-function detachAccount(entry: ContactDoc, formerLogin: FormerLogin): ContactDoc {
-  const { invitation: _, formerNames: __, ...rest } = entry;
+function detachAccount(contact: ContactDoc, formerLogin: FormerLogin): ContactDoc {
+  const { invitation: _, formerNames: __, ...rest } = contact;
   const record = { ...rest, email: null, phone: null, userId: null, formerLogin };
   return { ...record, _id: contactKey(record) };
 }
 
 /**
- * Builds the contact that replaces a deleted user's residency. It keeps the residency's first and last day, and the
- * person's position among the unit's people, so that the same person is still charged.
+ * Builds the contact that replaces a deleted user's residency, so that the person is still charged fees. It keeps the
+ * first and last day, and the time when the person was added, because that time decides which of a unit's people is
+ * charged.
  */
 export function buildPayerRecord(
   residency: ResidencyDoc,
-  entry: ContactDoc | undefined,
+  contact: ContactDoc | undefined,
   account: Account | undefined,
   now: Date,
 ): ContactDoc {
   const { _id: id, userId, buildingId, unitId, relation } = residency;
-  const { from, to, since, isListed = false } = toOccupant(residency, entry, account);
+  const {
+    from,
+    to,
+    since: addedAt,
+    isListed = false,
+  } = toOccupant(residency, contact, account);
   const defaults = {
     _id: id,
     id,
@@ -42,12 +48,12 @@ export function buildPayerRecord(
     userId,
     createdAt: now,
   };
-  const name = entry?.name || account?.displayName || null;
+  const name = contact?.name || account?.displayName || null;
   return detachAccount(
-    { ...defaults, ...entry, name, relation, from, to },
+    { ...defaults, ...contact, name, relation, from, to },
     {
       deletedAt: now,
-      since: new Date(since),
+      since: new Date(addedAt),
       residency: { id, userId, wasListed: isListed },
     },
   );
@@ -58,13 +64,13 @@ export function buildPayerRecord(
  * Returns undefined if the contact need not be kept: it has no name, is linked to an account, or is not an owner or
  * tenant.
  */
-export const toPayerRecord = (entry: ContactDoc, now: Date): ContactDoc | undefined =>
-  entry.name &&
-  entry.userId === null &&
-  PAYING_RELATIONS.includes(entry.relation ?? "tenant")
-    ? detachAccount(entry, {
-        since: entry.listedAt ?? entry.createdAt,
-        ...entry.formerLogin,
+export const toPayerRecord = (contact: ContactDoc, now: Date): ContactDoc | undefined =>
+  contact.name &&
+  contact.userId === null &&
+  PAYING_RELATIONS.includes(contact.relation ?? "tenant")
+    ? detachAccount(contact, {
+        since: contact.listedAt ?? contact.createdAt,
+        ...contact.formerLogin,
         deletedAt: now,
       })
     : undefined;

@@ -17,7 +17,7 @@ export interface LostManagerRole {
   filterLostBuildings(buildingIds: string[]): Promise<string[]>;
 }
 
-export async function revokeAdmissions(
+export async function revokeCodesAndInvitations(
   tx: ResidencyTx,
   lostRole: LostManagerRole,
 ): Promise<void> {
@@ -27,7 +27,7 @@ export async function revokeAdmissions(
 
 async function revokeCodes(
   tx: ResidencyTx,
-  { userId, actorId, filterLostBuildings }: LostManagerRole,
+  { userId, actorId, filterLostBuildings: filterNoLongerManaged }: LostManagerRole,
 ) {
   const usableCodes = await codes(tx)
     .find({
@@ -40,7 +40,7 @@ async function revokeCodes(
   const unitDocs = await units(tx)
     .find({ _id: { $in: usableCodes.map(({ unitId }) => unitId) } })
     .toArray();
-  for (const buildingId of await filterLostBuildings(
+  for (const buildingId of await filterNoLongerManaged(
     unitDocs.map((unit) => unit.buildingId),
   )) {
     const buildingUnitIds = new Set(
@@ -57,29 +57,32 @@ async function revokeCodes(
 
 async function revokeContactApprovals(
   tx: ResidencyTx,
-  { userId, actorId, filterLostBuildings }: LostManagerRole,
+  { userId, actorId, filterLostBuildings: filterNoLongerManaged }: LostManagerRole,
 ) {
-  const [vouchedFilter, invitedFilter] = [
+  const [approvedByUserFilter, invitedFilter] = [
     { vouchedBy: userId },
     { "invitation.sentBy": userId },
   ];
   const contactDocs = await contacts(tx)
-    .find({ $or: [vouchedFilter, invitedFilter] }, { projection: { buildingId: 1 } })
+    .find(
+      { $or: [approvedByUserFilter, invitedFilter] },
+      { projection: { buildingId: 1 } },
+    )
     .toArray();
-  for (const buildingId of await filterLostBuildings(
+  for (const buildingId of await filterNoLongerManaged(
     contactDocs.map((contact) => contact.buildingId),
   )) {
     await contacts(tx).updateMany(
-      { buildingId, ...vouchedFilter },
+      { buildingId, ...approvedByUserFilter },
       { $set: { vouchedBy: null } },
     );
     await contacts(tx).updateMany(
       { buildingId, ...invitedFilter },
       { $unset: { invitation: "" } },
     );
-    const changed = contactDocs.filter(
+    const changedCount = contactDocs.filter(
       (contact) => contact.buildingId === buildingId,
     ).length;
-    publishContactListUpdated(tx, buildingId, actorId, { changed });
+    publishContactListUpdated(tx, buildingId, actorId, { changed: changedCount });
   }
 }

@@ -33,10 +33,10 @@ const document = {
   }),
   formerPieces,
 };
-const isTold = Type.Boolean({
+const ShouldNotify = Type.Boolean({
   description: "True if the document's readers should be notified.",
 });
-const notifyingFields = { ...document, isTold };
+const notifyingFields = { ...document, isTold: ShouldNotify };
 
 export const documentEvents = {
   "document.created": event(notifyingFields),

@@ -92,17 +92,21 @@ export const extractTextJob: JobKind<"residency", FileJobData> = {
   async run({ data: { documentId, fileId } }, { store: { db } }) {
     const revision = await revisions(db).findOne({ _id: fileId });
     if (!revision) return async () => {};
-    const pieces = await extractChunks(db, fileId, revision.bytes);
+    const textChunks = await extractChunks(db, fileId, revision.bytes);
     return async (tx) => {
       const before = await documents(tx).findOne({ _id: documentId });
       if (before?.file.id !== fileId) return;
       const after = applyChanges(
         before,
-        { pieces, text: pieces.length > 0 ? "found" : "none", hasParagraphs: true },
+        {
+          pieces: textChunks,
+          text: textChunks.length > 0 ? "found" : "none",
+          hasParagraphs: true,
+        },
         tx.now,
       );
       await saveDocument(tx, after);
-      if (pieces.length > 0)
+      if (textChunks.length > 0)
         publishDocumentChange(tx, "document.text_found", after, before);
     };
   },
@@ -129,8 +133,8 @@ async function scheduleNextReextraction(
 }
 
 /**
- * Starts converting texts that are stored as printed lines into paragraphs. It runs at every startup, because nodes of
- * an earlier release keep storing printed lines during a rolling upgrade.
+ * Starts extracting again the document texts that an earlier release stored line by line instead of in paragraphs. It
+ * runs at every startup, because during a rolling upgrade old nodes keep storing texts in the old format.
  */
 export const reextractOutdatedTexts = (backbone: Backbone): Promise<void> =>
   backbone
@@ -145,15 +149,17 @@ export const reextractTextJob: JobKind<"residency", FileJobData> = {
   kind: REEXTRACT_JOB,
   async run({ data: { documentId, fileId } }, { store: { db } }) {
     const revision = await revisions(db).findOne({ _id: fileId });
-    const pieces = revision ? await extractChunks(db, fileId, revision.bytes) : [];
+    const textChunks = revision ? await extractChunks(db, fileId, revision.bytes) : [];
     return async (tx) => {
       await scheduleNextReextraction(tx, documentId);
       const before = await documents(tx).findOne({ _id: documentId });
       // An empty result can mean that the extraction timed out. The old text is then kept, and the next startup tries
       // again.
-      if (before?.file.id !== fileId || pieces.length === 0) return;
-      const isSame = isDeepStrictEqual(pieces, before.pieces);
-      const after = isSame ? before : applyChanges(before, { pieces }, before.updatedAt);
+      if (before?.file.id !== fileId || textChunks.length === 0) return;
+      const isSame = isDeepStrictEqual(textChunks, before.pieces);
+      const after = isSame
+        ? before
+        : applyChanges(before, { pieces: textChunks }, before.updatedAt);
       await saveDocument(tx, { ...after, hasParagraphs: true });
       if (!isSame) publishDocumentChange(tx, "document.text_found", after, before);
     };

@@ -1,13 +1,13 @@
 import type { HandlersOf } from "#backbone";
 import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
-import { revokeAdmissions } from "../contacts/revoke-admissions.ts";
+import { revokeCodesAndInvitations } from "../contacts/revoke-admissions.ts";
 
 export const onRoleChanged = {
   "user.role_changed": {
     handle: async ({ payload }, tx, { call }) => {
       if (!revokesManagerRights(payload)) return;
       const { userId, actorId } = payload;
-      await revokeAdmissions(tx, {
+      await revokeCodesAndInvitations(tx, {
         userId,
         actorId,
         filterLostBuildings: (ids) => findLostBuildings(call, payload, ids),

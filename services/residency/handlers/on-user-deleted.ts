@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { eraseOrAwaitName } from "../contacts/erase-login.ts";
-import { revokeAdmissions } from "../contacts/revoke-admissions.ts";
+import { revokeCodesAndInvitations } from "../contacts/revoke-admissions.ts";
 import { ACCOUNT_DELETED } from "../model.ts";
 import { codes, residencies } from "../repository.ts";
 
@@ -11,7 +11,7 @@ export const onUserDeleted = {
       { userId, reason: { $ne: ACCOUNT_DELETED } },
       { $set: { reason: null } },
     );
-    await revokeAdmissions(tx, {
+    await revokeCodesAndInvitations(tx, {
       userId,
       actorId: userId,
       filterLostBuildings: async (buildingIds) => [...new Set(buildingIds)],

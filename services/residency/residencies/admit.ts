@@ -4,7 +4,7 @@
  */
 import type { Tx } from "#backbone";
 import { BuildingRetiredError, UnitRetiredError } from "../errors.ts";
-import { publishAdmitted, publishCreated } from "../events.ts";
+import { publishApproved, publishCreated } from "../events.ts";
 import {
   type BuildingDoc,
   changeStatus,
@@ -17,7 +17,7 @@ import { buildings, saveResidency, units } from "../repository.ts";
 import { checkStay, hasBegun, type Stay } from "./stay.ts";
 import { scheduleStayTimers } from "./timers.ts";
 
-export interface Admission {
+export interface Approval {
   unit: UnitDoc;
   /** The user's stored request to join the unit, or null if there is none. */
   old: ResidencyDoc | null;
@@ -65,23 +65,31 @@ export async function lockUnitAndLoadBuilding(
  * @throws StayEmptyError, StayOverError, UnitRetiredError, BuildingRetiredError, AlreadyClaimedError,
  * VersionMismatchError
  */
-export async function admit(
+export async function approveAndSave(
   tx: Tx<"residency">,
-  admission: Admission,
+  approval: Approval,
 ): Promise<ResidencyDoc> {
-  const { unit, old, requested, method, actorId, relation, stay } = admission;
+  const {
+    unit,
+    old: existingResidency,
+    requested: requestedResidency,
+    method,
+    actorId,
+    relation,
+    stay,
+  } = approval;
   const { timeZone } = await lockUnitAndLoadBuilding(tx, unit._id);
   checkStay(stay, timeZone, tx.now);
   const status = hasBegun(stay, timeZone, tx.now) ? "verified" : "upcoming";
-  const next: ResidencyDoc = {
-    ...changeStatus(requested, status, { actorId, method }, tx.now),
+  const approvedResidency: ResidencyDoc = {
+    ...changeStatus(requestedResidency, status, { actorId, method }, tx.now),
     relation,
     ...stay,
   };
-  await saveResidency(tx, next, old);
-  if (!old) publishCreated(tx, next, unit);
-  publishAdmitted(tx, next, unit, timeZone);
+  await saveResidency(tx, approvedResidency, existingResidency);
+  if (!existingResidency) publishCreated(tx, approvedResidency, unit);
+  publishApproved(tx, approvedResidency, unit, timeZone);
   if (stay.from !== null || stay.to !== null)
-    await scheduleStayTimers(tx, next, timeZone);
-  return next;
+    await scheduleStayTimers(tx, approvedResidency, timeZone);
+  return approvedResidency;
 }

@@ -31,41 +31,47 @@ export interface StayChange extends Partial<Stay> {
  */
 export function endWithLastDay(
   tx: Tx<"residency">,
-  old: ResidencyDoc,
+  residency: ResidencyDoc,
   lastDay: string,
   actorId: string,
 ): Promise<ResidencyDoc> {
   // A person who never moved in gets no last day.
-  if (old.status !== "verified") return closeNow(tx, old, "ended", { actorId });
-  checkDayOrder({ from: old.from ?? null, to: lastDay });
-  return closeNow(tx, { ...old, to: lastDay }, "ended", { actorId });
+  if (residency.status !== "verified")
+    return closeNow(tx, residency, "ended", { actorId });
+  checkDayOrder({ from: residency.from ?? null, to: lastDay });
+  return closeNow(tx, { ...residency, to: lastDay }, "ended", { actorId });
 }
 
 /** Sets a residency's last day. If that day has already passed, the residency ends immediately. */
 export const setLastDay = (caller: Caller, id: string, lastDay: string) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await loadForDecision(tx, id, caller, "manager or resident");
-    const nextStatuses = listNextStatuses(old.status);
+    const residency = await loadForDecision(tx, id, caller, "manager or resident");
+    const nextStatuses = listNextStatuses(residency.status);
     if (!nextStatuses.includes("ended"))
-      throw new IllegalResidencyStepError(old.status, "ended", nextStatuses);
+      throw new IllegalResidencyStepError(residency.status, "ended", nextStatuses);
     const actorId = caller.actor.userId;
-    const stay = { from: old.from ?? null, to: lastDay };
-    const next = hasEnded(stay, await loadTimeZone(tx, old), tx.now)
-      ? await endWithLastDay(tx, old, lastDay, actorId)
-      : await changeStay(tx, old, { to: lastDay }, actorId);
-    return loadResidencyView(tx, next);
+    const stay = { from: residency.from ?? null, to: lastDay };
+    const updatedResidency = hasEnded(stay, await loadTimeZone(tx, residency), tx.now)
+      ? await endWithLastDay(tx, residency, lastDay, actorId)
+      : await changeStay(tx, residency, { to: lastDay }, actorId);
+    return loadResidencyView(tx, updatedResidency);
   });
 
 export const updateStay = (
   caller: Caller,
   id: string,
   changes: StayChange,
-  right: AllowedActors = "manager",
+  allowedActors: AllowedActors = "manager",
 ) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await loadForDecision(tx, id, caller, right);
-    const change = ENDED_STATUSES.includes(old.status) ? correctLastDay : changeStay;
-    return loadResidencyView(tx, await change(tx, old, changes, caller.actor.userId));
+    const residency = await loadForDecision(tx, id, caller, allowedActors);
+    const change = ENDED_STATUSES.includes(residency.status)
+      ? correctLastDay
+      : changeStay;
+    return loadResidencyView(
+      tx,
+      await change(tx, residency, changes, caller.actor.userId),
+    );
   });
 
 const ENDED_STATUSES: readonly ResidencyDoc["status"][] = ["ended", "revoked"];
@@ -76,22 +82,26 @@ const ENDED_STATUSES: readonly ResidencyDoc["status"][] = ["ended", "revoked"];
  */
 async function correctLastDay(
   tx: Tx<"residency">,
-  old: ResidencyDoc,
+  residency: ResidencyDoc,
   { to = null, ...otherChanges }: StayChange,
 ): Promise<ResidencyDoc> {
-  const stay = { from: old.from ?? null, to };
+  const stay = { from: residency.from ?? null, to };
   if (
     Object.keys(otherChanges).length > 0 ||
-    !hasEnded(stay, await loadTimeZone(tx, old), tx.now)
+    !hasEnded(stay, await loadTimeZone(tx, residency), tx.now)
   )
-    throw new IllegalResidencyStepError(old.status, old.status, []);
+    throw new IllegalResidencyStepError(residency.status, residency.status, []);
   checkDayOrder(stay);
-  // `actorId` and `updatedAt` are not updated, because they record who ended the residency and when. That decides which
-  // join codes the person may still use.
-  const next: ResidencyDoc = { ...old, to, version: old.version + 1 };
-  await saveResidency(tx, next, old);
-  publishStayUpdated(tx, next);
-  return next;
+  // `actorId` and `updatedAt` stay unchanged, because they record who ended the residency and when. A person whom a
+  // manager removed can rejoin only with a code that was created after that time.
+  const updatedResidency: ResidencyDoc = {
+    ...residency,
+    to,
+    version: residency.version + 1,
+  };
+  await saveResidency(tx, updatedResidency, residency);
+  publishStayUpdated(tx, updatedResidency);
+  return updatedResidency;
 }
 
 /**
@@ -101,25 +111,27 @@ async function correctLastDay(
  */
 export async function changeStay(
   tx: Tx<"residency">,
-  old: ResidencyDoc,
+  residency: ResidencyDoc,
   changes: StayChange,
   actorId: string,
 ): Promise<ResidencyDoc> {
-  const nextStatuses = listNextStatuses(old.status);
+  const nextStatuses = listNextStatuses(residency.status);
   if (nextStatuses.length === 0)
-    throw new IllegalResidencyStepError(old.status, old.status, nextStatuses);
-  const timeZone = await loadTimeZone(tx, old);
-  const next: ResidencyDoc = revise(old, tx.now, {
+    throw new IllegalResidencyStepError(residency.status, residency.status, nextStatuses);
+  const timeZone = await loadTimeZone(tx, residency);
+  const updatedResidency: ResidencyDoc = revise(residency, tx.now, {
     ...changes,
-    ...(old.status === "verified" && { verifiedAt: getVerifiedAt(old, timeZone) }),
+    ...(residency.status === "verified" && {
+      verifiedAt: getVerifiedAt(residency, timeZone),
+    }),
     actorId,
   });
-  const stay = { from: next.from ?? null, to: next.to ?? null };
+  const stay = { from: updatedResidency.from ?? null, to: updatedResidency.to ?? null };
   checkStay(stay, timeZone, tx.now);
-  if (old.status === "verified" && !hasBegun(stay, timeZone, tx.now))
+  if (residency.status === "verified" && !hasBegun(stay, timeZone, tx.now))
     throw new StayBegunError();
-  await saveResidency(tx, next, old);
-  await scheduleStayTimers(tx, next, timeZone);
-  publishStayUpdated(tx, next);
-  return next;
+  await saveResidency(tx, updatedResidency, residency);
+  await scheduleStayTimers(tx, updatedResidency, timeZone);
+  publishStayUpdated(tx, updatedResidency);
+  return updatedResidency;
 }

@@ -33,7 +33,7 @@ export async function loadAccounts(call: Call, userIds: readonly string[]) {
   );
 }
 
-export async function viewWithClaimants(
+export async function viewWithUserDetails(
   { db, call, actor }: RequestContext,
   docs: readonly ResidencyDoc[],
 ) {

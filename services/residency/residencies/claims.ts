@@ -1,6 +1,6 @@
 /**
- * Handles claims, which are users' requests to join a unit. A join code or an entry on the contact list verifies a
- * claim at once. Otherwise the claim waits for a manager's decision.
+ * Handles users' requests to join a unit, which the API calls claims. A join code or an entry on the contact list
+ * approves a request at once. Otherwise the request waits for a manager's decision.
  */
 
 import type { Tx } from "#backbone";
@@ -16,20 +16,20 @@ import {
 import { AlreadyClaimedError, TooManyClaimsError } from "../errors.ts";
 import { publishCreated } from "../events.ts";
 import {
+  buildJoinRequest,
   type CodeDoc,
   checkCode,
   hashCode,
-  newClaim,
   type Relation,
   type ResidencyDoc,
   type UnitDoc,
 } from "../model.ts";
 import { codes, contacts, residencies, saveResidency } from "../repository.ts";
-import { admit, lockUnitAndLoadBuilding } from "./admit.ts";
-import { hasEnded, OPEN_STAY } from "./stay.ts";
+import { approveAndSave, lockUnitAndLoadBuilding } from "./admit.ts";
+import { hasEnded, STAY_WITHOUT_DATES } from "./stay.ts";
 import { scheduleReminder } from "./timers.ts";
 
-interface Claim {
+interface JoinRequest {
   userId: string;
   unit: UnitDoc;
   /** The relation that the user has chosen. If undefined, the relation stored with the code or the contact is used. */
@@ -45,13 +45,15 @@ const DEFAULT_RELATION: Relation = "tenant";
  * request waits for a manager's decision instead.
  * @throws AlreadyClaimedError, CodeInvalidError, CodeExpiredError, CodeUsedUpError
  */
-export async function claimByCode(
+export async function joinByCode(
   tx: Tx<"residency">,
-  { code, ...claim }: Claim & { code: string },
+  { code, ...joinRequest }: JoinRequest & { code: string },
 ) {
-  const { userId, unit } = claim;
-  const { old, requested } = await prepareClaim(tx, claim);
-  if (old && old.status !== "pending") throw new AlreadyClaimedError();
+  const { userId, unit } = joinRequest;
+  const { old: existingResidency, requested: requestedResidency } =
+    await prepareJoinRequest(tx, joinRequest);
+  if (existingResidency && existingResidency.status !== "pending")
+    throw new AlreadyClaimedError();
   const codeDoc = await consumeCode(
     tx,
     unit._id,
@@ -59,16 +61,30 @@ export async function claimByCode(
     await findLastRemovalTime(tx, userId, unit._id),
   );
   if (!codeDoc)
-    return loadResidencyView(tx, old ?? (await savePendingClaim(tx, requested, unit)));
+    return loadResidencyView(
+      tx,
+      existingResidency ?? (await savePendingRequest(tx, requestedResidency, unit)),
+    );
   const relation =
-    claim.relation ?? codeDoc.relation ?? old?.relation ?? DEFAULT_RELATION;
+    joinRequest.relation ??
+    codeDoc.relation ??
+    existingResidency?.relation ??
+    DEFAULT_RELATION;
   const decision = {
     method: "code",
     actorId: userId,
     relation,
-    stay: OPEN_STAY,
+    stay: STAY_WITHOUT_DATES,
   } as const;
-  return loadResidencyView(tx, await admit(tx, { unit, old, requested, ...decision }));
+  return loadResidencyView(
+    tx,
+    await approveAndSave(tx, {
+      unit,
+      old: existingResidency,
+      requested: requestedResidency,
+      ...decision,
+    }),
+  );
 }
 
 /**
@@ -77,98 +93,112 @@ export async function claimByCode(
  * @param email the user's verified address, or null
  * @throws AlreadyClaimedError
  */
-export async function claimByContactList(
+export async function joinByContactList(
   tx: Tx<"residency">,
-  { email, ...claim }: Claim & { email: string | null },
+  { email, ...joinRequest }: JoinRequest & { email: string | null },
 ) {
-  const { userId, unit } = claim;
-  const { old, requested } = await prepareClaim(tx, claim);
+  const { userId, unit } = joinRequest;
+  const { old: existingResidency, requested: requestedResidency } =
+    await prepareJoinRequest(tx, joinRequest);
   const contact = email === null ? null : await findContact(tx, unit, email, userId);
   // Repeating a pending request is allowed only if the user has been added to the contact list since, which then
   // verifies the request.
-  if (old && (old.status !== "pending" || !contact)) throw new AlreadyClaimedError();
-  if (!contact) return loadResidencyView(tx, await savePendingClaim(tx, requested, unit));
+  if (existingResidency && (existingResidency.status !== "pending" || !contact))
+    throw new AlreadyClaimedError();
+  if (!contact)
+    return loadResidencyView(tx, await savePendingRequest(tx, requestedResidency, unit));
   return loadResidencyView(
     tx,
-    await admitByContact(tx, { ...claim, old, requested, contact }),
+    await approveByContact(tx, {
+      ...joinRequest,
+      old: existingResidency,
+      requested: requestedResidency,
+      contact,
+    }),
   );
 }
 
-export async function admitByContact(
+export async function approveByContact(
   tx: Tx<"residency">,
   {
     userId,
     unit,
     relation,
-    old,
-    requested,
+    old: existingResidency,
+    requested: requestedResidency,
     contact,
-  }: Claim & { old: ResidencyDoc | null; requested: ResidencyDoc; contact: ContactDoc },
+  }: JoinRequest & {
+    old: ResidencyDoc | null;
+    requested: ResidencyDoc;
+    contact: ContactDoc;
+  },
 ): Promise<ResidencyDoc> {
   await contacts(tx).updateOne({ _id: contact._id }, { $set: { userId } });
   const decision = { method: "contact", actorId: userId, stay: toStay(contact) } as const;
-  return admit(tx, {
+  return approveAndSave(tx, {
     unit,
-    old,
-    requested,
+    old: existingResidency,
+    requested: requestedResidency,
     ...decision,
     relation: relation ?? contact.relation ?? DEFAULT_RELATION,
   });
 }
 
 /**
- * Loads the user's current residency in the unit (`old`), or null if there is none. `requested` is that residency, or
- * else a new pending one that is not saved yet.
+ * Loads the user's current residency in the unit as `existingResidency`, which is null if there is none.
+ * `requestedResidency` is the same residency, or else a new pending one that is not saved yet.
  */
-export async function prepareClaim(
+export async function prepareJoinRequest(
   tx: Tx<"residency">,
-  { userId, unit, relation = DEFAULT_RELATION }: Claim,
+  { userId, unit, relation = DEFAULT_RELATION }: JoinRequest,
 ) {
-  const newRequest = newClaim(newId(), userId, unit, relation, tx.now);
-  const old = await residencies(tx).findOne({ live: newRequest.live as string });
-  return { old, requested: old ?? newRequest };
+  const newRequest = buildJoinRequest(newId(), userId, unit, relation, tx.now);
+  const existingResidency = await residencies(tx).findOne({
+    live: newRequest.live as string,
+  });
+  return { old: existingResidency, requested: existingResidency ?? newRequest };
 }
 
-async function savePendingClaim(
+async function savePendingRequest(
   tx: Tx<"residency">,
-  claim: ResidencyDoc,
+  joinRequest: ResidencyDoc,
   unit: UnitDoc,
 ): Promise<ResidencyDoc> {
-  await lockUnitAndLoadBuilding(tx, claim.unitId);
-  await checkClaimLimit(tx, claim.userId);
-  await saveResidency(tx, claim, null);
-  publishCreated(tx, claim, unit);
-  await scheduleReminder(tx, claim);
-  return claim;
+  await lockUnitAndLoadBuilding(tx, joinRequest.unitId);
+  await checkJoinRequestLimit(tx, joinRequest.userId);
+  await saveResidency(tx, joinRequest, null);
+  publishCreated(tx, joinRequest, unit);
+  await scheduleReminder(tx, joinRequest);
+  return joinRequest;
 }
 
 /**
- * The maximum number of a user's recent requests to join that were never verified. Every request notifies the
- * building's managers, so nobody may try one unit after another.
+ * The maximum number of a user's recent requests to join that were never approved. Every request notifies the
+ * building's managers, so the limit keeps a user from trying one unit after another.
  */
-const MAX_UNVERIFIED_CLAIMS = 5;
-const CLAIM_WINDOW_DAYS = 30;
+const MAX_UNAPPROVED_REQUESTS = 5;
+const REQUEST_WINDOW_DAYS = 30;
 
 /**
  * Checks that the user has not made too many unverified requests to join recently.
  * @throws TooManyClaimsError
  */
-async function checkClaimLimit(tx: Tx<"residency">, userId: string): Promise<void> {
-  const since = earlier(tx.now, CLAIM_WINDOW_DAYS * DAY_MS);
+async function checkJoinRequestLimit(tx: Tx<"residency">, userId: string): Promise<void> {
+  const since = earlier(tx.now, REQUEST_WINDOW_DAYS * DAY_MS);
   const isBelowLimit = await canAddWithinLimit(tx, {
     collection: residencies,
     per: { userId },
     where: { method: null, createdAt: { $gt: since } },
-    most: MAX_UNVERIFIED_CLAIMS,
+    most: MAX_UNAPPROVED_REQUESTS,
   });
   if (!isBelowLimit)
-    throw new TooManyClaimsError(MAX_UNVERIFIED_CLAIMS, CLAIM_WINDOW_DAYS);
+    throw new TooManyClaimsError(MAX_UNAPPROVED_REQUESTS, REQUEST_WINDOW_DAYS);
 }
 
 /**
- * Returns when a manager or the move-out timer last ended, rejected or revoked the user's residency in this unit, or
- * the epoch if that never happened. The user can rejoin only with a code or contact created after that time. Ending
- * one's own residency at once does not count.
+ * Returns when the user was last removed from this unit, by a manager or by the move-out timer. A rejected request
+ * counts as a removal, but ending one's own residency immediately does not. Returns 1 January 1970 if there was no
+ * removal. Callers accept only codes and contacts that were created after this time.
  */
 export async function findLastRemovalTime(
   tx: Tx<"residency">,

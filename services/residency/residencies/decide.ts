@@ -7,7 +7,7 @@ import type { Store, Tx } from "#backbone";
 import { checkVersion, ForbiddenError, NotFoundError } from "#backbone/basics";
 import { type Actor, isManagerOf } from "#shared/actor";
 import { loadResidencyView } from "../buildings/place-names.ts";
-import { publishUnverified } from "../events.ts";
+import { publishResidencyClosed } from "../events.ts";
 import {
   canSeeResidency,
   changeStatus,
@@ -20,7 +20,7 @@ import {
   saveResidency,
   units,
 } from "../repository.ts";
-import { admit } from "./admit.ts";
+import { approveAndSave } from "./admit.ts";
 import type { Stay } from "./stay.ts";
 
 interface Caller {
@@ -40,15 +40,17 @@ export async function loadForDecision(
   tx: Tx<"residency">,
   id: string,
   { actor, ifMatch }: Omit<Caller, "store">,
-  allowed: AllowedActors,
+  allowedActors: AllowedActors,
 ): Promise<ResidencyDoc> {
-  const old = await residencies(tx).findOne({ _id: id });
-  if (!old || !canSeeResidency(actor, old)) throw new NotFoundError("The residency");
-  const isOwnResidency = allowed === "manager or resident" && old.userId === actor.userId;
-  if (!isOwnResidency && !isManagerOf(actor, old.buildingId))
+  const residency = await residencies(tx).findOne({ _id: id });
+  if (!residency || !canSeeResidency(actor, residency))
+    throw new NotFoundError("The residency");
+  const isOwnResidency =
+    allowedActors === "manager or resident" && residency.userId === actor.userId;
+  if (!isOwnResidency && !isManagerOf(actor, residency.buildingId))
     throw new ForbiddenError("Only a manager of the building can decide this.");
-  checkVersion(old, ifMatch);
-  return old;
+  checkVersion(residency, ifMatch);
+  return residency;
 }
 
 /**
@@ -67,17 +69,23 @@ export async function loadUnit(tx: Tx<"residency">, unitId: string): Promise<Uni
  */
 export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await loadForDecision(tx, id, caller, "manager");
-    const unit = await loadUnit(tx, old.unitId);
-    const { from = null, to = old.to ?? null } = days;
+    const residency = await loadForDecision(tx, id, caller, "manager");
+    const unit = await loadUnit(tx, residency.unitId);
+    const { from = null, to = residency.to ?? null } = days;
     const decision = {
       method: "review",
       actorId: caller.actor.userId,
-      relation: old.relation,
+      relation: residency.relation,
     } as const;
     return loadResidencyView(
       tx,
-      await admit(tx, { unit, old, requested: old, ...decision, stay: { from, to } }),
+      await approveAndSave(tx, {
+        unit,
+        old: residency,
+        requested: residency,
+        ...decision,
+        stay: { from, to },
+      }),
     );
   });
 
@@ -94,7 +102,7 @@ export interface CloseRequest {
  */
 export const closeResidency = (caller: Caller, { id, to, reason }: CloseRequest) =>
   caller.store.inTransaction(async (tx) => {
-    const old = await loadForDecision(
+    const residency = await loadForDecision(
       tx,
       id,
       caller,
@@ -102,26 +110,26 @@ export const closeResidency = (caller: Caller, { id, to, reason }: CloseRequest)
     );
     const actorId = caller.actor.userId;
     const decision = { actorId, ...(reason !== undefined && { reason }) };
-    // If a manager ends somebody's pending request, it counts as rejected, so that the user is notified. Users who
-    // withdraw their own request get no notification.
+    // If a manager ends somebody's pending request to join, it is stored as rejected, because the user is notified of a
+    // rejection. The status `ended` would mean that the user withdrew the request, which causes no notification.
     const isEndedByManager =
-      to === "ended" && old.status === "pending" && old.userId !== actorId;
+      to === "ended" && residency.status === "pending" && residency.userId !== actorId;
     return loadResidencyView(
       tx,
-      await closeNow(tx, old, isEndedByManager ? "rejected" : to, decision),
+      await closeNow(tx, residency, isEndedByManager ? "rejected" : to, decision),
     );
   });
 
 export async function closeNow(
   tx: Tx<"residency">,
-  old: ResidencyDoc,
+  residency: ResidencyDoc,
   to: CloseRequest["to"],
   decision: { actorId: string; reason?: string },
 ): Promise<ResidencyDoc> {
-  const next = changeStatus(old, to, decision, tx.now);
-  await saveResidency(tx, next, old);
+  const closedResidency = changeStatus(residency, to, decision, tx.now);
+  await saveResidency(tx, closedResidency, residency);
   // Deletes the user's contact in this unit, because it would otherwise let the user join again at once.
-  if (to !== "rejected") await deleteLinkedContacts(tx, next);
-  await publishUnverified(tx, next, to);
-  return next;
+  if (to !== "rejected") await deleteLinkedContacts(tx, closedResidency);
+  await publishResidencyClosed(tx, closedResidency, to);
+  return closedResidency;
 }

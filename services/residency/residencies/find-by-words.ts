@@ -20,8 +20,8 @@ export interface SearchContext {
 }
 
 /**
- * The maximum number of matches for one word. It is high, so that a person with a common name is still among the
- * candidates that the other words narrow down.
+ * The maximum number of candidates that one word of a search query may match. The limit is high, so that a person with
+ * a common name is still among the candidates, which the query's other words then narrow down.
  */
 const MAX_CANDIDATES = 1_000;
 /** The maximum number of results and the maximum query length that the action `iam.findAmong` accepts. */

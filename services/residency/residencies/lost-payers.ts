@@ -31,11 +31,11 @@ export async function findLostPayers(
   const endedResidencies = await residencies(db)
     .find({ buildingId, ...LOST_PAYER_FILTER })
     .toArray();
-  const unresolved = endedResidencies.filter(
+  const unresolvedResidencies = endedResidencies.filter(
     ({ to, updatedAt }) => !to || to > toLocalDay(updatedAt, timeZone),
   );
-  if (unresolved.length === 0) return [];
-  const unitId = { $in: unresolved.map((person) => person.unitId) };
+  if (unresolvedResidencies.length === 0) return [];
+  const unitId = { $in: unresolvedResidencies.map((person) => person.unitId) };
   const currentPeople = await Promise.all([
     residencies(db)
       .find({ unitId, buildingId, status: { $in: ["verified", "upcoming"] } })
@@ -44,13 +44,13 @@ export async function findLostPayers(
       .find({ unitId, userId: null, to: { $not: { $lt: toLocalDay(now, timeZone) } } })
       .toArray(),
   ]);
-  const filledPositions = new Set(
+  const occupiedRelations = new Set(
     currentPeople
       .flat()
       .map((person) => `${person.unitId}/${person.relation ?? "tenant"}`),
   );
-  return unresolved
-    .filter((person) => !filledPositions.has(`${person.unitId}/${person.relation}`))
+  return unresolvedResidencies
+    .filter((person) => !occupiedRelations.has(`${person.unitId}/${person.relation}`))
     .map(({ _id: residencyId, unitId, relation, updatedAt }) => ({
       residencyId,
       unitId,
@@ -67,17 +67,35 @@ export async function findLostPayers(
 export async function continueLostPayer(
   tx: Tx<"residency">,
   residencyId: string,
-  entry: ContactDoc,
+  newContact: ContactDoc,
 ): Promise<ContactDoc> {
-  const old = await residencies(tx).findOne({
+  const endedResidency = await residencies(tx).findOne({
     _id: residencyId,
-    unitId: entry.unitId,
+    unitId: newContact.unitId,
     ...LOST_PAYER_FILTER,
   });
-  if (!old) throw new NotFoundError("The lost payer");
-  const record = buildPayerRecord(old, undefined, undefined, old.updatedAt);
-  const stay = { from: entry.from ?? old.from ?? null, to: entry.to ?? old.to ?? null };
+  if (!endedResidency) throw new NotFoundError("The lost payer");
+  const record = buildPayerRecord(
+    endedResidency,
+    undefined,
+    undefined,
+    endedResidency.updatedAt,
+  );
+  const stay = {
+    from: newContact.from ?? endedResidency.from ?? null,
+    to: newContact.to ?? endedResidency.to ?? null,
+  };
   checkDayOrder(stay);
-  await saveResidency(tx, { ...old, isContinued: true, version: old.version + 1 }, old);
-  return { ...record, ...entry, ...stay, id: old._id, relation: old.relation };
+  await saveResidency(
+    tx,
+    { ...endedResidency, isContinued: true, version: endedResidency.version + 1 },
+    endedResidency,
+  );
+  return {
+    ...record,
+    ...newContact,
+    ...stay,
+    id: endedResidency._id,
+    relation: endedResidency.relation,
+  };
 }

@@ -50,8 +50,10 @@ export function scoreHousehold(
   const unitParts = splitParts(unitName);
   // The query must contain every number in the unit's name. Otherwise "W 2" would match the unit "W 1" at house number
   // 2.
-  const namesUnit = unitParts.filter(isNumber).every((part) => otherParts.includes(part));
-  const matchedUnitParts = namesUnit
+  const hasAllUnitNumbers = unitParts
+    .filter(isNumber)
+    .every((part) => otherParts.includes(part));
+  const matchedUnitParts = hasAllUnitNumbers
     ? otherParts.filter((part) => unitParts.includes(part))
     : [];
   const allPartsMatch = otherParts.every(

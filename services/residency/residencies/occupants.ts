@@ -20,16 +20,17 @@ const ENDED_STATUSES: readonly ResidencyStatus[] = ["ended", "revoked"];
  * joining with a code, so the stored contact id, the e-mail address and the name are compared too.
  */
 function isSamePerson(
-  entry: ContactDoc,
+  contactDoc: ContactDoc,
   resident: ResidencyDoc,
   account: Account | undefined,
 ): boolean {
-  const { userId, email, name, formerNames = [], relation } = entry;
+  const { userId, email, name, formerNames = [], relation } = contactDoc;
   if (userId !== null) return userId === resident.userId;
   if ((relation ?? "tenant") !== resident.relation) return false;
-  // A contact can be overwritten with a successor, such as a buyer. Once the resident has left, only the contact's
-  // current person can match, and not its predecessors.
-  const recordIds = listRecordIds(entry).slice(
+  // A contact can be overwritten with another person, such as the unit's buyer, and then has one billing id (record id)
+  // per person. A resident who has left is compared only with the id of the contact's current person, which is the
+  // first in the list.
+  const recordIds = listRecordIds(contactDoc).slice(
     0,
     ENDED_STATUSES.includes(resident.status) ? 1 : undefined,
   );
@@ -61,9 +62,9 @@ const getAddedAt = ({ formerLogin, listedAt, createdAt }: ContactDoc): Date =>
   formerLogin?.since ?? listedAt ?? createdAt;
 
 const toFormerUser = (
-  entry: Pick<ContactDoc, "formerLogin"> | undefined,
+  contactDoc: Pick<ContactDoc, "formerLogin"> | undefined,
 ): Partial<Occupant> => {
-  const { userId, wasListed } = entry?.formerLogin?.residency ?? {};
+  const { userId, wasListed } = contactDoc?.formerLogin?.residency ?? {};
   return userId === undefined
     ? {}
     : { formerUserId: userId, isListed: wasListed === true };
@@ -96,28 +97,29 @@ function toPredecessors({
 
 export function toOccupant(
   residency: ResidencyDoc,
-  entry: ContactDoc | undefined,
+  contactDoc: ContactDoc | undefined,
   account: Account | undefined,
 ): Occupant {
   const since =
-    entry && getAddedAt(entry) < residency.createdAt
-      ? getAddedAt(entry)
+    contactDoc && getAddedAt(contactDoc) < residency.createdAt
+      ? getAddedAt(contactDoc)
       : residency.createdAt;
-  const recordId = getRecordId(entry) ?? residency.contactId;
+  const recordId = getRecordId(contactDoc) ?? residency.contactId;
   return {
     unitId: residency.unitId,
     userId: residency.userId,
     ...(recordId && { recordId }),
     name: null,
-    knownAs: [entry?.name, entry?.formerNames, account?.displayName].flatMap(
+    knownAs: [contactDoc?.name, contactDoc?.formerNames, account?.displayName].flatMap(
       (name) => name || [],
     ),
-    isListed: entry !== undefined || residency.method === "contact",
-    ...toFormerUser(entry),
-    ...toPredecessors(entry),
+    isListed: contactDoc !== undefined || residency.method === "contact",
+    ...toFormerUser(contactDoc),
+    ...toPredecessors(contactDoc),
     relation: residency.relation,
-    from: residency.from ?? (entry?.userId === null ? entry.from : null) ?? null,
-    to: residency.to ?? (entry?.userId === null ? entry.to : null) ?? null,
+    from:
+      residency.from ?? (contactDoc?.userId === null ? contactDoc.from : null) ?? null,
+    to: residency.to ?? (contactDoc?.userId === null ? contactDoc.to : null) ?? null,
     since: since.toISOString(),
     until: ENDED_STATUSES.includes(residency.status)
       ? residency.updatedAt.toISOString()
@@ -126,9 +128,9 @@ export function toOccupant(
 }
 
 /**
- * Merges a building's residencies and contacts.
- * @returns `people`, in the order in which they were added, and `paired`, the new matches of a residency and a contact,
- * which the caller should store
+ * Merges a building's residencies and contacts into one list, in which each person appears once.
+ * @returns `people`, in the order in which they were added, and `newMatches`, the residencies that were matched to a
+ * contact for the first time. The caller should store those matches.
  */
 export function mergeOccupants(
   residents: readonly ResidencyDoc[],
@@ -137,27 +139,27 @@ export function mergeOccupants(
 ): { people: Occupant[]; paired: { _id: string; contactId: string }[] } {
   const contactsByUnit = Map.groupBy(contacts, ({ unitId }) => unitId);
   const matchedContacts = new Set<ContactDoc>();
-  const paired: { _id: string; contactId: string }[] = [];
+  const newMatches: { _id: string; contactId: string }[] = [];
   const withAccount = residents
     .filter(({ isContinued }) => !isContinued)
     .map((residency) => {
       const account = accounts.get(residency.userId);
-      const entry = findMatchingContact(
+      const contactDoc = findMatchingContact(
         contactsByUnit.get(residency.unitId) ?? [],
         residency,
         account,
       );
-      if (entry) matchedContacts.add(entry);
-      const contactId = getRecordId(entry);
+      if (contactDoc) matchedContacts.add(contactDoc);
+      const contactId = getRecordId(contactDoc);
       if (
         contactId &&
-        entry?.userId === null &&
-        !listRecordIds(entry).includes(residency.contactId ?? "")
+        contactDoc?.userId === null &&
+        !listRecordIds(contactDoc).includes(residency.contactId ?? "")
       )
-        paired.push({ _id: residency._id, contactId });
+        newMatches.push({ _id: residency._id, contactId });
       return {
-        id: entry?.id ?? residency._id,
-        occupant: toOccupant(residency, entry, account),
+        id: contactDoc?.id ?? residency._id,
+        occupant: toOccupant(residency, contactDoc, account),
       };
     });
   const withoutAccount = contacts.flatMap((contact) => {
@@ -181,11 +183,12 @@ export function mergeOccupants(
     };
     return { id: contact.id ?? contact._id, occupant };
   });
-  // The id breaks ties, because all contacts from one import have the same time but ascending ids.
+  // Sorts people by the time when they were added, and then by id. Contacts from one import share the same time, so
+  // their ascending ids keep them in the file's order.
   const toSortKey = ({ id, occupant }: (typeof withoutAccount)[number]) =>
     occupant.since + id;
   const people = [...withAccount, ...withoutAccount]
     .toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
     .map(({ occupant }) => occupant);
-  return { people, paired };
+  return { people, paired: newMatches };
 }

@@ -11,7 +11,7 @@ export interface Stay {
   /** The last day, or null if no end is planned. */
   to: string | null;
 }
-export const OPEN_STAY: Stay = { from: null, to: null };
+export const STAY_WITHOUT_DATES: Stay = { from: null, to: null };
 
 const parseDay = (day: string, timeZone: string): DateTime =>
   DateTime.fromISO(day, { zone: timeZone }).startOf("day");
@@ -50,8 +50,8 @@ export function checkStay(stay: Stay, timeZone: string, now: Date): void {
 
 /**
  * Returns when the residency was verified. Residencies from earlier releases have no `verifiedAt`, so the time is
- * inferred. Up to version 2, the last update was the verification. After further updates, the later of the creation
- * time and the first day is used.
+ * estimated. If the document was updated at most once (`version` 1 or 2), its last write was the verification.
+ * Otherwise the estimate is its creation time or its first day, whichever is later.
  */
 export function getVerifiedAt(residency: ResidencyDoc, timeZone: string): Date {
   const { verifiedAt, version, createdAt, updatedAt, from } = residency;

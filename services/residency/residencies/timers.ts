@@ -4,7 +4,11 @@
  */
 import { type JobKind, type Tx, untilDone } from "#backbone";
 import { DAY_MS } from "#backbone/basics";
-import { publishAdmitted, publishUnverified, publishWaiting } from "../events.ts";
+import {
+  publishApproved,
+  publishDecisionReminder,
+  publishResidencyClosed,
+} from "../events.ts";
 import { changeStatus, type ResidencyDoc } from "../model.ts";
 import {
   deleteLinkedContacts,
@@ -70,9 +74,10 @@ export const remindJob: JobKind<"residency", ResidencyJobData> = {
   run:
     async ({ data }) =>
     async (tx) => {
-      const claim = await findResidency(tx, data);
-      const unit = claim && (await units(tx).findOne({ _id: claim.unitId }));
-      if (claim?.status === "pending" && unit) publishWaiting(tx, claim, unit);
+      const joinRequest = await findResidency(tx, data);
+      const unit = joinRequest && (await units(tx).findOne({ _id: joinRequest.unitId }));
+      if (joinRequest?.status === "pending" && unit)
+        publishDecisionReminder(tx, joinRequest, unit);
     },
   ...untilDone,
 };
@@ -82,16 +87,21 @@ export const moveInJob: JobKind<"residency", ResidencyJobData> = {
   run:
     async ({ data }) =>
     async (tx) => {
-      const old = await findResidency(tx, data);
-      const unit = old && (await units(tx).findOne({ _id: old.unitId }));
-      if (old?.status !== "upcoming" || !unit) return;
-      const timeZone = await loadTimeZone(tx, old);
-      // After an outage, even the last day may have passed. The residency is then not started, and the move-out timer
-      // ends it.
-      if (old.to && endOfDay(old.to, timeZone) <= tx.now) return;
-      const next = changeStatus(old, "verified", { actorId: SYSTEM_ACTOR_ID }, tx.now);
-      await saveResidency(tx, next, old);
-      publishAdmitted(tx, next, unit, timeZone);
+      const residency = await findResidency(tx, data);
+      const unit = residency && (await units(tx).findOne({ _id: residency.unitId }));
+      if (residency?.status !== "upcoming" || !unit) return;
+      const timeZone = await loadTimeZone(tx, residency);
+      // If this job runs late, for example after an outage, the resident's last day may already have passed. The
+      // residency is then not started, and the move-out job ends it.
+      if (residency.to && endOfDay(residency.to, timeZone) <= tx.now) return;
+      const updatedResidency = changeStatus(
+        residency,
+        "verified",
+        { actorId: SYSTEM_ACTOR_ID },
+        tx.now,
+      );
+      await saveResidency(tx, updatedResidency, residency);
+      publishApproved(tx, updatedResidency, unit, timeZone);
     },
   ...untilDone,
 };
@@ -101,12 +111,17 @@ export const moveOutJob: JobKind<"residency", ResidencyJobData> = {
   run:
     async ({ data }) =>
     async (tx) => {
-      const old = await findResidency(tx, data);
-      if (old?.status !== "verified" && old?.status !== "upcoming") return;
-      const next = changeStatus(old, "ended", { actorId: SYSTEM_ACTOR_ID }, tx.now);
-      await saveResidency(tx, next, old);
-      await deleteLinkedContacts(tx, next);
-      await publishUnverified(tx, next, "ended");
+      const residency = await findResidency(tx, data);
+      if (residency?.status !== "verified" && residency?.status !== "upcoming") return;
+      const updatedResidency = changeStatus(
+        residency,
+        "ended",
+        { actorId: SYSTEM_ACTOR_ID },
+        tx.now,
+      );
+      await saveResidency(tx, updatedResidency, residency);
+      await deleteLinkedContacts(tx, updatedResidency);
+      await publishResidencyClosed(tx, updatedResidency, "ended");
     },
   ...untilDone,
 };

@@ -22,7 +22,7 @@ export interface AffectedCounts {
 type UnitFilter = { unitId: string } | { unitId: { $in: string[] } };
 type ReadTx = Pick<Tx<"residency">, "collection" | "now">;
 
-const buildLiveFilter = (where: UnitFilter) => ({ ...where, live: { $exists: true } });
+const buildActiveFilter = (where: UnitFilter) => ({ ...where, live: { $exists: true } });
 const buildUsableCodesFilter = (where: UnitFilter, now: Date) => ({
   ...where,
   revokedAt: null,
@@ -33,10 +33,12 @@ export async function countAffected(
   tx: ReadTx,
   where: UnitFilter,
 ): Promise<AffectedCounts> {
-  const liveResidencies = await residencies(tx).find(buildLiveFilter(where)).toArray();
-  const claims = liveResidencies.filter(({ status }) => status === "pending").length;
+  const activeResidencies = await residencies(tx)
+    .find(buildActiveFilter(where))
+    .toArray();
+  const claims = activeResidencies.filter(({ status }) => status === "pending").length;
   return {
-    residents: liveResidencies.length - claims,
+    residents: activeResidencies.length - claims,
     claims,
     codes: await codes(tx).countDocuments(buildUsableCodesFilter(where, tx.now)),
     contacts: await contacts(tx).countDocuments(where),
@@ -44,8 +46,8 @@ export async function countAffected(
 }
 
 /**
- * Counts the unfinished tickets of a building or unit, for the preview. A retirement leaves these tickets with the
- * staff, although their reporters can no longer be asked.
+ * Counts the unfinished tickets of a building or unit, for the preview of its retirement. The preview shows them
+ * because the staff keep these tickets, while the residents who reported them lose access.
  */
 export async function countOpenTickets(
   call: Call,
@@ -90,9 +92,11 @@ export async function vacateUnits(
   buildingId: string,
   actorId: string,
 ): Promise<void> {
-  const liveResidencies = await residencies(tx).find(buildLiveFilter(where)).toArray();
-  await archivePayers(tx, await contacts(tx).find(where).toArray(), liveResidencies);
-  for (const old of liveResidencies)
+  const activeResidencies = await residencies(tx)
+    .find(buildActiveFilter(where))
+    .toArray();
+  await archivePayers(tx, await contacts(tx).find(where).toArray(), activeResidencies);
+  for (const old of activeResidencies)
     await closeNow(tx, old, old.status === "pending" ? "rejected" : "ended", { actorId });
   await codes(tx).updateMany(buildUsableCodesFilter(where, tx.now), {
     $set: { revokedAt: tx.now },

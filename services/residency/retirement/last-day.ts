@@ -33,10 +33,10 @@ export const endUnitJob: JobKind<"residency", { unitId: string; actorId: string 
     async ({ data: { unitId, actorId } }) =>
     async (tx) => {
       const { useChanges = [], ...unit } = await loadUnit(tx, unitId);
-      const removal = useChanges.at(-1);
-      if (unit.retiredAt || !removal || removal.value) return;
+      const retirement = useChanges.at(-1);
+      if (unit.retiredAt || !retirement || retirement.value) return;
       const updatedChanges = useChanges.with(-1, {
-        ...removal,
+        ...retirement,
         clearedAt: tx.now.toISOString(),
       });
       await retireNow(

@@ -14,8 +14,9 @@ import { shiftDay } from "../units/days.ts";
 type Occupant = ResultOf<"residency.occupancy">["people"][number];
 
 /**
- * Copies the owners and tenants to the collection of removed contacts, without e-mail addresses and phone numbers. A
- * person with a user account is copied without a name too, because deleting the account would not erase this copy.
+ * Copies a retired unit's owners and tenants to the collection of removed contacts, without e-mail addresses and phone
+ * numbers. If the person has a user account, the name is left out too, because deleting the account would not erase
+ * this copy.
  */
 export async function archivePayers(
   tx: Tx<"residency">,
@@ -40,25 +41,26 @@ export async function archivePayers(
 }
 
 /**
- * Adjusts an occupant whose stay was cut short by the unit's retirement, so that they are charged up to the unit's last
- * day. If the unit was used again after a break, the occupant counts only for the days before the break, because people
- * are then entered anew.
+ * Adjusts the dates of a person who was moved out by the unit's retirement, for the calculation of fees. While the unit
+ * stays retired, the move-out time (`until`) is cleared, so that the person is charged up to the unit's last day. If
+ * the unit was used again after a break, the person's stay ends before that break.
  */
 export function extendToLastDay(
   occupant: Occupant,
   { changes }: { changes: readonly UnitUseChange[] },
 ): Occupant[] {
-  const at = changes.findIndex(
+  const retirementIndex = changes.findIndex(
     ({ value, at, clearedAt = at }) => !value && clearedAt === occupant.until,
   );
-  const [removal, restore] = at < 0 ? [] : changes.slice(at);
-  if (removal && !restore?.value) return [{ ...occupant, until: null }];
+  const [retirement, returnToUse] =
+    retirementIndex < 0 ? [] : changes.slice(retirementIndex);
+  if (retirement && !returnToUse?.value) return [{ ...occupant, until: null }];
   if (
-    removal?.from &&
-    restore &&
-    removal.from < (restore.from ?? restore.at.slice(0, 10))
+    retirement?.from &&
+    returnToUse &&
+    retirement.from < (returnToUse.from ?? returnToUse.at.slice(0, 10))
   ) {
-    const lastDay = shiftDay(removal.from, -1);
+    const lastDay = shiftDay(retirement.from, -1);
     const { recordId: _, ...rest } = occupant;
     return [
       {

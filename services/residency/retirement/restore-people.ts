@@ -3,16 +3,16 @@ import type { Tx } from "#backbone";
 import { newId } from "#backbone/basics";
 import { type ContactDoc, contactKey, toStay } from "../contacts/contacts.ts";
 import { publishContactListUpdated } from "../events.ts";
-import { newClaim, type ResidencyDoc, type UnitDoc } from "../model.ts";
+import { buildJoinRequest, type ResidencyDoc, type UnitDoc } from "../model.ts";
 import {
   contacts,
   loadTimeZone,
-  removals,
   removedContacts,
   residencies,
+  retirementSnapshots,
   saveResidency,
 } from "../repository.ts";
-import { admit } from "../residencies/admit.ts";
+import { approveAndSave } from "../residencies/admit.ts";
 import { hasEnded } from "../residencies/stay.ts";
 
 /**
@@ -28,34 +28,47 @@ export async function savePeopleSnapshot(
     status: { $in: ["verified" as const, "upcoming" as const] },
   };
   const residents = await residencies(tx).find(residentsFilter).toArray();
-  const removal = {
+  const snapshot = {
     at: tx.now,
     contacts: await contacts(tx).find({ unitId }).toArray(),
     residents: residents.map(({ _id, userId }) => ({ _id, userId })),
   };
-  await removals(tx).replaceOne({ _id: unitId }, removal, { upsert: true });
+  await retirementSnapshots(tx).replaceOne({ _id: unitId }, snapshot, { upsert: true });
 }
 
 /**
- * Creates a new residency in place of one that the retirement ended, because an ended residency can't be reopened. The
- * new one has the same days, and the same creation time, which decides who is charged first.
+ * Creates a new residency to replace one that the unit's retirement ended, because an ended residency can't be
+ * reopened. It keeps the first and last day. It also keeps the creation time, which decides which of the unit's people
+ * is charged.
  */
-async function readmit(
+async function recreateResidency(
   tx: Tx<"residency">,
   unit: UnitDoc,
-  old: ResidencyDoc,
+  endedResidency: ResidencyDoc,
   actorId: string,
 ): Promise<void> {
-  const { userId, relation, method, createdAt, contactId } = old;
-  const stay = toStay(old);
-  if (!method || hasEnded(stay, await loadTimeZone(tx, old), tx.now)) return;
-  await saveResidency(tx, { ...old, isContinued: true, version: old.version + 1 }, old);
-  const requested: ResidencyDoc = {
-    ...newClaim(newId(), userId, unit, relation, createdAt),
+  const { userId, relation, method, createdAt, contactId } = endedResidency;
+  const stay = toStay(endedResidency);
+  if (!method || hasEnded(stay, await loadTimeZone(tx, endedResidency), tx.now)) return;
+  await saveResidency(
+    tx,
+    { ...endedResidency, isContinued: true, version: endedResidency.version + 1 },
+    endedResidency,
+  );
+  const requestedResidency: ResidencyDoc = {
+    ...buildJoinRequest(newId(), userId, unit, relation, createdAt),
     ...(contactId && { contactId }),
     isRestored: true,
   };
-  await admit(tx, { unit, old: null, requested, method, actorId, relation, stay });
+  await approveAndSave(tx, {
+    unit,
+    old: null,
+    requested: requestedResidency,
+    method,
+    actorId,
+    relation,
+    stay,
+  });
 }
 
 /**
@@ -70,12 +83,15 @@ export async function restorePeople(
   actorId: string,
 ): Promise<void> {
   const { _id: unitId, buildingId } = unit;
-  const removal = await removals(tx).findOneAndDelete({ _id: unitId, at: removedAt });
-  const $in = removal?.residents.map(({ _id }) => _id) ?? [];
+  const snapshot = await retirementSnapshots(tx).findOneAndDelete({
+    _id: unitId,
+    at: removedAt,
+  });
+  const $in = snapshot?.residents.map(({ _id }) => _id) ?? [];
   for (const old of await residencies(tx).find({ _id: { $in } }).toArray())
-    await readmit(tx, unit, old, actorId);
-  const entries = new Map(removal?.contacts.map((contact) => [contact._id, contact]));
-  const ids = new Set(removal?.contacts.map(({ id }) => id));
+    await recreateResidency(tx, unit, old, actorId);
+  const entries = new Map(snapshot?.contacts.map((contact) => [contact._id, contact]));
+  const ids = new Set(snapshot?.contacts.map(({ id }) => id));
   const removedFilter = { buildingId, unitId, removedAt };
   for (const { removedAt: _, ...contact } of await removedContacts(tx)
     .find(removedFilter)
@@ -85,8 +101,8 @@ export async function restorePeople(
     if (contact.name && !ids.has(contact.id)) entries.set(_id, { ...contact, _id });
   }
   await removedContacts(tx).deleteMany(removedFilter);
-  // Drops the invitations, and makes the restoring manager the one who approves the addresses, because the original
-  // manager may have lost the role since.
+  // The manager who sent an invitation or approved an e-mail address may have lost the role since. So the invitations
+  // are dropped, and the manager who restores the unit becomes the approver (`vouchedBy`).
   const restoredContacts = [...entries.values()].map(
     ({ invitation: _, ...contact }): ContactDoc => ({
       ...contact,
@@ -104,16 +120,16 @@ export async function restorePeople(
  */
 export async function mergeWithRestoredContact(
   tx: Tx<"residency">,
-  entry: ContactDoc,
+  newContact: ContactDoc,
 ): Promise<ContactDoc> {
-  const { _id, unitId, name, email, phone, relation, from, to } = entry;
+  const { _id, unitId, name, email, phone, relation, from, to } = newContact;
   const $or = [{ _id }, ...(name ? [{ name, ...(email && { email: null }) }] : [])];
   const restoredContact = await contacts(tx).findOneAndDelete({
     unitId,
     isRestored: true,
     $or,
   });
-  if (!restoredContact) return entry;
+  if (!restoredContact) return newContact;
   const { isRestored: _, ...old } = restoredContact;
   const newValues = Object.entries({ name, email, phone, relation, from, to });
   const next = { ...old, ...Object.fromEntries(newValues.filter(([, value]) => value)) };

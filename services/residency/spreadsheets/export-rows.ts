@@ -28,11 +28,11 @@ const nameCollator = new Intl.Collator("en", { numeric: true });
 
 export function buildExportRows({
   units,
-  listed,
+  listed: contactDocs,
   residents,
   accounts,
 }: BuildingData): ExportRow[] {
-  const contactsByUnit = Map.groupBy(listed, ({ unitId }) => unitId);
+  const contactsByUnit = Map.groupBy(contactDocs, ({ unitId }) => unitId);
   const residentsByUnit = Map.groupBy(residents, ({ unitId }) => unitId);
   return units
     .toSorted((a, b) => nameCollator.compare(a.name, b.name))

@@ -72,7 +72,8 @@ const buildResidentsFilter = (buildingId: string) => ({
 
 /**
  * Imports a list of units and people, or only reports the changes if `dryRun` is set.
- * @param buildResponse runs inside the transaction, so that the response is stored for a repeated request
+ * @param buildResponse turns the result into the API response. It runs inside the transaction, so that the response is
+ * stored and can be returned again if the client retries the request.
  * @throws InvalidInputError, ContactsInvalidError
  */
 export async function importList<R>(
@@ -119,7 +120,7 @@ async function loadPackedBuilding(
 ): Promise<PackedBuilding> {
   const loadAll = async <D>(name: string, filter: object = { buildingId }) =>
     (await tx.collection(name).find(filter, { batchSize: CHUNK_SIZE }).toArray()) as D[];
-  const joined = await loadAll<ResidencyDoc>(
+  const joinedResidencies = await loadAll<ResidencyDoc>(
     RESIDENCIES,
     buildResidentsFilter(buildingId),
   );
@@ -129,7 +130,7 @@ async function loadPackedBuilding(
     units: await pack(await loadAll<UnitDoc>(UNITS)),
     people: await pack(await loadAll<ContactDoc>(CONTACTS)),
     joined: await pack(
-      joined.map((residency) => ({
+      joinedResidencies.map((residency) => ({
         ...residency,
         account: accounts.get(residency.userId),
       })),
@@ -144,9 +145,9 @@ async function applyPlan(
   actorId: string,
   from: string | null,
 ): Promise<void> {
-  const { replaced } = plan;
+  const { replaced: replacedContactIds } = plan;
   const units = await writeChanges(tx, UNITS, plan.units);
-  for await (const ids of inChunks(replaced))
+  for await (const ids of inChunks(replacedContactIds))
     await contacts(tx).deleteMany({ _id: { $in: ids } });
   const people = await writeChanges(tx, CONTACTS, plan.people, { vouchedBy: actorId });
   for await (const batch of inChunks(units.added))
@@ -161,8 +162,8 @@ async function applyPlan(
     if (old) await changeStay(tx, old, changes, actorId);
   }
   publishContactListUpdated(tx, buildingId, actorId, {
-    added: people.added.length - replaced.length,
-    changed: people.changed.length + replaced.length,
+    added: people.added.length - replacedContactIds.length,
+    changed: people.changed.length + replacedContactIds.length,
   });
   if (people.added.some(({ email }) => email !== null))
     await tx.schedule(buildOfferJob(buildingId, tx.now));

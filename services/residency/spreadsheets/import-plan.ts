@@ -107,7 +107,8 @@ export async function planImport(
       isSamePerson: list.isSamePerson,
       readPhone: await loadPhoneParser(country),
       today: DateTime.fromJSDate(rules.now, { zone: timeZone }).toISODate() ?? "",
-      // Shares in JSON rows are already whole numbers as stored, so only a file's shares get a factor automatically.
+      // Shares are stored as whole numbers. A file's decimal shares are multiplied by a factor that is derived later.
+      // Shares in JSON rows are already whole, so their default factor is 1.
       shareFactor: list.shareFactor ?? (table ? undefined : 1),
     },
   );

@@ -34,10 +34,10 @@ function canBeFooter(line: Line): boolean {
   );
 }
 
-/** Returns the lines without the footer, and reports each footer line in `leftOut`. */
+/** Returns the spreadsheet's lines without the footer, and adds each footer line to `skippedItems`. */
 export function removeFooter<L extends Line>(
   lines: readonly L[],
-  leftOut: LeftOut[],
+  skippedItems: LeftOut[],
 ): L[] {
   const unitLines = lines.slice(
     0,
@@ -61,7 +61,7 @@ export function removeFooter<L extends Line>(
   );
   if (start < 0) return [...lines];
   for (const { line } of lines.slice(start))
-    leftOut.push(
+    skippedItems.push(
       toLeftOut(
         `line ${line}`,
         createFinding(

@@ -86,7 +86,10 @@ export interface Changes<D> {
 export interface ListPlan {
   units: Changes<UnitDoc>;
   people: Changes<ContactDoc>;
-  /** The `_id`s of contacts to delete, because the import adds their e-mail address, which gives them a new `_id`. */
+  /**
+   * The `_id`s of the stored contacts to delete. The import gives each of them an e-mail address, which is part of the
+   * `_id`, so they are inserted again under a new `_id`.
+   */
   replaced: string[];
   stays: StayPlan[];
   areas: { unitId: string; area: number }[];
@@ -99,9 +102,9 @@ export interface ListPlan {
 const MAX_UNIT_NAME_LENGTH = 120;
 
 /**
- * Plans the import of the rows. If the rows change only some of the building's shares, it may plan a second time, with
- * the scale of the existing shares.
- * @throws InvalidInputError if the scale of the shares is unclear
+ * Plans the import of the rows. Shares are stored as whole numbers, multiplied by a factor such as 100. If the rows
+ * change only some units' shares and the other units use a larger factor, the import is planned again with that factor.
+ * @throws InvalidInputError if it is unclear which factor is meant
  */
 export function planList(
   rows: readonly ImportRow[],
@@ -125,29 +128,29 @@ function planRows(
   building: BuildingState,
   options: PlanOptions,
 ): ListPlan {
-  const leftOut: LeftOut[] = [];
-  const people = new ContactPlanner(building, options, leftOut);
-  const stays = new StayPlanner(building.joined, options.today, leftOut);
-  const faults: FieldError[] = [];
+  const skippedItems: LeftOut[] = [];
+  const people = new ContactPlanner(building, options, skippedItems);
+  const stays = new StayPlanner(building.joined, options.today, skippedItems);
+  const errors: FieldError[] = [];
   const listedResidents = new Set<JoinedResident | undefined>();
   const newOwners: OwnerRow[] = [];
   for (const row of rows) {
-    const { read, faults: unitFaults } = units.read(row);
-    const { person, faults: personFaults } = readPerson(row, options);
-    const rowFaults = [...personFaults, ...unitFaults];
+    const { read: parsedUnit, faults: unitErrors } = units.read(row);
+    const { person, faults: personErrors } = readPerson(row, options);
+    const rowErrors = [...personErrors, ...unitErrors];
     if (
       !person.email &&
       !person.name &&
       Object.keys(person).length > 0 &&
-      rowFaults.length === 0
+      rowErrors.length === 0
     )
-      rowFaults.push({
+      rowErrors.push({
         path: formatCellPath(row, "name"),
         ...createFinding("NAME_MISSING", "is required without an e-mail address"),
       });
-    faults.push(...rowFaults);
-    if (rowFaults.length > 0 || !read) continue;
-    const { _id: unitId } = units.put(read);
+    errors.push(...rowErrors);
+    if (rowErrors.length > 0 || !parsedUnit) continue;
+    const { _id: unitId } = units.put(parsedUnit);
     if (Object.keys(person).length === 0) continue;
     const rowPerson = people.dropSharedAddress(row, unitId, person);
     const isListed = people.has(unitId, rowPerson);
@@ -171,37 +174,37 @@ function planRows(
     stays: stays.changes(),
     areas: units.areas(),
     shareFactor: units.shareFactor,
-    faults,
+    faults: errors,
     warnings: people.warnings,
-    leftOut,
+    leftOut: skippedItems,
   };
 }
 
 /** Tracks changes to a set of documents in memory, to report which ones were added, changed or left unchanged. */
 class ChangeTracker<D extends { _id: string }> {
-  readonly #before: Map<string, D>;
-  readonly #touched = new Map<string, D>();
+  readonly #storedDocs: Map<string, D>;
+  readonly #touchedDocs = new Map<string, D>();
   constructor(before: readonly D[]) {
-    this.#before = new Map(before.map((doc) => [doc._id, doc]));
+    this.#storedDocs = new Map(before.map((doc) => [doc._id, doc]));
   }
   get(id: string): D | undefined {
-    return this.#touched.get(id) ?? this.#before.get(id);
+    return this.#touchedDocs.get(id) ?? this.#storedDocs.get(id);
   }
   isStored(id: string): boolean {
-    return this.#before.has(id);
+    return this.#storedDocs.has(id);
   }
   set(doc: D): void {
-    this.#touched.set(doc._id, doc);
+    this.#touchedDocs.set(doc._id, doc);
   }
   forget(id: string): void {
-    this.#touched.delete(id);
-    this.#before.delete(id);
+    this.#touchedDocs.delete(id);
+    this.#storedDocs.delete(id);
   }
   changes(): Changes<D> {
-    const touchedDocs = [...this.#touched.values()];
-    const added = touchedDocs.filter(({ _id }) => !this.#before.has(_id));
+    const touchedDocs = [...this.#touchedDocs.values()];
+    const added = touchedDocs.filter(({ _id }) => !this.#storedDocs.has(_id));
     const changed = touchedDocs.filter(
-      (doc) => this.#before.has(doc._id) && doc !== this.#before.get(doc._id),
+      (doc) => this.#storedDocs.has(doc._id) && doc !== this.#storedDocs.get(doc._id),
     );
     return {
       added,
@@ -264,10 +267,10 @@ class UnitPlanner {
   }
 
   read(row: ImportRow): { read?: ParsedUnit; faults: FieldError[] } {
-    const faults: FieldError[] = [];
+    const errors: FieldError[] = [];
     const values: UnitValues = {};
     const unit = row.faults?.unit ?? this.#resolveUnit(row);
-    if ("message" in unit) faults.push({ path: formatCellPath(row, "unit"), ...unit });
+    if ("message" in unit) errors.push({ path: formatCellPath(row, "unit"), ...unit });
     const earlierValues =
       "message" in unit ? undefined : this.#valuesByUnit.get(unit._id);
     for (const column of ["floor", "share", "area", "staircase"] as const) {
@@ -275,12 +278,12 @@ class UnitPlanner {
       if (!cell) continue;
       const parsed = checkConsistent(cell, earlierValues?.[column]);
       if ("fault" in parsed)
-        faults.push({ path: formatCellPath(row, column), ...parsed.fault });
+        errors.push({ path: formatCellPath(row, column), ...parsed.fault });
       else if ("value" in parsed) Object.assign(values, { [column]: parsed.value });
     }
-    return "message" in unit || faults.length > 0
-      ? { faults }
-      : { read: { unit, values }, faults };
+    return "message" in unit || errors.length > 0
+      ? { faults: errors }
+      : { read: { unit, values }, faults: errors };
   }
 
   put({ unit, values }: ParsedUnit): UnitDoc {
@@ -373,14 +376,14 @@ class ContactPlanner {
   readonly #building: BuildingState;
   readonly #options: PlanOptions;
   readonly #tracker: ChangeTracker<ContactDoc>;
-  readonly #leftOut: LeftOut[];
+  readonly #skippedItems: LeftOut[];
   /** The position and the name of the first row for each contact, by the contact's `_id`. */
   readonly #firstRows = new Map<string, { place: string; name: string | null }>();
-  constructor(building: BuildingState, options: PlanOptions, leftOut: LeftOut[]) {
+  constructor(building: BuildingState, options: PlanOptions, skippedItems: LeftOut[]) {
     this.#building = building;
     this.#options = options;
     this.#tracker = new ChangeTracker(building.people);
-    this.#leftOut = leftOut;
+    this.#skippedItems = skippedItems;
   }
 
   has = (unitId: string, { email = null, name = null }: RowPerson): boolean =>
@@ -389,8 +392,8 @@ class ContactPlanner {
     );
 
   /**
-   * Warns about each new owner whose unit has another owner that the list omits, which may be an unrecorded sale. Call
-   * it after the last row.
+   * Adds a warning for each new owner whose unit has another owner who is missing from the imported list. The unit may
+   * have been sold without a last day for the seller. Call it after the last row.
    * @param residents the residents who appear in no row
    */
   checkOwners(owners: readonly OwnerRow[], residents: readonly JoinedResident[]): void {
@@ -419,13 +422,15 @@ class ContactPlanner {
     if (!email || !name) return person;
     const key = contactKey({ unitId, email });
     const addressOwner = this.#tracker.get(key)?.name;
-    // A different name for a known address is treated as a correction of the name, unless both people are listed.
+    // The row has another contact's e-mail address but a different name. This normally corrects that contact's name. It
+    // means a second person only if an earlier row has named the first person, or if the row's name is already a
+    // separate contact.
     const hasBothPeople =
       this.#firstRows.get(key)?.name ||
       this.#tracker.get(contactKey({ unitId, email: null, name }));
     if (!addressOwner || !hasBothPeople || nameKey(addressOwner) === nameKey(name))
       return person;
-    this.#leftOut.push(
+    this.#skippedItems.push(
       toLeftOut(
         formatCellPath(row, "email"),
         createFinding(
@@ -444,22 +449,23 @@ class ContactPlanner {
   put(row: ImportRow, unitId: string, person: RowPerson): ContactDoc | undefined {
     const { email = null, name = null } = person;
     const _id = contactKey({ unitId, email, name });
-    const { place = row.place, name: seenName = null } = this.#firstRows.get(_id) ?? {};
-    if (place !== row.place)
-      this.#leftOut.push(
+    const { place: firstRowPosition = row.place, name: seenName = null } =
+      this.#firstRows.get(_id) ?? {};
+    if (firstRowPosition !== row.place)
+      this.#skippedItems.push(
         toLeftOut(
           row.place,
           createFinding(
             "PERSON_REPEATED",
-            `names the same person as ${place}, so both make one entry`,
+            `names the same person as ${firstRowPosition}, so both make one entry`,
           ),
         ),
       );
-    this.#firstRows.set(_id, { place, name: seenName ?? name });
-    const old = this.#tracker.get(_id);
-    if (old) {
-      this.#change(row, old, person);
-      return old;
+    this.#firstRows.set(_id, { place: firstRowPosition, name: seenName ?? name });
+    const oldContact = this.#tracker.get(_id);
+    if (oldContact) {
+      this.#change(row, oldContact, person);
+      return oldContact;
     }
     const { newId, now } = this.#options;
     const baseContact = {
@@ -472,37 +478,39 @@ class ContactPlanner {
     };
     this.#tracker.set({
       ...baseContact,
-      ...this.#takeWithoutAddress(unitId, person),
+      ...this.#takeNameOnlyContact(unitId, person),
       ...person,
       _id,
     });
     return undefined;
   }
 
-  #change(row: ImportRow, old: ContactDoc, person: RowPerson): void {
+  #change(row: ImportRow, oldContact: ContactDoc, person: RowPerson): void {
     const { isSamePerson } = this.#options;
-    // A blank cell normally keeps the stored phone number. After a sale the number is cleared instead, because it is
-    // the seller's.
-    const details = chooseContactDetails(old, person, isSamePerson);
-    const changes = diffFields<ContactDoc>(old, {
+    // A blank cell normally keeps the stored phone number. If the row replaces a unit's seller with the buyer, the
+    // number is cleared instead, because it is the seller's.
+    const details = chooseContactDetails(oldContact, person, isSamePerson);
+    const changes = diffFields<ContactDoc>(oldContact, {
       ...(details && { phone: details.phone }),
       ...person,
     });
-    if (isSamePerson === undefined && mayBeNewPerson(old, person))
+    if (isSamePerson === undefined && mayBeNewPerson(oldContact, person))
       this.warnings.push({
         path: formatCellPath(row, "name"),
-        ...buildSaleWarning(old.name ?? "", person.name ?? ""),
+        ...buildSaleWarning(oldContact.name ?? "", person.name ?? ""),
       });
-    if (isSamePerson === false && mayBeNewPerson(old, person))
-      this.warnings.push(...warnAboutSellerDetails(row, person, old));
-    this.#tracker.set(changes ? applyContactChanges(old, changes, this.#options) : old);
+    if (isSamePerson === false && mayBeNewPerson(oldContact, person))
+      this.warnings.push(...warnAboutSellerDetails(row, person, oldContact));
+    this.#tracker.set(
+      changes ? applyContactChanges(oldContact, changes, this.#options) : oldContact,
+    );
   }
 
   /**
    * Removes and returns the contact that has the person's name but no e-mail address, so that the contact with the
    * address can replace it.
    */
-  #takeWithoutAddress(
+  #takeNameOnlyContact(
     unitId: string,
     { email, name }: RowPerson,
   ): ContactDoc | undefined {

@@ -133,7 +133,7 @@ export function readPerson(
   }: { required: readonly Column[]; readPhone: PhoneParser; now: Date },
 ): { person: RowPerson; faults: FieldError[] } {
   const person: Record<string, string> = {};
-  const faults: FieldError[] = [];
+  const errors: FieldError[] = [];
   for (const [name, read] of Object.entries(buildCellReaders(readPhone, now))) {
     const column = name as keyof ReturnType<typeof buildCellReaders>;
     const text = getCellText(row, column);
@@ -141,14 +141,14 @@ export function readPerson(
     if (!fault && text === "" && !required.includes(column)) continue;
     const parsed = fault ? { fault } : read(text);
     if ("fault" in parsed)
-      faults.push({ path: formatCellPath(row, column), ...parsed.fault });
+      errors.push({ path: formatCellPath(row, column), ...parsed.fault });
     else if ("value" in parsed) person[column] = parsed.value;
   }
   const { from, to } = person;
   if (from && to && to < from)
-    faults.push({
+    errors.push({
       path: formatCellPath(row, "to"),
       ...createFinding("END_BEFORE_START", "is before the first day"),
     });
-  return { person: person as RowPerson, faults };
+  return { person: person as RowPerson, faults: errors };
 }

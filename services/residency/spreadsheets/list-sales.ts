@@ -39,9 +39,9 @@ export function groupOwners(
 }
 
 /**
- * Returns true if a row with an owner changes the contact of a tenant, who has then bought the unit, or overwrites a
- * seller with the buyer.
- * @param before the contact that the row changes
+ * Returns true if an imported owner's row changes an existing contact into a new owner. Either the contact was a
+ * tenant, who has bought the unit, or the row overwrites the seller with the buyer.
+ * @param before the contact as it was before the row
  */
 export const isNewOwner = (
   before: ContactDoc | undefined,

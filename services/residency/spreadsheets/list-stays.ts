@@ -22,17 +22,21 @@ export interface StayPlan {
 export class StayPlanner {
   readonly #byUnit: Map<string, JoinedResident[]>;
   readonly #today: string;
-  readonly #leftOut: LeftOut[];
+  readonly #skippedItems: LeftOut[];
   readonly #plans = new Map<string, StayPlan>();
 
   /**
    * Creates a planner for the given residents.
    * @param today the current date in the building's time zone
    */
-  constructor(residents: readonly JoinedResident[], today: string, leftOut: LeftOut[]) {
+  constructor(
+    residents: readonly JoinedResident[],
+    today: string,
+    skippedItems: LeftOut[],
+  ) {
     this.#byUnit = Map.groupBy(residents, ({ unitId }) => unitId);
     this.#today = today;
-    this.#leftOut = leftOut;
+    this.#skippedItems = skippedItems;
   }
 
   /**
@@ -50,7 +54,7 @@ export class StayPlanner {
     if (!resident) return undefined;
     const { _id: residencyId } = resident;
     const reportSkipped = (column: keyof StayPlan["changes"], reason: string) =>
-      this.#leftOut.push(
+      this.#skippedItems.push(
         toLeftOut(
           formatCellPath(row, column),
           createFinding(
@@ -63,21 +67,22 @@ export class StayPlanner {
     for (const column of ["relation", "from", "to"] as const) {
       const value = person[column];
       if (!value || value === { ...resident, ...changes }[column]) continue;
-      // Skips a value that the contact already had, because the residency has been changed since. For example,
-      // importing an old file again must not undo the notice that a resident has given.
+      // The row repeats the contact's stored value, and the residency has a different value, so the residency was
+      // edited later. That edit is kept. For example, importing an old file again must not undo a resident's new
+      // move-out date.
       if (value === previousContact?.[column])
         reportSkipped(column, "because the list said the same before");
       else Object.assign(changes, { [column]: value });
     }
-    const obstacle = this.#findObstacle({ ...resident, ...changes });
+    const refusalReason = this.#findRefusalReason({ ...resident, ...changes });
     for (const column of ["from", "to"] as const)
-      if (obstacle && changes[column]) {
-        reportSkipped(column, obstacle);
+      if (refusalReason && changes[column]) {
+        reportSkipped(column, refusalReason);
         delete changes[column];
       }
     if (
       Object.keys(changes).length > 0 &&
-      !this.#findObstacle({ ...resident, ...changes })
+      !this.#findRefusalReason({ ...resident, ...changes })
     )
       this.#plans.set(residencyId, { residencyId, changes });
     return resident;
@@ -89,7 +94,7 @@ export class StayPlanner {
    * Returns why the import can't set these dates, or undefined if it can. An import must not take away a resident's
    * access.
    */
-  #findObstacle({ status, from, to }: JoinedResident): string | undefined {
+  #findRefusalReason({ status, from, to }: JoinedResident): string | undefined {
     if (to && (to < this.#today || (from && to < from)))
       return "because that would end it";
     return status === "verified" && from && from > this.#today

@@ -45,8 +45,9 @@ const hasOnlyOneCell = ({ values, faults }: Line): boolean =>
   Object.keys(values).length === 1 && !faults;
 
 /**
- * Returns the subheadings: lines that have only the name of a section, with units below them. If any such name has
- * further cells, such as a resident, these names are real units, and the file has no subheadings.
+ * Finds the spreadsheet's subheadings: lines that contain only a section's name, such as `Haus A`, and have units below
+ * them. If any line with a section's name also has other cells, such as a resident, the file uses these names for
+ * units, and the result is empty.
  */
 function findSubheadings<L extends Line>(lines: readonly L[]): Set<L> {
   const sectionLines = new Set(
@@ -61,12 +62,12 @@ function findSubheadings<L extends Line>(lines: readonly L[]): Set<L> {
 }
 
 /**
- * Returns the lines without the subheadings, and reports each subheading in `leftOut`. A unit name that appears under
+ * Returns the lines without the subheadings, and adds each subheading to `skippedItems`. A unit name that appears under
  * two subheadings gets an error, because the two units would otherwise be merged.
  */
 export function removeSubheadings<L extends Line>(
   lines: readonly L[],
-  leftOut: LeftOut[],
+  skippedItems: LeftOut[],
 ): L[] {
   const subheadings = findSubheadings(lines);
   const sectionByUnit = new Map<string, number>();
@@ -78,7 +79,7 @@ export function removeSubheadings<L extends Line>(
         "LINE_IS_SUBHEADING",
         "is a subheading; if it is a unit, fill another of its cells",
       );
-      leftOut.push(toLeftOut(`line ${line.line}`, reason));
+      skippedItems.push(toLeftOut(`line ${line.line}`, reason));
       return [];
     }
     if (subheadings.size === 0 || line.values.unit === undefined) return line;

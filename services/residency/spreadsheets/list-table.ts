@@ -36,10 +36,12 @@ const TENANT_WORDS = "tenant, tenant's, of tenant, Mieter, des Mieters, орен
  * Combines each heading with each role in both orders, such as `E-Mail Mieter` and `Mieter E-Mail` (the tenant's e-mail
  * address).
  */
-const combineHeadings = (toPaddedKey: string, roles: string): string =>
-  toPaddedKey
+const combineHeadings = (headings: string, roles: string): string =>
+  headings
     .split(",")
-    .flatMap((word) => roles.split(",").flatMap((role) => [word + role, role + word]))
+    .flatMap((heading) =>
+      roles.split(",").flatMap((role) => [heading + role, role + heading]),
+    )
     .join();
 
 const IMPORT_COLUMNS = {
@@ -166,9 +168,11 @@ export async function readList(
     readTable(file, { columns: IMPORT_COLUMNS, required, now }, readOptions);
   const firstPass = await read(options);
   const columns = options.columns ? undefined : mapColumnsByPosition(firstPass.report);
-  const { rows, report, leftOut } = columns
-    ? await read({ ...options, columns })
-    : firstPass;
+  const {
+    rows,
+    report,
+    leftOut: skippedItems,
+  } = columns ? await read({ ...options, columns }) : firstPass;
   for (const {
     column,
     heading,
@@ -177,7 +181,7 @@ export async function readList(
     samples = [],
   } of report.columns.toReversed())
     if (!readAs && code !== "COLUMN_IGNORED" && samples.length > 0)
-      leftOut.unshift(
+      skippedItems.unshift(
         toLeftOut(
           `column ${column}`,
           createFinding("COLUMN_LEFT_OUT", `is not imported: ${heading}`, { heading }),
@@ -189,12 +193,12 @@ export async function readList(
     else if (values.area && SQUARE_FEET.test(area?.heading ?? ""))
       values.area = (Number(values.area) * SQUARE_METRES_PER_FOOT).toFixed(2);
   const unitRows = removeSubheadings(
-    removeFooter(rows.map(normaliseWhitespace), leftOut),
-    leftOut,
+    removeFooter(rows.map(normaliseWhitespace), skippedItems),
+    skippedItems,
   );
   return {
-    rows: unitRows.flatMap((row) => toImportRows(row, leftOut)),
-    leftOut,
+    rows: unitRows.flatMap((row) => toImportRows(row, skippedItems)),
+    leftOut: skippedItems,
     table: report,
   };
 }
@@ -243,16 +247,16 @@ function normaliseWhitespace(
  * gives two rows.
  */
 function toImportRows(
-  { line, values, faults: cellFaults = {} }: Row<typeof IMPORT_COLUMNS>,
-  leftOut: LeftOut[],
+  { line, values, faults: cellErrors = {} }: Row<typeof IMPORT_COLUMNS>,
+  skippedItems: LeftOut[],
 ): ImportRow[] {
-  const place = `line ${line}`;
+  const rowPosition = `line ${line}`;
   const { firstName, lastName, ownerName, tenantName, name, ...rest } = values;
   const { ownerEmail, ownerPhone, tenantEmail, tenantPhone, ...row } = rest;
   const faults: ImportRow["faults"] = {};
-  for (const column of typedKeys(cellFaults))
+  for (const column of typedKeys(cellErrors))
     faults[(/(Name|Email|Phone)$/.exec(column)?.[0].toLowerCase() ?? column) as Column] =
-      cellFaults[column] as Finding;
+      cellErrors[column] as Finding;
   const people = mergeRoleColumns(row, [
     { name: buildFullName(firstName, name, lastName) },
     { name: ownerName, email: ownerEmail, phone: ownerPhone, relation: "owner" },
@@ -260,25 +264,30 @@ function toImportRows(
   ]).filter((person) => {
     const isVacant = VACANT.test(person.name ?? "");
     if (isVacant)
-      leftOut.push(
+      skippedItems.push(
         toLeftOut(
-          `${place}, column name`,
+          `${rowPosition}, column name`,
           createFinding("UNIT_VACANT", "says that nobody lives there"),
         ),
       );
     return (person.name || person.email || person.phone) && !isVacant;
   });
-  if (people.length < 2) return [{ place, row: { ...people[0], ...row }, faults }];
+  if (people.length < 2)
+    return [{ place: rowPosition, row: { ...people[0], ...row }, faults }];
   const personalColumn = (["email", "phone", "relation", "from", "to"] as const).find(
     (column) => column in row,
   );
   if (!personalColumn)
-    return people.map((person) => ({ place, row: { ...person, ...row }, faults }));
+    return people.map((person) => ({
+      place: rowPosition,
+      row: { ...person, ...row },
+      faults,
+    }));
   faults[personalColumn] = createFinding(
     "PERSON_AMBIGUOUS",
     "may be the owner's or the tenant's; use one row for each, or leave one out with columns=ignore:…",
   );
-  return [{ place, row, faults }];
+  return [{ place: rowPosition, row, faults }];
 }
 
 type Person = Partial<
@@ -286,8 +295,9 @@ type Person = Partial<
 >;
 
 /**
- * Gives the line's main person the e-mail address and phone number from the owner's or tenant's columns. This applies
- * only if the person has that relation, and those columns have no name of their own.
+ * A line can have a general name column, and e-mail and phone columns for the owner or tenant. This assigns the owner's
+ * details to the named person if that person is the owner, and likewise for the tenant. Details that come with their
+ * own name column remain a separate person.
  */
 function mergeRoleColumns(
   { relation = "tenant" }: { relation?: string },

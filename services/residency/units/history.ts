@@ -53,18 +53,19 @@ export function undoRetirement(unit: UnitDoc, now: Date): UnitDoc {
 }
 
 /**
- * Returns the unit's `useChanges` with a retirement (`value` is false) or a return to use (`value` is true) appended.
+ * Returns the unit's history (`useChanges`) with one more entry: a retirement if `isInUse` is false, or else a return
+ * to use.
  * @param from the day from which the change applies, if the manager has named one
  */
 export const appendUseChange = (
   unit: UnitDoc,
-  value: boolean,
+  isInUse: boolean,
   from: string | undefined,
   now: Date,
 ): Pick<UnitDoc, "useChanges"> => ({
   useChanges: [
     ...buildUseHistory(unit).changes.slice(1),
-    { at: now.toISOString(), from: from ?? null, value },
+    { at: now.toISOString(), from: from ?? null, value: isInUse },
   ],
 });
 
@@ -86,20 +87,21 @@ export const getShareHistory = ({
  */
 export function changeShare(
   unit: UnitDoc,
-  value: number | null | undefined,
+  newShare: number | null | undefined,
   from: string | undefined,
   now: Date,
 ): Pick<UnitDoc, "share" | "shareHistory"> {
-  if (value === undefined || (!from && value === (unit.share ?? null))) return {};
+  if (newShare === undefined || (!from && newShare === (unit.share ?? null))) return {};
   const history = getShareHistory(unit);
   const isRecorded = history.changes.some(
-    (change) => change.from === from && change.value === value,
+    (change) => change.from === from && change.value === newShare,
   );
-  if (isRecorded || (history.changes.length === 0 && history.first === value)) return {};
+  if (isRecorded || (history.changes.length === 0 && history.first === newShare))
+    return {};
   const shareHistory = withChange(history, {
     at: now.toISOString(),
     from: from ?? null,
-    value,
+    value: newShare,
   });
   return { share: getLatestValue(shareHistory), shareHistory };
 }

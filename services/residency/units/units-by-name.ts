@@ -12,8 +12,8 @@ const toNumberKey = (key: string): string =>
 export class UnitsByName {
   readonly #byKey = new Map<string, UnitDoc[]>();
   /**
-   * The units by their name as a spreadsheet program may have altered it: without leading zeros, and without a trailing
-   * `.0`.
+   * The units, keyed by their name without leading zeros and without a trailing `.0`. Spreadsheet programs alter
+   * numeric names in this way, such as `007` to `7`.
    */
   readonly #byNumberKey = new Map<string, UnitDoc[]>();
   readonly #retiredByKey: Map<string, UnitDoc[]>;
@@ -47,10 +47,10 @@ export class UnitsByName {
   find(name: string): UnitDoc | Finding {
     const key = unitKey(name);
     const sameKeyUnits = this.#byKey.get(key) ?? [];
-    const tidyName = normalizeLine(name);
+    const normalizedName = normalizeLine(name);
     const exactMatches =
       sameKeyUnits.length > 1
-        ? sameKeyUnits.filter((unit) => unit.name === tidyName)
+        ? sameKeyUnits.filter((unit) => unit.name === normalizedName)
         : [];
     const [unit, secondMatch] = exactMatches.length === 1 ? exactMatches : sameKeyUnits;
     if (!unit) return this.#explainUnknown(key);

@@ -3,7 +3,7 @@ import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { createIdLoader } from "#shared/mongo/by-id";
 import { AUTO_CLOSE_DAYS } from "../model.ts";
-import { comments, filterWithDuplicates, tickets } from "../repository.ts";
+import { buildFilterWithDuplicates, comments, tickets } from "../repository.ts";
 
 /**
  * Returns a text with its author. Returns null if the author has deleted their account, so that the text is not copied
@@ -22,7 +22,7 @@ export const brief = implement("tickets.brief", async (context) => {
       ? null
       : await comments(db).findOne({
           _id: commentId,
-          ...(await filterWithDuplicates(db, id)),
+          ...(await buildFilterWithDuplicates(db, id)),
           visibility: "public",
         });
   const { title, priority, unitId, status, stepAt } = ticket;

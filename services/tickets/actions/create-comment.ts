@@ -4,7 +4,7 @@ import { toReportedDanger } from "#shared/danger/kinds";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers } from "../danger.ts";
-import { announceComment, copyToDuplicates } from "../merging/comments.ts";
+import { copyToDuplicates, publishPublicComment } from "../merging/comments.ts";
 import {
   type CommentDoc,
   canWorkOn,
@@ -42,7 +42,7 @@ export const createComment = implement("tickets.createComment", async (context) 
     await comments(tx).insertOne(doc);
     const isByStaff = isStaffOf(actor, after.buildingId);
     if (visibility === "public") {
-      await announceComment(tx, after, doc, actor);
+      await publishPublicComment(tx, after, doc, actor);
       if (isByStaff || actor.userId !== after.reporterId)
         await copyToDuplicates(tx, doc, actor.userId);
     }

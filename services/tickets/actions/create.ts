@@ -93,8 +93,8 @@ export const create = implement("tickets.create", async (context) => {
     await setFirstTimers(tx, ticket);
     return viewTicket(ticket, names);
   };
-  // The transactions are grouped by building, because all new tickets of a building increment the same counter and
-  // would conflict.
+  // All new tickets of a building increment the same ticket counter, so concurrent transactions would conflict. With
+  // `group`, the transactions for one building run one after the other on this node.
   return store.inTransaction(insert, { group: buildingId });
 });
 

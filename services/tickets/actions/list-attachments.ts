@@ -4,11 +4,11 @@ import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { findPage } from "#shared/mongo/find-page";
 import { attachments, FILE_LINK_PATH, viewAttachment } from "../attachments.ts";
-import { filterAttachments } from "../repository.ts";
+import { buildAttachmentsFilter } from "../repository.ts";
 
 export const listAttachments = implement("tickets.listAttachments", async (context) => {
   const { params, actor, store, now } = context;
-  const filter = await filterAttachments(store.db, params.id, actor);
+  const filter = await buildAttachmentsFilter(store.db, params.id, actor);
   const page = await findPage(attachments(store.db), filter, params, identity);
   const names = await loadNames(context, {
     people: page.items.map(({ uploaderId }) => uploaderId),

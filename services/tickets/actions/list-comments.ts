@@ -3,7 +3,7 @@ import { isStaffOf } from "#shared/actor";
 import { loadNames } from "#shared/directory/names";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { comments, filterReadable, loadVisibleTicket } from "../repository.ts";
+import { buildReadableFilter, comments, loadVisibleTicket } from "../repository.ts";
 import { viewComment } from "../views.ts";
 
 /** Lists a ticket's comments. For callers who are not staff, the database query itself excludes internal comments. */
@@ -19,7 +19,7 @@ export const listComments = implement("tickets.listComments", async (context) =>
   const $or = [{ ticketId: id }, { copyOf: { $exists: false } }];
   const page = await findPage(
     comments(store.db),
-    { ...(await filterReadable(store.db, ticket, actor)), ...visibilityFilter, $or },
+    { ...(await buildReadableFilter(store.db, ticket, actor)), ...visibilityFilter, $or },
     params,
     identity,
   );

@@ -1,13 +1,13 @@
 import { implement } from "#shared/domain/implement";
 import { createFileLinker, loadFileSecret } from "#shared/files/links";
 import { attachments, FILE_LINK_PATH } from "../attachments.ts";
-import { filterWithDuplicates } from "../repository.ts";
+import { buildFilterWithDuplicates } from "../repository.ts";
 
 export const listPhotos = implement(
   "tickets.listPhotos",
   async ({ params, store: { db }, now }) => {
     const files = await attachments(db)
-      .find(await filterWithDuplicates(db, params.id))
+      .find(await buildFilterWithDuplicates(db, params.id))
       .sort({ _id: 1 })
       .toArray();
     const links = createFileLinker(FILE_LINK_PATH, await loadFileSecret(db), now);

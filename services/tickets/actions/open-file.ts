@@ -7,12 +7,12 @@ import { attachments } from "../attachments.ts";
 
 export const openFile = implement("tickets.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, thumbnail: small } = readFileToken(
+  const { id, thumbnail: isThumbnail } = readFileToken(
     await loadFileSecret(store.db),
     params.token,
     now,
   );
   const file = await attachments(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, id, file, { thumbnail: small, shared: true });
+  return serveFile(context, id, file, { thumbnail: isThumbnail, shared: true });
 });

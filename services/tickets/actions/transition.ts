@@ -4,7 +4,7 @@ import { type Actor, isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { raiseAlarmIfNew, raiseDeclaredAlarm } from "../alarm.ts";
 import { detectDangers, hasOwnDanger } from "../danger.ts";
-import { announceComment } from "../merging/comments.ts";
+import { publishPublicComment } from "../merging/comments.ts";
 import {
   type CommentDoc,
   transition as decide,
@@ -49,8 +49,8 @@ export const transition = implement("tickets.transition", async (context) => {
 });
 
 /**
- * Stores the reason as a comment when a reporter tries to withdraw a ticket about a danger. The ticket stays open, so
- * that staff can read the reason and decide whether the danger is over.
+ * Used when a reporter tries to cancel a ticket that reports a danger, such as a gas leak. The ticket stays open, and
+ * the reporter's reason is stored as a comment, so that staff can decide whether the danger is over.
  */
 async function saveWithdrawalAsComment(
   tx: Tx<"tickets">,
@@ -70,6 +70,6 @@ async function saveWithdrawalAsComment(
     updatedAt: tx.now,
   };
   await comments(tx).insertOne(comment);
-  await announceComment(tx, ticket, comment, actor);
+  await publishPublicComment(tx, ticket, comment, actor);
   await updateAwaitsReply(tx, ticket, actor);
 }

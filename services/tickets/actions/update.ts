@@ -34,13 +34,14 @@ export const update = implement("tickets.update", async (context) => {
       const next = decide(ticket, changes, actor, tx.now);
       if (isEmergency === false)
         return { ...next, deniedDangers: detectDangers(next).map(toReportedDanger) };
-      // The author's "nobody is in danger" (`deniedDangers`) ends when the text changes. It is kept if staff edit the
-      // text, so that correcting a typo does not cause an alarm.
+      // `deniedDangers` records the author's statement that nobody is in danger. The statement applies only to the text
+      // it was made for, so a change of the text clears it. Edits by staff keep it, so that correcting a typo does not
+      // cause an alarm.
       const isSameText =
         next.title === ticket.title && next.description === ticket.description;
-      const keepsDenial =
+      const keepsNoDangerStatement =
         !isEmergency && (isSameText || isStaffOf(actor, ticket.buildingId));
-      return keepsDenial ? next : { ...next, deniedDangers: null };
+      return keepsNoDangerStatement ? next : { ...next, deniedDangers: null };
     };
     const { before, after } = await changeTicket(tx, { id, actor, ifMatch }, change);
     await setTimers(tx, after);
@@ -71,8 +72,8 @@ export const update = implement("tickets.update", async (context) => {
       isEmergency === false
     )
       return viewTicket(after, names);
-    const hasDenialEnded = before.deniedDangers && !after.deniedDangers;
-    const knownKinds = hasDenialEnded
+    const isNoDangerStatementCleared = before.deniedDangers && !after.deniedDangers;
+    const knownKinds = isNoDangerStatementCleared
       ? []
       : detectDangers(before).map(({ kind }) => kind);
     const newDangers = detectDangers(after).filter(
@@ -83,8 +84,8 @@ export const update = implement("tickets.update", async (context) => {
 });
 
 /**
- * Gives the ticket's urgent duplicates its new, lower priority. By lowering the main ticket, staff have also judged the
- * dangers that the duplicates report.
+ * Lowers the priority of the main ticket's urgent duplicates to the main ticket's new priority. The duplicates report
+ * the same problem, so the staff's decision that it is not urgent applies to them too.
  */
 async function lowerDuplicatePriorities(
   tx: Tx<"tickets">,

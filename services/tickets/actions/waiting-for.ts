@@ -5,18 +5,18 @@ import { FINAL_STATUSES } from "../states.ts";
 import { listStandIns, teams } from "../teams/team.ts";
 
 /**
- * Describes who waits for the work on a ticket. A reporter who has moved out is left out, because they must not learn
- * who visits the flat.
+ * Returns a ticket's number and title, and the people to notify of a repair visit: its reporter and the responsible
+ * staff. A reporter who has moved out is left out, because they must not learn who visits the flat.
  */
 const viewWaitingTicket = (
   { _id, number, title, reporterId, reporterLeft }: TicketDoc,
-  caretakerIds: string[],
+  responsibleStaffIds: string[],
 ) => ({
   id: _id,
   number,
   title,
   reporterId: reporterLeft ? null : reporterId,
-  caretakerIds,
+  caretakerIds: responsibleStaffIds,
 });
 
 export const waitingFor = implement(
@@ -28,13 +28,14 @@ export const waitingFor = implement(
     const { teamId, assigneeId } = ticket;
     const team = teamId ? await teams(db).findOne({ _id: teamId }) : null;
     const standInIds = listStandIns(team?.members ?? [], assigneeId, now) ?? [];
-    const caretakerIds = assigneeId === null ? standInIds : [assigneeId, ...standInIds];
+    const responsibleStaffIds =
+      assigneeId === null ? standInIds : [assigneeId, ...standInIds];
     const duplicates = await tickets(db)
       .find({ "mergedInto.id": id, ...notFinal })
       .toArray();
     return {
       tickets: [
-        viewWaitingTicket(ticket, caretakerIds),
+        viewWaitingTicket(ticket, responsibleStaffIds),
         ...duplicates.map((duplicate) => viewWaitingTicket(duplicate, [])),
       ],
     };

@@ -13,8 +13,8 @@ const listIds = ({ id, duplicates = [] }: ListedTicket): string[] => [
 ];
 
 /**
- * Adds a `coverUrl` to each ticket. The cover is the ticket's first photo, or else the first photo of one of its listed
- * duplicates. One query loads the photos of all tickets.
+ * Returns the tickets with a `coverUrl`, the link to a preview picture. It shows the ticket's first photo, or else the
+ * first photo of one of its duplicates. One query loads the photos of all tickets.
  */
 export async function addCovers<T extends ListedTicket>(
   context: NameContext & { now: Date },

@@ -16,7 +16,10 @@ export interface DeskFields {
   rank: number;
   /** The deadline for the solution. */
   dueAt: Date;
-  /** True while the deadline for the solution is counting down. Only then is the ticket overdue after `dueAt`. */
+  /**
+   * True while the time allowed for the solution is counting down. It is false while the ticket is deferred or done,
+   * and such a ticket is not overdue even after `dueAt`.
+   */
   runs: boolean;
   /** True if the deadline for the first response or for the solution was missed. */
   breached: boolean;

@@ -40,8 +40,8 @@ function matchEndTime({ endedFrom, endedTo }: DeskFilter): Filter<TicketDoc>[] {
 }
 
 /**
- * Matches the tickets that are open or in progress, are urgent, and report a danger. Both danger fields are checked,
- * because tickets from earlier releases have `dangers` but no `toldDanger`.
+ * Matches the tickets that are open or in progress, are urgent, and report a danger. The danger is normally in
+ * `toldDanger` (the one named in alerts), but tickets from earlier releases have only the list `dangers`.
  */
 const OPEN_DANGER: Filter<TicketDoc> = {
   status: { $in: ACTIVE_STATUSES },

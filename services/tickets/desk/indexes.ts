@@ -65,7 +65,7 @@ export const getUnfinishedIndexName = (order: SortOrder): string =>
  * Returns the name of the partial index for tickets that await a reply. There are few such tickets, so one index for
  * each sort order serves all buildings.
  */
-export const getAwaitingIndexName = (order: SortOrder): string =>
+export const getAwaitsReplyIndexName = (order: SortOrder): string =>
   `desk_${order}_awaiting`;
 export const WORDS_INDEX = "desk_words";
 /**
@@ -89,7 +89,7 @@ export const deskIndexes: IndexDescription[] = [
   })),
   ...typedKeys(SORT_FIELDS).map((order) => ({
     key: { awaitsReply: 1, ...buildIndexKey(order, false), buildingId: 1 },
-    name: getAwaitingIndexName(order),
+    name: getAwaitsReplyIndexName(order),
     partialFilterExpression: { awaitsReply: true },
   })),
   { key: { "desk.words": 1, buildingId: 1 }, name: WORDS_INDEX },

@@ -11,7 +11,7 @@ import { tickets } from "../repository.ts";
 import { PRIORITIES } from "./desk.ts";
 import {
   CONTRACTOR_INDEX,
-  getAwaitingIndexName,
+  getAwaitsReplyIndexName,
   getDeskIndexName,
   getUnfinishedIndexName,
   REPORTER_INDEX,
@@ -116,7 +116,7 @@ export function hintOf(
   if (scope.by === "reporter") return { hint: REPORTER_INDEX };
   if (scope.by === "contractor") return { hint: CONTRACTOR_INDEX };
   if (usesWordIndex) return { hint: WORDS_INDEX };
-  if (scope.isAwaiting) return { hint: getAwaitingIndexName(order) };
+  if (scope.isAwaiting) return { hint: getAwaitsReplyIndexName(order) };
   if (scope.isUnfinished) return { hint: getUnfinishedIndexName(order) };
   return { hint: getDeskIndexName(order, scope.by === "building") };
 }
@@ -128,8 +128,9 @@ const MIN_SORT_VALUES = {
   priority: 0,
 } as const;
 /**
- * Combines the scope and the filters into one MongoDB filter. For the scope of all tickets, it adds an always-true
- * condition on the sort field. MongoDB filters within an index only if the query uses the index's first field.
+ * Combines the scope (the tickets that the caller may see) and the filters into one MongoDB filter. MongoDB filters
+ * within an index only if the query has a condition on the index's first field. A query across all buildings therefore
+ * gets an always-true condition on the sort field, which comes first in its index.
  */
 export const whereOf = (
   scope: Scope,

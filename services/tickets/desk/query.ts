@@ -6,8 +6,9 @@ import { buildOwnScopes, buildScopes, type Scope } from "./scope.ts";
 import { parseSearchWords } from "./words.ts";
 
 /**
- * Narrows the scope to a smaller index if the filters allow that, so that years of closed tickets are not read. For
- * example, only unfinished tickets can be overdue or have an active danger.
+ * Returns the scope (the tickets to search) restricted to a smaller, partial index if the request's filters allow that.
+ * For example, only unfinished tickets can be overdue, so a query for overdue tickets need not read years of closed
+ * ones.
  */
 function narrowScope(
   scope: Scope,
@@ -22,8 +23,10 @@ function narrowScope(
 }
 
 /**
- * Returns the parts of a ticket query: the scopes that the actor may see, the filter conditions, and the search words.
- * @throws NotFoundError if `buildingId` is not one of the actor's buildings. With `own`, the building is not checked.
+ * Returns the parts of a ticket query: the scopes (filters for the tickets that the actor may see), the conditions from
+ * the request's filters, and the search words.
+ * @throws NotFoundError if `buildingId` is not one of the actor's buildings. This is not checked if the actor asks only
+ * for their `own` tickets.
  */
 export const buildDeskQuery = (
   actor: Actor,

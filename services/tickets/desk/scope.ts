@@ -19,8 +19,8 @@ import { NOT_FOR_CALLER, type TicketDoc } from "../model.ts";
 export interface Scope {
   filter: Filter<TicketDoc>;
   /**
-   * Says what the filter selects by, and so which index to use: buildings, nothing (`all`), the reporter, or the
-   * contractor.
+   * What the filter selects tickets by, which decides the index to use. `all` means that it selects the tickets of all
+   * buildings.
    */
   by: "building" | "all" | "reporter" | "contractor";
   /** Set if the filter excludes closed and cancelled tickets, so that a smaller index can be used. */
@@ -36,8 +36,8 @@ export interface Scope {
 const NOT_MERGED = { "desk.merged": false };
 
 /**
- * Returns the scopes of the tickets that the actor may see as staff, as a reporter or as a contractor. No ticket is in
- * two scopes.
+ * Returns the filters ("scopes") for the tickets that the actor may see, one for each of their roles: staff, reporter
+ * and contractor. No ticket matches two of them.
  * @throws NotFoundError if `buildingId` is given, and the actor is neither staff nor a resident there
  */
 export function buildScopes(actor: Actor, buildingId: string | undefined): Scope[] {

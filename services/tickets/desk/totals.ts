@@ -10,7 +10,7 @@ import { hintOf, whereOf } from "./page.ts";
 import type { Scope } from "./scope.ts";
 import { type parseSearchWords, planWordSearch } from "./words.ts";
 
-interface Group {
+interface TicketGroup {
   _id: {
     status: string;
     rank: number;
@@ -55,7 +55,10 @@ export async function computeTotals(
       const wordSearch = await planWordSearch(db, scope, words);
       const pipeline = buildPipeline(scope, [...filter, ...wordSearch.filter], now);
       return tickets(db)
-        .aggregate<Group>(pipeline, hintOf(scope, "created", wordSearch.usesWordIndex))
+        .aggregate<TicketGroup>(
+          pipeline,
+          hintOf(scope, "created", wordSearch.usesWordIndex),
+        )
         .toArray();
     }),
   );
@@ -76,10 +79,10 @@ export async function countTickets(db: Db, query: CountQuery): Promise<number> {
   return counts.reduce((sum, count) => sum + count, 0);
 }
 
-export function summariseGroups(groups: readonly Group[]) {
-  const sumCounts = (selectedGroups: readonly Group[]): number =>
+export function summariseGroups(groups: readonly TicketGroup[]) {
+  const sumCounts = (selectedGroups: readonly TicketGroup[]): number =>
     selectedGroups.reduce((total, { count }) => total + count, 0);
-  const countBy = (getName: (group: Group) => string): Record<string, number> => {
+  const countBy = (getName: (group: TicketGroup) => string): Record<string, number> => {
     const names = [...new Set(groups.map(getName))];
     return Object.fromEntries(
       names.map((name) => [

@@ -31,8 +31,9 @@ const matchWithoutIndex = (patterns: PrefixPatterns): Filter<TicketDoc> => ({
 });
 
 /**
- * A word counts as common if at least this many tickets contain it. Fewer tickets can be sorted quickly in memory. For
- * a common word, a short scan in sort order is enough to fill a page.
+ * A search word counts as common if at least this many tickets contain it. A rarer word is looked up in the word index,
+ * and its few tickets are sorted in memory. For a common word, it is faster to scan the tickets in sort order until the
+ * page is full.
  */
 const COMMON_WORD_THRESHOLD = 500;
 

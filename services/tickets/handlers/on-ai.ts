@@ -7,20 +7,20 @@ import { LONG_LINGER } from "#shared/flow/lingering";
 import type { TicketDoc } from "../model.ts";
 import { tickets } from "../repository.ts";
 
-interface Hint<H extends "flagged" | "summary"> {
+interface AiResult<H extends "flagged" | "summary"> {
   subject: { type: string; id: string };
   revision: number;
   value: TicketDoc[H];
 }
 
-async function storeHints<H extends "flagged" | "summary">(
+async function storeAiResults<H extends "flagged" | "summary">(
   tx: Tx<"tickets">,
   name: H,
-  hints: Hint<H>[],
+  results: AiResult<H>[],
 ): Promise<void> {
   const revisionField = `hintRevisions.${name}`;
   const { later } = tickets(tx);
-  for (const { subject, revision, value } of hints) {
+  for (const { subject, revision, value } of results) {
     if (subject.type !== "ticket") continue;
     const notOutdatedFilter: object = {
       $or: [
@@ -37,7 +37,7 @@ export const onAi = {
   "ai.moderation_result": {
     ...LONG_LINGER,
     handleAll: (deliveries) =>
-      storeHints(
+      storeAiResults(
         deliveries[0].tx,
         "flagged",
         deliveries.map(({ event: { payload } }) => ({
@@ -50,7 +50,7 @@ export const onAi = {
   "ai.summary_ready": {
     ...LONG_LINGER,
     handleAll: (deliveries) =>
-      storeHints(
+      storeAiResults(
         deliveries[0].tx,
         "summary",
         deliveries.map(({ event: { payload } }) => ({

@@ -26,8 +26,9 @@ export interface EscalationTimer {
 }
 
 /**
- * Builds one timer job for each escalation level. One millisecond is added to the delay, so that a level which is
- * reached exactly at closing time fires at the next opening.
+ * Builds one timer job for each escalation level, due the level's number of service hours after the missed deadline.
+ * One millisecond is added, so that a timer that would be due exactly at closing time fires at the next opening
+ * instead.
  */
 export const buildEscalationJobs = (
   { _id: ticketId, sla, calendar }: TicketDoc,

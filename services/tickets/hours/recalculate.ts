@@ -38,11 +38,11 @@ interface BatchPosition {
 
 export const buildRecalculationJob = (
   buildingId: string,
-  after = "",
+  afterTicketId = "",
 ): NewJob<BatchPosition> => ({
   kind: JOB_KIND,
-  key: `${buildingId}/${after}`,
-  data: { buildingId, after },
+  key: `${buildingId}/${afterTicketId}`,
+  data: { buildingId, after: afterTicketId },
 });
 
 /**
@@ -94,12 +94,12 @@ export function applyServiceLevel(
 
 async function recalculateBatch(
   tx: Tx<"tickets">,
-  { buildingId, after }: BatchPosition,
+  { buildingId, after: afterTicketId }: BatchPosition,
   serviceLevel: ServiceLevel,
 ): Promise<void> {
   const filter = {
     buildingId,
-    _id: { $gt: after },
+    _id: { $gt: afterTicketId },
     status: { $nin: [...FINAL_STATUSES] },
   };
   const batch = await tickets(tx)

@@ -34,8 +34,8 @@ export const loadServiceSettings = async (
   buildDefaultSettings(buildingId);
 
 /**
- * A ticket's calendar contains the holidays and special days of this many days ahead. A ticket that stays open longer
- * gets later days with the next recalculation.
+ * How many days ahead a ticket's copy of the calendar lists holidays and special days. If the ticket stays open longer,
+ * later days are added only when its deadlines are next recalculated.
  */
 const CALENDAR_DAYS_AHEAD = 400;
 const toIsoDate = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 10);
@@ -96,12 +96,14 @@ export async function buildCalendar(
   now: Date,
 ): Promise<Calendar> {
   const days = await listSpecialDays(settings, now);
-  const special = Object.fromEntries(days.map(({ date, hours }) => [date, hours]));
+  const hoursBySpecialDay = Object.fromEntries(
+    days.map(({ date, hours }) => [date, hours]),
+  );
   return {
     timeZone: building.timeZone,
     hours: building.businessHours,
     ...(settings.week && { week: settings.week }),
-    ...(days.length > 0 && { special }),
+    ...(days.length > 0 && { special: hoursBySpecialDay }),
   };
 }
 

@@ -34,8 +34,8 @@ interface CallerContext {
 }
 
 /**
- * Returns the alternative filters for incidents that affect a resident. An incident does so if it covers the whole
- * building, or covers the resident's unit and was not resolved before the resident moved in.
+ * Returns the `$or` conditions for the incidents that affect a resident. These are incidents of the whole building, and
+ * incidents of one of the resident's units unless they were resolved before the resident moved in.
  */
 const buildAffectsHomeFilters = (homes: readonly Home[]): Filter<IncidentDoc>[] => [
   { unitIds: { $size: 0 } },

@@ -44,18 +44,21 @@ export async function copyToDuplicates(
  * Publishes the event for a public comment. If the ticket is a duplicate, the event names the main ticket's current
  * assignee and team, because they do the work.
  */
-export async function announceComment(
+export async function publishPublicComment(
   tx: Tx<"tickets">,
   ticket: TicketDoc,
   comment: CommentDoc,
   actor: Actor,
 ): Promise<void> {
-  const main =
+  const mainTicket =
     ticket.mergedInto && (await tickets(tx).findOne({ _id: ticket.mergedInto.id }));
-  const ticketWithAssignee = main
-    ? { ...ticket, assigneeId: main.assigneeId, teamId: main.teamId ?? null }
+  const ticketWithAssignee = mainTicket
+    ? { ...ticket, assigneeId: mainTicket.assigneeId, teamId: mainTicket.teamId ?? null }
     : ticket;
   const isByStaff = isStaffOf(actor, ticket.buildingId);
   const watcherIds = isByStaff ? undefined : await findStandIns(tx, ticketWithAssignee);
-  publishComment(tx, ticketWithAssignee, comment, actor.userId, { watcherIds, main });
+  publishComment(tx, ticketWithAssignee, comment, actor.userId, {
+    watcherIds,
+    main: mainTicket,
+  });
 }

@@ -28,9 +28,11 @@ export const MAX_DUPLICATES = 50;
  * @throws TicketFinalError if it is closed or cancelled
  * @throws MergedAlreadyError if it is itself a duplicate
  */
-export function checkMainTicket(main: TicketDoc): void {
-  if (FINAL_STATUSES.includes(main.status)) throw new TicketFinalError(main.status);
-  if (main.mergedInto) throw new MergedAlreadyError(main.number, main.mergedInto.number);
+export function checkMainTicket(mainTicket: TicketDoc): void {
+  if (FINAL_STATUSES.includes(mainTicket.status))
+    throw new TicketFinalError(mainTicket.status);
+  if (mainTicket.mergedInto)
+    throw new MergedAlreadyError(mainTicket.number, mainTicket.mergedInto.number);
 }
 
 const PRIORITIES_BY_URGENCY: readonly Priority[] = ["urgent", "high", "normal", "low"];
@@ -40,43 +42,43 @@ const getUrgencyRank = ({ priority }: TicketDoc): number =>
 const isActive = ({ status }: TicketDoc): boolean => ACTIVE_STATUSES.includes(status);
 
 /**
- * Returns the running deadline clock that is due first among the main ticket and its duplicates. If the main ticket's
- * clock is stopped, that clock is returned unchanged.
+ * Returns the deadline that the merged ticket gets: the earliest running one among the main ticket and its duplicates.
+ * If the main ticket's own deadline is paused or already met, it is returned unchanged.
  */
 function chooseEarliestClock(
   name: ClockName,
-  main: TicketDoc,
+  mainTicket: TicketDoc,
   duplicatesToMerge: readonly TicketDoc[],
 ): SlaClock {
-  if (main.sla[name].leftMs !== null) return main.sla[name];
+  if (mainTicket.sla[name].leftMs !== null) return mainTicket.sla[name];
   return duplicatesToMerge
     .map(({ sla }) => sla[name])
     .filter(({ leftMs }) => leftMs === null)
     .reduce(
       (earliest, clock) => (clock.dueAt < earliest.dueAt ? clock : earliest),
-      main.sla[name],
+      mainTicket.sla[name],
     );
 }
 
 function mergeDangers(
-  main: TicketDoc,
+  mainTicket: TicketDoc,
   mergedTickets: readonly TicketDoc[],
 ): Partial<TicketDoc> {
   const activeDangers = mergedTickets.map(findActiveDanger);
-  const toldDanger = [...DANGERS, "other" as const].find((kind) =>
+  const mostSeriousDanger = [...DANGERS, "other" as const].find((kind) =>
     activeDangers.includes(kind),
   );
-  if (!toldDanger) return {};
+  if (!mostSeriousDanger) return {};
   const reports = mergedTickets.filter(
-    (ticket) => findActiveDanger(ticket) === toldDanger,
+    (ticket) => findActiveDanger(ticket) === mostSeriousDanger,
   );
   return {
-    toldDanger,
+    toldDanger: mostSeriousDanger,
     dangers: [...new Set(mergedTickets.flatMap(({ dangers = [] }) => dangers))],
     dangerAt: new Date(
       Math.min(...reports.map((ticket) => getDangerReportTime(ticket).getTime())),
     ),
-    isDangerInherited: !hasOwnDanger(main),
+    isDangerInherited: !hasOwnDanger(mainTicket),
   };
 }
 
@@ -88,7 +90,7 @@ function mergeDangers(
  * - an assignee and an upcoming visit, if the main ticket has none
  */
 export function absorbDuplicates(
-  main: TicketDoc,
+  mainTicket: TicketDoc,
   duplicates: readonly TicketDoc[],
   now: Date,
 ): TicketDoc {
@@ -97,12 +99,12 @@ export function absorbDuplicates(
     .toSorted((a, b) => getUrgencyRank(a) - getUrgencyRank(b));
   const isMoreUrgent = (ticket: TicketDoc): boolean =>
     isActive(ticket) &&
-    (getUrgencyRank(ticket) < getUrgencyRank(main) ||
+    (getUrgencyRank(ticket) < getUrgencyRank(mainTicket) ||
       findActiveDanger(ticket) !== undefined);
   const baseTicket =
-    !isActive(main) && duplicatesToMerge.some(isMoreUrgent)
-      ? applyAutomaticChange(main, { to: "open" }, now)
-      : main;
+    !isActive(mainTicket) && duplicatesToMerge.some(isMoreUrgent)
+      ? applyAutomaticChange(mainTicket, { to: "open" }, now)
+      : mainTicket;
   const mergedTickets = [
     baseTicket,
     ...(baseTicket.status === "resolved" ? [] : duplicatesToMerge),
@@ -111,7 +113,7 @@ export function absorbDuplicates(
     mergedTickets.find(({ assigneeId }) => assigneeId !== null) ?? baseTicket;
   const merged: TicketDoc = {
     ...baseTicket,
-    ...mergeDangers(main, mergedTickets),
+    ...mergeDangers(mainTicket, mergedTickets),
     priority:
       PRIORITIES_BY_URGENCY[Math.min(...mergedTickets.map(getUrgencyRank))] ??
       baseTicket.priority,
@@ -130,7 +132,7 @@ export function absorbDuplicates(
       ),
       solution: chooseEarliestClock("solution", baseTicket, duplicatesToMerge),
     },
-    version: main.version + 1,
+    version: mainTicket.version + 1,
     updatedAt: now,
   };
   return assignedTicket === baseTicket ? merged : recordFirstResponse(merged, now);
@@ -143,25 +145,25 @@ export function absorbDuplicates(
  */
 export function markAsDuplicate(
   duplicate: TicketDoc,
-  main: TicketDoc,
+  mainTicket: TicketDoc,
   now: Date,
 ): TicketDoc {
-  if (duplicate._id === main._id) throw new MergeIntoItselfError();
-  if (duplicate.buildingId !== main.buildingId)
+  if (duplicate._id === mainTicket._id) throw new MergeIntoItselfError();
+  if (duplicate.buildingId !== mainTicket.buildingId)
     throw new DuplicateElsewhereError(duplicate.number);
   if (FINAL_STATUSES.includes(duplicate.status))
     throw new TicketFinalError(duplicate.status);
   const { sla, calendar } = duplicate;
-  const { assigneeId, status, resolution, deferUntil } = main;
+  const { assigneeId, status, resolution, deferUntil } = mainTicket;
   return revise(duplicate, now, {
     assigneeId,
-    teamId: main.teamId ?? null,
+    teamId: mainTicket.teamId ?? null,
     status,
     resolution,
     deferUntil,
-    visitAt: main.visitAt ?? null,
-    mergedInto: { id: main._id, number: main.number },
-    reason: fillReason(REASONS.merged, main.number),
+    visitAt: mainTicket.visitAt ?? null,
+    mergedInto: { id: mainTicket._id, number: mainTicket.number },
+    reason: fillReason(REASONS.merged, mainTicket.number),
     sla: {
       first_response: pauseClock(sla.first_response, calendar, now),
       solution: pauseClock(sla.solution, calendar, now),

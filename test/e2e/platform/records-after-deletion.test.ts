@@ -8,7 +8,7 @@ import { MINUTE_MS } from "#backbone/basics";
 import { buildOfferLines, buildWorkSlot } from "#harness/market";
 import type { Body, Person } from "#harness/product";
 import { markBuildingOrders } from "../../../services/marketplace/mark-building-orders.ts";
-import { scheduleEarlierJobsCheck } from "../../../services/tickets/earlier-jobs.ts";
+import { scheduleJobStateBackfill } from "../../../services/tickets/earlier-jobs.ts";
 import { newStaff, openHouse } from "../../support/fixtures/product.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
@@ -372,7 +372,7 @@ describe("orders placed for a building", () => {
       .collection("tickets")
       .updateMany({}, { $unset: { "work.isOpen": 1 } });
     for (const _ of [1, 2]) await markBuildingOrders(db("marketplace"), broker.logger);
-    await scheduleEarlierJobsCheck(broker.backbone);
+    await scheduleJobStateBackfill(broker.backbone);
     await rest.settled();
 
     const sides = [open, done, `/quotes/${asked.id}`, own].map(

@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import { DAY_MS, later, newId } from "#backbone/basics";
 import { PNG } from "#harness/product";
 import schema from "../../../services/tickets/tickets.service.ts";
-import { upgradeReplyMarks } from "../../../services/tickets/upgrade-reply-marks.ts";
+import { backfillAwaitsReply } from "../../../services/tickets/upgrade-reply-marks.ts";
 import { newActor, newResident } from "../../support/services/actors.ts";
 import { setUpService } from "../../support/services/service.ts";
 
@@ -99,7 +99,7 @@ describe("the awaitsReply flag", () => {
       { $set: { awaitsReply: true } },
     ]) {
       await stored.updateMany({ buildingId }, outdated);
-      await upgradeReplyMarks(tickets.db, { info() {} });
+      await backfillAwaitsReply(tickets.db, { info() {} });
       await check();
     }
   }

@@ -2,7 +2,7 @@
  * Tests importing a resident list with decimal shares, shared e-mail addresses, and people who already have an account.
  */
 import { describe, expect, it } from "@jest/globals";
-import { newClaim } from "../../../services/residency/model.ts";
+import { buildJoinRequest } from "../../../services/residency/model.ts";
 import type { JoinedResident } from "../../../services/residency/spreadsheets/list-stays.ts";
 import {
   contact,
@@ -89,7 +89,7 @@ describe("two people with one e-mail address", () => {
 describe("a row for a resident who has an account", () => {
   const email = "ann@example.com";
   const ann: JoinedResident = {
-    ...newClaim("r", "ann", { _id: "u", buildingId: "house" }, "tenant", now),
+    ...buildJoinRequest("r", "ann", { _id: "u", buildingId: "house" }, "tenant", now),
     status: "verified",
     to: "2026-06-30",
     account: { displayName: "Ann", email },

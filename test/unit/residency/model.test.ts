@@ -3,19 +3,19 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { normalizeTypedCode } from "#shared/formats/typed-code";
 import {
-  buildLiveKey,
+  buildActiveResidencyKey,
+  buildJoinRequest,
   changeStatus,
   checkCode,
   encodeCode,
   hashCode,
   listNextStatuses,
-  newClaim,
   type ResidencyStatus,
 } from "../../../services/residency/model.ts";
 
 const now = new Date("2026-03-01T10:00:00Z");
 const claim = (status: ResidencyStatus = "pending") => ({
-  ...newClaim("id", "user", { _id: "unit", buildingId: "house" }, "tenant", now),
+  ...buildJoinRequest("id", "user", { _id: "unit", buildingId: "house" }, "tenant", now),
   status,
 });
 const ALL_STATUSES = [
@@ -51,14 +51,14 @@ describe("residency state machine", () => {
 
   it("a residency holds its unique user-and-unit key until it is ended, revoked or rejected", () => {
     const by = { actorId: "manager" };
-    expect(claim().live).toBe(buildLiveKey("user", "unit"));
+    expect(claim().live).toBe(buildActiveResidencyKey("user", "unit"));
     const verified = changeStatus(claim(), "verified", { ...by, method: "code" }, now);
     expect(verified).toMatchObject({
-      live: buildLiveKey("user", "unit"),
+      live: buildActiveResidencyKey("user", "unit"),
       method: "code",
     });
     expect(changeStatus(claim(), "upcoming", by, now)).toMatchObject({
-      live: buildLiveKey("user", "unit"),
+      live: buildActiveResidencyKey("user", "unit"),
     });
     for (const to of ["ended", "revoked"] as const)
       expect(changeStatus(verified, to, by, now)).not.toHaveProperty("live");

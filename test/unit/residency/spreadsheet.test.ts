@@ -2,7 +2,7 @@
 
 import { describe, expect, it } from "@jest/globals";
 import { sheetOf } from "#shared/text/spreadsheet";
-import { newClaim } from "../../../services/residency/model.ts";
+import { buildJoinRequest } from "../../../services/residency/model.ts";
 import { buildExportRows } from "../../../services/residency/spreadsheets/export-rows.ts";
 import { COLUMNS } from "../../../services/residency/spreadsheets/list-rows.ts";
 import { readList } from "../../../services/residency/spreadsheets/list-table.ts";
@@ -119,7 +119,13 @@ describe("exporting a resident list", () => {
   it("lists each resident and contact once, and includes empty units", () => {
     const joined = { status: "verified", relation: "owner", from: "2026-01-01" } as const;
     const residents = ["ann", "cleo"].map((userId) => ({
-      ...newClaim(userId, userId, { _id: "u2", buildingId: "house" }, "tenant", now),
+      ...buildJoinRequest(
+        userId,
+        userId,
+        { _id: "u2", buildingId: "house" },
+        "tenant",
+        now,
+      ),
       ...joined,
     }));
     const accounts = new Map([

@@ -24,8 +24,8 @@ export const listFailed = implement(
 );
 
 /**
- * Queues a failed message again. The new job checks whether the recipient still wants the message, and retries it for
- * up to another day.
+ * Schedules a new delivery job for a message that has failed permanently. That job checks whether the recipient still
+ * wants the message, and retries it for up to another day.
  */
 export const retryFailed = implement(
   "notifications.retryFailed",

@@ -8,12 +8,12 @@ import { people, userPreferences } from "../../repository.ts";
 export const restoreAddress = implement(
   "notifications.restoreAddress",
   async ({ params, actor, ifMatch, store }) => {
-    const deadAddressPath = `dead.${params.channel}`;
+    const disabledAddressPath = `dead.${params.channel}`;
     const { deviceCount } = await loadReachability(store.db, actor.userId);
     return store.inTransaction(async (tx) => {
       const person = await people(tx).findOneAndUpdate(
-        { _id: actor.userId, [deadAddressPath]: { $exists: true } },
-        { $unset: { [deadAddressPath]: 1 as const } },
+        { _id: actor.userId, [disabledAddressPath]: { $exists: true } },
+        { $unset: { [disabledAddressPath]: 1 as const } },
       );
       if (!person) throw new AddressNotDeadError();
       const doc = await userPreferences(tx).findOne({ _id: actor.userId });

@@ -29,16 +29,17 @@ export const createPushSubscription = implement(
     return store.inTransaction(async (tx) => {
       await tx.lock(`${SUBSCRIPTIONS}/${userId}`);
       const collection = pushSubscriptions(tx);
-      const existing = await collection.findOne({ endpoint });
-      if (existing && existing.userId !== userId)
-        await collection.deleteOne({ _id: existing._id });
-      const ownExisting = existing?.userId === userId ? existing : undefined;
+      const existingSubscription = await collection.findOne({ endpoint });
+      if (existingSubscription && existingSubscription.userId !== userId)
+        await collection.deleteOne({ _id: existingSubscription._id });
+      const ownSubscription =
+        existingSubscription?.userId === userId ? existingSubscription : undefined;
       const doc: SubscriptionDoc = {
-        _id: ownExisting?._id ?? newId(),
+        _id: ownSubscription?._id ?? newId(),
         userId,
         endpoint,
         keys,
-        createdAt: ownExisting?.createdAt ?? tx.now,
+        createdAt: ownSubscription?.createdAt ?? tx.now,
       };
       const { _id, ...fields } = doc;
       await collection.updateOne({ _id }, { $set: fields }, { upsert: true });

@@ -30,7 +30,8 @@ export interface MailDetails {
     link: string;
   };
   /**
-   * The overdue debts that a reminder of all the payer's debts lists. It is null if everything has been paid meanwhile.
+   * The payer's overdue debts, for a reminder e-mail that lists them all. It is null if everything has been paid
+   * meanwhile.
    */
   arrears?: ResultOf<"billing.reminderNotice">["notice"];
   /** The booking that an invoice or payment is for. */

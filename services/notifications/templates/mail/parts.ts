@@ -42,7 +42,8 @@ const toNameValues = (name: string | null) => ({
   name: name ?? "",
   hasName: Boolean(name),
 });
-const groupByFour = (code: string): string => code.replace(/(.{4})(?=.)/g, "$1 ");
+const formatInGroupsOfFour = (code: string): string =>
+  code.replace(/(.{4})(?=.)/g, "$1 ");
 const formatQuote = (text: OptionalText): OptionalText =>
   text && `> ${text.replaceAll("\n", "\n> ")}`;
 
@@ -81,8 +82,10 @@ const buildBankFacts = ({ invoice }: MailContext): Facts | undefined =>
   invoice?.iban
     ? {
         payee: invoice.payee,
-        iban: groupByFour(invoice.iban),
-        reference: invoice.reference ? groupByFour(invoice.reference) : invoice.number,
+        iban: formatInGroupsOfFour(invoice.iban),
+        reference: invoice.reference
+          ? formatInGroupsOfFour(invoice.reference)
+          : invoice.number,
       }
     : undefined;
 
@@ -260,8 +263,8 @@ export const MAIL_PARTS_BY_TEMPLATE: {
     const overdue = { amount: arrears.total, currency };
     const { title, body } = write("account_overdue", { ...variables, overdue });
     const debtLines = debts.map(({ kind, number, text, dueOn, rest: amount }) => {
-      const what = [number ?? debtKinds[kind], text].filter(Boolean).join(", ");
-      return `* ${sentences.dueDebt({ what, date: formatDate(dueOn, "UTC"), sum: formatMoney({ amount, currency }) })}`;
+      const debtLabel = [number ?? debtKinds[kind], text].filter(Boolean).join(", ");
+      return `* ${sentences.dueDebt({ what: debtLabel, date: formatDate(dueOn, "UTC"), sum: formatMoney({ amount, currency }) })}`;
     });
     const isCreditorReference = /^RF\d\d\w+$/.test(reference);
     return {
@@ -271,8 +274,8 @@ export const MAIL_PARTS_BY_TEMPLATE: {
         amount: formatMoney(overdue),
         ...(iban && {
           payee,
-          iban: groupByFour(iban),
-          reference: isCreditorReference ? groupByFour(reference) : reference,
+          iban: formatInGroupsOfFour(iban),
+          reference: isCreditorReference ? formatInGroupsOfFour(reference) : reference,
         }),
       },
       paragraphs: [iban && sentences.transferNow],

@@ -18,8 +18,8 @@ const drawSheetInWorker = inWorker<typeof drawSheet>(
  */
 export const createCodeSheet = implement(
   "residency.createCodeSheet",
-  async ({ deps: { home }, params, actor, store, now, sendFile }) => {
-    const { id, unitIds, language = "en", ...rules } = params;
+  async ({ deps: { home: appUrl }, params, actor, store, now, sendFile }) => {
+    const { id, unitIds, language = "en", ...codeOptions } = params;
     const building = await findManagedBuilding(store.db, id, actor);
     const unitFilter = {
       buildingId: building._id,
@@ -33,12 +33,12 @@ export const createCodeSheet = implement(
       .toArray();
     if (unitDocs.length === 0 || (unitIds && unitDocs.length < new Set(unitIds).size))
       throw new NotFoundError("The unit");
-    const omitted = await units(store.db).countDocuments(unitFilter, {
+    const omittedCount = await units(store.db).countDocuments(unitFilter, {
       skip: MAX_SHEET_PAGES,
     });
     const newCodes = unitDocs.map((unit) => ({
       unit,
-      ...generateCode(unit._id, rules, actor.userId, now),
+      ...generateCode(unit._id, codeOptions, actor.userId, now),
     }));
     const pages = newCodes.map(({ unit, code, doc }) => ({
       unitName: unit.name,
@@ -51,7 +51,7 @@ export const createCodeSheet = implement(
       address,
       timeZone,
       language,
-      home,
+      home: appUrl,
       pages,
     });
     await store.inTransaction(async (tx) => {
@@ -63,7 +63,7 @@ export const createCodeSheet = implement(
       name: `${buildingName}.pdf`,
       type: "application/pdf",
       bytes: file.length,
-      omitted,
+      omitted: omittedCount,
     });
     return Readable.from([file]) as never;
   },

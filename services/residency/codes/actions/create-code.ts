@@ -6,9 +6,9 @@ import { generateCode } from "../codes.ts";
 export const createCode = implement(
   "residency.createCode",
   async ({ params, actor, store, now }) => {
-    const { id, ...rules } = params;
+    const { id, ...codeOptions } = params;
     const unit = await findActiveUnit(store.db, id, actor);
-    const { code, doc } = generateCode(unit._id, rules, actor.userId, now);
+    const { code, doc } = generateCode(unit._id, codeOptions, actor.userId, now);
     return store.inTransaction(async (tx) => {
       await codes(tx).insertOne(doc);
       publishCodeCreated(tx, doc, unit.buildingId, actor.userId);

@@ -2,9 +2,9 @@ import { implement } from "#shared/domain/implement";
 import { loadResidencyView } from "../../buildings/place-names.ts";
 import { contacts } from "../../repository.ts";
 import {
-  admitByContact,
+  approveByContact,
   findLastRemovalTime,
-  prepareClaim,
+  prepareJoinRequest,
 } from "../../residencies/claims.ts";
 import { loadUnit } from "../../residencies/decide.ts";
 import { isUnexpired } from "../invitations.ts";
@@ -32,14 +32,21 @@ export const acceptInvitation = implement(
       )
         return { residency: null };
       const unit = await loadUnit(tx, contact.unitId);
-      const claim = { userId, unit, relation: contact.relation ?? undefined };
-      const { old, requested } = await prepareClaim(tx, claim);
-      const hasJoined = old !== null && old.status !== "pending";
+      const joinRequest = { userId, unit, relation: contact.relation ?? undefined };
+      const { old: existingResidency, requested: requestedResidency } =
+        await prepareJoinRequest(tx, joinRequest);
+      const hasJoined =
+        existingResidency !== null && existingResidency.status !== "pending";
       // A user who has already joined keeps their residency as it is. A former resident can't reuse the invitation,
       // because moving out deletes the contact together with its invitation.
       const residency = hasJoined
-        ? old
-        : await admitByContact(tx, { ...claim, old, requested, contact });
+        ? existingResidency
+        : await approveByContact(tx, {
+            ...joinRequest,
+            old: existingResidency,
+            requested: requestedResidency,
+            contact,
+          });
       return { residency: await loadResidencyView(tx, residency) };
     }),
 );

@@ -37,7 +37,7 @@ export const createContact = implement(
     const { userId: actorId } = actor;
     return store.inTransaction(async (tx) => {
       await lockActiveUnit(tx, unit._id);
-      const entry: ContactDoc = {
+      const newContact: ContactDoc = {
         _id: contactKey({ unitId: unit._id, email, name }),
         id: newId(),
         buildingId: unit.buildingId,
@@ -51,10 +51,10 @@ export const createContact = implement(
         vouchedBy: actorId,
         createdAt: tx.now,
       };
-      const { continues } = params;
-      const contact = continues
-        ? await continueLostPayer(tx, continues, entry)
-        : await mergeWithRestoredContact(tx, entry);
+      const { continues: continuedResidencyId } = params;
+      const contact = continuedResidencyId
+        ? await continueLostPayer(tx, continuedResidencyId, newContact)
+        : await mergeWithRestoredContact(tx, newContact);
       await contacts(tx).insertOne(contact).catch(rethrowDuplicateContact);
       publishContactListUpdated(tx, unit.buildingId, actorId, { added: 1 });
       if (email !== null) await tx.schedule(buildOfferJob(unit.buildingId, tx.now));

@@ -13,7 +13,8 @@ export const forgetAddress = implement(
     store.inTransaction(async (tx) => {
       if (account) await eraseDeletedUser(tx, account.userId, { ...account, email });
       await eraseAddress(tx, email);
-      // Also blanks the responses that are stored for idempotent retries, if they contain the address.
+      // Responses are stored so that retried requests get the same result. This erases the stored responses that
+      // contain the address.
       await blankAnswersWith(tx, newId(), [email]);
       return {};
     }),

@@ -14,7 +14,7 @@ const MAX_INVITATIONS_PER_CALL = 1_000;
 export const inviteAll = implement(
   "residency.inviteAll",
   async ({ params, actor, store }) => {
-    const { id, again = false, locale = null } = params;
+    const { id, again: includeInvited = false, locale = null } = params;
     const { timeZone } = await findManagedBuilding(store.db, id, actor);
     return store.inTransaction(async (tx) => {
       const collection = contacts(tx);
@@ -25,7 +25,9 @@ export const inviteAll = implement(
       const invitableFilter = {
         ...buildNotJoinedFilter(id, toLocalDay(tx.now, timeZone)),
         email: { $ne: null },
-        ...(again ? { $or: [neverInvited, invitedLongEnoughAgo] } : neverInvited),
+        ...(includeInvited
+          ? { $or: [neverInvited, invitedLongEnoughAgo] }
+          : neverInvited),
       };
       const batch = await collection
         .find(invitableFilter, { sort: { _id: 1 }, limit: MAX_INVITATIONS_PER_CALL })

@@ -11,10 +11,13 @@ export const inviteContact = implement(
     store.inTransaction(async (tx) => {
       const contact = await findManagedContact(contacts(tx), params.id, actor);
       if (contact.email === null) throw new AddressMissingError();
-      const invited = await invite(tx, contact, {
+      const invitedContact = await invite(tx, contact, {
         actorId: actor.userId,
         locale: params.locale ?? null,
       });
-      return viewContact(invited, (await loadPlaceNames(tx, [invited]))(invited));
+      return viewContact(
+        invitedContact,
+        (await loadPlaceNames(tx, [invitedContact]))(invitedContact),
+      );
     }),
 );

@@ -35,7 +35,7 @@ export const listLogins = implement(
   async ({ params: { buildingId }, store: { db }, call }) => {
     const [unitDocs, residents, contactDocs] = await Promise.all([
       units(db).find({ buildingId }).toArray(),
-      // Skips claims that were never verified, which have no verification `method`.
+      // Skips requests to join that were never approved. Only approved residencies have a verification `method`.
       residencies(db)
         .find({ buildingId, method: { $ne: null } })
         .toArray(),

@@ -24,24 +24,29 @@ import {
 import { buildOfferJob } from "../offers.ts";
 
 /**
- * Checks whether the changes replace the contact with another person, as happens when a unit is sold.
- * @returns a warning if the changes are treated as a sale although the request does not say so
- * @throws SuccessorUnclearError if `isSamePerson` is false, but the changes can't mean another person
+ * Checks whether the changes replace the contact's person with another, as happens when a unit is sold. Another name
+ * with a later first day is treated as such a sale.
+ * @returns a warning if the changes are treated as a sale although the request has not confirmed that
+ * @throws SuccessorUnclearError if `isSamePerson` is false, but the changes don't have the form of a sale
  */
 function checkChangeOfPerson(
-  old: ContactDoc,
+  oldContact: ContactDoc,
   changes: Partial<ContactFields>,
   isSamePerson: boolean | undefined,
 ): Finding | undefined {
   const name = changes.name ?? "";
-  if (mayBeNewPerson(old, changes))
+  if (mayBeNewPerson(oldContact, changes))
     return isSamePerson === undefined
-      ? buildSaleWarning(old.name ?? "", name)
+      ? buildSaleWarning(oldContact.name ?? "", name)
       : undefined;
-  const predecessor = old.predecessors?.at(-1);
-  // The request repeats a change that was already treated as a sale. Adding `isSamePerson: true` now does not undo that
-  // sale, so the caller gets the warning again.
-  if (predecessor && name === old.name && changes.from === predecessor.replacedFrom)
+  const predecessor = oldContact.predecessors?.at(-1);
+  // The contact already has this name and first day, because an earlier request replaced the seller with the buyer.
+  // Resending it with `isSamePerson: true` does not undo the replacement, so the caller gets the warning again.
+  if (
+    predecessor &&
+    name === oldContact.name &&
+    changes.from === predecessor.replacedFrom
+  )
     return isSamePerson ? buildSaleWarning(predecessor.name, name) : undefined;
   if (isSamePerson === false) throw new SuccessorUnclearError();
   return undefined;
@@ -57,36 +62,48 @@ export const updateContact = implement(
       id,
       actor,
     );
-    // Checks only the order of the two days. The last day may be in the past, because a move-out is often reported
-    // late.
+    // Checks only that the last day in the unit is not before the first. The last day may be in the past, because a
+    // move-out is often reported late.
     if ("from" in changes || "to" in changes)
       checkDayOrder(toStay({ ...storedContact, ...changes }));
     return store.inTransaction(async (tx) => {
       const collection = contacts(tx);
-      const old = await findManagedContact(collection, id, actor);
-      const fields = { ...chooseContactDetails(old, changes, isSamePerson), ...changes };
-      const next = applyContactChanges(old, fields, { now: tx.now, newId, isSamePerson });
-      const warning = checkChangeOfPerson(old, changes, isSamePerson);
-      if (next.email === null && !next.name) throw new ContactEmptyError();
-      // Keeps the `_id` unless the key changes, because a stored `_id` may have a suffix that separates two people with
-      // the same name.
-      if (contactKey(next) !== contactKey(old)) next._id = contactKey(next);
-      const hasNewAddress = next.email !== old.email;
-      // A new address invalidates the invitation that was sent to the old one. It also resets `createdAt`, so that a
-      // person whom a manager removed earlier can join again with this contact.
+      const oldContact = await findManagedContact(collection, id, actor);
+      const fields = {
+        ...chooseContactDetails(oldContact, changes, isSamePerson),
+        ...changes,
+      };
+      const updatedContact = applyContactChanges(oldContact, fields, {
+        now: tx.now,
+        newId,
+        isSamePerson,
+      });
+      const warning = checkChangeOfPerson(oldContact, changes, isSamePerson);
+      if (updatedContact.email === null && !updatedContact.name)
+        throw new ContactEmptyError();
+      // The `_id` is derived from the e-mail address or name. It is recomputed only if that key changes, because a
+      // stored `_id` may have a suffix that separates two people with the same name.
+      if (contactKey(updatedContact) !== contactKey(oldContact))
+        updatedContact._id = contactKey(updatedContact);
+      const hasNewAddress = updatedContact.email !== oldContact.email;
+      // A new e-mail address invalidates the invitation that was sent to the old one. It also resets `createdAt`,
+      // because a person whom a manager has removed can rejoin only through a contact created after the removal.
       if (hasNewAddress) {
-        delete next.invitation;
-        next.listedAt ??= old.createdAt;
-        next.createdAt = tx.now;
-        next.vouchedBy = actor.userId;
+        delete updatedContact.invitation;
+        updatedContact.listedAt ??= oldContact.createdAt;
+        updatedContact.createdAt = tx.now;
+        updatedContact.vouchedBy = actor.userId;
       }
-      await collection.deleteOne({ _id: old._id });
-      await collection.insertOne(next).catch(rethrowDuplicateContact);
+      await collection.deleteOne({ _id: oldContact._id });
+      await collection.insertOne(updatedContact).catch(rethrowDuplicateContact);
       publishContactListUpdated(tx, buildingId, actor.userId, { changed: 1 });
-      if (hasNewAddress && next.email !== null)
+      if (hasNewAddress && updatedContact.email !== null)
         await tx.schedule(buildOfferJob(buildingId, tx.now));
       return {
-        ...viewContact(next, (await loadPlaceNames(tx, [next]))(next)),
+        ...viewContact(
+          updatedContact,
+          (await loadPlaceNames(tx, [updatedContact]))(updatedContact),
+        ),
         ...(warning && { warnings: [{ path: "/name", ...warning }] }),
       };
     });

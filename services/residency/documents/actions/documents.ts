@@ -121,7 +121,7 @@ export const createDocument = implement(
       audience = "residents",
       description = null,
       name,
-      tell = true,
+      tell: shouldNotify = true,
     } = params;
     await findManagedBuilding(store.db, buildingId, actor);
     const links = await loadFileLinks(store.db, now);
@@ -144,7 +144,7 @@ export const createDocument = implement(
         ...versionFields,
       };
       await collection.insertOne(document);
-      publishDocument(tx, document, null, tell);
+      publishDocument(tx, document, null, shouldNotify);
       return viewDocument(document, links);
     });
   },
@@ -152,7 +152,7 @@ export const createDocument = implement(
 
 export const reviseDocument = implement("residency.reviseDocument", async (context) => {
   const { params, actor, store, now, upload, ifMatch } = context;
-  const { id, name, tell = true } = params;
+  const { id, name, tell: shouldNotify = true } = params;
   const { buildingId } = await findDocument(store.db, id, actor);
   await findManagedBuilding(store.db, buildingId, actor);
   const links = await loadFileLinks(store.db, now);
@@ -167,7 +167,7 @@ export const reviseDocument = implement("residency.reviseDocument", async (conte
       tx.now,
     );
     await saveDocument(tx, after);
-    publishDocument(tx, after, before, tell);
+    publishDocument(tx, after, before, shouldNotify);
     return viewDocument(after, links);
   });
 });
@@ -248,12 +248,12 @@ export const listDocumentRevisions = implement(
 
 export const openFile = implement("residency.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, thumbnail: small } = readFileToken(
+  const { id, thumbnail: isThumbnail } = readFileToken(
     await loadFileSecret(store.db),
     params.token,
     now,
   );
   const file = await revisions(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, id, file, { thumbnail: small, shared: true });
+  return serveFile(context, id, file, { thumbnail: isThumbnail, shared: true });
 });

@@ -4,8 +4,8 @@ import { loadResidencyView } from "../../buildings/place-names.ts";
 import { toStay } from "../../contacts/contacts.ts";
 import { AlreadyClaimedError } from "../../errors.ts";
 import { findActiveUnit, residencies } from "../../repository.ts";
-import { admit } from "../admit.ts";
-import { prepareClaim } from "../claims.ts";
+import { approveAndSave } from "../admit.ts";
+import { prepareJoinRequest } from "../claims.ts";
 
 /**
  * Lets a manager add a user to a unit directly. The user must already have, or have had, a residency or a request to
@@ -21,9 +21,12 @@ export const addResident = implement(
       const anyResidency = await residencies(tx).findOne({ userId, buildingId });
       if (!anyResidency)
         throw new NotFoundError("A person with this userId in the building");
-      const { old, requested } = await prepareClaim(tx, { userId, unit, relation });
-      if (old?.isRestored && old.relation === relation) return loadResidencyView(tx, old);
-      if (old && old.status !== "pending") throw new AlreadyClaimedError();
+      const { old: existingResidency, requested: requestedResidency } =
+        await prepareJoinRequest(tx, { userId, unit, relation });
+      if (existingResidency?.isRestored && existingResidency.relation === relation)
+        return loadResidencyView(tx, existingResidency);
+      if (existingResidency && existingResidency.status !== "pending")
+        throw new AlreadyClaimedError();
       const decision = {
         method: "review",
         actorId: actor.userId,
@@ -32,7 +35,12 @@ export const addResident = implement(
       } as const;
       return loadResidencyView(
         tx,
-        await admit(tx, { unit, old, requested, ...decision }),
+        await approveAndSave(tx, {
+          unit,
+          old: existingResidency,
+          requested: requestedResidency,
+          ...decision,
+        }),
       );
     });
   },

@@ -2,7 +2,7 @@ import { implement } from "#shared/domain/implement";
 import { withGuessLimit } from "../../codes/guess-limit.ts";
 import { findUnit, findUnitByCode } from "../../repository.ts";
 import { findUnitByName } from "../../units/find-named-unit.ts";
-import { claimByCode, claimByContactList } from "../claims.ts";
+import { joinByCode, joinByContactList } from "../claims.ts";
 
 export const claim = implement(
   "residency.claim",
@@ -15,7 +15,7 @@ export const claim = implement(
           ? findUnitByCode(store.db, code)
           : findUnit(store.db, unitId));
         return store.inTransaction((tx) =>
-          claimByCode(tx, { userId, unit, relation, code }),
+          joinByCode(tx, { userId, unit, relation, code }),
         );
       });
     const unit = await (unitId !== undefined
@@ -23,7 +23,7 @@ export const claim = implement(
       : findUnitByName(store.db, buildingId, unitName));
     const { email } = await call("iam.userExists", { userId });
     return store.inTransaction((tx) =>
-      claimByContactList(tx, { userId, unit, relation, email }),
+      joinByContactList(tx, { userId, unit, relation, email }),
     );
   },
 );

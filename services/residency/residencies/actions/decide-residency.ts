@@ -14,8 +14,8 @@ export const revokeResidency = implement("residency.revokeResidency", (context) 
   closeResidency(context, { ...context.params, to: "revoked" }),
 );
 export const endResidency = implement("residency.endResidency", async (context) => {
-  const { id, on } = context.params;
-  return on === undefined
+  const { id, on: lastDay } = context.params;
+  return lastDay === undefined
     ? closeResidency(context, { id, to: "ended" })
-    : setLastDay(context, id, on);
+    : setLastDay(context, id, lastDay);
 });

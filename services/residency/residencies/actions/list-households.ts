@@ -40,7 +40,8 @@ export const listHouseholds = implement(
   async ({ params, actor, call, now, store: { db } }) => {
     const { id: buildingId, q, unitId, cursor, limit = DEFAULT_LIMIT } = params;
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
-    // An API key can't request balances here, because the scopes that allow this route don't cover financial data.
+    // API keys may not request the units' balances (`billing`), because a key's scope for this route doesn't include
+    // financial data.
     if (params.billing && isKey(actor))
       throw new ForbiddenError("An API key reads balances from the payer accounts.");
     const { timeZone } = await findBuilding(db, buildingId);
@@ -63,16 +64,20 @@ export const listHouseholds = implement(
       CURSOR_SCOPE,
     );
     const pageFilter = { unitId: { $in: items.map(({ _id }) => _id) } };
-    const [contactDocs, residents, totals, figures, lostPayers] = await Promise.all([
-      contacts(db).find(pageFilter).batchSize(CHUNK_SIZE).toArray(),
-      residencies(db)
-        .find({ ...pageFilter, status: JOINED_STATUS_FILTER })
-        .batchSize(CHUNK_SIZE)
-        .toArray(),
-      countTotals(db, buildingId, today),
-      params.billing ? loadFigures(call, buildingId, items, allUnits) : undefined,
-      findLostPayers(db, buildingId, timeZone, now),
-    ]);
+    const [contactDocs, residents, totals, billingByUnit, lostPayers] = await Promise.all(
+      [
+        contacts(db).find(pageFilter).batchSize(CHUNK_SIZE).toArray(),
+        residencies(db)
+          .find({ ...pageFilter, status: JOINED_STATUS_FILTER })
+          .batchSize(CHUNK_SIZE)
+          .toArray(),
+        countTotals(db, buildingId, today),
+        params.billing
+          ? loadBalancesAndAreas(call, buildingId, items, allUnits)
+          : undefined,
+        findLostPayers(db, buildingId, timeZone, now),
+      ],
+    );
     const accounts = await loadAccounts(
       call,
       residents.map(({ userId }) => userId),
@@ -97,7 +102,7 @@ export const listHouseholds = implement(
           firstDay,
           lastDay: findLastDay(otherFields),
           share: share ?? null,
-          ...figures?.get(_id),
+          ...billingByUnit?.get(_id),
           people: mergePeople(
             contactsByUnit.get(_id) ?? [],
             residentsByUnit.get(_id) ?? [],
@@ -119,18 +124,18 @@ export const listHouseholds = implement(
  * Asks the billing service for the balance and area of each unit on the page. Returns an empty map if that service is
  * unavailable or not installed, so that the people can still be listed.
  */
-async function loadFigures(
+async function loadBalancesAndAreas(
   call: Call,
   buildingId: string,
   pageUnits: readonly Unit[],
   allUnits: readonly Unit[],
 ): Promise<Map<string | undefined, { billing: UnitFigures }>> {
   const unitIds = pageUnits.map(({ _id }) => _id);
-  const inOrder = allUnits.map(({ _id }) => _id);
+  const sortedUnitIds = allUnits.map(({ _id }) => _id);
   const response = await createTolerantReader(call).get("billing.listUnitFigures", {
     buildingId,
     unitIds,
-    inOrder,
+    inOrder: sortedUnitIds,
   });
   return new Map(response?.units.map((billing, index) => [unitIds[index], { billing }]));
 }

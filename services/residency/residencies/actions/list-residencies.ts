@@ -2,7 +2,7 @@ import { NotFoundError } from "#backbone/basics";
 import { isKey, isManagerOf, staffBuildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import type { ResidencyDoc } from "../../model.ts";
-import { viewWithClaimants } from "../claimants.ts";
+import { viewWithUserDetails } from "../claimants.ts";
 
 export const listResidencies = implement(
   "residency.listResidencies",
@@ -22,7 +22,7 @@ export const listResidencies = implement(
     const page = await reads.page(filter, paging, (doc: ResidencyDoc) => doc);
     return {
       ...page,
-      items: await viewWithClaimants({ db: store.db, call, actor }, page.items),
+      items: await viewWithUserDetails({ db: store.db, call, actor }, page.items),
     };
   },
 );

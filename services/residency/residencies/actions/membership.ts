@@ -1,6 +1,10 @@
 import { DEFAULT_HOURS } from "#shared/business-time";
 import { implement } from "#shared/domain/implement";
-import { type BuildingDoc, buildLiveKey, type ResidencyDoc } from "../../model.ts";
+import {
+  type BuildingDoc,
+  buildActiveResidencyKey,
+  type ResidencyDoc,
+} from "../../model.ts";
 import { BUILDINGS, RESIDENCIES, units } from "../../repository.ts";
 
 interface LookupResult {
@@ -15,13 +19,13 @@ interface LookupResult {
 export const membership = implement("residency.membership", async ({ params, store }) => {
   const { userId, unitId } = params;
   const verifiedPipeline = [
-    { $match: { live: buildLiveKey(userId, unitId), status: "verified" } },
+    { $match: { live: buildActiveResidencyKey(userId, unitId), status: "verified" } },
   ];
   const [result] = await units(store.db)
     .aggregate<LookupResult>([
       { $match: { _id: unitId } },
-      // The empty `pipeline` keeps MongoDB from planning this lookup with its slot-based engine, which takes a third
-      // longer.
+      // The empty `pipeline` is an optimisation. Without it, MongoDB runs this `$lookup` in its slot-based query
+      // engine, which takes a third longer.
       {
         $lookup: {
           from: BUILDINGS,

@@ -8,9 +8,9 @@ import {
 } from "../../errors.ts";
 import { listNextStatuses, type ResidencyDoc, type UnitDoc } from "../../model.ts";
 import { copyContacts, loadTimeZone } from "../../repository.ts";
-import { admit } from "../admit.ts";
+import { approveAndSave } from "../admit.ts";
 import { changeStay, endWithLastDay } from "../change-stay.ts";
-import { prepareClaim } from "../claims.ts";
+import { prepareJoinRequest } from "../claims.ts";
 import { closeNow, loadForDecision, loadUnit } from "../decide.ts";
 import { hasBegun } from "../stay.ts";
 
@@ -22,35 +22,39 @@ export const moveResident = implement(
   "residency.moveResident",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { id, unitId, on = null } = params;
-      const old = await loadForDecision(tx, id, { actor, ifMatch }, "manager");
+      const { id, unitId, on: moveDay = null } = params;
+      const oldResidency = await loadForDecision(tx, id, { actor, ifMatch }, "manager");
       const unit = await loadUnit(tx, unitId);
-      checkCanMove(old, unit);
-      const { userId, relation } = old;
-      const targetClaim = await prepareClaim(tx, { userId, unit, relation });
-      if (targetClaim.old && targetClaim.old.status !== "pending")
+      checkCanMove(oldResidency, unit);
+      const { userId, relation } = oldResidency;
+      const joinRequest = await prepareJoinRequest(tx, { userId, unit, relation });
+      if (joinRequest.old && joinRequest.old.status !== "pending")
         throw new AlreadyClaimedError();
       const actorId = actor.userId;
       const isImmediate = hasBegun(
-        { from: on, to: null },
-        await loadTimeZone(tx, old),
+        { from: moveDay, to: null },
+        await loadTimeZone(tx, oldResidency),
         tx.now,
       );
-      const stay = { from: on, to: isImmediate ? (old.to ?? null) : null };
+      const stay = { from: moveDay, to: isImmediate ? (oldResidency.to ?? null) : null };
       const decision = { method: "review", actorId, relation, stay } as const;
-      const next = await admit(tx, { unit, ...targetClaim, ...decision });
-      await copyContacts(tx, old, next);
-      if (on === null) await closeNow(tx, old, "ended", { actorId });
-      else if (isImmediate) await endWithLastDay(tx, old, on, actorId);
-      else await changeStay(tx, old, { to: on }, actorId);
-      return loadResidencyView(tx, next);
+      const newResidency = await approveAndSave(tx, {
+        unit,
+        ...joinRequest,
+        ...decision,
+      });
+      await copyContacts(tx, oldResidency, newResidency);
+      if (moveDay === null) await closeNow(tx, oldResidency, "ended", { actorId });
+      else if (isImmediate) await endWithLastDay(tx, oldResidency, moveDay, actorId);
+      else await changeStay(tx, oldResidency, { to: moveDay }, actorId);
+      return loadResidencyView(tx, newResidency);
     }),
 );
 
-function checkCanMove(old: ResidencyDoc, unit: UnitDoc): void {
-  if (unit.buildingId !== old.buildingId) throw new NotFoundError("The unit");
-  if (unit._id === old.unitId) throw new SameUnitError();
-  const legal = listNextStatuses(old.status);
-  if (!legal.includes("ended"))
-    throw new IllegalResidencyStepError(old.status, "ended", legal);
+function checkCanMove(oldResidency: ResidencyDoc, unit: UnitDoc): void {
+  if (unit.buildingId !== oldResidency.buildingId) throw new NotFoundError("The unit");
+  if (unit._id === oldResidency.unitId) throw new SameUnitError();
+  const allowedStatuses = listNextStatuses(oldResidency.status);
+  if (!allowedStatuses.includes("ended"))
+    throw new IllegalResidencyStepError(oldResidency.status, "ended", allowedStatuses);
 }

@@ -37,14 +37,14 @@ export const occupancy = implement(
       call,
       residents.map(({ userId }) => userId),
     );
-    const { people, paired } = mergeOccupants(
+    const { people, paired: newMatches } = mergeOccupants(
       residents,
       [...contactDocs, ...retiredContacts],
       accounts,
     );
-    // Stores which contact each residency was matched to. Fees may now be charged on that basis, so a later correction
-    // of a name or address must not break the match.
-    for (const { _id, contactId } of paired)
+    // Stores each new match between a residency and a contact, which was found by name or e-mail address. Fees may now
+    // be charged on the basis of the match, so it must survive a later correction of that name or address.
+    for (const { _id, contactId } of newMatches)
       await residencies(db).updateOne({ _id }, { $set: { contactId } });
     const useHistories = new Map(
       unitDocs.map((unit) => [unit._id, buildUseHistory(unit, building?.retiredAt)]),

@@ -51,7 +51,7 @@ export const retireUnit = implement(
       checkConfirmed(await countAffected(tx, { unitId: _id }), affected);
       // If a retirement is already planned for a later day, this request replaces it.
       const unit = undoRetirement(storedUnit, tx.now);
-      let next: UnitDoc = {
+      let updatedUnit: UnitDoc = {
         ...unit,
         // Frees the unit's name, so that a new unit with the same name can be created.
         nameKey: buildUniqueNameKey(unit),
@@ -61,14 +61,14 @@ export const retireUnit = implement(
       const dueAt = lastDay ? endOfDay(lastDay, timeZone) : tx.now;
       const timer = { kind: END_UNIT_JOB, key: _id };
       if (dueAt > tx.now) {
-        await replaceUnit(tx, next);
+        await replaceUnit(tx, updatedUnit);
         await tx.reschedule({ ...timer, data: { unitId: _id, actorId }, dueAt });
       } else {
-        next = await retireNow(tx, next, actorId);
+        updatedUnit = await retireNow(tx, updatedUnit, actorId);
         await tx.unschedule(timer);
       }
-      publishUnitEvent(tx, "unit.retired", next, actorId);
-      return viewUnit(next);
+      publishUnitEvent(tx, "unit.retired", updatedUnit, actorId);
+      return viewUnit(updatedUnit);
     });
   },
 );
@@ -81,11 +81,11 @@ export const restoreUnit = implement(
     if (retiredAt) throw new BuildingRetiredError();
     return store.inTransaction(async (tx) => {
       const unit = await loadUnit(tx, _id);
-      const removal = findRetirement(unit);
-      if (!removal) throw new NotRetiredError("unit");
+      const retirement = findRetirement(unit);
+      if (!retirement) throw new NotRetiredError("unit");
       checkVersion(unit, ifMatch);
-      const isUndo = !firstDay || firstDay <= (removal.from ?? "");
-      const next: UnitDoc = {
+      const isUndo = !firstDay || firstDay <= (retirement.from ?? "");
+      const updatedUnit: UnitDoc = {
         ...(isUndo
           ? undoRetirement(unit, tx.now)
           : { ...unit, ...appendUseChange(unit, true, firstDay, tx.now) }),
@@ -93,13 +93,14 @@ export const restoreUnit = implement(
         retiredAt: null,
         ...nextVersionFields(unit, tx.now),
       };
-      await replaceUnit(tx, next);
+      await replaceUnit(tx, updatedUnit);
       await tx.unschedule({ kind: END_UNIT_JOB, key: _id });
-      publishUnitEvent(tx, "unit.restored", next, actor.userId);
-      const removedFrom = removal.from ?? toLocalDay(new Date(removal.at), timeZone);
+      publishUnitEvent(tx, "unit.restored", updatedUnit, actor.userId);
+      const removedFrom =
+        retirement.from ?? toLocalDay(new Date(retirement.at), timeZone);
       if (unit.retiredAt && (firstDay ?? "") <= removedFrom)
-        await restorePeople(tx, next, unit.retiredAt, actor.userId);
-      return viewUnit(next);
+        await restorePeople(tx, updatedUnit, unit.retiredAt, actor.userId);
+      return viewUnit(updatedUnit);
     });
   },
 );

@@ -53,18 +53,24 @@ export const changeTimeZone = implement(
     await findManagedBuilding(store.db, id, actor);
     const affected = await countAffected(store.db, call, id);
     return store.inTransaction(async (tx) => {
-      const old = await buildings(tx).findOne({ _id: id });
-      if (!old || old.retiredAt) throw new BuildingRetiredError();
-      checkVersion(old, ifMatch);
-      if (old.timeZone === timeZone) return viewBuilding(old);
+      const building = await buildings(tx).findOne({ _id: id });
+      if (!building || building.retiredAt) throw new BuildingRetiredError();
+      checkVersion(building, ifMatch);
+      if (building.timeZone === timeZone) return viewBuilding(building);
       if (!isConfirmed(affected, params.affected))
         throw new TimeZoneUnconfirmedError(affected);
-      const next = await save(tx, buildings, old, { timeZone });
+      const updatedBuilding = await save(tx, buildings, building, { timeZone });
       const stays = residencies(tx).find(buildPlannedStaysFilter(id));
       for (const stay of await stays.toArray())
         await scheduleStayTimers(tx, stay, timeZone);
-      publishBuildingUpdated(tx, next, actor.userId, ["timeZone"], old.timeZone);
-      return viewBuilding(next);
+      publishBuildingUpdated(
+        tx,
+        updatedBuilding,
+        actor.userId,
+        ["timeZone"],
+        building.timeZone,
+      );
+      return viewBuilding(updatedBuilding);
     });
   },
 );

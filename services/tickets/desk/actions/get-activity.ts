@@ -4,7 +4,7 @@ import { tickets } from "../../repository.ts";
 import { ENDED_AT } from "../filter.ts";
 import { getDeskIndexName } from "../indexes.ts";
 
-interface Group {
+interface TicketGroup {
   /**
    * `opened` and `ended` are the weeks in which the tickets were created and ended. The first requested week is 1, and
    * 0 means earlier or never.
@@ -14,19 +14,21 @@ interface Group {
   ms: number;
 }
 
-const sumGroups = (groups: readonly Group[], field: "count" | "ms" = "count"): number =>
-  groups.reduce((sum, group) => sum + group[field], 0);
+const sumGroups = (
+  groups: readonly TicketGroup[],
+  field: "count" | "ms" = "count",
+): number => groups.reduce((sum, group) => sum + group[field], 0);
 
 export const getActivity = implement("tickets.getActivity", async ({ params, store }) => {
-  const bounds = params.bounds.map((bound) => new Date(bound));
+  const weekBoundaries = params.bounds.map((bound) => new Date(bound));
   const buildWeekExpression = (time: unknown): object => ({
-    $size: { $filter: { input: bounds, cond: { $lte: ["$$this", time] } } },
+    $size: { $filter: { input: weekBoundaries, cond: { $lte: ["$$this", time] } } },
   });
-  // Filtering by `updatedAt` misses nothing, because a ticket that was opened or ended after the start was also updated
-  // after it.
+  // The filter on `updatedAt` keeps all relevant tickets, because a ticket that was created or ended in the requested
+  // weeks has been updated since their start.
   const $match = {
     buildingId: params.buildingId,
-    updatedAt: { $gte: bounds[0] },
+    updatedAt: { $gte: weekBoundaries[0] },
     "desk.merged": false,
   };
   const $group = {
@@ -40,20 +42,20 @@ export const getActivity = implement("tickets.getActivity", async ({ params, sto
     ms: { $sum: { $subtract: [ENDED_AT, "$createdAt"] } },
   };
   const groups = await tickets(store.db)
-    .aggregate<Group>([{ $match }, { $group }], {
+    .aggregate<TicketGroup>([{ $match }, { $group }], {
       hint: getDeskIndexName("updated", true),
     })
     .toArray();
-  const groupByWeek = (field: "opened" | "ended"): Group[][] =>
-    bounds
+  const groupByWeek = (field: "opened" | "ended"): TicketGroup[][] =>
+    weekBoundaries
       .slice(1)
       .map((_, index) => groups.filter(({ _id }) => _id[field] === index + 1));
-  const [opened, ended] = [groupByWeek("opened"), groupByWeek("ended")];
-  const resolvedGroups = ended.flat().filter(({ _id }) => !_id.isCancelled);
-  const groupsByCategory = Map.groupBy(opened.flat(), ({ _id }) => _id.category);
+  const [openedByWeek, endedByWeek] = [groupByWeek("opened"), groupByWeek("ended")];
+  const resolvedGroups = endedByWeek.flat().filter(({ _id }) => !_id.isCancelled);
+  const groupsByCategory = Map.groupBy(openedByWeek.flat(), ({ _id }) => _id.category);
   return {
-    opened: opened.map((week) => sumGroups(week)),
-    ended: ended.map((week) => sumGroups(week)),
+    opened: openedByWeek.map((week) => sumGroups(week)),
+    ended: endedByWeek.map((week) => sumGroups(week)),
     byCategory: Object.fromEntries(
       [...groupsByCategory].map(([name, categoryGroups]) => [
         name,

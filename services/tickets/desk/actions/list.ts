@@ -11,7 +11,8 @@ import { buildDeskQuery } from "../query.ts";
 export const list = implement("tickets.list", async (context) => {
   const { params, actor, store, now } = context;
   const { cursor, limit, updatedSince, number } = params;
-  // The number is also searched as text. This is fast because a ticket's number is one of its indexed words.
+  // A filter on the ticket number is also applied as a text search. The number is stored among the ticket's search
+  // words, so the query can then use the word index.
   const filterParams = number ? { text: String(number), ...params } : params;
   const { filter, ...query } = buildDeskQuery(actor, filterParams, now);
   // With `updatedSince`, the list is always sorted by `updatedAt`, so that the sort index also serves the filter.

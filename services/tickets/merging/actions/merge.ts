@@ -49,11 +49,14 @@ export const merge = implement("tickets.merge", async (context) => {
         .filter((ticket) => isStaffOf(actor, ticket.buildingId))
         .map((ticket) => [ticket._id, ticket]),
     );
-    const main = accessibleById.get(id);
-    if (!main || duplicateIds.some((duplicateId) => !accessibleById.has(duplicateId)))
+    const mainTicket = accessibleById.get(id);
+    if (
+      !mainTicket ||
+      duplicateIds.some((duplicateId) => !accessibleById.has(duplicateId))
+    )
       throw new NotFoundError("The ticket");
-    checkVersion(main, ifMatch);
-    checkMainTicket(main);
+    checkVersion(mainTicket, ifMatch);
+    checkMainTicket(mainTicket);
     const existingDuplicates = await tickets(tx)
       .find({
         "mergedInto.id": { $in: [id, ...duplicateIds] },
@@ -63,19 +66,19 @@ export const merge = implement("tickets.merge", async (context) => {
     const allDuplicates = new Map(
       [
         ...existingDuplicates,
-        ...duplicateIds.flatMap((item) => accessibleById.get(item) ?? []),
-      ].map((item) => [item._id, item]),
+        ...duplicateIds.flatMap((duplicateId) => accessibleById.get(duplicateId) ?? []),
+      ].map((duplicate) => [duplicate._id, duplicate]),
     );
     if (allDuplicates.size > MAX_DUPLICATES)
       throw new TooManyFollowersError(MAX_DUPLICATES);
     const newDuplicates = [...allDuplicates.values()].filter(
       ({ mergedInto }) => mergedInto?.id !== id,
     );
-    const updatedMain = absorbDuplicates(main, newDuplicates, tx.now);
+    const updatedMain = absorbDuplicates(mainTicket, newDuplicates, tx.now);
     const numbers = duplicateIds
       .flatMap((duplicateId) => accessibleById.get(duplicateId)?.number ?? [])
       .join(", ");
-    await saveMainTicket(tx, main, updatedMain, {
+    await saveMainTicket(tx, mainTicket, updatedMain, {
       actorId: actor.userId,
       reason: fillReason(REASONS.mergedDuplicates, numbers),
     });

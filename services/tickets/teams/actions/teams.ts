@@ -57,7 +57,7 @@ const collectMemberIds = (teamDocs: readonly Pick<TeamDoc, "members">[]) => ({
 
 export const createTeam = implement("tickets.createTeam", async (context) => {
   const { params, actor, call, store, now } = context;
-  const { id: buildingId, name, categories = [], assigns = false } = params;
+  const { id: buildingId, name, categories = [], assigns: autoAssigns = false } = params;
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
   const members = await validateMembers(call, buildingId, params.members ?? []);
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
@@ -67,7 +67,7 @@ export const createTeam = implement("tickets.createTeam", async (context) => {
     name,
     categories,
     members,
-    assigns,
+    assigns: autoAssigns,
     given: 0,
     ...versionFields,
   };
