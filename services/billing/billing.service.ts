@@ -81,7 +81,8 @@ export default domain(billing, {
     await Promise.all(INDEXES.map((ensure) => ensure(db)));
   },
   async prepare(backbone, _logger, deps) {
-    // The ledger reads through `tx.session`, which would restart a function that has a deferred insert.
+    // Turns off deferred inserts, which a transaction buffers instead of sending at once. The ledger reads directly
+    // through `tx.session`, and doing that with a buffered insert would restart the transaction's callback.
     disableDeferredInserts(backbone.database("billing"));
     await scheduleEarlierBuildings(backbone);
     sampleBilling(backbone.database("billing"), deps);

@@ -33,9 +33,9 @@ export const ensureHistoryIndexes = (db: Db): Promise<string[]> =>
   history(db).createIndexes([{ key: { quoteId: 1, _id: 1 } }, { key: { actorId: 1 } }]);
 
 /**
- * Builds the history entry for the request of a quote. Entries are sorted by their time-ordered ids, and this entry
- * reuses the quote's id. So the entry comes first even if it is inserted later, when a private quote becomes a
- * building's order.
+ * Builds an order's first history entry, which records that the quote was requested. Entries are sorted by their
+ * time-ordered ids, so this entry reuses the quote's id. It then sorts first even if it is inserted later, which
+ * happens when a manager turns a private quote into an order for the building.
  */
 export const toRequestEntry = ({
   _id,

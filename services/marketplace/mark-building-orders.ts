@@ -10,9 +10,9 @@ import type { QuoteDoc } from "./quotes/model.ts";
 import { jobs, quotes } from "./repository.ts";
 
 /**
- * Returns whether an order is a building's: it is for a ticket, or its job was ordered on account. A direct request
- * without a listing (`listingId` equals `providerId`) also counts while it has no job. If its job was paid online, the
- * order is the manager's own.
+ * Returns whether the customer of an old order is the building instead of a person. That is so if the order is for a
+ * repair ticket, or if its job is paid later by invoice (`onAccount`). It is also so for a manager's direct request to
+ * a provider (`listingId` equals `providerId`) that has no job yet.
  */
 const isBuildingOrder = (
   quote: Pick<QuoteDoc, "ticketId" | "listingId" | "providerId">,

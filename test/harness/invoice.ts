@@ -2,9 +2,9 @@
 import {
   type DraftContent,
   type InvoiceDoc,
-  issue,
   type Line,
   newDraft,
+  toIssuedInvoice,
 } from "../../services/billing/invoices/model.ts";
 
 export const NOW = new Date("2026-12-18T10:00:00Z");
@@ -59,4 +59,4 @@ export const buildIssuedInvoice = (
   lines: readonly Line[],
   overrides: Partial<DraftContent> = {},
 ): InvoiceDoc =>
-  issue(buildDraft(lines, overrides), "ROSE-2026-17", NOW, "Europe/Berlin");
+  toIssuedInvoice(buildDraft(lines, overrides), "ROSE-2026-17", NOW, "Europe/Berlin");

@@ -8,13 +8,16 @@ import { payable } from "../../../services/billing/ledger/accounts.ts";
 import { POSTINGS, type PostingDoc } from "../../../services/billing/ledger/postings.ts";
 import type { EarningDoc } from "../../../services/billing/payouts/model.ts";
 import { earnings } from "../../../services/billing/payouts/repository.ts";
-import { CLAIMS, type ClaimDoc } from "../../../services/marketplace/jobs/claims.ts";
+import {
+  CLAIMS,
+  type ReservationDoc,
+} from "../../../services/marketplace/jobs/claims.ts";
 import type { JobDoc } from "../../../services/marketplace/jobs/model.ts";
 import { JOBS } from "../../../services/marketplace/repository.ts";
 
 export interface Deals {
   jobs: readonly JobDoc[];
-  claims: readonly ClaimDoc[];
+  claims: readonly ReservationDoc[];
   /** Only the payments for marketplace quotes, without those for bookings or invoices. */
   payments: readonly PaymentDoc[];
   earnings: readonly EarningDoc[];
@@ -100,7 +103,7 @@ function findJobErrors({ jobs, payments, postings }: Deals): string[] {
 export async function checkDeals(billing: Db, marketplace: Db): Promise<string[]> {
   const [jobs, claims, quotePayments, earningDocs, postings] = await Promise.all([
     marketplace.collection<JobDoc>(JOBS).find().toArray(),
-    marketplace.collection<ClaimDoc>(CLAIMS).find().toArray(),
+    marketplace.collection<ReservationDoc>(CLAIMS).find().toArray(),
     payments(billing).find({ "subject.type": "quote" }).toArray(),
     earnings(billing).find().toArray(),
     billing

@@ -6,7 +6,7 @@ import { nameKey } from "#shared/text/name-key";
 import { type AccountDoc, withAccountChanges } from "../payers/account.ts";
 import type { AccountBook } from "../payers/book.ts";
 import type { ItemDoc } from "../payers/item.ts";
-import { items, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, items } from "../payers/repository.ts";
 
 /**
  * Adds the IBAN of a receipt or repayment to its payer account if the match is sure, and records in the item's
@@ -45,7 +45,7 @@ const hasOtherIbanSource = (
  * @param item the receipt or repayment as it was before the match was undone, so that it still has its IBAN
  */
 export async function forgetIban(
-  tx: Writer,
+  tx: AccountsTx,
   { items: loadedItems, accounts, now }: AccountBook,
   item: ItemDoc,
   sender: string | null,

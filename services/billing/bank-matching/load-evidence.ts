@@ -11,7 +11,7 @@ import type { AccountDoc } from "../payers/account.ts";
 import { OUTSTANDING_EXPRESSION, type ReadContext } from "../payers/balances.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { isSameName } from "../payers/name-words.ts";
-import { accounts, UNPAID_FILTER, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, accounts, UNPAID_FILTER } from "../payers/repository.ts";
 import type { Evidence } from "./evidence.ts";
 import { sumOpen } from "./matching.ts";
 import type { Mentions } from "./mentions.ts";
@@ -43,7 +43,10 @@ const isClearMatch = (
       (!name || isSameName(name, invoice.buyer.name)),
   ) === true;
 
-const loadPayers = (tx: Writer, buildingIds: readonly string[]): Promise<AccountDoc[]> =>
+const loadPayers = (
+  tx: AccountsTx,
+  buildingIds: readonly string[],
+): Promise<AccountDoc[]> =>
   accounts(tx)
     .find(
       { buildingId: { $in: buildingIds } },
@@ -84,7 +87,7 @@ function loadInvoicesByAmount(
  * @param buildings all buildings that share the bank account, beginning with the credits' own building
  */
 export async function loadEvidence(
-  tx: Writer & ReadContext,
+  tx: AccountsTx & ReadContext,
   book: AccountBook,
   buildings: readonly Neighbour[],
   credits: readonly TransferDoc[],

@@ -10,7 +10,7 @@ import type { AccountDoc } from "../payers/account.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { loadAccounts, loadInto } from "../payers/load.ts";
 import { ensureMigrated } from "../payers/migrate-invoices.ts";
-import { accounts, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, accounts } from "../payers/repository.ts";
 import {
   findMentions,
   listPossibleNumbers,
@@ -26,7 +26,7 @@ import { loadQuotedAccounts } from "./quoted-accounts.ts";
  * @returns the mentions of each credit, by the credit's id
  */
 export async function loadMentions(
-  tx: Writer,
+  tx: AccountsTx,
   book: AccountBook,
   [buildingId, ...neighbourIds]: readonly [buildingId: string, ...neighbourIds: string[]],
   credits: readonly TransferDoc[],
@@ -100,7 +100,7 @@ export async function loadMentions(
  * the in-memory `AccountBook`, because it may change whatever it holds.
  */
 const loadNeighbourAccounts = async (
-  tx: Writer,
+  tx: AccountsTx,
   neighbourIds: readonly string[],
   ibans: { $in: string[] },
 ): Promise<AccountDoc[]> =>

@@ -5,7 +5,7 @@
 import type { TransferDoc } from "../bank-files/model.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { parseAccountReferences } from "../payers/reference.ts";
-import { accounts, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, accounts } from "../payers/repository.ts";
 import { listReferences } from "./mentions.ts";
 
 const listIdSuffixes = (credit: TransferDoc): string[] =>
@@ -16,7 +16,7 @@ const listIdSuffixes = (credit: TransferDoc): string[] =>
  * @returns a function that lists the accounts that one of these credits quotes
  */
 export async function loadQuotedAccounts(
-  tx: Writer,
+  tx: AccountsTx,
   buildingIds: readonly string[],
   credits: readonly TransferDoc[],
 ): Promise<(credit: TransferDoc) => Pick<AccountDoc, "_id" | "buildingId">[]> {

@@ -14,7 +14,7 @@ import { postings } from "../ledger/postings.ts";
 import type { AccountBook } from "../payers/book.ts";
 import { toSignedAmount } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
-import { items, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, items } from "../payers/repository.ts";
 import { runs } from "../payouts/repository.ts";
 
 /**
@@ -67,7 +67,7 @@ interface DayRange {
 }
 
 async function loadManualPayments(
-  tx: Writer,
+  tx: AccountsTx,
   book: AccountBook,
   filter: { buildingId: string; day: DayRange },
   accountIds: readonly string[] | undefined,
@@ -113,7 +113,7 @@ async function loadManualPayments(
  * that a transfer has already confirmed are left out.
  */
 async function loadPayoutsAndRefunds(
-  tx: Writer,
+  tx: AccountsTx,
   settings: SettingsDoc,
   days: DayRange,
 ): Promise<RecordedPayment[]> {
@@ -171,7 +171,7 @@ async function loadPayoutsAndRefunds(
  * restricted.
  */
 export async function loadRecordedPayments(
-  tx: Writer,
+  tx: AccountsTx,
   book: AccountBook,
   settings: SettingsDoc,
   transfers: readonly TransferDoc[],

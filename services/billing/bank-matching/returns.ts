@@ -5,7 +5,7 @@
 
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
-import type { Writer } from "../payers/repository.ts";
+import type { AccountsTx } from "../payers/repository.ts";
 
 /**
  * The maximum number of credits that one query loads. This limits the work if thousands of payers have paid the
@@ -88,7 +88,7 @@ export function pickReturnedCredit(
  * @param onlySimilar if true, a credit must also share a reference, the IBAN or the text with the debit
  */
 export function findReturnableCredits(
-  tx: Writer,
+  tx: AccountsTx,
   debit: TransferDoc,
   onlySimilar: boolean,
 ): Promise<TransferDoc[]> {
@@ -120,7 +120,7 @@ export function findReturnableCredits(
  * first.
  */
 export async function suggestReturns(
-  tx: Writer,
+  tx: AccountsTx,
   debit: TransferDoc,
 ): Promise<TransferDoc[]> {
   const credits = [

@@ -20,11 +20,11 @@ import { inTransaction } from "../ledger/migration-transaction.ts";
 import type { AccountDoc } from "../payers/account.ts";
 import { isSameName } from "../payers/name-words.ts";
 import {
+  type AccountsTx,
   accounts,
   items,
   OPEN_ITEM_FILTER,
   UNPAID_FILTER,
-  type Writer,
 } from "../payers/repository.ts";
 
 interface SharedAccount {
@@ -58,7 +58,7 @@ export async function settleSharedEntries(
  * @returns the number of changed transfers
  */
 async function settleDay(
-  tx: Writer,
+  tx: AccountsTx,
   account: SharedAccount,
   day: string,
 ): Promise<number> {
@@ -120,7 +120,7 @@ async function linkCopies(
 }
 
 async function findDoubt(
-  tx: Writer,
+  tx: AccountsTx,
   account: SharedAccount,
   transfer: TransferDoc,
   copies: readonly TransferDoc[],
@@ -150,7 +150,7 @@ async function findDoubt(
  * also ignored if the current payer has an invoice of that amount and no unused credit.
  */
 async function findLikelierBuilding(
-  tx: Writer,
+  tx: AccountsTx,
   { buildings, payers }: SharedAccount,
   { buildingId, status, amount: total, name, iban, references, parts = [] }: TransferDoc,
 ): Promise<string | undefined> {

@@ -16,7 +16,7 @@ import { bank, cash, outgoing } from "../ledger/accounts.ts";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import { getReceivableAccount } from "../payers/account.ts";
 import { AccountBook, DocumentCache } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { getNetAmount, type ItemDoc, newItem, toSignedAmount } from "../payers/item.ts";
 import {
   loadAccounts,
@@ -297,7 +297,7 @@ export class TransferBooker {
   async save(): Promise<void> {
     const { book, transfers: loadedTransfers } = this;
     await this.#updateOtherBuildings();
-    await commitBook(this.#tx, book);
+    await commitAccountBook(this.#tx, book);
     const allocationsByItem = Map.groupBy(
       book.allocations.all.filter(
         ({ target, amount }) => amount > 0 && target.type === "invoice",

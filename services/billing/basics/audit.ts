@@ -5,7 +5,7 @@
 import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 
-export type CorrectionStep =
+export type CorrectionKind =
   | "item_reversed"
   | "debt_written_off"
   | "invoice_credited"
@@ -30,7 +30,7 @@ export type CorrectionStep =
 
 export function publishCorrection(
   tx: Tx<"billing">,
-  step: CorrectionStep,
+  step: CorrectionKind,
   { _id: subjectId, buildingId }: { _id: string; buildingId: string },
   detail: Omit<PayloadOf<"books.corrected">, "step" | "subjectId" | "buildingId"> = {},
 ): void {

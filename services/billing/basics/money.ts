@@ -36,13 +36,13 @@ export function splitByWeights(amount: number, weights: readonly number[]): numb
       rest: weightedTotal % totalWeight,
     };
   });
-  const leftoverUnits = Number(
+  const leftoverMinorUnits = Number(
     total - shares.reduce((sum, { share }) => sum + share, 0n),
   );
   const byRemainder = [...shares].sort((a, b) =>
     a.rest === b.rest ? a.index - b.index : a.rest > b.rest ? -1 : 1,
   );
-  for (const entry of byRemainder.slice(0, leftoverUnits)) entry.share += 1n;
+  for (const entry of byRemainder.slice(0, leftoverMinorUnits)) entry.share += 1n;
   const sign = amount < 0 ? -1n : 1n;
   return shares.map(({ share }) => Number(sign * share));
 }

@@ -4,8 +4,8 @@ import { DayImplausibleError } from "./errors.ts";
 const MAX_YEARS_BACK = 30;
 const MAX_YEARS_AHEAD = 5;
 /**
- * The earliest year in which a plan or an ownership may begin. It is early because somebody may have owned a unit for a
- * lifetime.
+ * The earliest year that is accepted for the start of a fee plan or of a unit's ownership. It lies far back, because
+ * somebody may have owned a unit for a lifetime.
  */
 const MIN_TERM_YEAR = 1900;
 const MAX_TERM_YEAR = 9999;
@@ -39,8 +39,8 @@ export const checkPlausibleDay = (path: string, day: string, now: Date): void =>
   checkYear(path, day, plausibleYears(now));
 
 /**
- * Checks the first and last day of a plan or an ownership. The limits are wide, because a term may have begun long ago,
- * and people enter a distant last day to mean "until further notice".
+ * Checks the first and last day of a fee plan or of a unit's ownership. The limits are wide, because either may have
+ * begun long ago, and people enter a distant last day to mean "until further notice".
  * @throws DayImplausibleError
  */
 export function checkPlausibleTerm(

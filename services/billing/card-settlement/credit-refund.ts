@@ -11,8 +11,8 @@ import { invoiceWords } from "../invoices/pdf/words.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
 import type { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
-import { loadBookWithInvoice } from "../payers/load-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
+import { loadAccountBookWithInvoice } from "../payers/load-book.ts";
 import { buildInvoiceJob, toInvoiceSource } from "./invoice-payment.ts";
 import { addReturn, loadCardItems } from "./payer-items.ts";
 
@@ -97,10 +97,10 @@ async function issueCreditNote(tx: Tx<"billing">, job: CreditJobData): Promise<v
   }
   if (storedInvoice.refundIds?.includes(refundId)) return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
-  const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
+  const { book, invoice } = await loadAccountBookWithInvoice(tx, storedInvoice);
   const creditAmount = await deductRefund(tx, book, invoice, job);
   if (creditAmount > 0) book.credit(invoice._id, creditAmount);
-  await commitBook(tx, book);
+  await commitAccountBook(tx, book);
   if (creditAmount === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = invoiceWords(invoice.language).refund;

@@ -11,11 +11,11 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { billingSettings, invoices } from "../invoices/repository.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
 import { type ItemDoc, newItem } from "../payers/item.ts";
 import { loadAllocations, loadInto, loadItems } from "../payers/load.ts";
-import { loadBookWithInvoice } from "../payers/load-book.ts";
+import { loadAccountBookWithInvoice } from "../payers/load-book.ts";
 import { loadInvoiceDebts } from "../payers/provider-invoices.ts";
 import { accounts } from "../payers/repository.ts";
 import { buildNameAccountJob } from "./name-account.ts";
@@ -39,7 +39,7 @@ export async function recordCardReceipt(
   const { _id, buildingId, currency, amount, paidAt } = payment;
   const storedInvoice = await findPaymentInvoice(tx, payment);
   if (!storedInvoice) return;
-  const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
+  const { book, invoice } = await loadAccountBookWithInvoice(tx, storedInvoice);
   const { accountId: invoiceAccountId, debtIds } = await loadInvoiceDebts(
     tx,
     book,
@@ -61,7 +61,7 @@ export async function recordCardReceipt(
   const day = toLocalDay(paidAt ?? tx.now, timeZone);
   const fields = { buildingId, accountId, currency, amount, day };
   book.add(newItem({ _id, way: "card", paymentId: _id, ...fields }, tx.now), debtIds);
-  await commitBook(tx, book);
+  await commitAccountBook(tx, book);
 }
 
 /**
@@ -130,11 +130,11 @@ export async function moveReturnsToInvoice(
   invoice: InvoiceDoc,
   paymentId: string,
 ): Promise<void> {
-  const { book } = await loadBookWithInvoice(tx, invoice);
+  const { book } = await loadAccountBookWithInvoice(tx, invoice);
   const { receipt, returns } = await loadCardItems(tx, book, paymentId);
   if (!receipt) return;
   for (const { _id } of returns) book.takeBack(receipt._id, book.takeBack(_id));
-  await commitBook(tx, book);
+  await commitAccountBook(tx, book);
 }
 
 /**
@@ -148,7 +148,7 @@ export async function recordCardReturn(
 ): Promise<void> {
   const storedInvoice = await findPaymentInvoice(tx, payment);
   const book = storedInvoice
-    ? (await loadBookWithInvoice(tx, storedInvoice)).book
+    ? (await loadAccountBookWithInvoice(tx, storedInvoice)).book
     : new AccountBook(tx.now);
   const { receipt, returns } = await loadCardItems(tx, book, payment._id);
   if (amount > 0) {
@@ -162,5 +162,5 @@ export async function recordCardReturn(
     if (receipt && book.restore(receipt._id, remainder) > 0 && storedInvoice)
       book.allocate(receipt._id, storedInvoice._id);
   }
-  await commitBook(tx, book);
+  await commitAccountBook(tx, book);
 }

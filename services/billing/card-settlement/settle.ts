@@ -6,7 +6,11 @@ import { publishFailed, publishSucceeded } from "../card-payments/events.ts";
 import type { PaymentDoc } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
 import { fees, receivable } from "../ledger/accounts.ts";
-import { buildCardEntry, feeCause, getClearingAccount } from "../ledger/card-entries.ts";
+import {
+  buildCardEntry,
+  buildFeeCause,
+  getClearingAccount,
+} from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
 import { buildInvoiceJob } from "./invoice-payment.ts";
 import { recordCardReceipt } from "./payer-items.ts";
@@ -86,5 +90,8 @@ export async function postProviderFee(
     debit(fees(provider.name), fee),
     credit(getClearingAccount(provider), fee),
   ];
-  await postEntry(tx, buildCardEntry(payment, feeCause(_id), lines, paidAt ?? undefined));
+  await postEntry(
+    tx,
+    buildCardEntry(payment, buildFeeCause(_id), lines, paidAt ?? undefined),
+  );
 }

@@ -1,6 +1,6 @@
 /**
- * Before the books are closed, this check compares the invoices for the open days with the fee plans. It finds fees
- * that are not issued, and invoices with a wrong amount or payer.
+ * Before an accounting period is closed, this check compares its invoices with the fee plans. It finds fees that have
+ * not been invoiced, and invoices with a wrong amount or payer.
  */
 import type { Db } from "mongodb";
 import { isAppError } from "#shared/domain/app-error-regenerator";
@@ -48,9 +48,14 @@ function sumMissing(
   issuedInvoices: readonly FeeInvoice[],
 ): Pick<UnchargedFees[number], "amount" | "withoutPayer"> {
   if (!comparison) return { amount: null };
-  const { missingCharges, open, daysWithoutPayer, priceDays } = comparison;
+  const {
+    missingCharges,
+    open: unitsWithoutPayer,
+    daysWithoutPayer,
+    priceDays,
+  } = comparison;
   const invoicesByUnit = Map.groupBy(issuedInvoices, ({ unitId }) => unitId);
-  const feesWithoutPayer = open
+  const feesWithoutPayer = unitsWithoutPayer
     .flatMap((unit) =>
       (daysWithoutPayer.get(unit.unitId) ?? [])
         .flatMap((days) =>
@@ -113,7 +118,7 @@ export async function checkFees(
   if (chargePlans.length === 0)
     return { unchargedFees, mispricedFees, feeCorrections: 0 };
   const occupancy = await loadOccupancy(call, db, buildingId, calendar.timeZone);
-  const hasOpenDay = ({ period: { from, to } }: FeeInvoice): boolean =>
+  const coversUnclosedDay = ({ period: { from, to } }: FeeInvoice): boolean =>
     from <= until && to > (calendar.closedUntil ?? "");
   let feeCorrections = 0;
   for (const plan of chargePlans) {
@@ -129,14 +134,24 @@ export async function checkFees(
       );
       feeCorrections += checkPayers(
         pricePeriod(plan, period, units, issuedInvoices),
-        issuedInvoices.filter(hasOpenDay),
+        issuedInvoices.filter(coversUnclosedDay),
       ).filter(({ isWrong }) => isWrong).length;
       if (!duePeriods.includes(period)) continue;
-      const replaced = await loadReplacedInvoices(invoices(db), run);
-      const comparison = tryToCompare({ plan, period, units }, issuedInvoices, replaced);
-      const missing = sumMissing(comparison, issuedInvoices);
-      if (missing.amount !== 0)
-        unchargedFees.push({ planId, name, period, runId: run?._id ?? null, ...missing });
+      const replacedInvoices = await loadReplacedInvoices(invoices(db), run);
+      const comparison = tryToCompare(
+        { plan, period, units },
+        issuedInvoices,
+        replacedInvoices,
+      );
+      const missingFees = sumMissing(comparison, issuedInvoices);
+      if (missingFees.amount !== 0)
+        unchargedFees.push({
+          planId,
+          name,
+          period,
+          runId: run?._id ?? null,
+          ...missingFees,
+        });
       if (comparison?.mispricedInvoices.length)
         mispricedFees.push({
           planId,

@@ -22,20 +22,27 @@ export async function checkBeforeClose(
     { buildingId, until: { $lt: until } },
     { sort: { until: -1 } },
   );
-  const bank = iban
+  const reconciliation = iban
     ? await reconcile(tx, buildingId, until, previousPeriod?.until ?? "")
     : null;
-  const waitingTransfers = await transfers(tx).countDocuments({
+  const undecidedTransferCount = await transfers(tx).countDocuments({
     buildingId,
     status: { $in: ["new", "open"] },
     day: { $lte: until },
   });
   const warnings: PeriodCheck["warnings"] = [];
-  if (bank && bank.differences.length > 0) warnings.push("bank_difference");
-  if (bank && (bank.balance === null || bank.day < until)) warnings.push("bank_unproven");
-  if (waitingTransfers > 0) warnings.push("transfers_waiting");
+  if (reconciliation && reconciliation.differences.length > 0)
+    warnings.push("bank_difference");
+  if (reconciliation && (reconciliation.balance === null || reconciliation.day < until))
+    warnings.push("bank_unproven");
+  if (undecidedTransferCount > 0) warnings.push("transfers_waiting");
   if (feeCheck.unchargedFees.length > 0) warnings.push("fees_uncharged");
   if (feeCheck.feeCorrections + feeCheck.mispricedFees.length > 0)
     warnings.push("fees_wrong");
-  return { warnings, bank, waitingTransfers, ...feeCheck };
+  return {
+    warnings,
+    bank: reconciliation,
+    waitingTransfers: undecidedTransferCount,
+    ...feeCheck,
+  };
 }

@@ -87,7 +87,8 @@ export const PeriodSchema = Type.Object({
   ),
   until: described(Day, "The period's last day."),
   accountNumbers: AccountNumbersSchema,
-  // The result of the check at the time of the close. It is absent in periods that earlier releases have closed.
+  // Adds the warnings that were found when the period was closed. They are optional, because periods that earlier
+  // releases have closed don't have them.
   ...Type.Partial(PeriodCheckSchema).properties,
   misdated: Type.Optional(MisdatedSchema),
 });

@@ -8,7 +8,7 @@ import { buildPollJob } from "../card-payments/poll-job.ts";
 import type { Movement } from "../card-payments/provider.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";
-import { feeCause, getClearingAccount } from "../ledger/card-entries.ts";
+import { buildFeeCause, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, type Entry, postEntries } from "../ledger/postings.ts";
 import type { ProviderTransferDoc } from "./model.ts";
 import { providerTransfers } from "./repository.ts";
@@ -81,7 +81,7 @@ export function buildMovementEntries(
   // The job that polls the payment also posts the fees of charges and disputes. Both use the same `cause`, so the
   // ledger accepts each fee only once.
   if (payment && isBookedWithPayment(linked) && kind === "charge")
-    return [buildFeeEntry(feeCause(payment._id))];
+    return [buildFeeEntry(buildFeeCause(payment._id))];
   if (isBookedWithPayment(linked))
     return [kind === "dispute" ? buildFeeEntry(`dispute.fee/${ref}`) : feeEntry];
   if (movement.payout || (transfer && kind === "transfer")) return [feeEntry];

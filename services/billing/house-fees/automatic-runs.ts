@@ -1,6 +1,7 @@
 /**
- * Charges plans automatically. On the first morning of each period it writes the drafts, and issues them if the plan
- * says so. A blocking problem is reported once, and the job retries every morning until the period ends.
+ * The job that charges fee plans automatically. On the first morning of each period, it creates the draft invoices, and
+ * issues them if the plan says so. If a problem such as a missing area prevents that, the job reports it once, and
+ * retries every morning until the period ends.
  */
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
@@ -51,8 +52,8 @@ export function scheduleNextPeriod(
 }
 
 /**
- * Updates the plan's timer after the plan has changed. The timer is kept if the plan still charges the timer's period
- * automatically, so that a period that is due or blocked is not skipped.
+ * Updates the timer that charges a fee plan, after the plan has changed. The existing timer is kept if its period must
+ * still be charged automatically. Replacing it would skip a period that is due or that waits for a retry.
  */
 export async function rescheduleAfterChange(
   tx: Tx<"billing">,
@@ -95,16 +96,17 @@ type PrepareResult =
   /** The code of the error that blocks charging. */
   | { problem: string };
 
-async function prepare(
+async function prepareCharging(
   context: LoadContext,
   plan: PlanDoc,
   period: string,
 ): Promise<PrepareResult> {
   try {
-    const charging = await loadChargingContext(context, plan, period);
-    // Builds the drafts only to validate them, because an invalid draft also blocks the plan.
-    buildDrafts(charging, charging.charges, context.now);
-    return { charging };
+    const chargingContext = await loadChargingContext(context, plan, period);
+    // Builds the draft invoices and throws them away, so that a validation error is caught below and reported as the
+    // reason why the plan can't be charged.
+    buildDrafts(chargingContext, chargingContext.charges, context.now);
+    return { charging: chargingContext };
   } catch (error) {
     // A 5xx error, such as an unavailable service, is rethrown so that the job retries.
     if (isAppError(error) && error.status < 500) return { problem: error.code };
@@ -118,7 +120,7 @@ export const automaticChargeJob: JobKind<"billing", ChargeJobData> = {
     const plan = await plans(store.db).findOne({ _id: data.planId });
     if (!plan?.automatic) return async () => {};
     const context = { db: store.db, call, now: deps.clock() };
-    const outcome = await prepare(context, plan, data.period);
+    const outcome = await prepareCharging(context, plan, data.period);
     return (tx) => applyOutcome(tx, data, outcome);
   },
   ...untilDone,
@@ -155,15 +157,15 @@ async function applyOutcome(
       return schedulePeriod(tx, plan, timeZone, nextPeriodStart);
     return tx.reschedule(buildChargeJob({ ...data, timeZone, isTold: true }, tomorrow));
   }
-  const { charging } = outcome;
-  const { run, addedDrafts } = await writeRun(tx, { ...charging, plan });
+  const { charging: chargingContext } = outcome;
+  const { run, addedDrafts } = await writeRun(tx, { ...chargingContext, plan });
   if (automatic === "issue") await beginIssuing(tx, run);
   const payload = {
     ...eventFields,
     runId: run._id,
     invoices: addedDrafts.length,
     total: addedDrafts.reduce((sum, { total }) => sum + total, 0),
-    currency: charging.currency,
+    currency: chargingContext.currency,
     isIssued: automatic === "issue",
     open: run.open.length,
   };

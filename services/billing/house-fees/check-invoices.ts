@@ -10,8 +10,8 @@ export interface CheckedInvoice {
   invoice: FeeInvoice;
   unitName: string;
   /**
-   * Who owes which of the invoice's days. The invoice's own payer is preferred, so that an invoice doesn't move from
-   * one joint owner to another.
+   * The invoice's days, split by the person who owes them. Days that the invoice's current payer could owe are assigned
+   * to that payer, so that an invoice doesn't move from one joint owner to another.
    */
   parts: { holder: Holder; days: Span; isInvoicePayer: boolean }[];
   /** Whether the invoice charges its payer for days that this payer doesn't owe. */
@@ -29,8 +29,8 @@ export function checkPayers(
     const { unitId, period } = invoice;
     const unit = byId.get(unitId);
     if (!unit) return [];
-    const { name: unitName, holders, joint = [], inUse } = unit;
-    const chargedHolders = findChargedHolders(invoice, [...holders, ...joint]);
+    const { name: unitName, holders, joint: jointHolders = [], inUse } = unit;
+    const chargedHolders = findChargedHolders(invoice, [...holders, ...jointHolders]);
     const daysNotInUse = subtractSpans(period, inUse ? [inUse] : []);
     const parts: CheckedInvoice["parts"] = [];
     for (const holder of [...chargedHolders, ...holders])
@@ -44,7 +44,8 @@ export function checkPayers(
     const payerDays = parts.flatMap(({ days, isInvoicePayer }) =>
       isInvoicePayer ? days : [],
     );
-    // If the payer was deleted and nobody else is known for these days, the draft doesn't count as wrong.
+    // An invoice doesn't count as wrong if its payer was deleted from the unit and no other payer is known for its
+    // days.
     const isPayerUnknown =
       chargedHolders.length + parts.length + daysNotInUse.length === 0;
     const isWrong = !isPayerUnknown && subtractSpans(period, payerDays).length > 0;
@@ -53,10 +54,10 @@ export function checkPayers(
 }
 
 /**
- * Returns the discount that the invoice's credit notes have granted, which a correction must keep. A note may instead
- * have reversed an overcharge, and the price tells which: for €340 with a note of €30, the discount is €30 if the price
- * is €340, and 0 if it is €310.
- * @returns undefined if the price explains the invoice in neither way
+ * Returns how much of an invoice's credit notes was a discount, as opposed to the reversal of an overcharge. The
+ * correct price tells which it was. For example, take an invoice of €340 with a credit note of €30. If the correct
+ * price is €340, the discount is €30. If it is €310, the discount is 0.
+ * @returns undefined if the correct price fits neither case
  * @throws the errors of `priceDays`
  */
 export function findDiscount(
@@ -65,8 +66,8 @@ export function findDiscount(
 ): number | undefined {
   const { unitId, period, total, credited = 0, goodwill = 0, rebate = 0 } = invoice;
   const price = priceDays(unitId, period);
-  // For a part of a period, a difference of one minor unit is accepted, because earlier releases prorated an amount
-  // that was already rounded.
+  // Allows a rounding difference of one cent (minor unit) if the invoice covers only part of a period. Earlier releases
+  // rounded the period's amount before they prorated it.
   const tolerance = countDays(period) < countDays(periodSpan) ? 1 : 0;
   return [0, credited, goodwill].find(
     (discount) => Math.abs(total - credited + rebate + discount - price) <= tolerance,
@@ -81,10 +82,10 @@ export const isMispriced = (pricing: Pricing, invoice: FeeInvoice): boolean =>
   findDiscount(pricing, invoice) === undefined;
 
 /**
- * Estimates the discount of an invoice whose price has changed since it was credited. A credit note for a mistake
- * counts as a reversed overcharge only up to the amount by which the invoice was too high at that time. The rest is a
- * discount.
- * @param pricings the possible prices according to the data that was known when the invoice was credited
+ * Estimates how much of an invoice's credit notes was a discount, when the fee's price has changed since. First it
+ * computes by how much the invoice was too high when it was credited. Credit notes that are marked as a mistake
+ * reversed that overcharge, and everything else that was credited is a discount.
+ * @param pricings the prices that may have applied when the invoice was credited
  */
 export function estimateDiscount(
   invoice: FeeInvoice,
@@ -97,8 +98,8 @@ export function estimateDiscount(
     );
     return Math.max(goodwill, credited - Math.max(0, ...overcharges));
   } catch (error) {
-    // No price can be computed for that time, so only the notes that the manager did not mark as a mistake count as a
-    // discount.
+    // The old price can't be computed, so the overcharge is unknown. The discount is then `goodwill`, the sum of the
+    // credit notes that are not marked as a mistake.
     if (isAppError(error)) return goodwill;
     throw error;
   }

@@ -22,7 +22,7 @@ interface CheckJobData {
   buildingId: string;
 }
 
-export async function scheduleRunCheck(
+export async function scheduleFeeCheck(
   { payload: { buildingId } }: { payload: CheckJobData },
   tx: Tx<"billing">,
 ): Promise<void> {
@@ -40,12 +40,12 @@ export async function scheduleRunCheck(
 }
 
 export const onOccupancy = {
-  "resident.unverified": scheduleRunCheck,
-  "residency.updated": scheduleRunCheck,
-  "contact_list.updated": scheduleRunCheck,
-  "unit.updated": scheduleRunCheck,
-  "unit.retired": scheduleRunCheck,
-  "unit.restored": scheduleRunCheck,
+  "resident.unverified": scheduleFeeCheck,
+  "residency.updated": scheduleFeeCheck,
+  "contact_list.updated": scheduleFeeCheck,
+  "unit.updated": scheduleFeeCheck,
+  "unit.retired": scheduleFeeCheck,
+  "unit.restored": scheduleFeeCheck,
 } satisfies HandlersOf<"billing">;
 
 export const checkRuns: JobKind<"billing", CheckJobData> = {

@@ -1,18 +1,18 @@
 /**
- * Compares the invoices and drafts of a run with what its plan charges now. Previews, drafting and issuing all use this
- * comparison. Pure.
+ * Compares the invoices and drafts of a fee run (one period's batch of invoices) with what its fee plan charges now.
+ * Previews, drafting and issuing all use this comparison. Pure.
  */
 import { nameKey } from "#shared/text/name-key";
 import { type CheckedInvoice, checkPayers, isMispriced } from "./check-invoices.ts";
 import { hasNoLogin } from "./identity.ts";
 import { computeCharges, type PeriodCharges, type PlanDoc } from "./plan.ts";
 import { Rebates, type ReplacedInvoice, withReplacedInvoice } from "./rebates.ts";
-import type { FeeInvoice, UnitFacts } from "./unit-history.ts";
+import type { BillableUnit, FeeInvoice } from "./unit-history.ts";
 
 export interface PlanPeriod {
   plan: PlanDoc;
   period: string;
-  units: readonly UnitFacts[];
+  units: readonly BillableUnit[];
 }
 
 export interface RunComparison extends PeriodCharges {
@@ -71,8 +71,8 @@ export function compareRun(
       .map((charge) => withReplacedInvoice(charge, replacedInvoices)),
     wrongInvoices: filterInvoices(({ isWrong }) => isWrong),
     outdatedDrafts,
-    // An invoice with days outside the plan's term or the unit's time in use counts as wrong, so it is not listed here
-    // too.
+    // `isInForce` is false if the invoice has days on which the plan did not apply or the unit was not in use. Such an
+    // invoice is already in `wrongInvoices`, so it is not listed again.
     mispricedInvoices: filterInvoices(
       ({ invoice, isInForce }) =>
         invoice.number !== null && isInForce && isMispriced(initialCharges, invoice),

@@ -1,4 +1,7 @@
-/** The house-fee part of billing's contract: charge plans, their runs, and what units owe. */
+/**
+ * The part of billing's contract for recurring house fees: the fee plans, their runs (one period's batch of invoices),
+ * and what each unit owes.
+ */
 import Type from "typebox";
 import { pageOf, pagingParams } from "#backbone/contracts";
 import { action, event } from "#shared/contract";

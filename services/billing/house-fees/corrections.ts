@@ -1,7 +1,7 @@
 import type { Tx } from "#backbone";
 import { type Refusal, toRefusal } from "#shared/domain/refusal";
 import type { DbOrTx } from "#shared/mongo/collection";
-import { discard, type InvoiceDoc } from "../invoices/model.ts";
+import { type InvoiceDoc, toDiscardedDraft } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
 import { invoices, saveInvoice } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
@@ -17,7 +17,7 @@ import {
 } from "./check-invoices.ts";
 import { decideNotes, type NoteAnswers, type NoteDecision } from "./credit-notes.ts";
 import { type Charge, type PlanDoc, type Pricing, pricePeriod } from "./plan.ts";
-import { listReopenedCharges, Rebates, type ReplacedInvoice } from "./rebates.ts";
+import { listNewlyOwedCharges, Rebates, type ReplacedInvoice } from "./rebates.ts";
 import {
   isBeingOrWasCancelled,
   loadActiveInvoices,
@@ -28,16 +28,16 @@ import {
 } from "./repository.ts";
 import { type BillingContext, buildDrafts, reviseRun } from "./run.ts";
 import {
+  type BillableUnit,
   type FeeHistory,
   type FeeInvoice,
-  type UnitFacts,
   withoutLaterChanges,
 } from "./unit-history.ts";
 import type { Occupancy } from "./units.ts";
 
 /**
- * Only this many of a building's newest runs are checked for wrong invoices. With four monthly plans, that is two
- * years.
+ * The number of a building's newest fee runs (batches of invoices for one plan and period) that are checked for wrong
+ * invoices. With four monthly plans, 100 runs cover two years.
  */
 export const MAX_CHECKED_RUNS = 100;
 /**
@@ -48,14 +48,14 @@ export const MAX_CORRECTIONS_PER_REQUEST = 50;
 
 export interface Correction extends NoteDecision {
   /**
-   * The wrong invoice or draft. It can also be an invoice that was already replaced, if some of its days are now owed
-   * again.
+   * The wrong invoice or draft. It can also be an invoice that an earlier correction has cancelled, if some of its days
+   * had no payer then but have a payer now.
    */
   invoice: FeeInvoice;
   unitName: string;
   /**
-   * The amount of the invoice's credit notes that made up for days that the payer doesn't owe. It is not deducted from
-   * the new invoices.
+   * The part of the invoice's credit notes that refunded days which the payer doesn't owe. The new invoices leave out
+   * those days anyway, so this amount is not deducted from them.
    */
   setOff?: number;
   /** The charges that replace the wrong invoice. */
@@ -70,20 +70,21 @@ interface CheckResult {
 }
 
 /**
- * Returns the last time at which a manager entered a unit change that is dated in or before the period, or 0 if there
- * is none. An invoice that was issued before that time may have the wrong price.
+ * Returns when a manager last entered a change to a unit, such as a new area, that takes effect in or before this
+ * period. An invoice that was issued before then may have the wrong price. Changes without an effective date (`from`)
+ * are ignored, and the result is 0 if there is no change.
  */
-const findLastDatedChangeTime = ({ units, periodSpan }: Pricing): number =>
+const findLastUnitChangeTime = ({ units, periodSpan }: Pricing): number =>
   units
     .flatMap(({ history }) => Object.values(history ?? {}) as FeeHistory<unknown>[])
     .flatMap(({ changes }) => changes.filter(({ from }) => from && from <= periodSpan.to))
     .reduce((latestTime, { at }) => Math.max(latestTime, Date.parse(at)), 0);
 
 /**
- * Returns whether the invoice was created while some unit was removed by mistake. Such an invoice may include a part of
- * the removed unit's fee, so its price must be checked.
+ * Returns whether the invoice was created while one of the building's units was removed by mistake. The remaining units
+ * may then have shared the removed unit's fee, so the invoice's price must be checked.
  */
-const wasCreatedDuringUndoneRemoval = (
+const wasCreatedWhileUnitRemoved = (
   { createdAt }: FeeInvoice,
   { units }: Pricing,
 ): boolean =>
@@ -95,8 +96,9 @@ const wasCreatedDuringUndoneRemoval = (
   );
 
 /**
- * Returns the plan's former amounts, the latest first. If the run was once corrected to an amount (`run.amount`), the
- * amounts before that one are left out, because they were wrong.
+ * Returns the fee plan's former amounts on which this period's invoices may be based, the latest first. If a manager
+ * has corrected all of these invoices to `run.amount`, older amounts are left out, because no invoice uses them any
+ * more.
  */
 function listUsableFormerAmounts(
   { amount, formerAmounts = [] }: PlanDoc,
@@ -110,11 +112,10 @@ function listUsableFormerAmounts(
 }
 
 /**
- * Returns the corrections for a building's wrong fee invoices, starting with the oldest run.
- *
- * A change of the plan's amount leads to corrections only if `runId` is given. Release 1.0.0 stored no earlier amounts,
- * so a raise would otherwise be charged for all past periods. Without `runId`, a new payer takes over an invoice's days
- * at the price that was invoiced.
+ * Returns the corrections for a building's wrong fee invoices, oldest period first.
+ * A new amount in the fee plan leads to corrections only if `runId` selects one period's invoices. Otherwise a raise
+ * would be charged for all past periods, because release 1.0.0 did not store from when an amount applies. So without
+ * `runId`, a new payer takes over an invoice's days at the invoiced price.
  */
 export async function findCorrections(
   source: DbOrTx,
@@ -158,20 +159,20 @@ interface RunInvoices extends Pick<Correction, "run" | "plan"> {
 
 function checkRun(
   { run, plan, activeInvoices, replacedInvoices, answers }: RunInvoices,
-  units: readonly UnitFacts[],
+  units: readonly BillableUnit[],
   isRunRequested: boolean,
 ): CheckResult {
-  const priceAt = (amount: number, pricedUnits = units): Pricing =>
+  const buildPricing = (amount: number, pricedUnits = units): Pricing =>
     pricePeriod({ ...plan, amount }, run.period, pricedUnits, activeInvoices);
   const { formerAmounts = [] } = plan;
-  const pricing = priceAt(plan.amount);
+  const pricing = buildPricing(plan.amount);
   const formerPricings = isRunRequested
     ? []
-    : listUsableFormerAmounts(plan, run).map((amount) => priceAt(amount));
+    : listUsableFormerAmounts(plan, run).map((amount) => buildPricing(amount));
   const runPricing = (run.amount !== undefined && formerPricings.at(-1)) || pricing;
   /**
-   * Returns the pricing that explains the invoice's total, trying the plan's current amount first and then its former
-   * amounts. If none matches, returns the run's pricing.
+   * Returns the prices from which the invoice's total was computed. It tries the fee plan's current amount first, and
+   * then its former amounts. If none matches, it falls back to `runPricing`.
    * @throws the errors of `priceDays`
    */
   function findMatchingPricing(invoice: FeeInvoice): Pricing {
@@ -181,7 +182,7 @@ function checkRun(
       ? pricing
       : (formerPricings.find(matchesTotal) ?? runPricing);
   }
-  const lastChangeTime = findLastDatedChangeTime(pricing);
+  const lastChangeTime = findLastUnitChangeTime(pricing);
   const rebates = new Rebates(pricing, activeInvoices, replacedInvoices);
   const result: CheckResult = { corrections: [], unpriced: [] };
   function tryAddCorrection(
@@ -194,15 +195,13 @@ function checkRun(
       result.unpriced = [toRefusal(run._id, error)];
     }
   }
-  /**
-   * Returns the discount that the invoice's credit notes have granted. What only reversed an overcharge doesn't count.
-   */
+  /** Returns how much of the invoice's credit notes was a discount, as opposed to the reversal of an overcharge. */
   function computeDiscount(invoice: FeeInvoice, matchingPricing: Pricing): number {
     const { creditedAt } = invoice;
     if (!creditedAt) return 0;
     const unitsWhenCredited = units.map((unit) => withoutLaterChanges(unit, creditedAt));
     const pricings = [plan.amount, ...formerAmounts].map((amount) =>
-      priceAt(amount, unitsWhenCredited),
+      buildPricing(amount, unitsWhenCredited),
     );
     return findDiscount(matchingPricing, invoice) ?? estimateDiscount(invoice, pricings);
   }
@@ -235,7 +234,7 @@ function checkRun(
         issuedAt &&
         (isRunRequested ||
           issuedAt.getTime() <= lastChangeTime ||
-          wasCreatedDuringUndoneRemoval(invoice, pricing));
+          wasCreatedWhileUnitRemoved(invoice, pricing));
       if (!isWrong && !mayBeRepriced) return undefined;
       const matchingPricing = findMatchingPricing(invoice);
       return isWrong || isMispriced(matchingPricing, invoice)
@@ -247,20 +246,22 @@ function checkRun(
       const unit = pricing.units.find(({ unitId }) => unitId === invoice.unitId);
       if (
         !unit ||
-        listReopenedCharges(unit, pricing, invoice, activeInvoices).length === 0
+        listNewlyOwedCharges(unit, pricing, invoice, activeInvoices).length === 0
       )
         return undefined;
       const matchingPricing = findMatchingPricing({ ...invoice, credited: 0 });
       const recharges = rebates.deduct(
-        listReopenedCharges(unit, matchingPricing, invoice, activeInvoices),
+        listNewlyOwedCharges(unit, matchingPricing, invoice, activeInvoices),
       );
       const grant = { granted: invoice.granted };
       return recharges[0] && { invoice, unitName: unit.name, grant, recharges };
     });
-  // If a payer has a discount that no invoice deducts yet, another invoice of that payer is replaced to deduct it.
-  // Units that need another correction are skipped for now, so that the `discounts` in a request never change which
-  // invoices the request corrects.
-  const busyUnitIds = new Set(result.corrections.map(({ invoice }) => invoice.unitId));
+  // A payer may have a discount that no invoice deducts yet. To deduct it, one of the payer's correct invoices is
+  // replaced too. Units that already have a correction are skipped, so that the list of corrected invoices doesn't
+  // depend on the `discounts` in the request.
+  const correctedUnitIds = new Set(
+    result.corrections.map(({ invoice }) => invoice.unitId),
+  );
   for (const candidate of checkedInvoices)
     tryAddCorrection(() => {
       const {
@@ -270,11 +271,11 @@ function checkRun(
       const { unitId } = invoice;
       if (
         !part ||
-        busyUnitIds.has(unitId) ||
+        correctedUnitIds.has(unitId) ||
         !rebates.hasUnusedDiscount(unitId, part.holder)
       )
         return undefined;
-      busyUnitIds.add(unitId);
+      correctedUnitIds.add(unitId);
       return buildCorrection(candidate, findMatchingPricing(invoice));
     });
   return result;
@@ -304,14 +305,16 @@ export async function applyCorrections(
       isDraft,
     );
     revisedRuns.set(run._id, run);
-    const charging = { ...billing, plan, period: run.period };
+    const chargingContext = { ...billing, plan, period: run.period };
     const charges = recharges.map((charge) =>
       isDraft ? charge : { ...charge, replaces: invoice },
     );
-    const drafts = buildDrafts(charging, charges, tx.now, run.version).map((draft) => ({
-      ...draft,
-      runId: run._id,
-    }));
+    const drafts = buildDrafts(chargingContext, charges, tx.now, run.version).map(
+      (draft) => ({
+        ...draft,
+        runId: run._id,
+      }),
+    );
     newDocuments.push(
       ...(isDraft
         ? await replaceDraft(tx, wrongInvoice, drafts)
@@ -322,8 +325,8 @@ export async function applyCorrections(
 }
 
 /**
- * Stores the plan's current amount on a run whose invoices are all corrected, so that later corrections don't use an
- * earlier amount.
+ * Stores the fee plan's current amount on a run (one period's batch of invoices) after all its invoices were corrected.
+ * Later corrections then know that the plan's older amounts don't apply to this period.
  */
 export async function storeRunAmount(
   tx: Tx<"billing">,
@@ -339,7 +342,7 @@ async function replaceDraft(
   wrongDraft: InvoiceDoc,
   drafts: InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
-  await saveInvoice(tx, discard(wrongDraft, tx.now));
+  await saveInvoice(tx, toDiscardedDraft(wrongDraft, tx.now));
   if (drafts.length > 0) await invoices(tx).insertMany(drafts);
   return drafts;
 }

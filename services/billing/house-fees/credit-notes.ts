@@ -5,7 +5,11 @@
  */
 import type { Span } from "./calendar.ts";
 import type { Pricing } from "./plan.ts";
-import { type Grant, listRemovedDays, type ReplacedInvoice } from "./rebates.ts";
+import {
+  type GrantedDiscount,
+  listRemovedDays,
+  type ReplacedInvoice,
+} from "./rebates.ts";
 import type { CreditNote, FeeInvoice } from "./unit-history.ts";
 
 export interface NoteAnswers {
@@ -22,12 +26,12 @@ export const parseDiscounts = ({ discounts = [] }: NoteAnswers): [string, number
   });
 
 export interface NoteDecision {
-  grant: Grant;
+  grant: GrantedDiscount;
   /** The credit notes for which the manager must say how much is a discount on top of the right fee. */
   notes?: CreditNote[];
   /**
-   * Data for the deprecated yes/no question to the manager: did each credit note make up for the days that the payer
-   * doesn't owe?
+   * The data for a deprecated yes/no question to the manager: was each credit note a refund for `removedDays`, the
+   * invoiced days that the payer doesn't owe?
    */
   question?: { removedDays: Span[]; creditNotes: (CreditNote & { isUsed: boolean })[] };
 }
@@ -36,11 +40,11 @@ const sumNotes = (notes: readonly CreditNote[]): number =>
   notes.reduce((sum, { amount }) => sum + amount, 0);
 
 /**
- * Returns the credit notes that made up for days that the payer doesn't owe. These are the notes in `usedNoteIds`. If
- * it names none of them, they are the notes that are marked as a mistake and are not in `keptNoteIds`. Applications
- * that send no answers rely on this default.
+ * Returns the credit notes that refunded days which the payer doesn't owe, such as the days after a sale. The manager
+ * names these notes in `usedNoteIds`. By default, the notes that are marked as a mistake are returned, except those in
+ * `keptNoteIds`. API clients rely on this default.
  */
-function selectUsedNotes(
+function selectNotesForRemovedDays(
   notes: readonly CreditNote[],
   { usedNoteIds = [], keptNoteIds = [] }: NoteAnswers,
 ): CreditNote[] {
@@ -75,14 +79,14 @@ export function decideNotes(
   );
   const inheritedNotes = (rebate > 0 && previousInvoice?.notes) || [];
   const notes = [...inheritedNotes, ...(invoice.notes ?? [])];
-  // Release 1.3.0 stored a rebate only on the new invoice, and not on the replaced one. So if no replaced invoice is
-  // known, the rebate is carried over from this invoice.
+  // A rebate is a discount carried over from a replaced invoice. Release 1.3.0 did not store it on the replaced
+  // invoice, so if no such invoice is found, the amount is taken from this invoice.
   const legacyRebate = previousInvoice ? 0 : rebate;
   const discounts = new Map(parseDiscounts(answers));
   if (notes.length > 0 && notes.every(({ id }) => discounts.has(id))) {
     const discount = notes.reduce((sum, { id }) => sum + (discounts.get(id) ?? 0), 0);
-    // An earlier correction had no answer from the manager, and guessed that the inherited notes were discounts. The
-    // manager's answer replaces that guess, so the guessed amount is subtracted.
+    // An earlier correction guessed that the credit notes of the replaced invoice (`inheritedNotes`) were discounts.
+    // The manager has now entered the real discounts, so the guessed amount is subtracted.
     const guessedDiscount = Math.min(rebate, sumNotes(inheritedNotes));
     return {
       grant: {
@@ -95,10 +99,11 @@ export function decideNotes(
   const price = total + rebate - credited + granted;
   const removedDays = listRemovedDays(unit, invoice);
   const needsAnswer = notes.length > 0 && removedDays.length > 0;
-  const usedNotes = needsAnswer ? selectUsedNotes(notes, answers) : [];
+  const usedNotes = needsAnswer ? selectNotesForRemovedDays(notes, answers) : [];
   const otherNotes = notes.filter((note) => !usedNotes.includes(note));
-  // The used amount can't exceed the discount that the notes have granted, because a note that reversed an overcharge
-  // granted nothing. The other notes' goodwill is subtracted from this limit, so that the payer keeps it.
+  // `usedAmount` is the part of the discount that the payer loses, because it refunded days that are now removed from
+  // the invoice. It can't exceed the total discount. Credit notes that were given as goodwill are excluded, so that the
+  // payer keeps them.
   const goodwill = sumNotes(otherNotes.filter(({ isMistake }) => !isMistake));
   const usedAmount = Math.max(
     0,

@@ -43,9 +43,9 @@ export const findOverwrittenHolder = (
   );
 
 /**
- * Converts a request's payers to their stored form. An input keeps the id of a stored payer, and so their payer
- * account, if it has the same name. It also does so if it has the stored payer's id, and no input has that payer's old
- * name.
+ * Converts a request's payers to their stored form. A submitted payer inherits a stored payer's id, and with it the
+ * payer account, in two cases. Either the names are equal, or the request renames the stored payer: it sends that
+ * payer's id, and the old name appears nowhere in the request.
  */
 export function toEnteredHolders(
   inputs: readonly HolderInput[],
@@ -63,7 +63,7 @@ export function toEnteredHolders(
           !inputs.some(({ name }) => name === holder.name),
       );
     const { recordId = newIds.get(input.name), formerPayerId } = storedHolder ?? {};
-    const knownAs = (storedHolder ? listNames(storedHolder) : []).filter(
+    const formerNames = (storedHolder ? listNames(storedHolder) : []).filter(
       (name) => name !== input.name,
     );
     return {
@@ -71,7 +71,7 @@ export function toEnteredHolders(
       ...input,
       ...(input.name && recordId && { recordId }),
       ...(formerPayerId && { formerPayerId }),
-      ...(knownAs.length > 0 && { knownAs }),
+      ...(formerNames.length > 0 && { knownAs: formerNames }),
     };
   });
 }

@@ -9,7 +9,10 @@ import { dayAfter, dayBefore, intersect, type Span, timestampToDay } from "./cal
 export interface Holder {
   /** The id of the person's user account, or null if they have none. */
   payerId: string | null;
-  /** The id of the user account that the person has deleted. Their fees still go to that user's payer account. */
+  /**
+   * The id of the person's deleted user account. New fees are still charged to the payer account that was opened under
+   * this id.
+   */
   formerPayerId?: string;
   /**
    * The id of the person's entry on the contact list or in the unit's list of payers. It stays the same when their name
@@ -66,10 +69,10 @@ export const toPayer = ({ userId, formerUserId, recordId, knownAs, name }: Occup
 });
 
 /**
- * Returns whether a user who has joined a unit with a code is charged instead of a person on the contact list. For
- * example, if Ann Oak joins a unit whose listed owner is "A. Oak", both are assumed to be the same household. They
- * count as different people if the dates suggest a sale, such as a first day for the user or a last day for the listed
- * person.
+ * Returns whether a user who has joined a unit with an invitation code is charged instead of a person on the building's
+ * contact list. For example, if Ann Oak joins a unit whose listed owner is "A. Oak", both are assumed to be the same
+ * household. If the user has a first day or the listed person has a last day, the unit was probably sold, so the result
+ * is false.
  */
 const replacesListedPerson = (joinedUser: Occupant, listedPerson: Occupant): boolean =>
   hasOrHadLogin(joinedUser) &&
@@ -82,7 +85,7 @@ const replacesListedPerson = (joinedUser: Occupant, listedPerson: Occupant): boo
     (day) => day === null || (listedPerson.from ?? "") < day,
   );
 
-interface Stay {
+interface OccupancyPeriod {
   occupant: Occupant;
   to: string | null;
   startDay: string;
@@ -90,51 +93,60 @@ interface Stay {
 
 /**
  * Returns the first fee that an occupant was charged.
- * @param isAnyDebt whether cancelled fees, imported charges and opening balances count too
+ * @param includeAllDebts whether cancelled fees, imported charges and opening balances count too
  */
-type FindFirstFee = (occupant: Occupant, isAnyDebt?: boolean) => FirstFee | undefined;
+type FindFirstFee = (
+  occupant: Occupant,
+  includeAllDebts?: boolean,
+) => FirstFee | undefined;
 
 const compareFees = (a: FirstFee, b: FirstFee): number =>
   a.from.localeCompare(b.from) || a.recordedAt.localeCompare(b.recordedAt);
 
 /**
- * Reorders overlapping stays so that the person who was charged first keeps paying. For example, if Ann has been
- * charged and her co-owner Bert is later entered with an earlier first day, Bert pays only for the days before Ann's
- * first day.
+ * Reorders people whose time in a unit overlaps, so that the person who was charged first keeps paying. For example, if
+ * Ann has been charged and her co-owner Bert is later entered with an earlier first day, Bert pays only for the days
+ * before Ann's first day.
  */
-function preferCharged(sortedStays: readonly Stay[], findFirstFee: FindFirstFee): Stay[] {
-  const fees = sortedStays.map(({ occupant }) => findFirstFee(occupant));
-  const overlapsFee = ({ occupant, to }: Stay, { from, recordedAt }: FirstFee): boolean =>
-    // A person who was entered after the fee was created, and who had already left by then, is a seller and not a
-    // co-owner.
+function prioritizeChargedPayers(
+  sortedOccupancies: readonly OccupancyPeriod[],
+  findFirstFee: FindFirstFee,
+): OccupancyPeriod[] {
+  const fees = sortedOccupancies.map(({ occupant }) => findFirstFee(occupant));
+  const overlapsFee = (
+    { occupant, to }: OccupancyPeriod,
+    { from, recordedAt }: FirstFee,
+  ): boolean =>
+    // `since` is when the person was added to the records. Somebody who was added after the fee was invoiced, and who
+    // had already left by then, is a previous owner. So they don't count as overlapping.
     to === null ||
     (to >= from && !(occupant.since > recordedAt && to < occupant.since.slice(0, 10)));
-  const displacedStays = new Map<Stay | undefined, Stay[]>();
-  return sortedStays.flatMap((stay, index) => {
-    // For a person with a last day, cancelled fees count too. So a seller stays first even if all their fees were
-    // cancelled because of a wrong last day.
-    const ownFee = findFirstFee(stay.occupant, stay.to !== null);
-    const chargedStay = sortedStays.find((_, laterIndex) => {
+  const displacedOccupancies = new Map<OccupancyPeriod | undefined, OccupancyPeriod[]>();
+  return sortedOccupancies.flatMap((occupancy, index) => {
+    // For a person who has left (`to` is set), cancelled fees count as having been charged. A seller thus stays ahead
+    // of the buyer even if a wrong last day has cancelled all the seller's fees.
+    const ownFee = findFirstFee(occupancy.occupant, occupancy.to !== null);
+    const chargedOccupancy = sortedOccupancies.find((_, laterIndex) => {
       const fee = fees[laterIndex];
-      if (laterIndex <= index || !fee || !overlapsFee(stay, fee)) return false;
-      // A person who has left and returned has two stays with the same first fee. That fee counts only for the first
-      // stay.
+      if (laterIndex <= index || !fee || !overlapsFee(occupancy, fee)) return false;
+      // A person who has left and returned appears twice in the list, both times with the same first fee. Only their
+      // first entry may get priority because of that fee.
       const hasReturned = fees
         .slice(0, index)
         .some((earlierFee) => earlierFee && compareFees(earlierFee, fee) === 0);
       return !ownFee || (compareFees(fee, ownFee) < 0 && !hasReturned);
     });
-    const group = [stay, ...(displacedStays.get(stay) ?? [])];
-    if (!chargedStay) return group;
-    displacedStays.set(chargedStay, [
-      ...(displacedStays.get(chargedStay) ?? []),
+    const group = [occupancy, ...(displacedOccupancies.get(occupancy) ?? [])];
+    if (!chargedOccupancy) return group;
+    displacedOccupancies.set(chargedOccupancy, [
+      ...(displacedOccupancies.get(chargedOccupancy) ?? []),
       ...group,
     ]);
-    const { from } = chargedStay.occupant;
+    const { from } = chargedOccupancy.occupant;
     if (from === null) return [];
     return {
-      ...stay,
-      to: stay.to !== null && stay.to < from ? stay.to : dayBefore(from),
+      ...occupancy,
+      to: occupancy.to !== null && occupancy.to < from ? occupancy.to : dayBefore(from),
     };
   });
 }
@@ -153,7 +165,7 @@ export function computeHolders(
   findFirstFee: FindFirstFee = () => undefined,
 ): Holder[] {
   const occupants = people.filter(({ relation }) => relation === payer);
-  const sortedStays = occupants
+  const sortedOccupancies = occupants
     .filter(
       (occupant) =>
         !occupants.some((otherOccupant) => replacesListedPerson(otherOccupant, occupant)),
@@ -175,15 +187,18 @@ export function computeHolders(
         a.occupant.since.localeCompare(b.occupant.since),
     );
   const holders: Holder[] = [];
-  for (const { occupant, to, startDay } of preferCharged(sortedStays, findFirstFee)) {
+  for (const { occupant, to, startDay } of prioritizeChargedPayers(
+    sortedOccupancies,
+    findFirstFee,
+  )) {
     const previousHolder = holders.at(-1);
     // The previous holder has no last day and keeps paying, so this person is not charged.
     if (previousHolder?.to === null) continue;
-    const firstFreeDay = previousHolder?.to ? dayAfter(previousHolder.to) : null;
+    const firstUnassignedDay = previousHolder?.to ? dayAfter(previousHolder.to) : null;
     const from =
-      firstFreeDay === null
+      firstUnassignedDay === null
         ? occupant.from
-        : getFirstChargedDay(startDay, firstFreeDay, payer);
+        : getFirstChargedDay(startDay, firstUnassignedDay, payer);
     if (to !== null && [from, occupant.from].some((day) => day !== null && to < day))
       continue;
     holders.push({ ...toPayer(occupant), from, to });
@@ -221,9 +236,10 @@ export const listJointHolders = (
  */
 const getFirstChargedDay = (
   startDay: string,
-  firstFreeDay: string,
+  firstUnassignedDay: string,
   payer: Relation,
-): string => (payer === "owner" || startDay < firstFreeDay ? firstFreeDay : startDay);
+): string =>
+  payer === "owner" || startDay < firstUnassignedDay ? firstUnassignedDay : startDay;
 
 /** Returns each holder's days within a span. Holders without such days are left out. */
 export const listHolderDays = (

@@ -3,7 +3,7 @@
  * ids don't help: for data from earlier releases, and for a person who was deleted from a list and entered again. Pure.
  */
 import { nameKey } from "#shared/text/name-key";
-import { type AccountDoc, buildMark, type Payer, union } from "../payers/account.ts";
+import { type AccountDoc, buildLookupKey, type Payer, union } from "../payers/account.ts";
 import type { Holder } from "./holders.ts";
 
 export type AccountKeys = Pick<
@@ -59,7 +59,9 @@ export function indexAccounts(
     const isUnclaimed = ({ recordIds = [] }: AccountKeys): boolean =>
       !people.some((person) => recordIds.includes(person.recordId ?? ""));
     const nameMatches = hasNoLogin(holder)
-      ? find(listNames(holder).map((name) => buildMark(name, unitId))).filter(isUnclaimed)
+      ? find(listNames(holder).map((name) => buildLookupKey(name, unitId))).filter(
+          isUnclaimed,
+        )
       : [];
     return {
       ...holder,

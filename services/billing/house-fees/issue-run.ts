@@ -1,4 +1,4 @@
-/** Issues the drafts of a run in the background. */
+/** Issues the draft invoices of a fee run (one period's batch of invoices) in the background. */
 import type { Tx } from "#backbone";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueAll } from "../issuing/issue.ts";
@@ -12,7 +12,8 @@ import type { Occupancy } from "./units.ts";
 const KIND = "issue-run";
 
 /**
- * Checks that a run's drafts still match what its plan charges now.
+ * Checks that the draft invoices of a fee run (one period's batch of invoices) still match what the fee plan charges
+ * now.
  * @param draftId the only draft to check. By default, all drafts of the run are checked.
  * @throws RunOutdatedError if a draft is outdated, and the errors of `computeCharges`
  */
@@ -34,7 +35,10 @@ export async function checkDrafts(
     throw new RunOutdatedError(outdatedDrafts.length);
 }
 
-/** Schedules the job that issues the run. Idempotent. */
+/**
+ * Schedules the background job that issues the draft invoices of a fee run. Does nothing unless the run's status is
+ * `draft`, so it can be called twice.
+ */
 export async function beginIssuing(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {
   if (run.status !== "draft") return run;
   const updatedRun = await saveRun(tx, { ...run, status: "issuing" });

@@ -19,8 +19,8 @@ export interface PastDebt extends InvoiceAddressee {
   /** When the invoice was cancelled by credit notes, as an ISO timestamp. */
   voidAt?: string;
   /**
-   * Set only for a fee. `payer` says whether its plan charges owners or tenants, and `nextChargeAt` is when that plan
-   * first charged a later day.
+   * These two fields are set only for a recurring fee. `payer` says whether its fee plan charges owners or tenants.
+   * `nextChargeAt` is when the plan first created invoices for days after this fee's last day.
    */
   payer?: PlanDoc["payer"];
   nextChargeAt?: string | undefined;

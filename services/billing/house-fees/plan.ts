@@ -27,10 +27,10 @@ import { findRate, type Rate, type Rates } from "./rates.ts";
 import { type PlanInputSchema, PlanSchema } from "./schemas.ts";
 import { findUnitAmounts, type UnitAmount } from "./unit-amounts.ts";
 import {
+  type BillableUnit,
   type FeeInvoice,
-  listStretches,
-  type Stretch,
-  type UnitFacts,
+  type PricingSegment,
+  splitIntoSegments,
   withDaysInUse,
 } from "./unit-history.ts";
 
@@ -70,8 +70,8 @@ export interface Charge {
 /** The prices of all units for one period of a plan. */
 export interface Pricing {
   periodSpan: Span;
-  /** All units. Each unit's `inUse` has the days on which the unit is in use and the plan applies. */
-  units: UnitFacts[];
+  /** All units of the building. Each unit's `inUse` is the range of days for which the unit is charged in this period. */
+  units: BillableUnit[];
   /**
    * Returns the price of the given days for a unit.
    * @throws SharesNotWholeError, ShareMissingError, AreaMissingError
@@ -132,20 +132,20 @@ export function parsePeriod(
 const HUNDREDTHS_PER_SQUARE_METRE = 100;
 
 /**
- * Returns each unit's share. These are the shares that a manager has set for fees. If no unit has such a share, the
- * shares from the building's list of units are used.
+ * Returns each unit's share of the building's costs. A manager can set shares specifically for fees (`share`). If no
+ * unit has one, the general shares from the building's list of units (`listedShare`) are used.
  * @throws SharesNotWholeError, ShareMissingError
  */
 function listShares(
-  units: readonly UnitFacts[],
-  unitsAtPlanRate: readonly UnitFacts[],
+  units: readonly BillableUnit[],
+  unitsAtPlanRate: readonly BillableUnit[],
 ): number[] {
   if (units.every(({ share }) => share === null)) {
-    const incompleteUnits = unitsAtPlanRate.filter(
+    const unitsWithoutShare = unitsAtPlanRate.filter(
       ({ listedShare }) => listedShare === null,
     );
-    if (incompleteUnits[0])
-      throw new ShareMissingError(incompleteUnits[0].name, incompleteUnits);
+    if (unitsWithoutShare[0])
+      throw new ShareMissingError(unitsWithoutShare[0].name, unitsWithoutShare);
     return units.map(({ listedShare }) => listedShare ?? 0);
   }
   const shares = units.map(({ share }) => share ?? 0);
@@ -162,15 +162,15 @@ function listShares(
 function computeFullAmounts(
   { basis }: PlanDoc,
   { amount }: Rate,
-  units: readonly UnitFacts[],
-  unitsAtPlanRate: readonly UnitFacts[],
+  units: readonly BillableUnit[],
+  unitsAtPlanRate: readonly BillableUnit[],
 ): number[] {
   if (basis === "unit" || unitsAtPlanRate.length === 0) return units.map(() => amount);
   if (basis === "share")
     return splitByWeights(amount, listShares(units, unitsAtPlanRate));
-  const incompleteUnits = unitsAtPlanRate.filter(({ area }) => area === null);
-  if (incompleteUnits[0])
-    throw new AreaMissingError(incompleteUnits[0].name, incompleteUnits);
+  const unitsWithoutArea = unitsAtPlanRate.filter(({ area }) => area === null);
+  if (unitsWithoutArea[0])
+    throw new AreaMissingError(unitsWithoutArea[0].name, unitsWithoutArea);
   return units.map(({ area }) =>
     computeShare(amount, area ?? 0, HUNDREDTHS_PER_SQUARE_METRE),
   );
@@ -185,18 +185,18 @@ function computeFullAmounts(
 export function pricePeriod(
   plan: PlanDoc,
   period: string,
-  allUnits: readonly UnitFacts[],
+  allUnits: readonly BillableUnit[],
   activeInvoices: readonly FeeInvoice[],
 ): Pricing {
   const span = parsePeriod(plan, period);
   const planDays = clipToPlanTerm(plan, span);
   const unitAmounts = findUnitAmounts(plan.unitAmounts ?? [], span.from);
-  const stretches = planDays
-    ? listStretches(planDays, allUnits, activeInvoices, plan.basis === "share")
+  const segments = planDays
+    ? splitIntoSegments(planDays, allUnits, activeInvoices, plan.basis === "share")
     : [];
-  const priceCache = new Map<Stretch, Map<string, number>>();
-  function priceStretch(stretch: Stretch): Map<string, number> {
-    const { units } = stretch;
+  const priceCache = new Map<PricingSegment, Map<string, number>>();
+  function priceSegment(segment: PricingSegment): Map<string, number> {
+    const { units } = segment;
     const unitsAtPlanRate = units.filter(
       ({ unitId }) => (unitAmounts.get(unitId) ?? null) === null,
     );
@@ -212,17 +212,17 @@ export function pricePeriod(
         unitAmounts.get(unitId) ?? fullAmounts[index] ?? 0,
       ]),
     );
-    priceCache.set(stretch, prices);
+    priceCache.set(segment, prices);
     return prices;
   }
   return {
     periodSpan: span,
-    units: withDaysInUse(allUnits, stretches, activeInvoices),
+    units: withDaysInUse(allUnits, segments, activeInvoices),
     priceDays: (unitId, requestedDays) =>
-      stretches.reduce((sum, stretch) => {
-        const days = intersect(stretch.days, requestedDays);
+      segments.reduce((sum, segment) => {
+        const days = intersect(segment.days, requestedDays);
         if (!days) return sum;
-        const prices = priceCache.get(stretch) ?? priceStretch(stretch);
+        const prices = priceCache.get(segment) ?? priceSegment(segment);
         return sum + prorate(prices.get(unitId) ?? 0, span, days);
       }, 0),
   };
@@ -236,7 +236,7 @@ export function pricePeriod(
 export function computeCharges(
   plan: PlanDoc,
   period: string,
-  allUnits: readonly UnitFacts[],
+  allUnits: readonly BillableUnit[],
   activeInvoices: readonly FeeInvoice[] = [],
 ): PeriodCharges {
   const span = parsePeriod(plan, period);

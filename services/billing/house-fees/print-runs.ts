@@ -23,7 +23,7 @@ const render = inWorker<typeof renderLetters>(
 );
 
 /**
- * Returns one PDF with the runs' invoices that must be sent by post.
+ * Returns one PDF with all invoices of the given fee runs (batches of invoices) that must be sent by post.
  * @throws NotFoundError if the caller doesn't manage a run's building, or if nothing needs printing
  * @throws RunBusyError while some of these invoices are still being issued or credited
  */
@@ -37,7 +37,7 @@ export async function printRuns(
   }: Omit<ActionContext<"billing.printRun">, "params">,
   runIds: readonly string[],
 ): Promise<Readable> {
-  const letters: InvoiceDoc[] = [];
+  const invoicesToPrint: InvoiceDoc[] = [];
   const buildings: Record<string, SettingsDoc["house"]> = {};
   let title = "";
   for (const id of runIds) {
@@ -61,14 +61,14 @@ export async function printRuns(
       throw new RunBusyError(status);
     if (status === "crediting" && issuedInvoices.length > 0)
       throw new RunBusyError(status);
-    letters.push(...issuedInvoices);
+    invoicesToPrint.push(...issuedInvoices);
     const { house, prefix } = await loadOrCreateSettings({ db, call, now }, buildingId);
     buildings[buildingId] = house;
     title = runIds.length > 1 ? period : `${prefix} ${period}`;
   }
-  if (letters.length === 0)
+  if (invoicesToPrint.length === 0)
     throw new NotFoundError("An issued invoice that needs printing");
-  const file = await render(await pack(letters), buildings, title);
+  const file = await render(await pack(invoicesToPrint), buildings, title);
   sendFile({ name: `${title}.pdf`, type: "application/pdf", bytes: file.length });
   return Readable.from([file]);
 }

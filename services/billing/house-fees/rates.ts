@@ -11,8 +11,8 @@ export interface Rates extends Rate {
    */
   earlierRates?: (Rate & { until: string })[];
   /**
-   * The amounts that a manager has overwritten without giving a first period, the latest first. They are kept because
-   * issued invoices may still be based on them.
+   * The amounts that a manager has overwritten for all periods, the latest first. They are kept because issued invoices
+   * may still be based on them.
    */
   formerAmounts?: number[];
 }

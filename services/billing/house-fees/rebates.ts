@@ -7,26 +7,29 @@ import { countDays, intersect, type Span, subtractSpans } from "./calendar.ts";
 import { type Holder, listHolderDays } from "./holders.ts";
 import { findChargedHolders } from "./identity.ts";
 import type { Charge, Pricing } from "./plan.ts";
-import type { FeeInvoice, UnitFacts } from "./unit-history.ts";
+import type { BillableUnit, FeeInvoice } from "./unit-history.ts";
 
 /** The discount that the credit notes of a fee invoice have granted to its payer. */
-export interface Grant
+export interface GrantedDiscount
   extends Pick<InvoiceDoc, "mistake" | "undecidedNoteIds" | "isDiscountConfirmed"> {
   granted: number;
 }
 
-export interface ReplacedInvoice extends FeeInvoice, Grant {
-  /** The days of this invoice, without those that a later cancelled invoice of the unit also covers. */
+export interface ReplacedInvoice extends FeeInvoice, GrantedDiscount {
+  /**
+   * The days for which this is the unit's latest cancelled invoice. Days that a newer cancelled invoice also covers are
+   * left out.
+   */
   days: Span[];
 }
 
 /** Returns the days of an invoice that its payer does not owe, for example the days after a sale. */
 export function listRemovedDays(
-  { holders, joint = [], inUse }: UnitFacts,
+  { holders, joint: jointHolders = [], inUse }: BillableUnit,
   invoice: FeeInvoice,
 ): Span[] {
   const payerDays = inUse
-    ? listHolderDays(findChargedHolders(invoice, [...holders, ...joint]), inUse)
+    ? listHolderDays(findChargedHolders(invoice, [...holders, ...jointHolders]), inUse)
     : [];
   return subtractSpans(
     invoice.period,
@@ -42,7 +45,7 @@ export function listRemovedDays(
  */
 function priceRemovedDays(
   { priceDays }: Pricing,
-  unit: UnitFacts,
+  unit: BillableUnit,
   invoice: FeeInvoice,
   price: number,
 ): number {
@@ -54,7 +57,7 @@ function priceRemovedDays(
   return listRemovedDays(unit, invoice).reduce((sum, days) => sum + priceSpan(days), 0);
 }
 
-type RebateEntry = Grant & { invoice: FeeInvoice };
+type RebateEntry = GrantedDiscount & { invoice: FeeInvoice };
 
 /**
  * Tracks the rebates of one period: the discounts that each payer was granted, minus what their invoices have already
@@ -62,7 +65,7 @@ type RebateEntry = Grant & { invoice: FeeInvoice };
  */
 export class Rebates {
   readonly #pricing: Pricing;
-  readonly #units: Map<string, UnitFacts>;
+  readonly #units: Map<string, BillableUnit>;
   readonly #entries = new Map<string, RebateEntry[]>();
 
   constructor(
@@ -79,7 +82,7 @@ export class Rebates {
   add(
     invoice: FeeInvoice,
     granted: number,
-    { mistake, isDiscountConfirmed }: Partial<Grant> = {},
+    { mistake, isDiscountConfirmed }: Partial<GrantedDiscount> = {},
   ): void {
     const { unitId } = invoice;
     if (granted !== 0 || mistake)
@@ -109,20 +112,20 @@ export class Rebates {
   }
 
   #findEntries(
-    { unitId, holders, joint = [] }: UnitFacts,
+    { unitId, holders, joint: jointHolders = [] }: BillableUnit,
     holder: Holder,
   ): RebateEntry[] {
     return (this.#entries.get(unitId) ?? []).filter(({ invoice }) =>
-      findChargedHolders(invoice, [...holders, ...joint]).includes(holder),
+      findChargedHolders(invoice, [...holders, ...jointHolders]).includes(holder),
     );
   }
 
   /**
-   * Returns how much of the invoice's credit notes this correction uses up, because they made up for days that the
-   * payer doesn't owe. Call `add` with the invoice's grant first.
+   * Returns how much of the invoice's credit notes is not carried over to the new invoices. That part refunded days
+   * which the payer doesn't owe, and which the new invoices leave out anyway. Call `add` for the invoice first.
    * @throws the errors of `priceDays`
    */
-  findSetOff(invoice: FeeInvoice, { granted, mistake }: Grant): number {
+  findSetOff(invoice: FeeInvoice, { granted, mistake }: GrantedDiscount): number {
     const { unitId, accountId, rebate = 0 } = invoice;
     const unit = this.#units.get(unitId);
     const payerEntries = (this.#entries.get(unitId) ?? []).filter(
@@ -150,7 +153,7 @@ export class Rebates {
     });
   }
 
-  #sumRemaining(unit: UnitFacts, entries: readonly RebateEntry[]): number {
+  #sumRemaining(unit: BillableUnit, entries: readonly RebateEntry[]): number {
     let remaining = 0;
     for (const { invoice, granted, mistake } of entries) {
       remaining += granted;
@@ -167,12 +170,12 @@ export class Rebates {
 }
 
 /**
- * Returns charges for the days of a replaced invoice that no current invoice covers, and that now have a payer. For
- * example, the next tenant may have been entered only after the correction.
+ * Returns charges for the days of a cancelled invoice that had no payer when it was corrected, but have a payer now.
+ * For example, the next tenant may have been entered only after the correction.
  * @throws the errors of `priceDays`
  */
-export function listReopenedCharges(
-  unit: UnitFacts,
+export function listNewlyOwedCharges(
+  unit: BillableUnit,
   { priceDays }: Pricing,
   { days }: ReplacedInvoice,
   activeInvoices: readonly FeeInvoice[],

@@ -6,7 +6,7 @@ import type { Tx } from "#backbone";
 import { nameKey } from "#shared/text/name-key";
 import { collectPayerDetails, withAccountChanges } from "../payers/account.ts";
 import { AccountBook } from "../payers/book.ts";
-import { loadAccounts, saveBook } from "../payers/load.ts";
+import { loadAccounts, saveAccountBook } from "../payers/load.ts";
 import { hasNoLogin } from "./identity.ts";
 import type { Occupancy } from "./units.ts";
 
@@ -15,8 +15,8 @@ export async function renameAccounts(
   { listUnits }: Occupancy,
 ): Promise<void> {
   const renamedPayers = [...listUnits("owner"), ...listUnits("tenant")].flatMap(
-    ({ unitId, holders, joint = [] }) =>
-      [...holders, ...joint]
+    ({ unitId, holders, joint: jointHolders = [] }) =>
+      [...holders, ...jointHolders]
         .filter(hasNoLogin)
         .flatMap(({ name, knownAs = [], recordId, accountIds: [accountId] = [] }) =>
           name && accountId && knownAs.length > 0
@@ -24,18 +24,19 @@ export async function renameAccounts(
             : [],
         ),
   );
-  const book = new AccountBook(tx.now);
+  const accountBook = new AccountBook(tx.now);
   await loadAccounts(
     tx,
-    book,
+    accountBook,
     renamedPayers.map(({ accountId }) => accountId),
   );
   for (const { knownAs, ...payer } of renamedPayers) {
-    const account = book.accounts.find(payer.accountId);
+    const account = accountBook.accounts.find(payer.accountId);
     if (!account) continue;
     const { name, address, names, isEdited } = account;
-    // The account keeps its name if a manager has edited it and it already knows the new name, because the manager may
-    // have restored the old name on purpose.
+    // Renames the account if it still has one of the payer's former names (`knownAs`). The exception is an account that
+    // a manager has edited and that was already charged under the new name. The manager may then have restored the old
+    // name on purpose.
     const isOutdated =
       knownAs.includes(name) && !(isEdited && names.includes(nameKey(payer.name)));
     const payerDetails = collectPayerDetails(account, {
@@ -50,7 +51,7 @@ export async function renameAccounts(
       { ...payerDetails, ...(isOutdated && { name: payer.name }) },
       tx.now,
     );
-    if (updatedAccount !== account) book.accounts.put(updatedAccount);
+    if (updatedAccount !== account) accountBook.accounts.put(updatedAccount);
   }
-  await saveBook(tx, book);
+  await saveAccountBook(tx, accountBook);
 }

@@ -35,8 +35,8 @@ export interface RunDoc extends ResourceDoc {
   /** The units with days for which no payer is known. */
   open: PeriodCharges["open"];
   /**
-   * Set if the run holds charges that were imported from a spreadsheet. Such a run has no plan, and `planId` is the
-   * run's own id.
+   * Set if this batch of invoices was imported from a spreadsheet instead of computed from a fee plan. There is no plan
+   * then, so `planId` repeats this document's own id.
    */
   imported?: true;
   /** The ids of the wrong invoices that the managers have already been notified of. */
@@ -46,8 +46,8 @@ export interface RunDoc extends ResourceDoc {
   /** Set once a correction has replaced an issued invoice of this run. */
   hasReplaced?: true;
   /**
-   * The plan's amount when the whole run was last corrected or drafted again. It is absent if the run was never
-   * corrected as a whole.
+   * The fee plan's amount when all invoices of this run were last corrected or drafted again. It is absent if they were
+   * never corrected all together.
    */
   amount?: number;
 }
@@ -56,7 +56,7 @@ export const isBeingOrWasCancelled = ({ status }: RunDoc): boolean =>
   status === "crediting" || status === "cancelled";
 
 /** A collection that can be queried, either inside or outside a transaction. */
-export interface Finder<D> {
+export interface QueryableCollection<D> {
   find(filter: object, options?: object): { toArray(): Promise<D[]> };
 }
 
@@ -89,7 +89,10 @@ function toFeeInvoice(invoice: InvoiceDoc): FeeInvoice[] {
     : [];
 }
 
-const loadNotes = (invoices: Finder<InvoiceDoc>, filter: object): Promise<InvoiceDoc[]> =>
+const loadNotes = (
+  invoices: QueryableCollection<InvoiceDoc>,
+  filter: object,
+): Promise<InvoiceDoc[]> =>
   invoices
     .find(
       { ...filter, kind: "credit_note" },
@@ -115,9 +118,12 @@ const toNote = ({ _id, number, lines, total, isMistake }: InvoiceDoc): CreditNot
   isMistake: isMistake === true,
 });
 
-/** Loads the drafts and invoices of a run that are neither discarded nor cancelled, together with their credit notes. */
+/**
+ * Loads the drafts and invoices of a fee run (one period's batch of invoices), together with their credit notes.
+ * Discarded drafts and cancelled invoices are left out.
+ */
 export async function loadActiveInvoices(
-  invoices: Finder<InvoiceDoc>,
+  invoices: QueryableCollection<InvoiceDoc>,
   run: Pick<RunDoc, "_id"> | null,
 ): Promise<FeeInvoice[]> {
   if (!run) return [];
@@ -143,9 +149,12 @@ export async function loadActiveInvoices(
   });
 }
 
-/** Loads the invoices of a run that corrections have cancelled. */
+/**
+ * Loads the invoices of a fee run (one period's batch of invoices) that were cancelled and replaced because they were
+ * wrong.
+ */
 export async function loadReplacedInvoices(
-  invoices: Finder<InvoiceDoc>,
+  invoices: QueryableCollection<InvoiceDoc>,
   run: RunDoc | null,
 ): Promise<ReplacedInvoice[]> {
   if (!run?.hasReplaced) return [];
@@ -172,7 +181,7 @@ export async function loadReplacedInvoices(
   );
 }
 
-/** Saves a run, and returns it with its incremented version. */
+/** Saves a fee run (one period's batch of invoices), and returns it with its incremented version. */
 export const saveRun = (tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> =>
   save(tx, runs, run, {});
 
@@ -216,7 +225,7 @@ export async function findPlan(db: Db, id: string, actor: Actor): Promise<PlanDo
 }
 
 /**
- * Loads a run for a manager of its building.
+ * Loads a fee run (one period's batch of invoices) for a manager of its building.
  * @throws NotFoundError if the run doesn't exist, or the actor doesn't manage its building
  */
 export async function findRun(db: Db, id: string, actor: Actor): Promise<RunDoc> {

@@ -1,6 +1,7 @@
 /**
- * Defines jobs that process the invoices of a run in batches, with one transaction for each batch. After a crash, the
- * committed batches remain, and the job resumes with the first unprocessed invoice.
+ * Defines the background jobs that issue or credit the invoices of a fee run (one period's invoices), with one
+ * transaction for each batch of 50. After a crash, the committed batches remain, and the job resumes with the first
+ * unprocessed invoice.
  */
 import { type JobKind, type NewJob, type Settle, type Tx, untilDone } from "#backbone";
 import { issuingGroup } from "../issuing/issue.ts";
@@ -20,7 +21,7 @@ const MAX_JOB_DURATION_MS = 30_000;
 export interface RunJobData {
   runId: string;
   buildingId: string;
-  /** The job's sequence number within the run, which makes its key unique. */
+  /** Counts the follow-up jobs that continue the work on one fee run, starting at 0. It makes each job's key unique. */
   part: number;
 }
 
@@ -36,7 +37,10 @@ export const newRunJob = (
 
 interface RunJobDefinition {
   kind: string;
-  /** The status that the run has while the job works on it. The job stops as soon as the run has another status. */
+  /**
+   * The status of the fee run (the batch of invoices) while the job works on it, such as `issuing`. The job stops as
+   * soon as the status changes.
+   */
   activeStatus: RunDoc["status"];
   finalStatus: RunDoc["status"];
   /** Processes the next batch, and returns false if nothing was left to do. */
@@ -53,18 +57,18 @@ export const defineRunJob = ({
   async run({ data }, { store }): Promise<Settle<"billing">> {
     const findActiveRun = (tx: Tx<"billing">) =>
       runs(tx).findOne({ _id: data.runId, status: activeStatus });
-    const advance = async (tx: Tx<"billing">): Promise<boolean> => {
+    const processNextBatch = async (tx: Tx<"billing">): Promise<boolean> => {
       const run = await findActiveRun(tx);
       if (!run) return false;
       if (await doBatch(tx, run)) return true;
-      // A transaction that adds invoices at the same time also writes the run. The two then conflict and one is
-      // retried, so no invoice is missed.
+      // No invoices are left, so the fee run gets its final status. A concurrent transaction that adds invoices writes
+      // the same run document, so one of the two is retried and no invoice is missed.
       await saveRun(tx, { ...run, status: finalStatus });
       return false;
     };
     const deadline = performance.now() + MAX_JOB_DURATION_MS;
     while (performance.now() < deadline)
-      if (!(await store.inTransaction(advance, issuingGroup(data.buildingId))))
+      if (!(await store.inTransaction(processNextBatch, issuingGroup(data.buildingId))))
         return async () => {};
     return async (tx) => {
       const run = await findActiveRun(tx);

@@ -1,4 +1,7 @@
-/** A run charges a plan for one period. It creates drafts for a manager to review, then issues them in batches. */
+/**
+ * A fee run is the batch of invoices that a fee plan produces for one period. They are created as drafts for a manager
+ * to review, and are issued later.
+ */
 import { isDeepStrictEqual } from "node:util";
 import pLimit from "p-limit";
 import type { Call, Tx } from "#backbone";
@@ -124,17 +127,18 @@ export function buildDraft(
 
 /**
  * Builds a draft invoice for each charge.
- * @param version the version that the run has once the drafts are added. It is part of each draft's idempotency key, so
- * that the same days can be charged again after a draft was discarded or an invoice was cancelled.
+ * @param version the version of the fee run (the period's batch of invoices) once the drafts are added. It is part of
+ * each draft's idempotency key, so that the same days can be charged again after a draft was discarded or an invoice
+ * was cancelled.
  * @throws the errors of `buildDraft`
  */
 export function buildDrafts(
-  charging: BillingContext & Pick<ChargingContext, "plan" | "period">,
+  chargingContext: BillingContext & Pick<ChargingContext, "plan" | "period">,
   charges: readonly Charge[],
   now: Date,
   version = 1,
 ): InvoiceDoc[] {
-  const { plan, period, settings } = charging;
+  const { plan, period, settings } = chargingContext;
   const { name: text, taxRate, taxCategory } = plan;
   const dueTimeByFirstDay = new Map<string, Date>();
   return charges.map((charge) => {
@@ -147,7 +151,7 @@ export function buildDrafts(
     const source = `fee/${plan._id}/${period}/${unitId}/${days.from}/${version}`;
     const input = { ...charge, text, taxRate, taxCategory, dueAt, source };
     return {
-      ...buildDraft(charging, input, now),
+      ...buildDraft(chargingContext, input, now),
       ...(replaces && {
         bookedLike: `invoice.issued/${replaces._id}`,
         owedSince: replaces.issuedAt ?? now,
@@ -163,15 +167,15 @@ export interface WriteRunResult {
 }
 
 /**
- * Creates the drafts that are missing for a period, and replaces outdated drafts. Concurrent calls both write the run
- * and therefore conflict, so no day is charged twice.
+ * Creates the draft invoices that are missing for a period, and replaces outdated drafts. Concurrent calls both write
+ * the period's run document and therefore conflict, so no day is charged twice.
  * @throws RunBusyError
  */
 export async function writeRun(
   tx: Tx<"billing">,
-  charging: ChargingContext,
+  chargingContext: ChargingContext,
 ): Promise<WriteRunResult> {
-  const { plan, period } = charging;
+  const { plan, period } = chargingContext;
   const existingRun = await runs(tx).findOne({ planId: plan._id, period });
   if (existingRun?.status === "crediting") throw new RunBusyError(existingRun.status);
   const activeInvoices = await loadActiveInvoices(invoices(tx), existingRun);
@@ -180,7 +184,7 @@ export async function writeRun(
     missingCharges,
     open: unitsWithoutPayer,
     outdatedDrafts,
-  } = compareRun(charging, activeInvoices, replacedInvoices);
+  } = compareRun(chargingContext, activeInvoices, replacedInvoices);
   if (
     existingRun &&
     missingCharges.length + outdatedDrafts.length === 0 &&
@@ -198,19 +202,22 @@ export async function writeRun(
       )
     : newRun({ _id: newId(), ...runFields, open: unitsWithoutPayer }, tx.now);
   if (!existingRun) await runs(tx).insertOne(run);
-  // A run without issued invoices is charged from scratch, so the plan's current amount replaces the amount that an
-  // earlier correction has stored.
+  // `amount` records the plan's amount at the period's last correction. If the period has no issued invoices, all its
+  // drafts use the plan's current amount, so that amount is recorded instead.
   else if (
     existingRun.amount !== undefined &&
     activeInvoices.every(({ number }) => number === null)
   )
     await runs(tx).updateOne({ _id: run._id }, { $set: { amount: plan.amount } });
-  const addedDrafts = buildDrafts(charging, missingCharges, tx.now, run.version).map(
-    (draft) => ({
-      ...draft,
-      runId: run._id,
-    }),
-  );
+  const addedDrafts = buildDrafts(
+    chargingContext,
+    missingCharges,
+    tx.now,
+    run.version,
+  ).map((draft) => ({
+    ...draft,
+    runId: run._id,
+  }));
   if (addedDrafts.length > 0) await invoices(tx).insertMany(addedDrafts);
   return { run, addedDrafts };
 }
@@ -221,14 +228,14 @@ export const newRun = (
 ): RunDoc => ({ ...fields, status: "draft", version: 1, createdAt: now, updatedAt: now });
 
 /**
- * Increments the run's version, and reopens a finished run if it gets new drafts. Call it before adding invoices to a
- * run.
+ * Increments the version of a fee run (one period's batch of invoices). A finished run returns to the status `draft` if
+ * it gets new drafts. Call this function before adding invoices to a run.
  */
 export function reviseRun(
   tx: Tx<"billing">,
   run: RunDoc,
-  getsDrafts: boolean,
+  hasNewDrafts: boolean,
 ): Promise<RunDoc> {
   const hasEnded = run.status === "issued" || run.status === "cancelled";
-  return saveRun(tx, { ...run, status: getsDrafts && hasEnded ? "draft" : run.status });
+  return saveRun(tx, { ...run, status: hasNewDrafts && hasEnded ? "draft" : run.status });
 }

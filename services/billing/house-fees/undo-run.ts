@@ -1,4 +1,7 @@
-/** Undoes a whole run by discarding its drafts or crediting its invoices. The run's days can then be charged again. */
+/**
+ * Undoes a fee run (one period's batch of invoices) by discarding its drafts or crediting its invoices. The period can
+ * then be charged again.
+ */
 import type { Filter } from "mongodb";
 import type { Tx } from "#backbone";
 import { publishCorrection } from "../basics/audit.ts";
@@ -22,25 +25,27 @@ const countCreditable = (tx: Tx<"billing">, { _id: runId }: RunDoc): Promise<num
   invoices(tx).countDocuments({ runId, ...CREDITABLE });
 
 /**
- * Replaces all drafts of a run, so that they also get the current names, texts and bank account.
+ * Replaces all draft invoices of a fee run (one period's batch of invoices), so that they get the current amounts,
+ * names, texts and bank account.
  * @throws RunBusyError, RunIssuedError
  */
 export async function redraft(
   tx: Tx<"billing">,
   run: RunDoc,
-  charging: ChargingContext,
+  chargingContext: ChargingContext,
 ): Promise<RunDoc> {
   if (run.status === "issuing" || run.status === "crediting")
     throw new RunBusyError(run.status);
   if (run.status === "issued") throw new RunIssuedError();
   await discardDrafts(tx, { runId: run._id });
-  const result = await writeRun(tx, charging);
+  const result = await writeRun(tx, chargingContext);
   publishCorrection(tx, "run_redrafted", run, { count: result.addedDrafts.length });
   return result.run;
 }
 
 /**
- * Discards all drafts of a run. This also stops a run that is being issued.
+ * Discards all draft invoices of a fee run (one period's batch of invoices). If they are being issued, this stops the
+ * issuing.
  * @throws RunIssuedError
  */
 export async function discardAll(tx: Tx<"billing">, run: RunDoc): Promise<RunDoc> {

@@ -1,7 +1,7 @@
 /**
- * Determines each unit's share, area and use on the days of one period. A change with a date applies from that date. A
- * change without a date applies from the first period that had neither ended nor been issued when the change was
- * entered, so it never alters a fee that was already owed. Pure.
+ * Determines each unit's share and area, and whether it is in use, on the days of one period. A change with an
+ * effective date applies from that date. A change without one skips the periods that had already ended or been
+ * invoiced, so it never alters a fee that was already owed. Pure.
  */
 import type { Change, History } from "#shared/value-history";
 import { dayBefore, type Span, subtractSpans } from "./calendar.ts";
@@ -10,8 +10,9 @@ import { findChargedHolders, type InvoiceAddressee } from "./identity.ts";
 
 export interface FeeChange<T> extends Change<T> {
   /**
-   * The day on which the change was entered, in the building's time zone. It is empty if the building had not yet
-   * issued a fee, so that a change during the initial set-up applies to all periods.
+   * The day on which a manager entered the change, in the building's time zone. It is an empty string for a change that
+   * was entered before the building's first fee invoice. That sorts before every date, so such a change applies to all
+   * periods.
    */
   enteredOn: string;
 }
@@ -28,9 +29,9 @@ export interface UnitHistory {
 }
 
 /** A range of days during which no unit changes, with the units that are in use on these days. */
-export interface Stretch {
+export interface PricingSegment {
   days: Span;
-  units: UnitFacts[];
+  units: BillableUnit[];
 }
 
 /**
@@ -60,12 +61,12 @@ const findFirstValue = ({ changes }: FeeHistory<number | null>): number | null =
  * @param activeInvoices the period's invoices and drafts
  * @param isSplitByShares whether the units divide one amount, so that adding a unit changes what the others owe
  */
-export function listStretches(
+export function splitIntoSegments(
   span: Span,
-  units: readonly UnitFacts[],
+  units: readonly BillableUnit[],
   activeInvoices: readonly FeeInvoice[],
   isSplitByShares: boolean,
-): Stretch[] {
+): PricingSegment[] {
   const issuedInvoices = activeInvoices.filter(({ issuedAt }) => issuedAt);
   const [firstIssuedAt] = issuedInvoices
     .flatMap((invoice) => invoice.issuedAt?.toISOString() ?? [])
@@ -132,17 +133,17 @@ export function listStretches(
  * included too.
  */
 export function withDaysInUse(
-  units: readonly UnitFacts[],
-  stretches: readonly Stretch[],
+  units: readonly BillableUnit[],
+  segments: readonly PricingSegment[],
   activeInvoices: readonly FeeInvoice[],
-): UnitFacts[] {
-  const stretchesByUnit = Map.groupBy(
-    stretches.flatMap(({ days, units }) => units.map(({ unitId }) => ({ unitId, days }))),
+): BillableUnit[] {
+  const segmentsByUnit = Map.groupBy(
+    segments.flatMap(({ days, units }) => units.map(({ unitId }) => ({ unitId, days }))),
     ({ unitId }) => unitId,
   );
   const invoicesByUnit = Map.groupBy(activeInvoices, ({ unitId }) => unitId);
   return units.map((unit) => {
-    const days = stretchesByUnit.get(unit.unitId)?.map((stretch) => stretch.days) ?? [];
+    const days = segmentsByUnit.get(unit.unitId)?.map((segment) => segment.days) ?? [];
     const [firstSpan, lastSpan] = [days[0], days.at(-1)];
     const inUse =
       firstSpan && lastSpan ? { from: firstSpan.from, to: lastSpan.to } : null;
@@ -155,12 +156,12 @@ export function withDaysInUse(
 }
 
 /**
- * Returns holders for the people who have an invoice for the unit, but have since been deleted from its list. Deleting
- * a person doesn't cancel their debt, so they keep the invoiced days for which no other payer is known. This also
- * covers removed units, whose people earlier releases deleted.
+ * Returns the payers who have an invoice for the unit, but have since been deleted from the unit's residents. Deleting
+ * a person doesn't cancel their debt, so they remain the payer for invoiced days that nobody else pays for. Earlier
+ * releases also deleted all residents of a removed unit.
  */
 function listDeletedHolders(
-  { holders, joint = [], isRetired }: UnitFacts,
+  { holders, joint: jointHolders = [], isRetired }: BillableUnit,
   unitInvoices: readonly FeeInvoice[],
 ): Holder[] {
   return unitInvoices.flatMap((invoice) => {
@@ -170,7 +171,7 @@ function listDeletedHolders(
       listHolderDays(holders, period).map(({ days }) => days),
     );
     if (unassignedDays.length === 0 || (number === null && !isRetired)) return [];
-    if (findChargedHolders(invoice, [...holders, ...joint]).length > 0) return [];
+    if (findChargedHolders(invoice, [...holders, ...jointHolders]).length > 0) return [];
     const payer = { payerId, name: buyer.name, address: null };
     return unassignedDays.map((days) => ({
       ...payer,
@@ -182,12 +183,12 @@ function listDeletedHolders(
 
 /** Returns whether a unit exists on a day. A removed unit exists up to and including its last day. */
 export const existsOnDay = (
-  { isRetired, lastDay }: Pick<UnitFacts, "isRetired" | "lastDay">,
+  { isRetired, lastDay }: Pick<BillableUnit, "isRetired" | "lastDay">,
   day: string,
 ): boolean => !isRetired || (!!lastDay && day <= lastDay);
 
 /** Returns the unit with only those changes in its history that had been entered by `time`. */
-export function withoutLaterChanges(unit: UnitFacts, time: Date): UnitFacts {
+export function withoutLaterChanges(unit: BillableUnit, time: Date): BillableUnit {
   if (!unit.history) return unit;
   const truncateHistory = <T>({ first, changes }: FeeHistory<T>): FeeHistory<T> => ({
     first,
@@ -204,7 +205,7 @@ export function withoutLaterChanges(unit: UnitFacts, time: Date): UnitFacts {
 }
 
 /** The data that a unit's charges depend on. */
-export interface UnitFacts {
+export interface BillableUnit {
   unitId: string;
   name: string;
   /** The unit's share of the building in basis points, if a manager has set one for fees. */

@@ -15,7 +15,7 @@ import {
 import { findChargedHolders, listNames } from "./identity.ts";
 import type { PastDebt } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
-import type { UnitFacts } from "./unit-history.ts";
+import type { BillableUnit } from "./unit-history.ts";
 
 type Relation = PlanDoc["payer"];
 export const RELATIONS: readonly Relation[] = ["owner", "tenant"];
@@ -61,14 +61,14 @@ function listRecordedPayers(
     people,
     relation,
     timeZone,
-    (occupant, isAnyDebt) => {
+    (occupant, includeAllDebts) => {
       if (fees.length === 0) return undefined;
       const { accountIds = [] } = withAccountIds(toHolder(occupant), candidates);
-      const fee = (isAnyDebt ? debts : fees).find(({ accountId }) =>
+      const fee = (includeAllDebts ? debts : fees).find(({ accountId }) =>
         accountIds.includes(accountId),
       );
-      // A debt that is no fee, such as an opening balance, gets an empty timestamp, so that it sorts before the fees of
-      // the same day.
+      // A debt that is not a recurring fee, such as an opening balance, has no `payer`. It gets an empty timestamp, so
+      // that it sorts before the fees of the same day.
       return fee && { from: fee.days.from, recordedAt: fee.payer ? fee.recordedAt : "" };
     },
   );
@@ -87,25 +87,25 @@ const mayOverlap = (a: Occupant, b: Occupant): boolean =>
 export function needsPastDebts(unit: UnitRecords): boolean {
   const { people, enteredHolders = [], removedAt, chargedRelations } = unit;
   const hasAccount = ({ accountIds = [] }: Holder): boolean => accountIds.length > 0;
-  function isOrderInDoubt(relation: Relation): boolean {
+  function isPayerOrderUnclear(relation: Relation): boolean {
     const occupants = people.filter((occupant) => occupant.relation === relation);
     if (!occupants.some((a) => occupants.some((b) => a !== b && mayOverlap(a, b))))
       return false;
-    const { holders, joint } = listRecordedPayers(unit, relation);
-    return [...holders, ...joint].slice(1).some(hasAccount);
+    const { holders, joint: jointHolders } = listRecordedPayers(unit, relation);
+    return [...holders, ...jointHolders].slice(1).some(hasAccount);
   }
   return (
     removedAt !== undefined ||
     (chargedRelations.size > 1 && enteredHolders.some(({ relation }) => !relation)) ||
     people.some(({ predecessors }) => predecessors) ||
-    RELATIONS.some(isOrderInDoubt)
+    RELATIONS.some(isPayerOrderUnclear)
   );
 }
 
 /**
- * Splits a contact that was overwritten with a new name and a later first day into the seller and the buyer. The change
- * counts as a sale if a manager has said so, or if the old name was charged for earlier days. Otherwise it counts as a
- * corrected name of the same person.
+ * Turns one contact entry into two people, the seller and the buyer, if a manager has overwritten it with another name
+ * and a later first day. This is done if the manager has confirmed the sale, or if the old name was invoiced for
+ * earlier days. Otherwise the new name counts as a correction for the same person.
  */
 function separateSellers(
   { predecessors = [], ...person }: Occupant,
@@ -140,32 +140,33 @@ function separateSellers(
 }
 
 /**
- * Reconstructs the payers of a removed unit from its invoices, because releases up to 1.2.0 deleted the people of a
- * removed unit. The last owner gets no last day, so they pay until the unit's removal. The same applies to a tenant who
- * was charged for the last period before the removal.
+ * Reconstructs the payers of a removed unit from its invoices, because releases up to 1.2.0 deleted a removed unit's
+ * residents. The last invoiced owner is assumed to pay until the unit's removal. The last invoiced tenant is assumed to
+ * do so only if no later period was invoiced before the removal.
  */
 function listHoldersFromInvoices(
-  { holders, joint }: Payers,
+  { holders, joint: jointHolders }: Payers,
   fees: readonly PastDebt[],
   removedAt: string,
 ): Holder[] {
-  const stays: { fee: PastDebt; days: Span }[] = [];
+  const payerPeriods: { fee: PastDebt; days: Span }[] = [];
   for (const fee of fees) {
-    const lastStay = stays.at(-1);
-    if (lastStay?.fee.accountId !== fee.accountId)
-      stays.push({ fee, days: { ...fee.days } });
-    else if (fee.days.to > lastStay.days.to)
-      Object.assign(lastStay, { fee, days: { ...lastStay.days, to: fee.days.to } });
+    const lastPeriod = payerPeriods.at(-1);
+    if (lastPeriod?.fee.accountId !== fee.accountId)
+      payerPeriods.push({ fee, days: { ...fee.days } });
+    else if (fee.days.to > lastPeriod.days.to)
+      Object.assign(lastPeriod, { fee, days: { ...lastPeriod.days, to: fee.days.to } });
   }
   const assignedDays = holders.map(({ from, to }) => ({
     from: from ?? ALL_TIME.from,
     to: to ?? ALL_TIME.to,
   }));
-  return stays.flatMap(({ fee, days }, index) => {
+  return payerPeriods.flatMap(({ fee, days }, index) => {
     const { payerId, accountId, buyer, payer, nextChargeAt = removedAt } = fee;
-    if (findChargedHolders(fee, [...holders, ...joint]).length > 0) return [];
+    if (findChargedHolders(fee, [...holders, ...jointHolders]).length > 0) return [];
     const isOpenEnded =
-      index === stays.length - 1 && (payer === "owner" || nextChargeAt >= removedAt);
+      index === payerPeriods.length - 1 &&
+      (payer === "owner" || nextChargeAt >= removedAt);
     const unassignedDays = subtractSpans(
       isOpenEnded ? { ...days, to: ALL_TIME.to } : days,
       assignedDays,
@@ -197,15 +198,16 @@ export function findRelationWarning(
       code: "RELATION_UNCHARGED",
       message: `says whose fees this payer pays, and no plan charges the ${relation}`,
     };
-  // Also warns about a tenant while no plan charges tenants, because they would stop paying the owner's fees as soon as
-  // such a plan is added.
-  const isInDoubt = chargedRelations.has("tenant")
+  // A payer without a `relation` is ambiguous if the building charges both owners and tenants. A known tenant is
+  // ambiguous even if only owners are charged, because adding a plan for tenants would change which fees this person
+  // pays.
+  const isAmbiguous = chargedRelations.has("tenant")
     ? chargedRelations.has("owner")
     : people.some(
         (occupant) =>
           occupant.relation === "tenant" && isSamePerson(toHolder(occupant), holder),
       );
-  if (relation || !isInDoubt) return undefined;
+  if (relation || !isAmbiguous) return undefined;
   return {
     code: "RELATION_ASSUMED",
     message:
@@ -217,9 +219,9 @@ export function findRelationWarning(
 export function determinePayers(
   records: UnitRecords,
   debts: readonly PastDebt[],
-): Record<Relation, Payers & Pick<UnitFacts, "owners">> {
+): Record<Relation, Payers & Pick<BillableUnit, "owners">> {
   const { enteredHolders = [], removedAt, chargedRelations, withAccountIds } = records;
-  const until = removedAt ?? ALL_TIME.to;
+  const cutoffTime = removedAt ?? ALL_TIME.to;
   const people = records.people.flatMap((occupant) =>
     separateSellers(occupant, (seller, day, time) => {
       const { accountIds = [] } = withAccountIds(toHolder(seller), []);
@@ -230,13 +232,13 @@ export function determinePayers(
     }),
   );
   /**
-   * Returns the fees that are not cancelled. For a removed unit, it returns the fees that were valid at the time of the
-   * removal, because a later correction may have used the wrong payers.
+   * Returns the fees that were charged to the unit's owners or tenants and are not cancelled. For a removed unit, later
+   * invoices and cancellations are ignored, because they may be based on wrong payers.
    */
   const listFees = (relation: Relation): PastDebt[] =>
     debts.filter(
-      ({ payer, recordedAt, voidAt = until }) =>
-        payer === relation && recordedAt <= until && voidAt >= until,
+      ({ payer, recordedAt, voidAt = cutoffTime }) =>
+        payer === relation && recordedAt <= cutoffTime && voidAt >= cutoffTime,
     );
   function listDefaultPayers(relation: Relation): Payers {
     const fees = listFees(relation);
@@ -266,14 +268,17 @@ export function determinePayers(
     ...withAccountIds(holder, enteredHolders),
   }));
   const payersWithoutRelation = manualPayers.filter(({ relation }) => !relation);
-  const includesPayerWithoutRelation = ({ holders, joint }: Payers): boolean =>
-    [...holders, ...joint].some((a) =>
+  const includesPayerWithoutRelation = ({
+    holders,
+    joint: jointHolders,
+  }: Payers): boolean =>
+    [...holders, ...jointHolders].some((a) =>
       payersWithoutRelation.some((b) => isSamePerson(a, b)),
     );
   /**
-   * Chooses who pays the owner's fees or the tenant's fees. If a manager has entered payers without a `relation`, they
-   * pay the fees of the relation in which the unit's records or invoices know them. Unknown people pay the owner's
-   * fees, and also the tenant's fees if the unit has no tenant.
+   * Chooses who pays the owner's fees or the tenant's fees, as selected by `relation`. A manually entered payer may
+   * lack a `relation`. Such a payer pays as owner or as tenant according to the unit's records and past invoices. A
+   * payer who appears in neither pays the owner's fees, and also the tenant's fees if the unit has no tenant.
    */
   function choosePayers(relation: Relation, otherRelation: Relation): Payers {
     const isDefaultRelation =
@@ -287,8 +292,8 @@ export function determinePayers(
     const holders = manualPayers.filter(
       (holder) => (holder.relation ?? (isDefaultRelation && relation)) === relation,
     );
-    // The other entered payers are listed with a date range outside every period, so that an invoice to them for these
-    // fees is recognized as wrong.
+    // The remaining manually entered payers don't owe these fees. They stay in the result with a dummy date in the year
+    // 1, so that an invoice to them is recognized as charging days that they don't owe.
     const unchargedPayers = manualPayers
       .filter((holder) => !holders.includes(holder))
       .map((holder) => ({ ...holder, from: ALL_TIME.from, to: ALL_TIME.from }));

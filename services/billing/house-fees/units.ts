@@ -12,7 +12,7 @@ import { loadPastDebts } from "./past-debts.ts";
 import type { PlanDoc } from "./plan.ts";
 import { feeUnits, plans } from "./repository.ts";
 import { getMeasureHistory } from "./save-fee-units.ts";
-import type { FeeHistory, UnitFacts } from "./unit-history.ts";
+import type { BillableUnit, FeeHistory } from "./unit-history.ts";
 import { determinePayers, needsPastDebts, type UnitRecords } from "./unit-payers.ts";
 
 export interface Occupancy {
@@ -20,7 +20,7 @@ export interface Occupancy {
    * Returns all units, including removed ones, sorted by name. Their `holders` are the owners or the tenants, depending
    * on `payer`.
    */
-  listUnits(payer: PlanDoc["payer"]): UnitFacts[];
+  listUnits(payer: PlanDoc["payer"]): BillableUnit[];
 }
 
 const nameCollator = new Intl.Collator("en", { numeric: true });
@@ -105,7 +105,10 @@ export async function loadOccupancy(
     unclearUnitIds,
     new Map(singleUnitAccounts),
   );
-  const unitsByPayer: Record<PlanDoc["payer"], UnitFacts[]> = { owner: [], tenant: [] };
+  const unitsByPayer: Record<PlanDoc["payer"], BillableUnit[]> = {
+    owner: [],
+    tenant: [],
+  };
   for (const {
     id,
     name,

@@ -3,7 +3,7 @@ import type { Tx } from "#backbone";
 import { inChunks, newId } from "#backbone/basics";
 import { type Entry, postEntries } from "../ledger/postings.ts";
 import type { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { findOrOpenAccount, loadPayers } from "../payers/find.ts";
 import {
   buildManualEntry,
@@ -131,6 +131,6 @@ export async function bookOpenings(
     book.add(item);
     entries.push(buildManualEntry(item, account, "booked"));
   }
-  await commitBook(tx, book);
+  await commitAccountBook(tx, book);
   for await (const chunk of inChunks(entries)) await postEntries(tx, chunk);
 }

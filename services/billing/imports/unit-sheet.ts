@@ -16,7 +16,7 @@ import {
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
 import { unitKey } from "#shared/text/name-key";
 import { TooMuchWorkError } from "#shared/workers/errors";
-import { existsOnDay, type UnitFacts } from "../house-fees/unit-history.ts";
+import { type BillableUnit, existsOnDay } from "../house-fees/unit-history.ts";
 
 export const UNIT_COLUMN = {
   type: "text",
@@ -38,7 +38,7 @@ export interface SheetInput<C extends Columns> extends TableOptions, SignWords {
 }
 
 export type Unit = Pick<
-  UnitFacts,
+  BillableUnit,
   "unitId" | "name" | "holders" | "joint" | "isRetired" | "firstDay" | "lastDay"
 >;
 export interface BuildingInfo {

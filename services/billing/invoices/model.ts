@@ -75,8 +75,8 @@ export interface InvoiceDoc extends ResourceDoc {
   /** The payer's user id, or null if the payer has no user account or has deleted it. */
   payerId: string | null;
   /**
-   * The id under which the ledger records the payer's debts. It is kept after the user is deleted, but then identifies
-   * nobody.
+   * The payer's id in the name of their ledger account, `receivable:{id}`. For a user, it is the user id, which stays
+   * here after the user is deleted but then identifies nobody.
    */
   account: string;
   /**
@@ -95,18 +95,18 @@ export interface InvoiceDoc extends ResourceDoc {
    */
   rebate?: number;
   /**
-   * Set on a fee that a correction has replaced: the discount that its credit notes had granted, and that its payer
-   * keeps.
+   * Set on a fee invoice that was cancelled and replaced because it was wrong. It is the discount that the invoice's
+   * credit notes had given the payer, and that carries over to the replacement.
    */
   granted?: number;
   /**
-   * Set only together with `granted`. `amount` was credited for days that the payer doesn't owe, and `price` is what
-   * all days of the fee cost at that time.
+   * Set on a replaced fee invoice whose credit notes refunded days that the payer doesn't owe. `amount` is that refund,
+   * and `price` is what all days of the invoice cost at that time.
    */
   mistake?: { amount: number; price: number };
   /**
-   * Set only together with `granted`: the credit notes for which no manager has said whether they are a discount. A
-   * later correction asks the manager about them.
+   * Set on a replaced fee invoice: the credit notes for which no manager has said whether they are a discount. A later
+   * correction asks the manager about them.
    */
   undecidedNoteIds?: string[];
   /** Set if a manager has entered the discounts that make up `granted`, so that the amount is not a guess. */
@@ -124,7 +124,7 @@ export interface InvoiceDoc extends ResourceDoc {
    * none.
    */
   source?: string;
-  /** The charge run that created the invoice, and the unit that it charges. */
+  /** For a recurring fee: the id of the fee run (one period's batch of invoices), and the id of the charged unit. */
   runId?: string;
   unitId?: string;
   /** The service provider in whose name the invoice was issued. It is absent if the building is the seller. */
@@ -177,8 +177,8 @@ export interface InvoiceDoc extends ResourceDoc {
   /** Set on a reminder fee that was credited because the payer turned out to have paid before the reminder. */
   isDisproved?: true;
   /**
-   * Makes the ledger record this invoice on the same day as the document that it replaces or reverses. The value
-   * identifies that document's ledger entry, such as `invoice.issued/<id>`.
+   * Identifies the ledger entry of the document that this invoice replaces or reverses, such as `invoice.issued/<id>`.
+   * The ledger records this invoice on the same day as that entry.
    */
   bookedLike?: string;
   /**
@@ -308,7 +308,7 @@ export function newDraft(id: string, content: DraftContent, now: Date): InvoiceD
  * Turns a draft into an issued invoice with its number, due date and payment reference.
  * @throws NotDraftError, TaxCategoryError
  */
-export function issue(
+export function toIssuedInvoice(
   draft: InvoiceDoc,
   number: string,
   now: Date,
@@ -438,7 +438,7 @@ export function applyCredit(invoice: InvoiceDoc, amount: number, now: Date): Inv
  * Discards a draft by setting its status to `void`.
  * @throws NotDraftError
  */
-export function discard(draft: InvoiceDoc, now: Date): InvoiceDoc {
+export function toDiscardedDraft(draft: InvoiceDoc, now: Date): InvoiceDoc {
   if (draft.status !== "draft") throw new NotDraftError(draft.status, draft.number);
   return { ...withNextVersion(draft, now), status: "void" };
 }

@@ -16,8 +16,9 @@ interface CounterDoc {
 }
 
 /**
- * Returns the id of a counter that is written when a backup is restored. A series that starts in that year begins above
- * this counter's value, because its first numbers may have been issued after the backup and then lost.
+ * Returns the id of the counter that is written when a database backup is restored. Invoices that were issued after the
+ * backup are lost, but their numbers must not be used again. So a number series that is new in that year starts above
+ * this counter's value.
  */
 export const toRestoreCounterId = (year: number): string => `restored/${year}`;
 
@@ -58,7 +59,7 @@ export async function allocateNumbers(
 ): Promise<string[]> {
   const { buildingId, kind, year, isProviderSeries } = series;
   const seriesKey = isProviderSeries ? `job_${kind}` : kind;
-  const advance = async (increment: number): Promise<number> => {
+  const incrementCounter = async (increment: number): Promise<number> => {
     const counter = await counters(tx).findOneAndUpdate(
       { _id: `${buildingId}/${seriesKey}/${year}` },
       { $inc: { value: increment } },
@@ -66,11 +67,13 @@ export async function allocateNumbers(
     );
     return (counter as CounterDoc).value;
   };
-  const counterValue = await advance(count);
+  const counterValue = await incrementCounter(count);
   const restoreCounter =
     counterValue === count &&
     (await counters(tx).findOne({ _id: toRestoreCounterId(year) }));
-  const lastNumber = restoreCounter ? await advance(restoreCounter.value) : counterValue;
+  const lastNumber = restoreCounter
+    ? await incrementCounter(restoreCounter.value)
+    : counterValue;
   return Array.from({ length: count }, (_, index) =>
     formatInvoiceNumber(series, lastNumber - count + 1 + index),
   );

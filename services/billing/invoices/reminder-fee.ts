@@ -8,8 +8,8 @@ const SOURCE_PREFIX = "reminder/";
 export interface ReminderFee {
   invoiceId: string;
   /**
-   * All invoices that are overdue long enough for this fee. Jobs that earlier releases have created don't have this
-   * field.
+   * The ids of all overdue invoices that this one reminder fee covers. Jobs that earlier releases have created don't
+   * have this field.
    */
   invoiceIds?: string[];
   buildingId: string;
@@ -53,7 +53,7 @@ export const buildFeeFilter = (invoiceId = "") => ({
 });
 export const REMINDER_FEE_FILTER = buildFeeFilter();
 
-export const findFeeBasis = ({
+export const getReminderDetails = ({
   feeOf,
   source = "",
   createdAt,

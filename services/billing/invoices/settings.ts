@@ -38,8 +38,8 @@ export interface SettingsDoc extends ResourceDoc {
   taxRate: number;
   taxCategory: TaxCategory;
   /**
-   * The number of years for which the firm must keep invoices. It is only a note, and billing deletes nothing because
-   * of it.
+   * The number of years for which the property management firm must keep invoices. It is informational only, and
+   * billing never deletes invoices because of it.
    */
   retentionYears: number;
   /** The numbers of days after the due date on which reminders are sent. With an empty list, no reminders are sent. */

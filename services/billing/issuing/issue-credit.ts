@@ -5,8 +5,8 @@ import { newCreditNote } from "../invoices/credit-note.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { buildFeeFilter } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
-import { commitBook } from "../payers/commit-book.ts";
-import { loadBook } from "../payers/load-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
+import { loadAccountBook } from "../payers/load-book.ts";
 import { issueAll } from "./issue.ts";
 import { draftReversal, isRefund } from "./refunds.ts";
 
@@ -22,8 +22,8 @@ interface CreditOptions {
 }
 
 /**
- * Issues a credit note for each invoice. An imported refund is itself a credit note, so it is reversed with a new
- * invoice instead.
+ * Cancels all or part of each invoice with a credit note. The list may also contain refunds that were imported from a
+ * spreadsheet. Those are credit notes themselves, so each is cancelled with a new invoice instead.
  * @param storedInvoices must belong to one building and one series of numbers
  * @returns the new credit notes and invoices
  * @throws NotIssuedError, CreditAboveRestError
@@ -70,20 +70,20 @@ async function creditInvoices(
   { reason, amount: requestedAmount, isMistake }: CreditOptions,
 ): Promise<InvoiceDoc[]> {
   if (!storedInvoices[0]) return [];
-  const book = await loadBook(tx, storedInvoices);
+  const accountBook = await loadAccountBook(tx, storedInvoices);
   const drafts = storedInvoices.map(({ _id }) => {
-    const invoice = book.invoices.get(_id);
+    const invoice = accountBook.invoices.get(_id);
     const amount = requestedAmount ?? Math.max(1, invoice.total - invoice.credited);
-    book.credit(_id, amount);
+    accountBook.credit(_id, amount);
     const note = newCreditNote(invoice, { id: newId(), amount, text: reason }, tx.now);
     return { ...note, ...(isMistake && { isMistake }) };
   });
-  await commitBook(tx, book);
+  await commitAccountBook(tx, accountBook);
   const settings = await findSettings(tx, storedInvoices[0].buildingId);
   const notes = await issueAll(tx, { settings, kind: "credit_note", drafts });
   if (isMistake) {
     const cancelledInvoices = storedInvoices.filter(
-      ({ _id }) => book.invoices.get(_id).status === "void",
+      ({ _id }) => accountBook.invoices.get(_id).status === "void",
     );
     await issueCredits(tx, await findReminderFees(tx, cancelledInvoices), {
       reason,

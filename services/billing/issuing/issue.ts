@@ -5,7 +5,7 @@ import { newId } from "#backbone/basics";
 import { inWorker } from "#shared/workers/pool";
 import { publishIssued } from "../invoices/events.ts";
 import { type NewFile, storeFiles, toStoredFile } from "../invoices/files.ts";
-import { type InvoiceDoc, issue } from "../invoices/model.ts";
+import { type InvoiceDoc, toIssuedInvoice } from "../invoices/model.ts";
 import { allocateNumbers, type Kind } from "../invoices/number.ts";
 import type { renderPdf } from "../invoices/pdf/render.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -64,7 +64,7 @@ export async function issueAll(
   const series = { buildingId, kind, prefix, year, isProviderSeries };
   const numbers = await allocateNumbers(tx, series, drafts.length);
   const numberedInvoices = drafts.map((draft, index) =>
-    applyPrepayment(issue(draft, numbers[index] ?? "", tx.now, timeZone)),
+    applyPrepayment(toIssuedInvoice(draft, numbers[index] ?? "", tx.now, timeZone)),
   );
   const referencedInvoices = await withUniqueReferences(tx, settings, numberedInvoices);
   const files: NewFile[] = [];

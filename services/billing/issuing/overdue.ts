@@ -14,7 +14,7 @@ interface DueJobData {
 
 /**
  * Schedules the job that marks invoices overdue. There is one job per building and due date instead of one per invoice,
- * because a run has hundreds of invoices.
+ * because hundreds of fee invoices can have the same due date.
  */
 export async function scheduleOverdueChecks(
   tx: Tx<"billing">,

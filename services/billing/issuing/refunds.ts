@@ -8,7 +8,7 @@ import { toLocalDay } from "../basics/days.ts";
 import { type InvoiceDoc, newDraft } from "../invoices/model.ts";
 import { type SettingsDoc, toSeller } from "../invoices/settings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { newItem } from "../payers/item.ts";
 
 export const isRefund = ({ kind, corrects }: InvoiceDoc): boolean =>
@@ -24,16 +24,16 @@ export async function creditAccounts(
   timeZone: string,
 ): Promise<void> {
   if (refunds.length === 0) return;
-  const book = new AccountBook(tx.now);
+  const accountBook = new AccountBook(tx.now);
   const day = toLocalDay(tx.now, timeZone);
   for (const { _id, buildingId, accountId = "", currency, total: amount } of refunds)
-    book.add(
+    accountBook.add(
       newItem(
         { _id, buildingId, accountId, currency, amount, day, kind: "credit_note" },
         tx.now,
       ),
     );
-  await commitBook(tx, book);
+  await commitAccountBook(tx, accountBook);
 }
 
 /** Drafts an invoice that reverses a refund. */

@@ -22,7 +22,7 @@ interface PrefixDoc {
  * Returns the building's position among the buildings that use its prefix, starting at 1. Adds the building to the list
  * if it is new.
  */
-async function claimPrefixPosition(
+async function loadOrAssignPrefixPosition(
   tx: Tx<"billing">,
   { _id: id, prefix }: SettingsDoc,
 ): Promise<number> {
@@ -37,9 +37,10 @@ async function claimPrefixPosition(
 }
 
 /**
- * Returns the invoices with payment references that no other building uses. The first building with a prefix uses just
- * the invoice number, unless an earlier release has given that reference to another building. In all other cases, the
- * building's position is put first, as in `2LIME202617`. A prefix has only letters, so this is unambiguous.
+ * Returns the invoices with payment references that no other building uses. A reference is derived from the invoice
+ * number, and several buildings may share a number prefix such as `LIME`. So the second of these buildings puts a 2 in
+ * front (`2LIME202617`), and so on. The first building puts a 1 in front only if an earlier release has already used
+ * the plain reference.
  */
 export async function withUniqueReferences(
   tx: Tx<"billing">,
@@ -48,7 +49,7 @@ export async function withUniqueReferences(
 ): Promise<InvoiceDoc[]> {
   const plainReferences = issuedInvoices.flatMap(({ reference }) => reference ?? []);
   if (plainReferences.length === 0) return [...issuedInvoices];
-  const position = await claimPrefixPosition(tx, settings);
+  const position = await loadOrAssignPrefixPosition(tx, settings);
   const conflictingInvoices =
     position > 1
       ? issuedInvoices

@@ -42,10 +42,10 @@ const MAX_TEXT_LENGTH = 140;
 
 /** Returns the id of the record that caused an entry, such as the invoice id in `invoice.issued/{id}`. */
 const getCauseId = ({ cause }: CaptionSource): string => parseCause(cause).id;
-const findAccountHolder = ({ lines }: CaptionSource, kind: string): string | undefined =>
+const findAccountOwnerId = ({ lines }: CaptionSource, kind: string): string | undefined =>
   lines.find(({ account }) => account.startsWith(`${kind}:`))?.account.split(":")[1];
 const findPayer = (entry: CaptionSource): string | undefined =>
-  entry.payer ?? findAccountHolder(entry, "receivable");
+  entry.payer ?? findAccountOwnerId(entry, "receivable");
 
 const projection = {
   kind: 1,
@@ -59,8 +59,9 @@ const projection = {
 };
 
 /**
- * Extracts the name of the flat from an invoice. The buyer's address has it after the building's address. If the buyer
- * lives elsewhere, an invoice for a house fee still has it at the end of its first line.
+ * Extracts the flat's name from an invoice. Normally the buyer's address has the form "{building address}, {flat}". If
+ * the buyer lives elsewhere, the name is taken from the first line of a fee invoice, which has the form "{fee name},
+ * {flat}".
  */
 function extractFlatName(invoice: InvoiceDoc | undefined, houseAddress: string): string {
   if (!invoice?.unitId) return "";
@@ -137,7 +138,7 @@ export async function loadCaptions(
     const payer = findPayer(entry) ?? "";
     const subjectInvoice = bySubject.get(entry.subject.id);
     const flatInvoice = subjectInvoice?.unitId ? subjectInvoice : flatInvoices.get(payer);
-    const provider = payer ? undefined : findAccountHolder(entry, "provider_clearing");
+    const provider = payer ? undefined : findAccountOwnerId(entry, "provider_clearing");
     const key = findLabel(entry.cause);
     const label = key && messages(settings?.language).journal[key];
     const caption = {
@@ -187,8 +188,8 @@ async function loadPayerNames(
   payers: readonly string[],
 ): Promise<Map<string, string>> {
   if (payers.length === 0) return new Map();
-  // Drafts are filtered out afterwards. They sort last, and a filter in the query would keep MongoDB from reading only
-  // one invoice per payer.
+  // The query doesn't exclude drafts, because such a filter would keep MongoDB from stopping after one invoice per
+  // payer. Drafts have no `issuedAt` and so sort last, and any that remain are removed below.
   const newestInvoices = await aggregateInvoices<{
     _id: string;
     name: string;

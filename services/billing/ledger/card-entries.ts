@@ -26,4 +26,4 @@ export const buildCardEntry = (
   ...(movedOn && { movedOn }),
 });
 
-export const feeCause = (paymentId: string): string => `payment.fee/${paymentId}`;
+export const buildFeeCause = (paymentId: string): string => `payment.fee/${paymentId}`;

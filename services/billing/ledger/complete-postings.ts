@@ -18,7 +18,8 @@ async function backfillBatch(db: Db, oldPostings: readonly PostingDoc[]): Promis
     (posting) => posting.buildingId,
   )) {
     const calendar = await readCalendar(db, buildingId);
-    // The posting's account is left out, so that all postings of one entry get the same caption.
+    // `lines` is left empty, so that the caption doesn't depend on the posting's ledger account. All postings of one
+    // ledger entry then get the same caption.
     const toCaptionSource = ({ cause, subject }: PostingDoc) => ({
       cause,
       subject,

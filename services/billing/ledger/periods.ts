@@ -32,7 +32,10 @@ interface PeriodLockDoc {
   /** The id has the form `{building}/{slot}`. */
   _id: string;
   closedUntil?: string;
-  /** A counter that each posting increments, so that it conflicts with a concurrent close. */
+  /**
+   * A counter whose value doesn't matter. Each ledger posting increments it, to cause a write conflict with a
+   * transaction that is closing a period at the same time.
+   */
   passes: number;
 }
 
@@ -55,8 +58,8 @@ const buildCalendar = (
 });
 
 /**
- * Returns the building's time zone and last closed day, and locks the latter: no period of the building can be closed
- * until this transaction has ended.
+ * Returns the building's time zone and the last day of its closed accounting periods. It also writes a lock document,
+ * so that no further period can be closed until this transaction has ended.
  */
 export async function lockCalendar(
   tx: Pick<Tx<"billing">, "collection">,

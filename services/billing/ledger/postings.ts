@@ -43,8 +43,8 @@ export interface PostingDoc extends Partial<PostingDays>, Partial<Caption> {
   /** The time at which the posting was written. */
   at: Date;
   /**
-   * The day of the daily balance that includes this posting, if that differs from `day`. It can differ because earlier
-   * releases used days in UTC.
+   * Set if the stored daily balances count this posting under another date than `day`. That happens for postings of
+   * earlier releases, which used UTC dates instead of the building's time zone.
    */
   countedOn?: string;
   /** The idempotency key, which names the business event: `payment.succeeded/{id}`. */

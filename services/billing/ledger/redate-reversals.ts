@@ -24,7 +24,7 @@ type Posting = PostingDoc & PostingDays & Caption;
  * For each kind of reversal, the kinds of ledger entry that it can reverse. Both are given as the beginning of an
  * entry's `cause`.
  */
-const REVERSED_STEPS: Readonly<Record<string, readonly string[]>> = {
+const REVERSIBLE_ENTRY_TYPES: Readonly<Record<string, readonly string[]>> = {
   "receipt.reversed": ["receipt.booked"],
   "repayment.reversed": ["repayment.booked"],
   "opening.reversed": ["opening.booked"],
@@ -38,24 +38,30 @@ const REVERSED_STEPS: Readonly<Record<string, readonly string[]>> = {
 };
 
 /**
- * Builds a filter for causes that begin with one of the steps. Each step gets its own prefix regex, so that MongoDB can
- * use the index on `cause`.
+ * Builds a filter for ledger entries whose `cause` begins with one of the given types, such as `receipt.booked`. Each
+ * type gets its own prefix regex, so that MongoDB can use the index on `cause`.
  */
-const matchSteps = (steps: readonly string[], id = "") => ({
-  $in: steps.map((step) => new RegExp(`^${step.replace(".", "\\.")}/${id}`)),
+const buildCauseFilter = (entryTypes: readonly string[], id = "") => ({
+  $in: entryTypes.map(
+    (entryType) => new RegExp(`^${entryType.replace(".", "\\.")}/${id}`),
+  ),
 });
 
 /**
- * Moves one reversal to the day of the entry that it reverses, as far as the days are open.
+ * Moves a reversal in the ledger back to the date of the entry that it reverses. If that date is in a closed accounting
+ * period, the reversal moves only to the first day after the closed periods.
  * @returns the last day of each closed period whose balances remain wrong
  */
-async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
+async function redateReversal(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
   const { cause, buildingId, at, day, subject, currency, amount } = reversal;
   const { document, name, flat, text } = reversal;
   const postings = tx.collection<Posting>(POSTINGS);
-  const { step, id } = parseCause(cause);
+  const { step: entryType, id } = parseCause(cause);
   const original = await postings.findOne(
-    { cause: matchSteps(REVERSED_STEPS[step] ?? [], id), at: { $lte: at } },
+    {
+      cause: buildCauseFilter(REVERSIBLE_ENTRY_TYPES[entryType] ?? [], id),
+      at: { $lte: at },
+    },
     { sort: { at: -1 } },
   );
   if (!original || original.day >= day) return [];
@@ -101,7 +107,7 @@ async function redate(tx: LedgerWriter, reversal: Posting): Promise<string[]> {
 export const redateReversals: Migration = async (db, logger) => {
   const reversals = db.collection<Posting>(POSTINGS).find(
     {
-      cause: matchSteps(Object.keys(REVERSED_STEPS)),
+      cause: buildCauseFilter(Object.keys(REVERSIBLE_ENTRY_TYPES)),
       // Select only the debit line of each entry, so that each reversal is processed once.
       amount: { $gt: 0 },
       undoes: { $exists: false },
@@ -110,7 +116,7 @@ export const redateReversals: Migration = async (db, logger) => {
     WITHOUT_DEADLINE,
   );
   for await (const reversal of reversals)
-    for (const until of await inTransaction(db, (tx) => redate(tx, reversal)))
+    for (const until of await inTransaction(db, (tx) => redateReversal(tx, reversal)))
       logger.warn(
         `The closed period until ${until} of the building ${reversal.buildingId} has days that lack the reversal ${reversal.entryId}. GET /buildings/{id}/periods lists it.`,
       );

@@ -117,8 +117,8 @@ export async function computeBalancesFromPostings(
 }
 
 /**
- * Loads the stored account balances, with the documents of each balance added up. The keys of the result are
- * `{building}/{account}/{currency}/{day}`.
+ * Loads the stored balances of the ledger accounts. Each balance is split over several documents, which are added up
+ * here. The keys of the result are `{building}/{account}/{currency}/{day}`.
  */
 export async function loadStoredBalances(
   db: Db,

@@ -11,7 +11,7 @@ import { buildDayRangeFilter } from "../basics/days.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import {
   InStatementError,
   NotManualError,
@@ -36,20 +36,20 @@ import { items } from "../payers/repository.ts";
  */
 async function checkNotInStatement(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   item: ItemDoc,
 ): Promise<void> {
-  const { buildingId, accountId, side, amount, currency, way } = item;
-  if (way !== "transfer") return;
+  const { buildingId, accountId, side, amount, currency, way: paymentMethod } = item;
+  if (paymentMethod !== "transfer") return;
   const day = buildDayRangeFilter(item.day, SAME_PAYMENT_DAYS);
-  const iban = { $in: book.accounts.get(accountId).ibans };
+  const iban = { $in: accountBook.accounts.get(accountId).ibans };
   const duplicate =
     (await items(tx).findOne({
       accountId,
       side,
       amount,
       currency,
-      way,
+      way: paymentMethod,
       day,
       isManual: false,
       takenBack: 0,
@@ -74,24 +74,24 @@ async function checkNotInStatement(
  */
 export async function checkNotDuplicate(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   item: ItemDoc,
   { separate, checkRecorded }: { separate?: boolean; checkRecorded?: boolean },
   isSeparatePayment: (similarItem: ItemDoc) => Promise<boolean> = async () => false,
 ): Promise<void> {
   if (separate) return;
-  await checkNotInStatement(tx, book, item);
+  await checkNotInStatement(tx, accountBook, item);
   // The comparison with other recorded payments is optional. Equal instalments are common, so it is useful only for a
   // client that can ask the user to confirm.
   if (!checkRecorded) return;
-  const { accountId, kind, amount, currency, way, day } = item;
+  const { accountId, kind, amount, currency, way: paymentMethod, day } = item;
   const similarItems = await items(tx)
     .find({
       accountId,
       kind,
       amount,
       currency,
-      way,
+      way: paymentMethod,
       day: buildDayRangeFilter(day, SAME_PAYMENT_DAYS),
       isManual: true,
       takenBack: 0,
@@ -103,9 +103,9 @@ export async function checkNotDuplicate(
 }
 
 /**
- * Returns the subject for the ledger entry of a receipt on an invoice, which is normally the invoice's own subject. For
- * a service provider's sale (`soldBy`), it is the invoice itself, because entries about the provider's job belong to no
- * payer account.
+ * Returns the `subject` (what the entry is about) for the ledger entry of a payment on an invoice. Normally it is the
+ * invoice's own subject. An invoice in a service provider's name (`soldBy`) is about the provider's job, and entries
+ * about that job belong to no payer account. So the invoice itself is used as the subject there.
  */
 export const getEntrySubject = (
   invoice?: InvoiceDoc,
@@ -114,28 +114,31 @@ export const getEntrySubject = (
 
 /**
  * Adds a manually recorded item to its payer account, and posts it to the ledger. The account must already be loaded
- * into `book`.
- * @param invoice the invoice that a receipt pays first. It must be loaded into `book` too.
+ * into the in-memory `accountBook`.
+ * @param invoice the invoice that a receipt pays first. It must be loaded into `accountBook` too.
  */
-export async function bookManualItem(
+export async function recordManualItem(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   item: ItemDoc,
   invoice?: InvoiceDoc,
 ): Promise<ItemDoc> {
-  const account = book.accounts.get(item.accountId);
-  book.add(item, invoice ? (await loadInvoiceDebts(tx, book, invoice)).debtIds : []);
-  await commitBook(tx, book);
+  const account = accountBook.accounts.get(item.accountId);
+  accountBook.add(
+    item,
+    invoice ? (await loadInvoiceDebts(tx, accountBook, invoice)).debtIds : [],
+  );
+  await commitAccountBook(tx, accountBook);
   await postEntry(
     tx,
     buildManualEntry(item, account, "booked", getEntrySubject(invoice)),
   );
-  return book.items.get(item._id);
+  return accountBook.items.get(item._id);
 }
 
 /**
- * Reverses a manually recorded item. If a bank transfer was confirmed as the same money, that transfer becomes open
- * again.
+ * Reverses an item, such as a payment, that a manager has recorded. If a transfer on a bank statement was matched to
+ * this item, the transfer becomes unmatched again.
  * @throws NotManualError, ReceiptReversedError
  */
 export async function reverseManualItem(
@@ -149,18 +152,18 @@ export async function reverseManualItem(
   if (getNetAmount(storedItem) === 0 && !storedItem.recovered && !storedItem.suspended)
     throw new ReceiptReversedError();
   if (transferId) await TransferBooker.release(tx, transferId);
-  const book = new AccountBook(tx.now);
-  await loadItems(tx, book, { _id });
-  await loadAccounts(tx, book, [accountId]);
-  await loadAllocations(tx, book, [_id]);
-  const amount = book.cancel(_id);
+  const accountBook = new AccountBook(tx.now);
+  await loadItems(tx, accountBook, { _id });
+  await loadAccounts(tx, accountBook, [accountId]);
+  await loadAllocations(tx, accountBook, [_id]);
+  const amount = accountBook.cancel(_id);
   // Drop `recovered` and `suspended`, which record reductions of a write-off that can be undone later. A reversed
   // write-off must never be restored in that way.
-  const { recovered: _, suspended: __, ...cancelledItem } = book.items.get(_id);
-  const item = book.items.put({ ...cancelledItem, note });
-  await commitBook(tx, book);
+  const { recovered: _, suspended: __, ...cancelledItem } = accountBook.items.get(_id);
+  const item = accountBook.items.put({ ...cancelledItem, note });
+  await commitAccountBook(tx, accountBook);
   await reverseReceipts(tx, [_id], { note });
-  const account = book.accounts.get(accountId);
+  const account = accountBook.accounts.get(accountId);
   await postEntry(
     tx,
     buildManualEntry({ ...item, amount }, account, "reversed", getEntrySubject(invoice)),

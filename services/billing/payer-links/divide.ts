@@ -8,7 +8,7 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { receivable } from "../ledger/accounts.ts";
 import { parseCause } from "../ledger/cause.ts";
 import type { PostingDoc } from "../ledger/postings.ts";
-import { type AccountDoc, buildMark } from "../payers/account.ts";
+import { type AccountDoc, buildLookupKey } from "../payers/account.ts";
 import { NotMovableError } from "../payers/errors.ts";
 import { type AllocationDoc, type ItemDoc, toSignedAmount } from "../payers/item.ts";
 import type { MovableSchema } from "./contract.ts";
@@ -64,7 +64,7 @@ export function listMovable(contents: AccountContents): MovableLine[] {
     } = invoice;
     const posting = postingsByCauseId.get(id);
     if (kind !== "invoice" || !posting) return [];
-    const guess = account.marks.includes(buildMark(buyer.name, buyer.address))
+    const guess = account.marks.includes(buildLookupKey(buyer.name, buyer.address))
       ? "if_named"
       : "by_default";
     const moves = subject.type === "invoice" ? guess : "always";
@@ -77,8 +77,9 @@ export function listMovable(contents: AccountContents): MovableLine[] {
     invoices.flatMap(({ id, moves }) => (moves === "if_named" ? [] : id)),
   );
   const byItem = Map.groupBy(allocations, ({ itemId }) => itemId);
-  // A payment is the user's if all of it pays the user's invoices. Each invoice must also be older than the payment
-  // (ids sort by time), because an earlier payment can't have been meant for it.
+  // A payment belongs to the user if its whole amount went to the user's invoices. Those invoices must be older than
+  // the payment, because a payment can't have been meant for an invoice that did not exist yet. Ids sort by creation
+  // time.
   const paysOnlyUserInvoices = ({ _id, open }: ItemDoc): boolean =>
     open === 0 &&
     (byItem
@@ -122,8 +123,9 @@ export function selectUserRecords(
   const itemPostings = contents.postings.filter((posting) =>
     itemIds.has(getCauseId(posting)),
   );
-  // Check that the moving postings add up to the moving items. The postings of a transfer's parts share one cause id,
-  // so the parts can only move together.
+  // Checks that the ledger postings that move to the new account add up to the payments and other items that move. The
+  // check fails if only some parts of one bank transfer are selected, because all of that transfer's postings move
+  // together.
   const amounts = [
     ...itemPostings.map(({ amount }) => amount),
     ...nonCardItems.map(toSignedAmount),

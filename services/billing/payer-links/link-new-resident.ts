@@ -12,10 +12,10 @@ import {
 import { nameKey } from "#shared/text/name-key";
 import { FEE_UNITS } from "../house-fees/repository.ts";
 import { invoices } from "../invoices/repository.ts";
-import { buildMark } from "../payers/account.ts";
+import { buildLookupKey } from "../payers/account.ts";
 import { AccountBook } from "../payers/book.ts";
 import { resolveAccountIds } from "../payers/find.ts";
-import { saveBook } from "../payers/load.ts";
+import { saveAccountBook } from "../payers/load.ts";
 import { linkToUser } from "../payers/merge.ts";
 import { accounts } from "../payers/repository.ts";
 
@@ -52,14 +52,16 @@ async function findPayersByEmail(
 }
 
 /**
- * Creates the payer accounts for these payers' draft invoices now, so that the accounts can be linked. If they were
- * created only when the drafts are issued, nothing would link them.
+ * Creates the payer accounts for these payers' draft invoices early, so that this job can link them to the new user.
+ * Normally the accounts are created when the drafts are issued, which would be after this job has run.
  */
 async function createAccountsForDrafts(
   tx: Tx<"billing">,
   listedPayers: readonly ListedPayer[],
 ): Promise<void> {
-  const marks = new Set(listedPayers.map(({ name, unitId }) => buildMark(name, unitId)));
+  const lookupKeys = new Set(
+    listedPayers.map(({ name, unitId }) => buildLookupKey(name, unitId)),
+  );
   const drafts = await invoices(tx)
     .find({
       unitId: { $in: listedPayers.map(({ unitId }) => unitId) },
@@ -67,13 +69,15 @@ async function createAccountsForDrafts(
       payerId: null,
     })
     .toArray();
-  const book = new AccountBook(tx.now);
+  const accountBook = new AccountBook(tx.now);
   await resolveAccountIds(
     tx,
-    book,
-    drafts.filter(({ buyer, unitId = "" }) => marks.has(buildMark(buyer.name, unitId))),
+    accountBook,
+    drafts.filter(({ buyer, unitId = "" }) =>
+      lookupKeys.has(buildLookupKey(buyer.name, unitId)),
+    ),
   );
-  await saveBook(tx, book);
+  await saveAccountBook(tx, accountBook);
 }
 
 export const joinAccount: JobKind<"billing", LinkJobData> = {
@@ -99,7 +103,9 @@ export const joinAccount: JobKind<"billing", LinkJobData> = {
       if (listedPayers.length > 0) await createAccountsForDrafts(tx, listedPayers);
       const byNameAndUnit = {
         names: { $in: listedPayers.map(({ name }) => nameKey(name)) },
-        marks: { $in: listedPayers.map(({ name, unitId }) => buildMark(name, unitId)) },
+        marks: {
+          $in: listedPayers.map(({ name, unitId }) => buildLookupKey(name, unitId)),
+        },
       };
       const matchingAccounts = await accounts(tx)
         .find({

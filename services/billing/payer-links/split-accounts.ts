@@ -48,14 +48,14 @@ async function findFirstPayer(
   // not a duplicate.
   if (unit.joint?.some(({ recordId = "" }) => recordIds.includes(recordId)))
     return undefined;
-  const [stay] = listHolderDays(unit.holders, { from: day, to: day });
-  return stay && { unit, holder: stay.holder };
+  const [payerDays] = listHolderDays(unit.holders, { from: day, to: day });
+  return payerDays && { unit, holder: payerDays.holder };
 }
 
 /**
- * Lists the payer accounts that may be duplicates, for a manager to merge. An account is listed if it is a payer's
- * second account. It is also listed if it belongs to none of the unit's payers, and somebody else is now recorded as
- * the payer for its first charged day.
+ * Lists the payer accounts that may be duplicates, for a manager to merge. There are two cases. One of a unit's payers
+ * may have a second account. Or an account belongs to none of the unit's payers, although the records name a payer for
+ * the first day that it was charged for.
  * @param namedAccounts the building's accounts that were created for a name instead of a user
  */
 export async function findSplitAccounts(
@@ -63,7 +63,7 @@ export async function findSplitAccounts(
   namedAccounts: readonly AccountDoc[],
   occupancy: Occupancy,
 ): Promise<Static<typeof SplitSchema>[]> {
-  const accountUses = RELATIONS.flatMap(occupancy.listUnits).flatMap((unit) =>
+  const accountAssignments = RELATIONS.flatMap(occupancy.listUnits).flatMap((unit) =>
     unit.holders.flatMap((holder) =>
       (holder.accountIds ?? []).map((id, index) => ({
         id,
@@ -73,16 +73,18 @@ export async function findSplitAccounts(
       })),
     ),
   );
-  const byAccount = Map.groupBy(accountUses, ({ id }) => id);
+  const byAccount = Map.groupBy(accountAssignments, ({ id }) => id);
   const splitAccounts: Static<typeof SplitSchema>[] = [];
   for (const account of namedAccounts) {
     const { _id: accountId, name: accountName, unitIds, isSeparate, payerId } = account;
     const [firstUnitId] = unitIds;
-    const ownUses = byAccount.get(accountId) ?? [];
-    const isInUse = ownUses.some(({ isSecond }) => !isSecond);
+    const ownAssignments = byAccount.get(accountId) ?? [];
+    const isInUse = ownAssignments.some(({ isSecond }) => !isSecond);
     if (!firstUnitId || isSeparate || payerId !== null || isInUse) continue;
     const { unit, holder } =
-      ownUses[0] ?? (await findFirstPayer(db, account, firstUnitId, occupancy)) ?? {};
+      ownAssignments[0] ??
+      (await findFirstPayer(db, account, firstUnitId, occupancy)) ??
+      {};
     const name = holder && listNames(holder)[0];
     if (!unit || !name) continue;
     // Skip the account if the payer is a user with the same name, because that case is listed as a suggested link

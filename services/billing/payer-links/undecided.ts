@@ -5,7 +5,7 @@
 import type { Static } from "typebox";
 import type { ResultOf } from "#shared/contract";
 import { nameKey } from "#shared/text/name-key";
-import { type AccountDoc, buildMark, isUnconfirmed } from "../payers/account.ts";
+import { type AccountDoc, buildLookupKey, isUnconfirmed } from "../payers/account.ts";
 import type { LinkSchema } from "./contract.ts";
 
 type Login = ResultOf<"residency.listLogins">["logins"][number];
@@ -14,10 +14,13 @@ type Login = ResultOf<"residency.listLogins">["logins"][number];
  * Returns true if the user's verified e-mail address proves that the payer account is theirs. An account with several
  * names may mix two people, so the building's contact list must then connect the user with each of the names.
  */
-function isLinkProven({ names, marks, email }: AccountDoc, login: Login): boolean {
+function isLinkProven(
+  { names, marks: lookupKeys, email }: AccountDoc,
+  login: Login,
+): boolean {
   if (names.length <= 1 && email !== null && email === login.email) return true;
   const matchingEntries = login.entries.filter(({ name, unitId }) =>
-    marks.includes(buildMark(name, unitId)),
+    lookupKeys.includes(buildLookupKey(name, unitId)),
   );
   return names.every((key) => matchingEntries.some(({ name }) => nameKey(name) === key));
 }
@@ -27,15 +30,15 @@ export function findUndecidedLinks(
   logins: readonly Login[],
 ): Static<typeof LinkSchema>[] {
   const byUser = Map.groupBy(logins, ({ userId }) => userId);
-  const byMark = Map.groupBy(
+  const loginsByLookupKey = Map.groupBy(
     logins.filter(({ isCurrent }) => isCurrent),
-    ({ displayName, unitId }) => buildMark(displayName, unitId),
+    ({ displayName, unitId }) => buildLookupKey(displayName, unitId),
   );
   const findLogins = (account: AccountDoc): Login[] => {
-    const { payerId, marks, rejectedIds = [] } = account;
+    const { payerId, marks: lookupKeys, rejectedIds = [] } = account;
     if (payerId === null)
-      return marks
-        .flatMap((mark) => byMark.get(mark) ?? [])
+      return lookupKeys
+        .flatMap((lookupKey) => loginsByLookupKey.get(lookupKey) ?? [])
         .filter(({ userId }) => !rejectedIds.includes(userId));
     return (byUser.get(payerId) ?? []).filter(
       (login) => isUnconfirmed(account) && !isLinkProven(account, login),

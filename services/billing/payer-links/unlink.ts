@@ -18,12 +18,12 @@ import {
 } from "../payers/account.ts";
 import { buildPostingsFilter } from "../payers/balances.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { NotLinkedError } from "../payers/errors.ts";
 import { loadAllocations } from "../payers/load.ts";
 import { moveDocuments, saveWithInvoices } from "../payers/merge.ts";
 import { updateOpeningOffsets } from "../payers/opening-offsets.ts";
-import { allocations, items, type Writer } from "../payers/repository.ts";
+import { type AccountsTx, allocations, items } from "../payers/repository.ts";
 import { type AccountContents, type MovedRecords, selectUserRecords } from "./divide.ts";
 
 export interface UnlinkedUser {
@@ -36,7 +36,7 @@ export interface UnlinkedUser {
 const toIds = (docs: readonly { _id: string }[]): string[] => docs.map(({ _id }) => _id);
 
 export async function loadAccountContents(
-  tx: Writer,
+  tx: AccountsTx,
   account: AccountDoc,
   userId: string,
 ): Promise<AccountContents> {
@@ -71,11 +71,14 @@ function splitAccount(
   const ledgers = account.ledgers.filter((ledger) => ledger !== userId);
   const { removedPostings = [], earlier: earlierInvoiceIds } = account;
   /**
-   * Returns the ids of the postings that must be assigned to their owner explicitly. An account normally owns the
-   * postings on its ledger accounts (`ledgerNames`), but that rule would miss these postings or give them to somebody
-   * else too.
+   * Returns the ids of the postings that must be listed explicitly on their payer account after the split. Normally a
+   * payer account owns all postings on its ledger accounts (`ledgerNames`). For the returned postings, that rule would
+   * find no owner or the wrong one.
    */
-  const findMisplaced = (ownPostings: PostingDoc[], ledgerNames: string[]): string[] =>
+  const findExceptionPostingIds = (
+    ownPostings: PostingDoc[],
+    ledgerNames: string[],
+  ): string[] =>
     toIds(
       ownPostings.filter(
         (posting) =>
@@ -84,8 +87,11 @@ function splitAccount(
           earlierInvoiceIds.includes(posting.subject.id),
       ),
     );
-  const payerPostingIds = findMisplaced(contents.postings.filter(isStaying), ledgers);
-  const userPostingIds = findMisplaced(userRecords.postings, [userId]);
+  const payerPostingIds = findExceptionPostingIds(
+    contents.postings.filter(isStaying),
+    ledgers,
+  );
+  const userPostingIds = findExceptionPostingIds(userRecords.postings, [userId]);
   const keptInvoices = contents.invoices.filter(isStaying);
   const ibans = account.ibans.filter((iban) => {
     const ibanItems = contents.items.filter((item) => item.iban === iban);
@@ -130,21 +136,21 @@ function splitAccount(
  * Undoes the allocations in which the money of one of the two split accounts pays a debt of the other. The freed money
  * then pays its own account's debts, or becomes credit.
  */
-async function separateMoney(
+async function undoCrossAccountAllocations(
   tx: Tx<"billing">,
   accountIds: readonly string[],
   movedIds: readonly string[],
 ): Promise<void> {
-  const book = new AccountBook(tx.now);
-  await loadAllocations(tx, book, movedIds);
-  for (const { _id, itemId, target } of book.allocations.all) {
+  const accountBook = new AccountBook(tx.now);
+  await loadAllocations(tx, accountBook, movedIds);
+  for (const { _id, itemId, target } of accountBook.allocations.all) {
     if (movedIds.includes(itemId) === movedIds.includes(target.id)) continue;
-    book.undo(_id);
-    book.markForSettlement(itemId);
-    book.markForSettlement(target.id);
+    accountBook.undo(_id);
+    accountBook.markForSettlement(itemId);
+    accountBook.markForSettlement(target.id);
   }
-  await updateOpeningOffsets(tx, book, accountIds);
-  await commitBook(tx, book);
+  await updateOpeningOffsets(tx, accountBook, accountIds);
+  await commitAccountBook(tx, accountBook);
 }
 
 /**
@@ -182,7 +188,7 @@ export async function unlink(
   await moveDocuments(tx, payerAccount._id, userAccount._id, movedIds);
   await saveWithInvoices(tx, payerAccount);
   await saveWithInvoices(tx, userAccount);
-  await separateMoney(tx, [payerAccount._id, userAccount._id], movedIds);
+  await undoCrossAccountAllocations(tx, [payerAccount._id, userAccount._id], movedIds);
   tx.publish("payer_account.unlinked", { ...eventFields, movedTo: userAccount._id });
   return payerAccount;
 }

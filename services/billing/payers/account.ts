@@ -29,7 +29,7 @@ export interface AccountDoc extends ResourceDoc {
    */
   names: string[];
   /**
-   * Keys for finding the account. Each "mark" combines one of `names` with a unit id, a postal address or an e-mail
+   * Lookup keys for finding the account. Each combines one of `names` with a unit id, a postal address or an e-mail
    * address.
    */
   marks: string[];
@@ -39,23 +39,24 @@ export interface AccountDoc extends ResourceDoc {
    */
   ledgers: string[];
   /**
-   * The subject ids of invoices that earlier releases posted to another ledger account, such as one that a unit's
-   * seller and buyer shared. The postings for these invoices also count for this payer.
+   * Identifies old invoices of this payer by their `subject.id`. Earlier releases posted these invoices to a ledger
+   * account that is not in `ledgers`, such as one that a unit's seller and buyer shared. Their postings still count for
+   * this payer's balance.
    */
   earlier: string[];
   /**
-   * The ledger ids of users who were unlinked from this account. Their payments and refunds for the invoices in
-   * `earlier` don't count for this payer.
+   * The ids of users who were unlinked from this account. Postings on these users' ledger accounts don't count for this
+   * payer, even if they concern the old invoices that are listed in `earlier`.
    */
   formerLedgers?: string[];
   /**
-   * The ids of postings that count for this payer although they are on none of the accounts in `ledgers`. It is set
-   * when a link to a user is undone.
+   * The ids of ledger postings that count for this payer's balance although they are on another ledger account. The
+   * list is written when a link to a user is undone, and the postings are divided between the two people.
    */
   addedPostings?: string[];
   /**
-   * The ids of postings that belong to somebody else since a link to a user was undone. An id that is also in
-   * `addedPostings` still counts for this payer.
+   * The ids of ledger postings that don't count for this payer's balance, because they were given to another account
+   * when a link to a user was undone. If an id is also in `addedPostings`, that list wins.
    */
   removedPostings?: string[];
   /**
@@ -74,8 +75,8 @@ export interface AccountDoc extends ResourceDoc {
   /** The normalized name, addresses and IBANs, which the account search matches against. */
   search: string;
   /**
-   * A new id is written here whenever the account's money changes. Concurrent transactions then conflict, so they can't
-   * use the same credit twice.
+   * A unique value that forces write conflicts. Every transaction that changes the account's money writes a new value,
+   * so two concurrent transactions can't both use the same credit.
    */
   turn: string;
 }
@@ -100,12 +101,17 @@ export interface Payer {
   unitId: string | null;
 }
 
-/** Builds a "mark": a key that combines a payer's name with a unit id, a postal address or an e-mail address. */
-export const buildMark = (name: string, place: string): string =>
-  `${nameKey(name)}\n${nameKey(place)}`;
+/**
+ * Builds a key for finding a payer account. `locator` tells people with the same name apart, and is a unit id, a postal
+ * address or an e-mail address.
+ */
+export const buildLookupKey = (name: string, locator: string): string =>
+  `${nameKey(name)}\n${nameKey(locator)}`;
 
-const listMarks = ({ name, unitId, address, email }: Payer): string[] =>
-  [unitId, address, email].flatMap((place) => (place ? buildMark(name, place) : []));
+const listLookupKeys = ({ name, unitId, address, email }: Payer): string[] =>
+  [unitId, address, email].flatMap((locator) =>
+    locator ? buildLookupKey(name, locator) : [],
+  );
 
 export const union = (...lists: readonly (readonly string[])[]): string[] => [
   ...new Set(lists.flat()),
@@ -132,9 +138,11 @@ export function matchAccount(
   const sameNameAccounts = accounts.filter(
     (account) => account.names.includes(nameToMatch) && !belongsToOtherPerson(account),
   );
-  for (const mark of listMarks(payer)) {
-    const matchByMark = sameNameAccounts.find(({ marks }) => marks.includes(mark));
-    if (matchByMark) return matchByMark;
+  for (const lookupKey of listLookupKeys(payer)) {
+    const matchByLookupKey = sameNameAccounts.find(({ marks }) =>
+      marks.includes(lookupKey),
+    );
+    if (matchByLookupKey) return matchByLookupKey;
   }
   const [candidate, ...otherCandidates] = sameNameAccounts;
   if (!candidate || otherCandidates.length > 0 || candidate.payerId !== null)
@@ -200,7 +208,7 @@ export const collectPayerDetails = (
   ...(payer.recordId && { recordIds: union(account.recordIds ?? [], [payer.recordId]) }),
   ...(payer.ledger === null && {
     names: union(account.names, [nameKey(payer.name)]),
-    marks: union(account.marks, listMarks(payer)),
+    marks: union(account.marks, listLookupKeys(payer)),
   }),
 });
 

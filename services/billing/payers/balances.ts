@@ -26,8 +26,8 @@ export interface AccountTotals {
   invoices: number;
   oldestDueAt: Date | null;
   /**
-   * The day of the oldest open debt that is not an invoice, such as an opening balance. `oldestDueAt` doesn't include
-   * such debts yet.
+   * The day of the oldest open debt that is not an invoice, such as an opening balance. It is a separate field because
+   * `oldestDueAt` covers only invoices, until `viewAccountTotals` combines the two.
    */
   oldestDebtOn?: string | null;
   reminders: number;
@@ -160,8 +160,8 @@ export const buildPostingsFilter = ({
 });
 
 /**
- * Returns whether `ledgers` alone doesn't determine which postings belong to the account. This happens if the account
- * has invoices from earlier releases, or if a link to a user was undone.
+ * Returns whether a payer account has exceptions to the rule that it owns exactly the postings on its own ledger
+ * accounts. Exceptions come from invoices of earlier releases, and from undoing a link to a user.
  */
 export const hasPostingExceptions = ({
   earlier: earlierSubjectIds,

@@ -93,13 +93,13 @@ export class AccountBook {
   /** The allocations of money to debts. An allocation whose amount is 0 is deleted when the book is saved. */
   readonly allocations = new DocumentCache<AllocationDoc>();
   readonly now: Date;
-  /** The ids of the items that were added, taken back or restored. */
+  /** The ids of the items whose net amount has changed, because they were added, reversed or restored. */
   readonly movedItemIds = new Set<string>();
   /** The ids of the debts that had been paid by items that are now cancelled. */
   readonly reopenedDebtIds = new Set<string>();
   /**
-   * The ids of the credit items and debts that have newly become open. `settle` allocates only where one side is in
-   * this set.
+   * The ids of the credits and debts that have newly become available for matching. `settle` pays a debt from a credit
+   * only if at least one of the two is in this set.
    */
   readonly #unsettledIds = new Set<string>();
 
@@ -168,8 +168,8 @@ export class AccountBook {
   }
 
   /**
-   * Undoes an allocation, or a part of it, and returns the amount. The credit and the debt are not marked for
-   * settlement, because `settle` would then allocate them to each other again.
+   * Undoes all or part of an allocation (a credit's payment of a debt), and returns the undone amount. Neither the
+   * credit nor the debt is passed to `markForSettlement`, because `settle` would then match them again.
    */
   undo(allocationId: string, maxAmount = Number.POSITIVE_INFINITY): number {
     const allocation = this.allocations.get(allocationId);
@@ -184,10 +184,10 @@ export class AccountBook {
   }
 
   /**
-   * Takes back an item or a part of it, as for a refund. The unallocated part goes first, and then the item's
-   * allocations, newest first. These allocations must be loaded.
+   * Reverses all or part of an item, for example when a payment is refunded. Money that has not paid any debt is taken
+   * first. Then the item's allocations to debts are undone, newest first, so they must be loaded.
    * @param lastInvoiceId an invoice whose allocation is undone only after all others
-   * @returns the amount that was taken back, which is at most what is left of the item
+   * @returns the reversed amount, which is at most what is left of the item
    */
   takeBack(
     itemId: string,
@@ -266,7 +266,10 @@ export class AccountBook {
       .sort((a, b) => compareKeys(b._id, a._id));
   }
 
-  /** Returns the accounts whose open debts, and the accounts whose credit, must be loaded before `settle` is called. */
+  /**
+   * Returns the ids of the payer accounts for which `settle` needs more data. An account with new credit needs its open
+   * debts loaded, and an account with a new debt needs its credit loaded.
+   */
   listAccountsToLoad(): { debtAccountIds: string[]; creditAccountIds: string[] } {
     const listAccountIds = (entries: readonly { accountId: string | undefined }[]) => [
       ...new Set(entries.flatMap(({ accountId }) => accountId ?? [])),

@@ -9,22 +9,22 @@ import { loadAccountTotals } from "./balances.ts";
 import { AccountBook } from "./book.ts";
 import { resolveAccountIds } from "./find.ts";
 import { type NewItem, newItem } from "./item.ts";
-import { loadCredits, saveBook } from "./load.ts";
-import { scheduleRevisions } from "./revision-timer.ts";
+import { loadCredits, saveAccountBook } from "./load.ts";
+import { scheduleAccountRechecks } from "./revision-timer.ts";
 
 /**
- * Adds the payment for a booking to the payer's account as a receipt that pays the booking's invoice. Before the
- * invoice exists, the money counts as prepaid and can't pay other debts.
+ * Records the advance payment for a booking on the payer's account, and allocates it to the booking's new invoice. It
+ * is recorded only now, so that the money could not pay other debts before the invoice existed.
  */
 function addPrepayment(
-  book: AccountBook,
+  accountBook: AccountBook,
   invoice: InvoiceDoc,
   item: Pick<NewItem, "_id" | "accountId" | "day">,
 ): void {
   const { _id, buildingId, currency, total: amount } = invoice;
   const fields = { buildingId, currency, amount, paymentId: item._id, ...item };
-  book.invoices.put({ ...invoice, paid: 0, status: "issued" });
-  book.add(newItem({ way: "card", ...fields }, book.now), [_id]);
+  accountBook.invoices.put({ ...invoice, paid: 0, status: "issued" });
+  accountBook.add(newItem({ way: "card", ...fields }, accountBook.now), [_id]);
 }
 
 /**
@@ -37,9 +37,9 @@ export async function chargeAccounts(
   issuedInvoices: readonly InvoiceDoc[],
   { address, timeZone }: SettingsDoc["house"],
 ): Promise<InvoiceDoc[]> {
-  const book = new AccountBook(tx.now);
+  const accountBook = new AccountBook(tx.now);
   const buildingInvoices = issuedInvoices.filter(({ soldBy }) => !soldBy);
-  const accountIds = await resolveAccountIds(tx, book, buildingInvoices);
+  const accountIds = await resolveAccountIds(tx, accountBook, buildingInvoices);
   const isOwed = (invoice: InvoiceDoc): boolean =>
     invoice.kind === "invoice" && !getSourcePaymentId(invoice);
   const $in = buildingInvoices
@@ -56,9 +56,9 @@ export async function chargeAccounts(
   const isAddressedToUnit = ({ unitId, buyer }: InvoiceDoc): boolean =>
     unitId !== undefined && buyer.address.startsWith(address);
   for (const original of buildingInvoices) {
-    const account = book.accounts.get(accountIds.get(original._id) ?? "");
+    const account = accountBook.accounts.get(accountIds.get(original._id) ?? "");
     const { _id: accountId, payerId } = account;
-    const invoice = book.invoices.put({
+    const invoice = accountBook.invoices.put({
       ...original,
       accountId,
       // Uses the account's user id, because the payer may have registered or deleted their user account since the draft
@@ -73,26 +73,30 @@ export async function chargeAccounts(
     });
     const _id = getSourcePaymentId(invoice);
     if (_id)
-      addPrepayment(book, invoice, { _id, accountId, day: toLocalDay(tx.now, timeZone) });
+      addPrepayment(accountBook, invoice, {
+        _id,
+        accountId,
+        day: toLocalDay(tx.now, timeZone),
+      });
     if (!isOwed(invoice)) continue;
     const previousBalance = balances.get(accountId + invoice.currency) ?? 0;
     balances.set(accountId + invoice.currency, previousBalance + invoice.total);
-    book.invoices.put({ ...invoice, previousBalance });
-    book.markForSettlement(invoice._id);
+    accountBook.invoices.put({ ...invoice, previousBalance });
+    accountBook.markForSettlement(invoice._id);
   }
   const accountIdsWithCredit = accountTotals.flatMap((totals) =>
     totals.credit > 0 ? totals.accountId : [],
   );
-  await loadCredits(tx, book, accountIdsWithCredit);
-  book.settle();
-  await saveBook(tx, book);
+  await loadCredits(tx, accountBook, accountIdsWithCredit);
+  accountBook.settle();
+  await saveAccountBook(tx, accountBook);
   const day = toLocalDay(tx.now, timeZone);
-  await scheduleRevisions(
+  await scheduleAccountRechecks(
     tx,
     [...accountIds.values()].map((accountId) => ({ accountId, day })),
   );
   return issuedInvoices.map((invoice) => ({
-    ...(book.invoices.find(invoice._id) ?? invoice),
+    ...(accountBook.invoices.find(invoice._id) ?? invoice),
     version: invoice.version,
   }));
 }

@@ -12,7 +12,7 @@ import {
 } from "./account.ts";
 import type { AccountBook } from "./book.ts";
 import { loadAccounts, loadInto } from "./load.ts";
-import { accounts, type Writer } from "./repository.ts";
+import { type AccountsTx, accounts } from "./repository.ts";
 
 /**
  * Returns whether a draft's payer is known only by name. Such a draft has the unit's id or its own id in `account`,
@@ -33,15 +33,15 @@ const toPayer = (invoice: InvoiceDoc): Payer => ({
 });
 
 export async function loadPayers(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   buildingId: string,
   payers: readonly Payer[],
 ): Promise<void> {
   if (payers.length === 0) return;
   const ledgers = payers.flatMap(({ ledger }) => ledger ?? []);
   const names = payers.flatMap(({ ledger, name }) => (ledger ? [] : nameKey(name)));
-  await loadInto(tx, accounts, book.accounts, {
+  await loadInto(tx, accounts, accountBook.accounts, {
     $or: [
       { buildingId, ledgers: { $in: ledgers } },
       { buildingId, names: { $in: names } },
@@ -55,28 +55,29 @@ export async function loadPayers(
 }
 
 /**
- * Returns the payer's account from the in-memory book, and opens one if there is none. Call `loadPayers` first. Pure.
- * @param isNewest whether the account takes over the payer's name and address
+ * Returns the payer's account from the in-memory `accountBook`, and opens an account if there is none. Call
+ * `loadPayers` first. Pure.
+ * @param updatesContactDetails whether the account takes over the payer's name and address
  */
 export function findOrOpenAccount(
-  book: AccountBook,
+  accountBook: AccountBook,
   buildingId: string,
   payer: Payer,
-  isNewest = false,
+  updatesContactDetails = false,
 ): AccountDoc {
-  const buildingAccounts = book.accounts.all.filter(
+  const buildingAccounts = accountBook.accounts.all.filter(
     (account) => account.buildingId === buildingId,
   );
   const account =
     matchAccount(buildingAccounts, payer) ??
-    newAccount(newId(), buildingId, payer, book.now);
-  const { name, address } = isNewest && !account.isEdited ? payer : account;
+    newAccount(newId(), buildingId, payer, accountBook.now);
+  const { name, address } = updatesContactDetails && !account.isEdited ? payer : account;
   const updatedAccount = withAccountChanges(
     account,
     { ...collectPayerDetails(account, payer), name, address },
-    book.now,
+    accountBook.now,
   );
-  return updatedAccount === account ? account : book.accounts.put(updatedAccount);
+  return updatedAccount === account ? account : accountBook.accounts.put(updatedAccount);
 }
 
 /**
@@ -85,12 +86,13 @@ export function findOrOpenAccount(
  * @returns the account ids by invoice id
  */
 export async function resolveAccountIds(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   invoices: readonly InvoiceDoc[],
 ): Promise<Map<string, string>> {
-  // An invoice with a `recordId` goes through the full lookup even if it names its account, so that the account stores
-  // that id and the payer's name.
+  // Returns the account that an invoice already names, so that no lookup is needed. An invoice with a `recordId` (the
+  // id of a contact entry) is always looked up, because the lookup also stores that id and the payer's name on the
+  // account.
   const getFixedAccountId = ({ accountId, recordId }: InvoiceDoc) =>
     recordId ? undefined : accountId;
   const unassignedInvoices = invoices.filter(
@@ -98,21 +100,21 @@ export async function resolveAccountIds(
   );
   await loadAccounts(
     tx,
-    book,
+    accountBook,
     invoices.flatMap((invoice) => getFixedAccountId(invoice) ?? []),
   );
   await loadPayers(
     tx,
-    book,
+    accountBook,
     unassignedInvoices[0]?.buildingId ?? "",
     unassignedInvoices.map(toPayer),
   );
   const resolveAccountId = (invoice: InvoiceDoc): string =>
     getFixedAccountId(invoice) ??
-    // An invoice without a payment term, as for a booking, has no unit in its address. So it must not overwrite the
-    // account's name and address.
+    // The last argument updates the account's name and address. It is false for a prepaid invoice, as for a booking,
+    // because that invoice's address lacks the unit.
     findOrOpenAccount(
-      book,
+      accountBook,
       invoice.buildingId,
       toPayer(invoice),
       invoice.paymentDays !== null,

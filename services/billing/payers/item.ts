@@ -36,8 +36,9 @@ export interface ItemDoc extends Stored<Static<typeof ItemSchema>> {
   /** For a write-off: the part of `takenBack` that was reversed because the payer has paid after all. */
   recovered?: number;
   /**
-   * For a write-off: the parts of `takenBack` that were reversed because a correction cancelled a fee. They are applied
-   * again to the fee's replacements. The keys come from `toFeeKey`.
+   * For a write-off: the amounts that were reversed because the written-off fee invoice was cancelled by a correction.
+   * Each amount is later written off again on the invoices that replace that fee. The keys identify the fee, as
+   * `{runId}/{unitId}`.
    */
   suspended?: Record<string, number>;
   /** For a debt: the number of scheduled reminders that were sent, and when the last reminder was sent. */
@@ -80,10 +81,10 @@ export const getNetAmount = ({ amount, takenBack }: ItemDoc): number =>
 export const toSignedAmount = (item: ItemDoc): number =>
   item.side === "credit" ? item.amount : -item.amount;
 
-function chooseContraAccount({ kind, way, buildingId }: ItemDoc): Account {
+function chooseContraAccount({ kind, way: paymentMethod, buildingId }: ItemDoc): Account {
   if (kind === "opening") return opening(buildingId);
   if (kind === "write_off") return writtenOff(buildingId);
-  return (way === "cash" ? cash : bank)(buildingId);
+  return (paymentMethod === "cash" ? cash : bank)(buildingId);
 }
 
 /** Returns the ledger entry for an item that a manager has recorded, or for its reversal. */

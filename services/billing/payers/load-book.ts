@@ -3,33 +3,33 @@ import type { InvoiceDoc } from "../invoices/model.ts";
 import { AccountBook } from "./book.ts";
 import { loadAccounts, loadAllocations } from "./load.ts";
 import { ensureMigrated } from "./migrate-invoices.ts";
-import type { Writer } from "./repository.ts";
+import type { AccountsTx } from "./repository.ts";
 
-/** Returns a book that contains the invoices, their payer accounts and their allocations. */
-export async function loadBook(
-  tx: Writer,
+/** Returns an in-memory working copy of the invoices, their payer accounts, and the allocations of payments to them. */
+export async function loadAccountBook(
+  tx: AccountsTx,
   storedInvoices: readonly InvoiceDoc[],
 ): Promise<AccountBook> {
-  const book = new AccountBook(tx.now);
+  const accountBook = new AccountBook(tx.now);
   const invoices = await ensureMigrated(tx, storedInvoices);
-  book.invoices.load(invoices);
+  accountBook.invoices.load(invoices);
   await loadAccounts(
     tx,
-    book,
+    accountBook,
     invoices.flatMap(({ accountId }) => accountId ?? []),
   );
   await loadAllocations(
     tx,
-    book,
+    accountBook,
     invoices.map(({ _id }) => _id),
   );
-  return book;
+  return accountBook;
 }
 
-export async function loadBookWithInvoice(
-  tx: Writer,
+export async function loadAccountBookWithInvoice(
+  tx: AccountsTx,
   storedInvoice: InvoiceDoc,
 ): Promise<{ book: AccountBook; invoice: InvoiceDoc }> {
-  const book = await loadBook(tx, [storedInvoice]);
-  return { book, invoice: book.invoices.get(storedInvoice._id) };
+  const accountBook = await loadAccountBook(tx, [storedInvoice]);
+  return { book: accountBook, invoice: accountBook.invoices.get(storedInvoice._id) };
 }

@@ -6,12 +6,12 @@ import { invoices } from "../invoices/repository.ts";
 import type { AccountBook, DocumentCache } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import {
+  type AccountsTx,
   accounts,
   allocations,
   items,
   OPEN_ITEM_FILTER,
   UNPAID_FILTER,
-  type Writer,
 } from "./repository.ts";
 
 /**
@@ -19,7 +19,7 @@ import {
  * cached version.
  */
 export async function loadInto<D extends { _id: string }>(
-  tx: Writer,
+  tx: AccountsTx,
   collection: DeclaredCollection<D>,
   cache: DocumentCache<D>,
   filter: Filter<D>,
@@ -30,7 +30,7 @@ export async function loadInto<D extends { _id: string }>(
 }
 
 async function loadMissing<D extends { _id: string }>(
-  tx: Writer,
+  tx: AccountsTx,
   collection: DeclaredCollection<D>,
   cache: DocumentCache<D>,
   ids: readonly string[],
@@ -40,31 +40,37 @@ async function loadMissing<D extends { _id: string }>(
     await loadInto(tx, collection, cache, { _id: { $in: missingIds } } as Filter<D>);
 }
 
-export const loadAccounts = (tx: Writer, book: AccountBook, ids: readonly string[]) =>
-  loadMissing(tx, accounts, book.accounts, ids);
+export const loadAccounts = (
+  tx: AccountsTx,
+  accountBook: AccountBook,
+  ids: readonly string[],
+) => loadMissing(tx, accounts, accountBook.accounts, ids);
 
-export const loadItems = (tx: Writer, book: AccountBook, filter: Filter<ItemDoc>) =>
-  loadInto(tx, items, book.items, filter);
+export const loadItems = (
+  tx: AccountsTx,
+  accountBook: AccountBook,
+  filter: Filter<ItemDoc>,
+) => loadInto(tx, items, accountBook.items, filter);
 
 export async function loadDebts(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   accountIds: readonly string[],
 ) {
   if (accountIds.length === 0) return;
   const accountId = { $in: [...accountIds] };
-  await loadInto(tx, invoices, book.invoices, { accountId, ...UNPAID_FILTER });
-  await loadItems(tx, book, { accountId, side: "debt", ...OPEN_ITEM_FILTER });
+  await loadInto(tx, invoices, accountBook.invoices, { accountId, ...UNPAID_FILTER });
+  await loadItems(tx, accountBook, { accountId, side: "debt", ...OPEN_ITEM_FILTER });
 }
 
 export async function loadCredits(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   accountIds: readonly string[],
 ) {
   if (accountIds.length === 0) return;
   const accountId = { $in: [...accountIds] };
-  await loadItems(tx, book, { accountId, side: "credit", ...OPEN_ITEM_FILTER });
+  await loadItems(tx, accountBook, { accountId, side: "credit", ...OPEN_ITEM_FILTER });
 }
 
 /**
@@ -72,20 +78,23 @@ export async function loadCredits(
  * allocation.
  */
 export async function loadAllocations(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   ids: readonly string[],
 ) {
   if (ids.length === 0) return;
   const $in = [...ids];
-  const loadedAllocations = await loadInto(tx, allocations, book.allocations, {
+  const loadedAllocations = await loadInto(tx, allocations, accountBook.allocations, {
     $or: [{ itemId: { $in } }, { "target.id": { $in } }],
   });
   const listTargetIds = (type: string): string[] =>
     loadedAllocations.flatMap(({ target }) => (target.type === type ? target.id : []));
   const creditItemIds = loadedAllocations.map(({ itemId }) => itemId);
-  await loadMissing(tx, items, book.items, [...creditItemIds, ...listTargetIds("item")]);
-  await loadMissing(tx, invoices, book.invoices, listTargetIds("invoice"));
+  await loadMissing(tx, items, accountBook.items, [
+    ...creditItemIds,
+    ...listTargetIds("item"),
+  ]);
+  await loadMissing(tx, invoices, accountBook.invoices, listTargetIds("invoice"));
 }
 
 export const toReplaceOperation = <D extends { _id: string }>({
@@ -97,7 +106,7 @@ export const toReplaceOperation = <D extends { _id: string }>({
   }) as unknown as AnyBulkWriteOperation<D>;
 
 async function write<D extends { _id: string }>(
-  tx: Writer,
+  tx: AccountsTx,
   collection: DeclaredCollection<D>,
   operations: AnyBulkWriteOperation<D>[],
 ): Promise<void> {
@@ -105,38 +114,44 @@ async function write<D extends { _id: string }>(
 }
 
 /**
- * Saves the book's accounts, items and allocations, but not its invoices. It also writes a new `turn` to every account
- * whose money has changed, so that concurrent transactions on that account conflict.
+ * Saves the changed accounts, items and allocations from the in-memory `accountBook`, but not its invoices. Every
+ * account whose money has changed also gets a new unique value in its field `turn`, so that concurrent transactions on
+ * that account conflict.
  */
-export async function saveBook(tx: Writer, book: AccountBook): Promise<void> {
+export async function saveAccountBook(
+  tx: AccountsTx,
+  accountBook: AccountBook,
+): Promise<void> {
   // Takes a lock when an account is opened for a payer without a user account, so that two transactions can't both open
   // one. A unique index can't prevent this, because such a payer is matched by contact entry, name or address.
-  const openedAccount = book.accounts.changed.find(
-    ({ _id, ledgers, createdAt }) => createdAt === book.now && ledgers.includes(_id),
+  const openedAccount = accountBook.accounts.changed.find(
+    ({ _id, ledgers, createdAt }) =>
+      createdAt === accountBook.now && ledgers.includes(_id),
   );
   if (openedAccount) await tx.lock?.(`payer accounts of ${openedAccount.buildingId}`);
-  const turn = newId();
-  const changedAccountIds = [...book.items.changed, ...book.invoices.changed].flatMap(
-    ({ accountId }) => accountId ?? [],
-  );
+  const conflictToken = newId();
+  const changedAccountIds = [
+    ...accountBook.items.changed,
+    ...accountBook.invoices.changed,
+  ].flatMap(({ accountId }) => accountId ?? []);
   await write(tx, accounts, [
-    ...book.accounts.changed.map(toReplaceOperation),
+    ...accountBook.accounts.changed.map(toReplaceOperation),
     ...(changedAccountIds.length > 0
       ? [
           {
             updateMany: {
               filter: { _id: { $in: changedAccountIds } },
-              update: { $set: { turn } },
+              update: { $set: { turn: conflictToken } },
             },
           },
         ]
       : []),
   ]);
-  await write(tx, items, book.items.changed.map(toReplaceOperation));
+  await write(tx, items, accountBook.items.changed.map(toReplaceOperation));
   await write(
     tx,
     allocations,
-    book.allocations.changed.map((allocation) =>
+    accountBook.allocations.changed.map((allocation) =>
       allocation.amount > 0
         ? toReplaceOperation(allocation)
         : { deleteOne: { filter: { _id: allocation._id } } },

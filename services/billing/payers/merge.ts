@@ -14,12 +14,12 @@ import {
   withAccountChanges,
 } from "./account.ts";
 import { AccountBook } from "./book.ts";
-import { commitBook } from "./commit-book.ts";
+import { commitAccountBook } from "./commit-book.ts";
 import { OtherLoginError } from "./errors.ts";
 import { loadCredits, toReplaceOperation } from "./load.ts";
 import { updateOpeningOffsets } from "./opening-offsets.ts";
 import { accounts, allocations, items } from "./repository.ts";
-import { scheduleRevisions } from "./revision-timer.ts";
+import { scheduleAccountRechecks } from "./revision-timer.ts";
 
 /** Saves the account, and copies its `payerId` to its invoices, so that the linked user sees them. */
 export async function saveWithInvoices(
@@ -82,12 +82,12 @@ export async function mergeAccounts(
     tx,
     withAccountChanges(account, mergeAccountFields(account, mergedAccount), tx.now),
   );
-  const book = new AccountBook(tx.now);
-  await loadCredits(tx, book, [account._id]);
-  for (const { _id } of book.listCredits()) book.markForSettlement(_id);
-  await updateOpeningOffsets(tx, book, [account._id]);
-  await commitBook(tx, book);
-  await scheduleRevisions(tx, [{ accountId: account._id, day: "1900-01-01" }]);
+  const accountBook = new AccountBook(tx.now);
+  await loadCredits(tx, accountBook, [account._id]);
+  for (const { _id } of accountBook.listCredits()) accountBook.markForSettlement(_id);
+  await updateOpeningOffsets(tx, accountBook, [account._id]);
+  await commitAccountBook(tx, accountBook);
+  await scheduleAccountRechecks(tx, [{ accountId: account._id, day: "1900-01-01" }]);
   return updatedAccount;
 }
 

@@ -22,11 +22,11 @@ import {
   loadAccounts,
   loadAllocations,
   loadInto,
-  saveBook,
+  saveAccountBook,
   toReplaceOperation,
 } from "./load.ts";
 import { receipts } from "./receipts.ts";
-import { items, type Writer } from "./repository.ts";
+import { type AccountsTx, items } from "./repository.ts";
 
 /**
  * Returns whether an invoice needs migrating. That is the case if an earlier release has issued it, or if a node of
@@ -58,28 +58,30 @@ const getParentInvoiceId = ({ corrects, source }: InvoiceDoc): string | undefine
  * @param outdatedInvoices sorted oldest first, so that each comes after the invoice that it refers to
  */
 async function assignAccounts(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   outdatedInvoices: readonly InvoiceDoc[],
 ): Promise<void> {
   const accountIds = await resolveAccountIds(
     tx,
-    book,
+    accountBook,
     outdatedInvoices.filter((invoice) => !getParentInvoiceId(invoice)),
   );
-  const knownAccountIds = book.invoices.all.flatMap(({ accountId }) => accountId ?? []);
-  await loadAccounts(tx, book, knownAccountIds);
+  const knownAccountIds = accountBook.invoices.all.flatMap(
+    ({ accountId }) => accountId ?? [],
+  );
+  await loadAccounts(tx, accountBook, knownAccountIds);
   for (const invoice of outdatedInvoices) {
-    const parent = book.invoices.find(getParentInvoiceId(invoice) ?? "");
-    const account = book.accounts.get(
+    const parent = accountBook.invoices.find(getParentInvoiceId(invoice) ?? "");
+    const account = accountBook.accounts.get(
       invoice.accountId ?? accountIds.get(invoice._id) ?? parent?.accountId ?? "",
     );
     const payerId = invoice.payerId ?? account.payerId;
-    book.invoices.put({ ...invoice, accountId: account._id, payerId });
+    accountBook.invoices.put({ ...invoice, accountId: account._id, payerId });
     if (!isChargedByName(invoice) && account.ledgers.includes(invoice.account)) continue;
     const earlierSubjectIds = union(account.earlier, [invoice.subject.id]);
-    book.accounts.put(
-      withAccountChanges(account, { earlier: earlierSubjectIds }, book.now),
+    accountBook.accounts.put(
+      withAccountChanges(account, { earlier: earlierSubjectIds }, accountBook.now),
     );
   }
 }
@@ -91,7 +93,7 @@ type PaymentSource = Omit<NewItem, "buildingId" | "accountId" | "currency">;
  * an item on a payer account are left out.
  */
 async function loadPaymentSources(
-  tx: Writer,
+  tx: AccountsTx,
   outdatedInvoices: readonly InvoiceDoc[],
   timeZone: string,
 ): Promise<Map<string | null, (PaymentSource & { invoiceId: string | null })[]>> {
@@ -113,12 +115,12 @@ async function loadPaymentSources(
     })
     .toArray();
   const sources = [
-    ...foundReceipts.map(({ _id, invoiceId, amount, day, way, note }) => ({
+    ...foundReceipts.map(({ _id, invoiceId, amount, day, way: paymentMethod, note }) => ({
       _id,
       invoiceId,
       amount,
       day,
-      way,
+      way: paymentMethod,
       note,
       isManual: true,
     })),
@@ -131,8 +133,8 @@ async function loadPaymentSources(
       way: "transfer" as const,
       transferId: _id,
     })),
-    // Payments with refunds are sorted last, so that they get only the part of the invoice's `paid` that the other
-    // payments leave.
+    // Sorts card payments with refunds last. The invoice's `paid` amount is distributed over this list in order, so any
+    // shortfall ends up on a refunded payment.
     ...foundPayments
       .sort((a, b) => a.refundedAmount - b.refundedAmount)
       .map(({ _id, subject, amount, paidAt, createdAt }) => ({
@@ -156,7 +158,7 @@ async function loadPaymentSources(
  * their bank transfer.
  */
 async function findReversedItemIds(
-  tx: Writer,
+  tx: AccountsTx,
   items: readonly ItemDoc[],
 ): Promise<Set<string>> {
   if (items.length === 0) return new Set();
@@ -182,79 +184,97 @@ async function findReversedItemIds(
  * `paid`. Reversed items go first, and then card payments, which may have been refunded. Pure.
  */
 function reduceAllocations(
-  book: AccountBook,
+  accountBook: AccountBook,
   invoiceId: string,
   amount: number,
   reversedItemIds: ReadonlySet<string>,
 ): void {
   const rank = ({ itemId }: AllocationDoc): number =>
-    reversedItemIds.has(itemId) ? 0 : book.items.get(itemId).way === "card" ? 1 : 2;
+    reversedItemIds.has(itemId)
+      ? 0
+      : accountBook.items.get(itemId).way === "card"
+        ? 1
+        : 2;
   let remaining = amount;
-  for (const { _id, itemId } of book
+  for (const { _id, itemId } of accountBook
     .listAllocations(invoiceId)
     .sort((a, b) => rank(a) - rank(b)))
-    remaining -= book.takeBack(itemId, book.undo(_id, remaining));
+    remaining -= accountBook.takeBack(itemId, accountBook.undo(_id, remaining));
 }
 
 /** Makes the allocations of an invoice add up to its field `paid`. An overpayment becomes credit. Pure. */
 function syncAllocations(
-  book: AccountBook,
+  accountBook: AccountBook,
   invoice: InvoiceDoc,
   sources: readonly PaymentSource[],
   reversedItemIds: ReadonlySet<string>,
 ): void {
   const { _id, buildingId, currency, accountId = "", paid, allocated = 0 } = invoice;
-  book.invoices.put({ ...invoice, paid: allocated, allocated });
-  if (paid < allocated) reduceAllocations(book, _id, allocated - paid, reversedItemIds);
+  accountBook.invoices.put({ ...invoice, paid: allocated, allocated });
+  if (paid < allocated)
+    reduceAllocations(accountBook, _id, allocated - paid, reversedItemIds);
   let unallocatedAmount = Math.max(0, paid - allocated);
-  for (const { _id: id, amount, day, way = null, ...details } of sources) {
+  for (const { _id: id, amount, day, way: paymentMethod = null, ...details } of sources) {
     const { note = null, iban = null, isManual = false } = details;
     const { paymentId = null, transferId = null } = details;
-    const fields = { buildingId, accountId, currency, amount, day, way, note, iban };
+    const fields = {
+      buildingId,
+      accountId,
+      currency,
+      amount,
+      day,
+      way: paymentMethod,
+      note,
+      iban,
+    };
     const item = newItem(
       { _id: id, ...fields, isManual, paymentId, transferId },
-      book.now,
+      accountBook.now,
     );
-    // The part of the payment that `paid` doesn't include counts as taken back. A refund stays included in `paid` until
-    // its credit note is issued.
+    // If `paid` is too small to include the whole payment, the rest was refunded, and is recorded as `takenBack`. A
+    // refund whose credit note is not issued yet is still included in `paid`.
     const open = Math.min(amount, unallocatedAmount);
-    book.add({ ...item, open, takenBack: amount - open }, [_id]);
+    accountBook.add({ ...item, open, takenBack: amount - open }, [_id]);
     unallocatedAmount -= open;
-    const account = book.accounts.get(accountId);
+    const account = accountBook.accounts.get(accountId);
     if (iban)
-      book.accounts.put(
-        withAccountChanges(account, { ibans: union(account.ibans, [iban]) }, book.now),
+      accountBook.accounts.put(
+        withAccountChanges(
+          account,
+          { ibans: union(account.ibans, [iban]) },
+          accountBook.now,
+        ),
       );
   }
-  book.releaseOverpayment(_id);
+  accountBook.releaseOverpayment(_id);
   // The invoice's amounts and status change only if its allocations now differ from `paid`, as when an overpayment has
   // become credit.
-  const allocatedAmount = book.invoices.get(_id).paid;
+  const allocatedAmount = accountBook.invoices.get(_id).paid;
   const updatedInvoice =
     allocatedAmount === paid
       ? invoice
-      : applyPayment(invoice, allocatedAmount - paid, book.now);
-  book.invoices.put({ ...updatedInvoice, allocated: allocatedAmount });
+      : applyPayment(invoice, allocatedAmount - paid, accountBook.now);
+  accountBook.invoices.put({ ...updatedInvoice, allocated: allocatedAmount });
 }
 
 /** Migrates the given invoices, which must belong to one building. */
-async function migrateInvoices(tx: Writer, ids: readonly string[]): Promise<void> {
-  const book = new AccountBook(tx.now);
+async function migrateInvoices(tx: AccountsTx, ids: readonly string[]): Promise<void> {
+  const accountBook = new AccountBook(tx.now);
   for (let idsToLoad = [...ids]; idsToLoad.length > 0; ) {
-    const loadedInvoices = await loadInto(tx, invoices, book.invoices, {
+    const loadedInvoices = await loadInto(tx, invoices, accountBook.invoices, {
       _id: { $in: idsToLoad },
     });
     idsToLoad = loadedInvoices.flatMap((invoice) =>
       invoice.accountId ? [] : (getParentInvoiceId(invoice) ?? []),
     );
   }
-  const outdatedInvoices = book.invoices.all
+  const outdatedInvoices = accountBook.invoices.all
     .filter(isOutdated)
     .sort((a, b) => (a._id < b._id ? -1 : 1));
   const [firstInvoice] = outdatedInvoices;
   if (!firstInvoice) return;
   const settings = await billingSettings(tx).findOne({ _id: firstInvoice.buildingId });
-  await assignAccounts(tx, book, outdatedInvoices);
+  await assignAccounts(tx, accountBook, outdatedInvoices);
   const sources = await loadPaymentSources(
     tx,
     outdatedInvoices,
@@ -263,17 +283,17 @@ async function migrateInvoices(tx: Writer, ids: readonly string[]): Promise<void
   const allocatedInvoiceIds = outdatedInvoices.flatMap((invoice) =>
     invoice.allocated ? invoice._id : [],
   );
-  await loadAllocations(tx, book, allocatedInvoiceIds);
-  const reversedItemIds = await findReversedItemIds(tx, book.items.all);
+  await loadAllocations(tx, accountBook, allocatedInvoiceIds);
+  const reversedItemIds = await findReversedItemIds(tx, accountBook.items.all);
   for (const { _id } of outdatedInvoices)
     syncAllocations(
-      book,
-      book.invoices.get(_id),
+      accountBook,
+      accountBook.invoices.get(_id),
       sources.get(_id) ?? [],
       reversedItemIds,
     );
-  await saveBook(tx, book);
-  await invoices(tx).bulkWrite(book.invoices.changed.map(toReplaceOperation));
+  await saveAccountBook(tx, accountBook);
+  await invoices(tx).bulkWrite(accountBook.invoices.changed.map(toReplaceOperation));
 }
 
 /**
@@ -281,7 +301,7 @@ async function migrateInvoices(tx: Writer, ids: readonly string[]): Promise<void
  * background migration may not have reached them yet.
  */
 export async function ensureMigrated(
-  tx: Writer,
+  tx: AccountsTx,
   storedInvoices: readonly InvoiceDoc[],
 ): Promise<InvoiceDoc[]> {
   const outdatedInvoices = storedInvoices.filter(isOutdated);

@@ -14,24 +14,24 @@ import { loadAccounts, loadAllocations, loadItems } from "./load.ts";
 
 const isOpening = ({ kind, isManual }: ItemDoc): boolean =>
   kind === "opening" && isManual;
-const isFromBankStatement = ({ way, isManual }: ItemDoc): boolean =>
-  way === "transfer" && !isManual;
+const isFromBankStatement = ({ way: paymentMethod, isManual }: ItemDoc): boolean =>
+  paymentMethod === "transfer" && !isManual;
 const listAccountIds = (items: readonly ItemDoc[]): string[] =>
   items.map(({ accountId }) => accountId);
 
 /**
- * Returns whether an opening balance already includes a payment. This also holds for a payment that the bank has
- * returned, if the return came on or after the day of the opening balance.
+ * Returns whether a payer's opening balance already includes a payment, which must be dated before the balance. A
+ * payment that was reversed since still counts if the bank returned it on or after the day of the balance.
  */
 const isIncludedInOpening = (item: ItemDoc, opening: ItemDoc): boolean =>
   item.day < opening.day &&
   (getNetAmount(item) > 0 || (item.returnedOn ?? "") >= opening.day);
 
 /**
- * Returns the items that are dated before their payer's first invoice. From that day on, the previous bookkeeping
- * system is assumed not to know the payer's payments.
+ * Returns the payments and other items that are dated before their payer's first invoice. Later payments can't be part
+ * of an opening balance, because the previous bookkeeping system is assumed not to know them.
  */
-async function keepBeforeFirstInvoice(
+async function filterBeforeFirstInvoice(
   tx: Tx<"billing">,
   items: readonly ItemDoc[],
 ): Promise<ItemDoc[]> {
@@ -52,35 +52,38 @@ async function keepBeforeFirstInvoice(
   });
 }
 
-function addOffset(book: AccountBook, item: ItemDoc): Entry {
+function addOffset(accountBook: AccountBook, item: ItemDoc): Entry {
   const { _id, buildingId, accountId, currency, amount, day } = item;
   const side = item.side === "credit" ? "debt" : "credit";
   const fields = { _id: newId(), buildingId, accountId, currency, amount, day };
-  const offset = newItem({ ...fields, kind: "opening", side, offsets: _id }, book.now);
+  const offset = newItem(
+    { ...fields, kind: "opening", side, offsets: _id },
+    accountBook.now,
+  );
   // Taking the item back and restoring it undoes its allocations, so the debts that it has paid are open again.
-  book.restore(_id, book.takeBack(_id));
-  book.add(offset);
-  if (side === "debt") book.allocate(_id, offset._id);
-  else book.allocate(offset._id, _id);
-  return buildManualEntry(offset, book.accounts.get(accountId), "booked");
+  accountBook.restore(_id, accountBook.takeBack(_id));
+  accountBook.add(offset);
+  if (side === "debt") accountBook.allocate(_id, offset._id);
+  else accountBook.allocate(offset._id, _id);
+  return buildManualEntry(offset, accountBook.accounts.get(accountId), "booked");
 }
 
-function removeOffset(book: AccountBook, offset: ItemDoc): Entry {
-  book.takeBack(offset._id);
-  return buildManualEntry(offset, book.accounts.get(offset.accountId), "reversed");
+function removeOffset(accountBook: AccountBook, offset: ItemDoc): Entry {
+  accountBook.takeBack(offset._id);
+  return buildManualEntry(offset, accountBook.accounts.get(offset.accountId), "reversed");
 }
 
 /**
- * Adds and removes the offsets that cancel out bank transfers from before an opening balance. Call it after opening
- * balances or transfers have changed in the book.
+ * Adds and removes offsets, which are items that cancel out a bank transfer that an opening balance already includes.
+ * Call it after opening balances or transfers have changed in `accountBook`.
  * @param regroupedAccountIds the accounts that were merged or split, all of whose transfers are checked again
  */
 export async function updateOpeningOffsets(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   regroupedAccountIds: readonly string[] = [],
 ): Promise<void> {
-  const movedItems = [...book.movedItemIds].map((id) => book.items.get(id));
+  const movedItems = [...accountBook.movedItemIds].map((id) => accountBook.items.get(id));
   const recheckedAccountIds = new Set([
     ...regroupedAccountIds,
     ...listAccountIds(movedItems.filter(isOpening)),
@@ -90,30 +93,31 @@ export async function updateOpeningOffsets(
     ...listAccountIds(movedItems.filter(isFromBankStatement)),
   ];
   if (accountIds.length === 0) return;
-  await loadItems(tx, book, {
+  await loadItems(tx, accountBook, {
     accountId: { $in: accountIds },
     kind: "opening",
     takenBack: 0,
   });
   if (recheckedAccountIds.size > 0)
-    await loadItems(tx, book, {
+    await loadItems(tx, accountBook, {
       accountId: { $in: [...recheckedAccountIds] },
       way: "transfer",
       isManual: false,
     });
-  const activeItems = book.items.all.filter((item) => getNetAmount(item) > 0);
+  const activeItems = accountBook.items.all.filter((item) => getNetAmount(item) > 0);
   const openings = Map.groupBy(
     activeItems.filter(isOpening),
     (item) => item.accountId + item.currency,
   );
   const offsets = new Map(activeItems.map((item) => [item.offsets, item]));
-  const affectedItems = book.items.all.filter(
+  const affectedItems = accountBook.items.all.filter(
     (item) =>
       isFromBankStatement(item) &&
-      (book.movedItemIds.has(item._id) || recheckedAccountIds.has(item.accountId)),
+      (accountBook.movedItemIds.has(item._id) || recheckedAccountIds.has(item.accountId)),
   );
-  // A merged account can have two opening balances. A transfer that is dated between them keeps its offset if it has
-  // one, but gets no new offset.
+  // An offset cancels out a transfer that an opening balance already includes. A merged account can have two opening
+  // balances, and it is then unclear which applies to a transfer that is dated between them. Such a transfer is left as
+  // it is.
   const needsOffset = (item: ItemDoc): boolean => {
     const accountOpenings = openings.get(item.accountId + item.currency) ?? [];
     const laterOpenings = accountOpenings.filter((opening) =>
@@ -125,7 +129,7 @@ export async function updateOpeningOffsets(
     );
   };
   const itemsToOffset = new Set(
-    await keepBeforeFirstInvoice(tx, affectedItems.filter(needsOffset)),
+    await filterBeforeFirstInvoice(tx, affectedItems.filter(needsOffset)),
   );
   const itemsWithoutOffset = [...itemsToOffset].filter(({ _id }) => !offsets.has(_id));
   const obsoleteOffsets = affectedItems.flatMap((item) =>
@@ -133,14 +137,14 @@ export async function updateOpeningOffsets(
   );
   const changedItems = [...itemsWithoutOffset, ...obsoleteOffsets];
   if (changedItems.length === 0) return;
-  await loadAccounts(tx, book, listAccountIds(changedItems));
+  await loadAccounts(tx, accountBook, listAccountIds(changedItems));
   await loadAllocations(
     tx,
-    book,
+    accountBook,
     changedItems.map(({ _id }) => _id),
   );
   await postEntries(tx, [
-    ...itemsWithoutOffset.map((item) => addOffset(book, item)),
-    ...obsoleteOffsets.map((offset) => removeOffset(book, offset)),
+    ...itemsWithoutOffset.map((item) => addOffset(accountBook, item)),
+    ...obsoleteOffsets.map((offset) => removeOffset(accountBook, offset)),
   ]);
 }

@@ -8,7 +8,7 @@ import { invoices } from "../invoices/repository.ts";
 import type { AccountBook } from "./book.ts";
 import type { ItemDoc } from "./item.ts";
 import { loadAccounts, loadInto, loadItems } from "./load.ts";
-import { items, type Writer } from "./repository.ts";
+import { type AccountsTx, items } from "./repository.ts";
 
 const buildReturnsFilter = (paymentId: string) => ({
   paymentId,
@@ -18,30 +18,30 @@ const sumOpen = (items: readonly ItemDoc[]): number =>
   items.reduce((sum, { open }) => sum + open, 0);
 
 /**
- * Returns what the payer still owes because a payment was returned. Only items of the kind `return` count, and not the
- * building's invoices that became unpaid again.
+ * Returns what the payer still owes on the debts of the kind `return`, which are created when the bank takes back a
+ * payment. Invoices that became unpaid again because of the returned payment are not included.
  */
 export const loadUnpaidReturnAmount = async (
-  tx: Writer,
+  tx: AccountsTx,
   paymentId: string,
 ): Promise<number> =>
   sumOpen(await items(tx).find(buildReturnsFilter(paymentId)).toArray());
 
 /**
- * Returns the payer account that receives a payment for the invoice, and the debts that the payment settles. For an
- * invoice in a service provider's name, these debts are the items for its returned payment, which are loaded into the
- * book.
+ * Returns the payer account that receives a payment for the invoice, and the debts that the payment settles. Normally
+ * the only debt is the invoice itself. An invoice in a service provider's name is prepaid, and is owed only if the bank
+ * has returned that payment. Its debts are then the items for the return, which are loaded into `accountBook`.
  */
 export async function loadInvoiceDebts(
-  tx: Writer,
-  book: AccountBook,
+  tx: AccountsTx,
+  accountBook: AccountBook,
   invoice: InvoiceDoc,
 ): Promise<{ accountId: string | undefined; debtIds: string[] }> {
   const paymentId = invoice.soldBy && getSourcePaymentId(invoice);
   if (!paymentId) return { accountId: invoice.accountId, debtIds: [invoice._id] };
-  const returns = await loadItems(tx, book, buildReturnsFilter(paymentId));
+  const returns = await loadItems(tx, accountBook, buildReturnsFilter(paymentId));
   const accountIds = returns.map(({ accountId }) => accountId);
-  await loadAccounts(tx, book, accountIds);
+  await loadAccounts(tx, accountBook, accountIds);
   return { accountId: accountIds[0], debtIds: returns.map(({ _id }) => _id) };
 }
 
@@ -49,19 +49,24 @@ export async function loadInvoiceDebts(
  * Updates the paid amount of invoices in a service provider's name after the items for their returned payments have
  * changed.
  */
-export async function syncProviderInvoices(tx: Writer, book: AccountBook): Promise<void> {
-  const paymentIds = book.items.changed.flatMap(({ kind, paymentId }) =>
+export async function syncProviderInvoices(
+  tx: AccountsTx,
+  accountBook: AccountBook,
+): Promise<void> {
+  const paymentIds = accountBook.items.changed.flatMap(({ kind, paymentId }) =>
     kind === "return" && paymentId ? paymentId : [],
   );
   for (const paymentId of new Set(paymentIds)) {
-    const [sale] = await loadInto(tx, invoices, book.invoices, {
+    const [sale] = await loadInto(tx, invoices, accountBook.invoices, {
       source: `payment/${paymentId}`,
     });
     if (!sale?.soldBy) continue;
-    await loadItems(tx, book, buildReturnsFilter(paymentId));
-    const open = sumOpen(book.items.all.filter((item) => item.paymentId === paymentId));
+    await loadItems(tx, accountBook, buildReturnsFilter(paymentId));
+    const open = sumOpen(
+      accountBook.items.all.filter((item) => item.paymentId === paymentId),
+    );
     const paid = Math.max(0, sale.total - sale.credited - open);
     if (paid !== sale.paid)
-      book.invoices.put(applyPayment(sale, paid - sale.paid, book.now));
+      accountBook.invoices.put(applyPayment(sale, paid - sale.paid, accountBook.now));
   }
 }

@@ -5,27 +5,30 @@
  */
 import type { AccountBook } from "./book.ts";
 import { loadAllocations, loadInto } from "./load.ts";
-import { allocations, type Writer } from "./repository.ts";
+import { type AccountsTx, allocations } from "./repository.ts";
 
-export async function reallocate(tx: Writer, book: AccountBook): Promise<void> {
-  if (book.reopenedDebtIds.size === 0) return;
-  const debts = book
+export async function reallocate(
+  tx: AccountsTx,
+  accountBook: AccountBook,
+): Promise<void> {
+  if (accountBook.reopenedDebtIds.size === 0) return;
+  const debts = accountBook
     .listOpenDebts()
-    .filter(({ target }) => book.reopenedDebtIds.has(target.id));
-  const automaticAllocations = await loadInto(tx, allocations, book.allocations, {
+    .filter(({ target }) => accountBook.reopenedDebtIds.has(target.id));
+  const automaticAllocations = await loadInto(tx, allocations, accountBook.allocations, {
     accountId: { $in: debts.flatMap(({ accountId }) => accountId ?? []) },
     isAutomatic: true,
     "target.type": "invoice",
   });
   await loadAllocations(
     tx,
-    book,
+    accountBook,
     automaticAllocations.map(({ itemId }) => itemId),
   );
   const newestFirst = automaticAllocations
     .map((allocation) => ({
       ...allocation,
-      ageKey: book.getDebt(allocation.target.id).ageKey,
+      ageKey: accountBook.getDebt(allocation.target.id).ageKey,
     }))
     .sort((a, b) => (a.ageKey < b.ageKey ? 1 : -1));
   for (const { accountId, currency, ageKey, target } of debts)
@@ -35,5 +38,5 @@ export async function reallocate(tx: Writer, book: AccountBook): Promise<void> {
         allocation.currency === currency &&
         allocation.ageKey > ageKey
       )
-        book.redirect(allocation._id, target.id);
+        accountBook.redirect(allocation._id, target.id);
 }

@@ -18,7 +18,7 @@ export const allocations = declareCollection<AllocationDoc>("allocations");
  * The part of a transaction that is needed to change payer accounts. Migrations can provide it too, although they have
  * no full transaction object.
  */
-export type Writer = Pick<Tx<"billing">, "collection" | "now"> &
+export type AccountsTx = Pick<Tx<"billing">, "collection" | "now"> &
   Partial<Pick<Tx<"billing">, "lock">>;
 
 /** Matches invoices with something left to pay. */
@@ -82,7 +82,7 @@ export async function findAccount(db: Db, id: string, actor: Actor): Promise<Acc
  * @throws VersionMismatchError
  */
 export async function findManagedAccount(
-  tx: Writer,
+  tx: AccountsTx,
   { id, actor, ifMatch }: Omit<ManagedChange, "ifMatch"> & Partial<ManagedChange>,
 ): Promise<AccountDoc> {
   const account = await accounts(tx).findOne({ _id: id });

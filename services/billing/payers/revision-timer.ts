@@ -23,10 +23,11 @@ export interface RevisionJobData {
 }
 
 /**
- * Schedules a check for each changed account that has write-offs, or reminder fees that the change may affect.
+ * Schedules a job that checks whether an account's write-offs and reminder fees are still justified after its balance
+ * has changed. Accounts without write-offs, and without reminder fees that the change may affect, are skipped.
  * @param changes the accounts whose balance has changed, each with the day from which it has changed
  */
-export async function scheduleRevisions(
+export async function scheduleAccountRechecks(
   tx: Tx<"billing">,
   changes: readonly Pick<ItemDoc, "accountId" | "day">[],
 ): Promise<void> {

@@ -7,7 +7,7 @@ import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
 import { invoices } from "../invoices/repository.ts";
 
-export async function saveSettled(
+export async function saveSettledInvoices(
   tx: Tx<"billing">,
   ...changedInvoices: readonly InvoiceDoc[]
 ): Promise<void> {

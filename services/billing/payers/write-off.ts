@@ -24,19 +24,20 @@ import { allocations, items } from "./repository.ts";
 
 /**
  * Returns the lowest amount that the payer has owed at the end of any day since `day`. It is negative if the payer had
- * credit. The account, its debts and its credit must be loaded into the book.
+ * credit. The account, its debts and its credit must be loaded into `accountBook`.
  */
 export async function findLowestDebt(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
 ): Promise<number> {
   const laterPostings = await postings(tx)
     .find({
-      ...buildPostingsFilter(book.accounts.get(accountId)),
+      ...buildPostingsFilter(accountBook.accounts.get(accountId)),
       currency,
       day: { $gt: day },
-      // Payments for quotes are left out, because money that is prepaid for a marketplace job pays no debt.
+      // Leaves out advance payments for marketplace jobs (subject type `quote`), because that money can't be used for
+      // the payer's debts.
       "subject.type": { $ne: "quote" },
     })
     .toArray();
@@ -51,7 +52,7 @@ export async function findLowestDebt(
       (sum, entry) => sum + (entry.currency === currency ? entry.open : 0),
       0,
     );
-  let balance = sumOpen(book.listOpenDebts()) - sumOpen(book.listCredits());
+  let balance = sumOpen(accountBook.listOpenDebts()) - sumOpen(accountBook.listCredits());
   let lowestBalance = balance;
   for (const { amount } of dailySums.filter((dailySum) => dailySum.day > day).reverse()) {
     balance -= amount;
@@ -61,52 +62,53 @@ export async function findLowestDebt(
 }
 
 /**
- * A debt that a write-off can cover. `laterAllocations` are the payments for it from after the write-off's day, and
- * `open` counts them as still unpaid.
+ * A debt as it stood on the day of a write-off. `laterAllocations` are the payments for the debt that came after that
+ * day. `open`, the unpaid amount, is calculated as if those payments had not been made.
  */
 interface WriteOffDebt extends Debt {
   laterAllocations: AllocationDoc[];
 }
 
 /**
- * Returns the debts that existed on a write-off's day, oldest first. Payments from after that day count as not made,
- * because they would have paid newer debts if the write-off had been entered on time. The account's open debts must be
- * loaded into the book.
+ * Returns the debts that existed on the day of a backdated write-off, oldest first. Later payments are ignored, because
+ * they would have paid newer debts if the write-off had been entered on that day. The account's open debts must be
+ * loaded into `accountBook`.
  */
 export async function loadDebtsAsOfDay(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   { accountId, currency, day }: Pick<ItemDoc, "accountId" | "currency" | "day">,
   timeZone: string,
 ): Promise<WriteOffDebt[]> {
-  const laterCredits = await loadItems(tx, book, {
+  const laterCredits = await loadItems(tx, accountBook, {
     accountId,
     side: "credit",
     kind: { $ne: "write_off" },
     day: { $gt: day },
   });
   const ids = laterCredits.map(({ _id }) => _id);
-  await loadAllocations(tx, book, ids);
+  await loadAllocations(tx, accountBook, ids);
   const laterAllocationsByDebt = Map.groupBy(
-    ids.flatMap((id) => book.listAllocations(id)),
+    ids.flatMap((id) => accountBook.listAllocations(id)),
     ({ target }) => target.id,
   );
   return [
     ...new Set([
-      ...book.listOpenDebts().map(({ target }) => target.id),
+      ...accountBook.listOpenDebts().map(({ target }) => target.id),
       ...laterAllocationsByDebt.keys(),
     ]),
   ]
     .filter((id) => {
-      const invoice = book.invoices.find(id);
+      const invoice = accountBook.invoices.find(id);
       const owedSince = invoice && findOwedSince(invoice);
       return (
-        (owedSince ? toLocalDay(owedSince, timeZone) : book.items.get(id).day) <= day
+        (owedSince ? toLocalDay(owedSince, timeZone) : accountBook.items.get(id).day) <=
+        day
       );
     })
     .map((id) => {
       const [debt, laterAllocations] = [
-        book.getDebt(id),
+        accountBook.getDebt(id),
         laterAllocationsByDebt.get(id) ?? [],
       ];
       return {
@@ -123,16 +125,17 @@ export async function loadDebtsAsOfDay(
  * Allocates a write-off to the unpaid parts of the debts. What is left of the write-off then replaces later payments
  * for these debts, which frees that money for other debts.
  */
-export function coverDebts(
-  book: AccountBook,
+export function allocateWriteOff(
+  accountBook: AccountBook,
   itemId: string,
   debts: readonly WriteOffDebt[],
 ): void {
-  for (const { target } of debts) book.allocate(itemId, target.id);
+  for (const { target } of debts) accountBook.allocate(itemId, target.id);
   for (const allocation of debts.flatMap(({ laterAllocations }) => laterAllocations)) {
-    if (book.undo(allocation._id, book.items.get(itemId).open) === 0) return;
-    book.markForSettlement(allocation.itemId);
-    book.allocate(itemId, allocation.target.id);
+    if (accountBook.undo(allocation._id, accountBook.items.get(itemId).open) === 0)
+      return;
+    accountBook.markForSettlement(allocation.itemId);
+    accountBook.allocate(itemId, allocation.target.id);
   }
 }
 
@@ -142,7 +145,7 @@ export function coverDebts(
  * @throws WriteOffAboveDebtError
  */
 export function addWriteOff(
-  book: AccountBook,
+  accountBook: AccountBook,
   debts: readonly WriteOffDebt[],
   input: Omit<NewItem, "amount"> & { amount: number | undefined },
   maxAmount: number,
@@ -153,10 +156,10 @@ export function addWriteOff(
   const { amount = limit } = input;
   if (limit === 0 || amount > limit)
     throw new WriteOffAboveDebtError({ amount: limit, currency }, day);
-  const item = newItem({ ...input, kind: "write_off", amount }, book.now);
-  book.add(item);
-  coverDebts(book, item._id, debts);
-  return book.items.get(item._id);
+  const item = newItem({ ...input, kind: "write_off", amount }, accountBook.now);
+  accountBook.add(item);
+  allocateWriteOff(accountBook, item._id, debts);
+  return accountBook.items.get(item._id);
 }
 
 /**
@@ -165,22 +168,22 @@ export function addWriteOff(
  */
 export async function reverseUnusedWriteOffs(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
 ): Promise<void> {
-  const freedWriteOffs = book.items.changed.filter(
+  const freedWriteOffs = accountBook.items.changed.filter(
     ({ kind, open }) => kind === "write_off" && open > 0,
   );
   if (freedWriteOffs.length === 0) return;
   await loadAccounts(
     tx,
-    book,
+    accountBook,
     freedWriteOffs.map(({ accountId }) => accountId),
   );
   const entries = freedWriteOffs.map((item) => {
-    const amount = book.takeBack(item._id, item.open);
+    const amount = accountBook.takeBack(item._id, item.open);
     const entry = buildManualEntry(
       { ...item, amount },
-      book.accounts.get(item.accountId),
+      accountBook.accounts.get(item.accountId),
       "reversed",
     );
     return { ...entry, cause: `${entry.cause}/${item.version}` };
@@ -189,8 +192,8 @@ export async function reverseUnusedWriteOffs(
 }
 
 /**
- * Returns a key that is the same for all invoices of one unit in one run, so a corrected fee and its replacements share
- * it.
+ * Returns a key that is the same for all invoices of one unit for one fee plan and period. A wrong fee invoice and its
+ * replacements therefore share the key.
  */
 export const toFeeKey = ({ runId, unitId }: Partial<InvoiceDoc> = {}): string =>
   `${runId}/${unitId}`;

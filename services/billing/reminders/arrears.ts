@@ -29,31 +29,32 @@ async function loadBankState(
     opening,
     bankDays,
     transfers: dailySums,
-    breaks,
+    breaks: balanceMismatches,
   } = await loadStatementChain(tx, buildingId);
   const lastDays = [bankDays.at(-1), dailySums.at(-1)].flatMap(
     (daySum) => daySum?.day ?? [],
   );
-  // Without any statement, the bank counts as booked until the day before the account's first day. A manager who has
-  // set that day is going to import statements, so reminders should wait for them.
-  const bookedUntil = lastDays.sort().at(-1) ?? (opening && addDays(opening.day, -1));
-  if (!bookedUntil) return null;
+  // Finds the last day that the imported bank statements cover. If there are none yet, it uses the day before the bank
+  // account's opening balance. A manager who has entered that balance is going to import statements, so reminders
+  // should wait for them.
+  const importedUntil = lastDays.sort().at(-1) ?? (opening && addDays(opening.day, -1));
+  if (!importedUntil) return null;
   const undecidedCredits = await transfers(tx)
     .find(
       { buildingId, status: { $in: ["new", "open"] }, amount: { $gt: 0 } },
       { projection: { day: 1, amount: 1, key: 1, entryKey: 1 } },
     )
     .toArray();
-  // Leave out the credits that another building with the same bank account has booked. Earlier releases left such
-  // credits open.
+  // Several buildings can share a bank account. Incoming transfers that one of the other buildings has already assigned
+  // are left out, because earlier releases did not mark them as decided in this building.
   const getUnbooked = await loadUnbookedAmounts(
     tx,
     await loadNeighbours(tx, settings),
     undecidedCredits,
   );
   return {
-    bookedUntil,
-    gaps: breaks.flatMap(({ kind, from, to }) =>
+    bookedUntil: importedUntil,
+    gaps: balanceMismatches.flatMap(({ kind, from, to }) =>
       kind === "gap" && from ? { from, to } : [],
     ),
     undecidedDays: [
@@ -62,7 +63,7 @@ async function loadBankState(
   };
 }
 
-const toInvoiceHoldKey = ({ _id: id }: InvoiceDoc): string =>
+const toPaymentSubjectKey = ({ _id: id }: InvoiceDoc): string =>
   toSubjectKey({ type: "invoice", id });
 
 /**
@@ -86,7 +87,10 @@ export async function loadArrears(
     .toArray();
   if (foundInvoices.length + foundItems.length === 0) return { accounts: [], bank: null };
   const processingPayments = await payments(tx)
-    .find({ holds: { $in: foundInvoices.map(toInvoiceHoldKey) }, status: "processing" })
+    .find({
+      holds: { $in: foundInvoices.map(toPaymentSubjectKey) },
+      status: "processing",
+    })
     .toArray();
   const processingKeys = new Set(processingPayments.map(({ holds }) => holds));
   const toDay = new Intl.DateTimeFormat("sv", { timeZone: settings.house.timeZone })
@@ -119,7 +123,7 @@ export async function loadArrears(
         dueOn: toDay(dueAt),
         kind: "invoice" as const,
         isFee: isReminderFee(invoice),
-        isProcessing: processingKeys.has(toInvoiceHoldKey(invoice)),
+        isProcessing: processingKeys.has(toPaymentSubjectKey(invoice)),
       };
     }),
   ]

@@ -9,7 +9,7 @@ import { invoiceWords } from "../invoices/pdf/words.ts";
 import {
   buildFeeSource,
   FEE_KIND,
-  findFeeBasis,
+  getReminderDetails,
   type ReminderFee,
 } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
@@ -108,7 +108,7 @@ export async function chargeAgain(tx: Tx<"billing">, fee: InvoiceDoc): Promise<v
         unitPrice: creditNote?.total ?? line.unitPrice,
       })),
       source: `${fee.source}/again`,
-      feeOf: findFeeBasis(fee),
+      feeOf: getReminderDetails(fee),
       bookedLike: `credit_note.issued/${creditNote?._id}`,
       paymentDays: settings.paymentDays,
       seller: toSeller(settings),

@@ -20,21 +20,21 @@ export async function loadNotices(
   settings: SettingsDoc,
   account: AccountDoc,
 ): Promise<(Notice & { payBy: string })[]> {
-  const { accounts, bank } = await loadArrears(tx, settings, account._id);
+  const { accounts, bank: bankState } = await loadArrears(tx, settings, account._id);
   const overdueInvoices = await invoices(tx)
     .find({ accountId: account._id, status: "overdue" })
     .toArray();
   const invoicesById = new Map(overdueInvoices.map((invoice) => [invoice._id, invoice]));
   const { name: payee, iban } = toSeller(settings);
   const { timeZone } = settings.house;
-  const planSteps = createPlanner(settings.reminderDays, timeZone, bank);
+  const planReminders = createPlanner(settings.reminderDays, timeZone, bankState);
   return accounts.flatMap((accountDebts) => {
-    const debts = listRemindableDebts(accountDebts, bank);
+    const debts = listRemindableDebts(accountDebts, bankState);
     if (debts.length === 0) return [];
     // One reference is enough for all debts, because a transfer pays the invoice that it names and then the payer's
     // oldest debts.
     const [reference] = debts.flatMap(({ id }) => invoicesById.get(id)?.reference ?? []);
-    const nextStep = planSteps(accountDebts).find(({ at }) => at > tx.now);
+    const nextStep = planReminders(accountDebts).find(({ at }) => at > tx.now);
     return {
       payBy: choosePayBy(
         toLocalDay(tx.now, timeZone),

@@ -46,8 +46,8 @@ export interface BankState {
   /** The last day that the imported statements cover. */
   bookedUntil: string;
   /**
-   * The ranges of days for which a statement is missing, because one statement doesn't begin with the closing balance
-   * of the previous one.
+   * The ranges of days for which a bank statement is missing. A gap is detected when a statement's opening balance
+   * differs from the previous statement's closing balance.
    */
   gaps: readonly { from: string; to: string }[];
   /** The days with incoming transfers that are not matched yet, and so may be a debtor's payment. */
@@ -57,19 +57,19 @@ export interface BankState {
 /**
  * Returns why a reminder must wait, because the payer may have paid without the books showing it yet. Returns null if
  * the reminder can be sent.
- * @param bank null if reminders don't wait for bank statements
+ * @param bankState null if reminders don't wait for bank statements
  */
 export function findWaitReason(
   { isProcessing, since, dueOn, remindedOn }: OverdueDebt,
-  bank: BankState | null,
+  bankState: BankState | null,
 ): WaitReason | null {
   if (isProcessing) return "payment";
-  if (!bank) return null;
-  if (bank.bookedUntil <= (remindedOn ?? dueOn)) return "statement";
+  if (!bankState) return null;
+  if (bankState.bookedUntil <= (remindedOn ?? dueOn)) return "statement";
   // A payer may pay in response to a reminder, so after the first reminder, the days after the due day are checked too.
-  const until = remindedOn ? bank.bookedUntil : dueOn;
-  if (bank.gaps.some(({ from, to }) => from <= until && to >= since)) return "gap";
-  return bank.undecidedDays.some((day) => day >= since && day <= until)
+  const until = remindedOn ? bankState.bookedUntil : dueOn;
+  if (bankState.gaps.some(({ from, to }) => from <= until && to >= since)) return "gap";
+  return bankState.undecidedDays.some((day) => day >= since && day <= until)
     ? "transfers"
     : null;
 }
@@ -92,7 +92,7 @@ const MIN_DAYS_BETWEEN_REMINDERS = 7;
 export function createPlanner(
   reminderDays: readonly number[],
   timeZone: string,
-  bank: BankState | null,
+  bankState: BankState | null,
 ): (debts: readonly OverdueDebt[]) => ReminderStep[] {
   const intervals = reminderDays.map(
     (days, index) => days - (reminderDays[index - 1] ?? 0),
@@ -101,25 +101,31 @@ export function createPlanner(
   // Cache the results, because time zone calculations are slow, and invoices that were issued together have the same
   // dates.
   const cache = new Map<string, Reminder | undefined>();
-  function findNext(debt: OverdueDebt, lastAt: number): Reminder | undefined {
+  function findNext(debt: OverdueDebt, lastReminderTime: number): Reminder | undefined {
     const { dueAt, reminders, remindedAt, reopenedAt } = debt;
-    const key = JSON.stringify([dueAt, reminders, remindedAt, reopenedAt, lastAt]);
+    const key = JSON.stringify([
+      dueAt,
+      reminders,
+      remindedAt,
+      reopenedAt,
+      lastReminderTime,
+    ]);
     if (!cache.has(key)) {
       const next = computeNextReminder(debt, reminderDays, timeZone);
-      const earliestAt = morningAfter(new Date(lastAt), minGapDays, timeZone);
+      const earliestAt = morningAfter(new Date(lastReminderTime), minGapDays, timeZone);
       cache.set(key, next && next.at < earliestAt ? { ...next, at: earliestAt } : next);
     }
     return cache.get(key);
   }
   return (debts) => {
-    const lastAt = findLastReminder(debts)?.getTime() ?? 0;
+    const lastReminderTime = findLastReminder(debts)?.getTime() ?? 0;
     // An unpaid reminder fee triggers a reminder only if it is the payer's only kind of debt. Otherwise it is just
     // listed in the reminders for the other debts.
     const nonFeeDebts = debts.filter(({ isFee }) => !isFee);
     return (nonFeeDebts.length > 0 ? nonFeeDebts : debts)
       .flatMap((debt) => {
-        const next = findNext(debt, lastAt);
-        return next ? { ...next, debt, wait: findWaitReason(debt, bank) } : [];
+        const next = findNext(debt, lastReminderTime);
+        return next ? { ...next, debt, wait: findWaitReason(debt, bankState) } : [];
       })
       .sort((a, b) => a.at.getTime() - b.at.getTime());
   };
@@ -136,16 +142,16 @@ export function findLastReminder(debts: readonly OverdueDebt[]): Date | undefine
  */
 export const listRemindableDebts = (
   debts: readonly OverdueDebt[],
-  bank: BankState | null,
+  bankState: BankState | null,
 ): OverdueDebt[] =>
   debts.filter(
     (debt) =>
-      !debt.isProcessing && (debt.remindedAt || findWaitReason(debt, bank) === null),
+      !debt.isProcessing && (debt.remindedAt || findWaitReason(debt, bankState) === null),
   );
 
 /**
- * Returns true if a debt was reminded after the last letter was posted. It applies to payers who have neither a user
- * account nor an e-mail address.
+ * Returns true if a paper reminder must be posted, because a reminder was recorded after the last letter (`letterAt`).
+ * Call it for payers who have neither a user account nor an e-mail address.
  */
 export const isLetterDue = (
   { letterAt = new Date(0) }: Pick<AccountDoc, "letterAt">,

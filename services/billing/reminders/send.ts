@@ -45,21 +45,23 @@ async function sendDueReminders(tx: Tx<"billing">, buildingId: string): Promise<
   const settings = await findSettings(tx, buildingId);
   const { reminderDays, house } = settings;
   if (reminderDays.length === 0) return;
-  const { accounts, bank } = await loadArrears(tx, settings);
-  const planSteps = createPlanner(reminderDays, house.timeZone, bank);
-  const schedules = accounts.map((debts) => ({ debts, steps: planSteps(debts) }));
+  const { accounts, bank: bankState } = await loadArrears(tx, settings);
+  const planReminders = createPlanner(reminderDays, house.timeZone, bankState);
+  const schedules = accounts.map((debts) => ({ debts, steps: planReminders(debts) }));
   const dueReminders = schedules.flatMap(({ debts, steps }): AccountReminder[] => {
-    const dueSteps = steps.filter(({ at, wait }) => at <= tx.now && wait === null);
+    const dueSteps = steps.filter(
+      ({ at, wait: waitReason }) => at <= tx.now && waitReason === null,
+    );
     return dueSteps.length > 0
-      ? [{ debts: listRemindableDebts(debts, bank), steps: dueSteps }]
+      ? [{ debts: listRemindableDebts(debts, bankState), steps: dueSteps }]
       : [];
   });
   if (dueReminders.length > 0) {
     await sendReminders(tx, settings, dueReminders.slice(0, BATCH_SIZE));
     return scheduleReminders(tx, buildingId);
   }
-  // Any reminder that is due at this point is waiting, for example for a bank statement. Check it again tomorrow
-  // morning, which gives the manager time to import the remaining files.
+  // A reminder that is due but was not sent above is waiting for something, such as a bank statement. It is checked
+  // again tomorrow morning, which gives the manager time to import the statement.
   const tomorrow = morningAfter(tx.now, 1, house.timeZone);
   const [nextAt] = schedules
     .flatMap(({ steps }) => steps.map(({ at }) => (at > tx.now ? at : tomorrow)))

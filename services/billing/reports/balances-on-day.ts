@@ -44,8 +44,9 @@ const sumAmounts = (sums: readonly { amount: number }[]): number =>
   sums.reduce((total, { amount }) => total + amount, 0);
 
 /**
- * Returns the ids of the invoices that the ledger had not booked yet on that day, or had already cancelled. The ledger
- * decides instead of the invoice's status, because a later correction does not change closed days.
+ * Returns the ids of the invoices that were not owed on `day` according to the ledger, because they were posted later
+ * or were already cancelled. The invoice's current status can't tell this, because a cancellation may have been posted
+ * after `day`.
  */
 async function findUnbookedInvoiceIds(
   db: Db,
@@ -127,8 +128,9 @@ export async function loadBalancesOnDay(
       accountId,
       side: "debt",
       day: { $lte: day },
-      // A repayment, or an item that offsets an earlier payment, only uses up credit. So it counts as a debt only if it
-      // is open, which happens when that credit is gone.
+      // Paying credit back to the payer is recorded as a debt item, and so is an item that cancels out an earlier
+      // payment (`offsets`). Normally the payer's credit covers these items, so they count as debts only if they are
+      // still unpaid.
       $or: [
         { kind: { $ne: "repayment" }, offsets: { $exists: false } },
         OPEN_ITEM_FILTER,

@@ -39,8 +39,8 @@ const isPrepayment = ({ subject, document }: Posting): boolean =>
   !document && PREPAID_SUBJECTS.includes(subject.type);
 
 /**
- * Finds the numbers of the invoices that each payment entry has paid. An entry is left out of the result if it was
- * already posted with the same `document`.
+ * Finds the numbers of the invoices that each payment in the ledger has paid. A payment is left out of the result if
+ * its posting already has these numbers in `document`.
  */
 async function findPaidDocuments(
   { db, session }: ReadContext,
@@ -95,8 +95,8 @@ async function findPaidDocuments(
     const { step, id, version, part } = parseCause(cause);
     const transfer = transfersById.get(id);
     if (!transfer) return [id];
-    // An older version of the transfer means that this decision was undone, so its entry keeps the document with which
-    // it was posted.
+    // The ledger entry's `cause` includes the transfer's version at the time of matching. If the version has changed,
+    // that match was undone, so the transfer's current invoices don't apply to this entry.
     if (version !== undefined && version !== transfer.version) return [];
     const payer = step === "transfer.matched" && transfer.parts?.[part]?.accountId;
     return (byTransfer.get(id) ?? []).flatMap(({ _id, accountId }) =>

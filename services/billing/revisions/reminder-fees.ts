@@ -7,7 +7,7 @@ import { publishCorrection } from "../basics/audit.ts";
 import { toLocalDay } from "../basics/days.ts";
 import { findOwedSince, type InvoiceDoc } from "../invoices/model.ts";
 import { invoiceWords } from "../invoices/pdf/words.ts";
-import { findFeeBasis, isReminderFee } from "../invoices/reminder-fee.ts";
+import { getReminderDetails, isReminderFee } from "../invoices/reminder-fee.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { issueCredits } from "../issuing/issue-credit.ts";
 import { getNetAmount } from "../payers/item.ts";
@@ -51,9 +51,10 @@ export async function reviseFees(tx: Tx<"billing">, accountId: string): Promise<
 
   for (const fee of fees) {
     const { _id, currency, total: amount, isDisproved = false } = fee;
-    const feeBasis = findFeeBasis(fee);
-    if (!fee.feeOf) await invoices(tx).updateOne({ _id }, { $set: { feeOf: feeBasis } });
-    const { remindedAt, invoiceIds } = feeBasis;
+    const reminderDetails = getReminderDetails(fee);
+    if (!fee.feeOf)
+      await invoices(tx).updateOne({ _id }, { $set: { feeOf: reminderDetails } });
+    const { remindedAt, invoiceIds } = reminderDetails;
     const day = toLocalDay(remindedAt, house.timeZone);
     const { debt: debts = [], credit: credits = [] } = Object.groupBy(
       datedEntries.filter(

@@ -8,12 +8,12 @@ import { publishCorrection } from "../basics/audit.ts";
 import { findSettings } from "../invoices/repository.ts";
 import { postEntry } from "../ledger/postings.ts";
 import { AccountBook } from "../payers/book.ts";
-import { commitBook } from "../payers/commit-book.ts";
+import { commitAccountBook } from "../payers/commit-book.ts";
 import { buildManualEntry, getNetAmount } from "../payers/item.ts";
 import { loadAccounts, loadAllocations, loadCredits, loadDebts } from "../payers/load.ts";
 import { items } from "../payers/repository.ts";
 import {
-  coverDebts,
+  allocateWriteOff,
   findLowestDebt,
   loadDebtsAsOfDay,
   toFeeKey,
@@ -37,8 +37,8 @@ export async function reviseWriteOffs(
 
 /**
  * Reduces or restores one write-off, and posts the change to the ledger.
- * @param feeKey if given, restores the amount that was reversed when this fee was corrected, instead of the amount that
- * was reversed because of payments
+ * @param feeKey identifies a corrected fee invoice whose write-off must be applied again to its replacements. Without
+ * it, "grow" restores the amount by which payments had reduced the write-off.
  */
 async function reviseWriteOff(
   tx: Tx<"billing">,
@@ -50,44 +50,45 @@ async function reviseWriteOff(
   if (!item) return;
   const { accountId, buildingId, currency, day, recovered = 0, suspended } = item;
   const restorableAmount = feeKey ? (suspended?.[feeKey] ?? 0) : recovered;
-  const book = new AccountBook(tx.now);
-  book.items.load([item]);
-  await loadAccounts(tx, book, [accountId]);
-  await loadDebts(tx, book, [accountId]);
-  await loadCredits(tx, book, [accountId]);
-  const lowestDebt = await findLowestDebt(tx, book, item);
+  const accountBook = new AccountBook(tx.now);
+  accountBook.items.load([item]);
+  await loadAccounts(tx, accountBook, [accountId]);
+  await loadDebts(tx, accountBook, [accountId]);
+  await loadCredits(tx, accountBook, [accountId]);
+  const lowestDebt = await findLowestDebt(tx, accountBook, item);
   let amount =
     direction === "shrink"
       ? Math.min(-lowestDebt, getNetAmount(item))
       : Math.min(lowestDebt, restorableAmount);
   if (amount <= 0) return;
   if (direction === "shrink") {
-    await loadAllocations(tx, book, [_id]);
-    book.cancel(_id, amount);
+    await loadAllocations(tx, accountBook, [_id]);
+    accountBook.cancel(_id, amount);
   } else {
     const { house } = await findSettings(tx, buildingId);
-    const debts = (await loadDebtsAsOfDay(tx, book, item, house.timeZone)).filter(
-      ({ target }) => !feeKey || toFeeKey(book.invoices.find(target.id)) === feeKey,
+    const debts = (await loadDebtsAsOfDay(tx, accountBook, item, house.timeZone)).filter(
+      ({ target }) =>
+        !feeKey || toFeeKey(accountBook.invoices.find(target.id)) === feeKey,
     );
     amount = Math.min(
       amount,
       debts.reduce((sum, { open }) => sum + open, 0),
     );
     if (amount === 0) return;
-    book.restore(_id, amount);
-    coverDebts(book, _id, debts);
+    accountBook.restore(_id, amount);
+    allocateWriteOff(accountBook, _id, debts);
   }
-  const updatedItem = book.items.put({
-    ...book.items.get(_id),
+  const updatedItem = accountBook.items.put({
+    ...accountBook.items.get(_id),
     ...(feeKey
       ? { suspended: { ...suspended, [feeKey]: restorableAmount - amount } }
       : { recovered: recovered + (direction === "shrink" ? amount : -amount) }),
   });
-  await commitBook(tx, book);
+  await commitAccountBook(tx, accountBook);
   const step = direction === "shrink" ? "reversed" : "booked";
   const entry = buildManualEntry(
     { ...updatedItem, amount },
-    book.accounts.get(accountId),
+    accountBook.accounts.get(accountId),
     step,
   );
   await postEntry(tx, { ...entry, cause: `${entry.cause}/${updatedItem.version}` });

@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { recordHistory, recordRequest } from "../history.ts";
 import { saveJobTransition, setJobTimer } from "../jobs/change.ts";
-import { claimHours } from "../jobs/claims.ts";
+import { reserveHours } from "../jobs/claims.ts";
 import { bookOnAccount } from "../jobs/decisions.ts";
 import { OnAccountError } from "../jobs/errors.ts";
 import { newJob } from "../jobs/model.ts";
@@ -44,7 +44,7 @@ export const acceptQuote = implement("marketplace.acceptQuote", async (context) 
       throw new OnAccountError();
     const bookedJob = params.onAccount ? bookOnAccount(job, tx.now) : undefined;
     const after = { ...quote, booked: bookedJob !== undefined };
-    await claimHours(tx, job);
+    await reserveHours(tx, job);
     await jobs(tx).insertOne(job);
     await saveQuote(tx, after);
     if (after.forBuilding && !before.forBuilding) await recordRequest(tx, before);

@@ -19,7 +19,7 @@ import {
   type WorkLocation,
 } from "../quotes/location.ts";
 import { newQuote, viewQuote } from "../quotes/model.ts";
-import { findFreeSeat } from "../quotes/seats.ts";
+import { findFreeQuoteNumber } from "../quotes/seats.ts";
 import { findVisible, LISTING, type MarketTx, PROVIDER, quotes } from "../repository.ts";
 import { inSerialTransaction } from "../serial-transaction.ts";
 import { loadSettings } from "../settings.ts";
@@ -114,11 +114,11 @@ async function storeQuoteRequest(
   };
   return inSerialTransaction(store, requestId, async (tx) => {
     const listing = await loadListing(tx, currency);
-    const seat =
+    const quoteNumber =
       requestId === id
         ? 0
-        : await findFreeSeat(tx, actor, quoteParams, listing.providerId);
-    const quote = newQuote(id, listing, { ...quoteParams, seat }, tx.now);
+        : await findFreeQuoteNumber(tx, actor, quoteParams, listing.providerId);
+    const quote = newQuote(id, listing, { ...quoteParams, seat: quoteNumber }, tx.now);
     await quotes(tx).insertOne(quote);
     if (quote.forBuilding) await recordRequest(tx, quote);
     await setQuoteTimer(tx, quote);

@@ -8,7 +8,7 @@ import { jobs, quotes } from "../repository.ts";
  */
 export const listPaymentUses = implement(
   "marketplace.listPaymentUses",
-  ({ params: { payments, release }, store }) =>
+  ({ params: { payments, release: releaseUnused }, store }) =>
     store.inTransaction(async (tx) => {
       const quoteIds = payments.map(({ subjectId }) => subjectId);
       const paidQuotes = await quotes(tx)
@@ -20,21 +20,21 @@ export const listPaymentUses = implement(
         .toArray();
       const quoteById = new Map(paidQuotes.map((quote) => [quote._id, quote]));
       const jobByQuote = new Map(currentJobs.map((job) => [job.quoteId, job]));
-      const uses = [];
+      const paymentUses = [];
       for (const { paymentId, subjectId: _id } of payments) {
-        const use = describePaymentUse(
+        const paymentUse = describePaymentUse(
           quoteById.get(_id),
           jobByQuote.get(_id),
           paymentId,
           tx.now,
         );
-        if (release && use.bought === "no")
+        if (releaseUnused && paymentUse.bought === "no")
           await quotes(tx).updateOne(
             { _id },
             { $addToSet: { releasedPaymentIds: paymentId } },
           );
-        uses.push(use);
+        paymentUses.push(paymentUse);
       }
-      return { uses };
+      return { uses: paymentUses };
     }),
 );

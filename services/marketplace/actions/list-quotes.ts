@@ -10,8 +10,8 @@ export const listQuotes = implement(
   ({ params, actor, store }) => {
     const { status, open, requestId, ticketId } = params;
     const filter: Filter<QuoteDoc> = {
-      // The status is repeated in each `$or` branch. At the top level, MongoDB could choose the status index and scan
-      // the quotes of all buildings.
+      // Puts the status filter into each `$or` branch. If it were outside the `$or`, MongoDB might choose the index on
+      // `status`, and scan the quotes of all buildings.
       $or: [...buildCustomerFilters(actor), { providerUserId: actor.userId }].map(
         (accessFilter) => ({
           ...accessFilter,

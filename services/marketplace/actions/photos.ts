@@ -114,12 +114,12 @@ export const deletePhoto = implement(
 
 export const openPhoto = implement("marketplace.openPhoto", async (context) => {
   const { params, store, now } = context;
-  const { id, thumbnail: small } = readFileToken(
+  const { id, thumbnail: isThumbnail } = readFileToken(
     await loadFileSecret(store.db),
     params.token,
     now,
   );
   const photo = await photos(store.db).findOne({ _id: id });
   if (!photo) throw new FileLinkError();
-  return serveFile(context, id, photo, { thumbnail: small, shared: true });
+  return serveFile(context, id, photo, { thumbnail: isThumbnail, shared: true });
 });

@@ -1,7 +1,7 @@
 import { implement } from "#shared/domain/implement";
 import { saveJobTransition, saveMove } from "../jobs/change.ts";
 import { loadContact } from "../jobs/contact.ts";
-import { move, previewCancel, transition } from "../jobs/decisions.ts";
+import { previewCancel, proposeOrAcceptMove, transition } from "../jobs/decisions.ts";
 import { canSee, viewJob } from "../jobs/model.ts";
 import { findVisible, JOB, loadForChange } from "../repository.ts";
 import { inSerialTransaction } from "../serial-transaction.ts";
@@ -32,7 +32,7 @@ export const moveJob = implement("marketplace.moveJob", async (context) => {
   return inSerialTransaction(store, id, async (tx) => {
     const before = await loadForChange(tx, JOB, { id, actor, ifMatch }, canSee);
     const newHours = { from: new Date(from), to: new Date(to) };
-    const after = move(before, newHours, actor, tx.now);
+    const after = proposeOrAcceptMove(before, newHours, actor, tx.now);
     await saveMove(tx, after, actor.userId);
     return viewJob(after, actor, contact);
   });

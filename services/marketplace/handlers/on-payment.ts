@@ -8,7 +8,7 @@ import type { PayloadOf } from "#shared/contract";
 import { save } from "#shared/mongo/save";
 import { REASONS } from "#shared/reasons";
 import { saveJobTransition } from "../jobs/change.ts";
-import { book, cancel } from "../jobs/decisions.ts";
+import { bookPaidJob, cancel } from "../jobs/decisions.ts";
 import { publishRefused } from "../jobs/events.ts";
 import { isTooLateToBook, type JobDoc } from "../jobs/model.ts";
 import { isAwaitingPayment } from "../jobs/payment.ts";
@@ -32,9 +32,9 @@ async function findJobAwaitingPayment(
 }
 
 /**
- * Returns whether a payment event belongs to an earlier job of the same quote. This happens if the customer accepts the
- * offer again while events of the first payment are still on their way. A payment expires at its own job's `payBefore`,
- * so a different `expiresAt` identifies an earlier payment.
+ * Returns whether a payment event belongs to an earlier, cancelled job of the same quote. This happens if the customer
+ * accepts the offer again while events of the first payment are still on their way. Each payment expires at the payment
+ * deadline (`payBefore`) of the job that it is for, so a different `expiresAt` means another job.
  */
 const isFromEarlierAttempt = (
   job: JobDoc,
@@ -97,7 +97,7 @@ export const onPayment = {
       await saveJobTransition(
         tx,
         job,
-        book(job, payload.paymentId, tx.now),
+        bookPaidJob(job, payload.paymentId, tx.now),
         SYSTEM_ACTOR_ID,
       );
       const quote = await quotes(tx).findOne({ _id: job.quoteId });

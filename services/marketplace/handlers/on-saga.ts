@@ -18,8 +18,8 @@ export const onSaga = {
     if (subject.type !== "quote") return;
     const quote = await findQuote(tx, subject.id);
     const job = quote?.jobId && (await jobs(tx).findOne({ _id: quote.jobId }));
-    // The job's timer is set again instead of changing the status here, because the timer first waits for a payment
-    // event that may be on its way.
+    // Restarts the job's timer instead of changing the job's status here. Unlike this handler, the timer checks for a
+    // pending payment event before it cancels an unpaid job.
     if (job) await setJobTimer(tx, job);
     else await expireQuoteIfDue(tx, subject.id);
   },

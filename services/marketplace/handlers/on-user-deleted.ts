@@ -5,7 +5,7 @@ import { history } from "../history.ts";
 import { cancelOpenOrders, disputeStartedJobs, PRIVATE_ORDERS } from "../leaving.ts";
 import { deletePhotos } from "../listings/photos.ts";
 import { saveProvider } from "../providers/events.ts";
-import { close } from "../providers/model.ts";
+import { closeProvider } from "../providers/model.ts";
 import {
   documentFiles,
   documents,
@@ -67,7 +67,7 @@ export const onUserDeleted = {
     await reviews(tx).updateMany({ authorId: userId }, { $set: { authorId: null } });
     const provider = await providers(tx).findOne({ userId });
     if (!provider) return;
-    await saveProvider(tx, provider, close(provider, tx.now), SYSTEM_ACTOR_ID);
+    await saveProvider(tx, provider, closeProvider(provider, tx.now), SYSTEM_ACTOR_ID);
     await blankAnswersWith(tx, userId, [provider._id]);
     await deletePhotos(tx, { providerId: provider._id });
     for (const { _id } of await documents(tx)

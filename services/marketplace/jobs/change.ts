@@ -10,7 +10,7 @@ import { recordHistory } from "../history.ts";
 import { undoAcceptance } from "../quotes/change.ts";
 import { jobs, type MarketTx, quotes } from "../repository.ts";
 import { SYSTEM_ACTOR_ID } from "../system.ts";
-import { claimHours, freeHours } from "./claims.ts";
+import { releaseHours, reserveHours } from "./claims.ts";
 import { cancel } from "./decisions.ts";
 import { publishJobTransition, publishMove } from "./events.ts";
 import { computeNextTransition, type JobDoc, withStatus } from "./model.ts";
@@ -44,7 +44,7 @@ export async function saveJobTransition(
   publishJobTransition(tx, before, after, actorId);
   await setJobTimer(tx, after);
   if (after.status !== "cancelled") return;
-  await freeHours(tx, after);
+  await releaseHours(tx, after);
   if (before.status !== "payment_pending") return;
   const quote = await quotes(tx).findOne({ _id: after.quoteId });
   if (quote?.jobId === after._id)
@@ -62,8 +62,8 @@ export async function saveMove(
   actorId: string,
 ): Promise<void> {
   if (!job.proposal) {
-    await freeHours(tx, job);
-    await claimHours(tx, job);
+    await releaseHours(tx, job);
+    await reserveHours(tx, job);
   }
   await overwrite(tx, jobs, job);
   await recordHistory(tx, job, actorId, job.proposal ? "move_proposed" : "moved");

@@ -1,7 +1,7 @@
 /**
  * Prevents overlapping jobs of one provider. Time is divided into numbered slots of 15 minutes, and each job stores a
- * claim that lists its slots. A unique index on provider and slot rejects a second claim of a slot, even if two
- * transactions race.
+ * reservation that lists its slots. A unique index on provider and slot rejects a second reservation of a slot, even if
+ * two transactions race.
  */
 import type { Tx } from "#backbone";
 import { declareCollection } from "#shared/mongo/collection";
@@ -10,14 +10,14 @@ import { HoursTakenError } from "./errors.ts";
 import type { JobDoc } from "./model.ts";
 
 export const CLAIMS = "claims";
-export const claims = declareCollection<ClaimDoc>(CLAIMS);
+export const claims = declareCollection<ReservationDoc>(CLAIMS);
 
-export interface ClaimDoc {
+export interface ReservationDoc {
   /** The id of the job that has reserved these 15-minute slots. */
   _id: string;
   providerId: string;
   slots: number[];
-  /** The end of the job. A TTL index deletes the claim one day after this time. */
+  /** The end of the job. A TTL index deletes the reservation one day after this time. */
   to: Date;
 }
 
@@ -35,16 +35,16 @@ export function computeSlots({ from, to }: Span): number[] {
  * the unique index makes one of the two transactions fail.
  * @throws HoursTakenError if another job has already reserved some of the hours
  */
-export async function claimHours(tx: Tx<"marketplace">, job: JobDoc): Promise<void> {
+export async function reserveHours(tx: Tx<"marketplace">, job: JobDoc): Promise<void> {
   const { _id, providerId, to } = job;
   const slots = computeSlots(job);
-  const conflictingClaim = await claims(tx).findOne(
+  const conflictingReservation = await claims(tx).findOne(
     { providerId, slots: { $in: slots } },
     { projection: { _id: 1 } },
   );
-  if (conflictingClaim) throw new HoursTakenError();
+  if (conflictingReservation) throw new HoursTakenError();
   await claims(tx).insertOne({ _id, providerId, slots, to });
 }
 
-export const freeHours = (tx: Tx<"marketplace">, { _id }: JobDoc) =>
+export const releaseHours = (tx: Tx<"marketplace">, { _id }: JobDoc) =>
   claims(tx).deleteOne({ _id });

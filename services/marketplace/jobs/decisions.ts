@@ -15,19 +15,19 @@ import {
   type JobDoc,
   type JobStatus,
   listActorParties,
-  listLegalStatuses,
+  listAllowedStatuses,
   type Party,
   withStatus,
 } from "./model.ts";
 import { computeRefundPercent, computeShare } from "./policy.ts";
 
 /** Returns the job as booked. Call it when the job's payment has succeeded. */
-export const book = (job: JobDoc, paymentId: string, now: Date): JobDoc =>
+export const bookPaidJob = (job: JobDoc, paymentId: string, now: Date): JobDoc =>
   withStatus(job, "booked", { paymentId, payBefore: null }, now);
 
 /**
  * Returns the job as booked on account, which means that the building orders now and pays the provider's invoice later.
- * The commission is 0, because the building would be charging it on its own order.
+ * The commission is 0, because commissions go to the building, which is the customer here.
  */
 export const bookOnAccount = (job: JobDoc, now: Date): JobDoc =>
   withStatus(
@@ -103,11 +103,11 @@ const findPermittedParty = (
   parties: readonly Party[],
   to: JobStatus,
 ): Party => {
-  const legalStatuses = listLegalStatuses(job, parties);
+  const allowedStatuses = listAllowedStatuses(job, parties);
   const party = parties.find((candidate) =>
-    listLegalStatuses(job, [candidate]).includes(to),
+    listAllowedStatuses(job, [candidate]).includes(to),
   );
-  if (!party) throw new IllegalJobStepError(job.status, to, legalStatuses);
+  if (!party) throw new IllegalJobStepError(job.status, to, allowedStatuses);
   return party;
 };
 
@@ -127,7 +127,12 @@ export const previewCancel = (job: JobDoc, actor: Actor, now: Date): Cancellatio
  * and moves the job instead.
  * @throws JobTimeFixedError, OfferHoursError
  */
-export function move(job: JobDoc, { from, to }: Span, actor: Actor, now: Date): JobDoc {
+export function proposeOrAcceptMove(
+  job: JobDoc,
+  { from, to }: Span,
+  actor: Actor,
+  now: Date,
+): JobDoc {
   const [callerSide] = listActorParties(job, actor);
   if (job.status !== "booked" || callerSide === undefined || callerSide === "manager")
     throw new JobTimeFixedError();

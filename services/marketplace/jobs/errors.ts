@@ -6,9 +6,9 @@ type JobStatus = StateOf<typeof jobStates>;
 
 export const IllegalJobStepError = conflict(
   "JOB_STEP_ILLEGAL",
-  (from: JobStatus, to: JobStatus, legal: readonly JobStatus[]) =>
-    `A job that is ${from} can't become ${to}; ${legalText(jobStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal }),
+  (from: JobStatus, to: JobStatus, allowedStatuses: readonly JobStatus[]) =>
+    `A job that is ${from} can't become ${to}; ${legalText(jobStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: allowedStatuses }),
 );
 export const JobReasonMissingError = invalid(
   "JOB_REASON_MISSING",

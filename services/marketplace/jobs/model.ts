@@ -32,8 +32,8 @@ export interface JobDoc extends ResourceDoc, Span {
   providerUserId: string | null;
   customerId: string | null;
   /**
-   * Set if the building is the customer, which is the case if the job is for a ticket or was ordered on account. Any
-   * other job is a private order of the person who pays for it.
+   * Set if the building is the customer. That is the case if the job is for a repair ticket, or if a manager has
+   * ordered it to be paid later by invoice. Any other job is a private order of the person who pays for it.
    */
   forBuilding?: true;
   byCaretaker?: true;
@@ -130,7 +130,7 @@ export const newJob = (
 
 /**
  * Returns the job with a new status. The previous reason and any proposal for a new time are cleared.
- * @param legalStatuses the statuses that the job may change to. The default is all that the state machine allows.
+ * @param allowedStatuses the statuses that the job may change to. The default is all that the state machine allows.
  * @throws IllegalJobStepError
  */
 export function withStatus(
@@ -138,10 +138,10 @@ export function withStatus(
   status: JobStatus,
   changes: Partial<JobDoc>,
   now: Date,
-  legalStatuses: readonly JobStatus[] = jobStates.steps[job.status],
+  allowedStatuses: readonly JobStatus[] = jobStates.steps[job.status],
 ): JobDoc {
-  if (!legalStatuses.includes(status))
-    throw new IllegalJobStepError(job.status, status, legalStatuses);
+  if (!allowedStatuses.includes(status))
+    throw new IllegalJobStepError(job.status, status, allowedStatuses);
   return revise(job, now, {
     reason: null,
     proposal: null,
@@ -186,7 +186,7 @@ export function listActorParties(job: JobDoc, actor: Actor): Party[] {
 export const canSee = (job: JobDoc, actor: Actor): boolean =>
   listActorParties(job, actor).length > 0;
 
-export const listLegalStatuses = (
+export const listAllowedStatuses = (
   job: JobDoc,
   parties: readonly Party[],
 ): JobStatus[] => [
@@ -200,8 +200,9 @@ export interface AutomaticTransition {
 }
 
 /**
- * Returns true if an unpaid job should have begun more than 5 minutes ago. Such a job is not booked, because the
- * provider was never told to come. The 5 minutes leave time for the event of a last-moment payment.
+ * Returns true if an unpaid job should have begun more than 5 minutes ago. A payment that arrives now must not book the
+ * job, because the provider was never told to come. The 5 minutes allow for the delay of the event about a last-moment
+ * payment.
  */
 export const isTooLateToBook = ({ from }: JobDoc, now: Date): boolean =>
   later(from, PAYMENT_GRACE_MINUTES * MINUTE_MS) < now;

@@ -85,7 +85,8 @@ async function findLatestCurrency(
       .findOne(filter, { sort: { _id: -1 }, projection: { currency: 1 } });
   const [listing, quote] = await Promise.all([
     findLatest(LISTINGS, { openIn: buildingId }),
-    // The filter has two `$or` branches because each branch has an index that is sorted by `_id`.
+    // Finds the building's latest quote. The filter is split into two `$or` branches, so that each branch can use an
+    // existing index that is sorted by `_id`.
     findLatest(QUOTES, {
       $or: [
         { buildingId, ticketId: null },

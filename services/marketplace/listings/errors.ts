@@ -6,11 +6,11 @@ type ListingStatus = StateOf<typeof listingStates>;
 
 export const IllegalListingStepError = conflict(
   "LISTING_STEP_ILLEGAL",
-  (from: ListingStatus, to: ListingStatus, legal: readonly ListingStatus[]) =>
+  (from: ListingStatus, to: ListingStatus, allowedStatuses: readonly ListingStatus[]) =>
     from === "closed"
       ? "A closed listing can't be changed. Create a new one."
-      : `A listing that is ${from} can't become ${to}; ${legalText(listingStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal }),
+      : `A listing that is ${from} can't become ${to}; ${legalText(listingStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: allowedStatuses }),
 );
 export const ListingNotOpenError = conflict(
   "LISTING_NOT_OPEN",

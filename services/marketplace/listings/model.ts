@@ -102,8 +102,9 @@ export function newListing(
 }
 
 /**
- * Recomputes the buildings in which a listing is available (`openIn`), and copies the provider's name and rating to the
- * listing. `everIn` collects all buildings in which it has been available, and `told` records that there has been one.
+ * Returns the listing with its derived fields updated: the provider's name and rating, and the buildings in which it is
+ * available now (`openIn`). These buildings are also added to its history (`everIn`). The flag `told` becomes true the
+ * first time that the listing is available anywhere.
  */
 export function updateAvailability(
   listing: ListingDoc,
@@ -154,10 +155,13 @@ export function changeListing(
   now: Date,
 ): ListingDoc {
   const { status = listing.status } = changes;
-  const legalStatuses = listingStates.steps[listing.status];
+  const allowedStatuses = listingStates.steps[listing.status];
   const isStatusChange = status !== listing.status;
-  if (listing.status === "closed" || (isStatusChange && !legalStatuses.includes(status)))
-    throw new IllegalListingStepError(listing.status, status, legalStatuses);
+  if (
+    listing.status === "closed" ||
+    (isStatusChange && !allowedStatuses.includes(status))
+  )
+    throw new IllegalListingStepError(listing.status, status, allowedStatuses);
   // A new title or description makes a hidden listing visible again, and gets a new revision for AI moderation to
   // check.
   const isRewritten = changes.title !== undefined || changes.description !== undefined;
@@ -203,7 +207,7 @@ export function approve(
  * Checks that customers can request the listing, which must be published and not hidden by moderation.
  * @throws ListingNotOpenError
  */
-export function checkOpen({
+export function checkRequestable({
   status,
   hidden,
 }: Pick<ListingDoc, "status" | "hidden">): void {

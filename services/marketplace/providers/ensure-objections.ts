@@ -6,11 +6,9 @@ import { withObjections } from "./objections.ts";
 import type { ProviderDoc } from "./provider.ts";
 
 /**
- * Migration that adds `objections`, the list of buildings that have suspended or rejected a provider. Earlier releases
- * stored only the provider's overall status.
- * A suspension then needed a manager of all buildings that had admitted the provider, so each of these buildings gets
- * an objection. If no building had admitted the provider, every building that the provider applied to gets an
- * objection.
+ * Migration that fills in `objections`, the list of buildings that have suspended or rejected a provider. Earlier
+ * releases stored only one overall status, which applied to all buildings. So every building that had admitted the
+ * provider is listed. If there is none, every building that the provider applied to is listed.
  */
 export async function ensureObjections(
   db: Db,

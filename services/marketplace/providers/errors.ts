@@ -10,9 +10,13 @@ export const ProviderExistsError = conflict(
 );
 export const IllegalProviderStepError = conflict(
   "PROVIDER_STEP_ILLEGAL",
-  (from: ProviderStatus, to: ProviderStatus, legal: readonly ProviderStatus[]) =>
-    `A provider who is ${from} can't become ${to}; ${legalText(providerStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal }),
+  (
+    from: ProviderStatus,
+    to: ProviderStatus,
+    allowedStatuses: readonly ProviderStatus[],
+  ) =>
+    `A provider who is ${from} can't become ${to}; ${legalText(providerStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: allowedStatuses }),
 );
 export const OwnProviderError = conflict(
   "PROVIDER_OWN",

@@ -94,9 +94,9 @@ export function changeProfile(
  * @throws IllegalProviderStepError
  */
 function checkTransition(from: ProviderStatus, to: ProviderStatus): void {
-  const legalStatuses = providerStates.steps[from];
-  if (!legalStatuses.includes(to))
-    throw new IllegalProviderStepError(from, to, legalStatuses);
+  const allowedStatuses = providerStates.steps[from];
+  if (!allowedStatuses.includes(to))
+    throw new IllegalProviderStepError(from, to, allowedStatuses);
 }
 
 /**
@@ -156,9 +156,9 @@ export function verify(provider: ProviderDoc, actor: Actor, now: Date): Provider
 }
 
 /**
- * Records that some buildings suspend or reject the provider. The provider's overall status changes too if no building
- * is left: for a suspension, none that has admitted the provider, and for a rejection, none that the provider has
- * applied to.
+ * Records that some buildings suspend or reject the provider. The provider's overall status becomes `suspended` once
+ * every building that admitted the provider has objected. It becomes `rejected` once every building that the provider
+ * applied to has objected.
  * @param buildingIds the buildings to which the decision applies
  * @throws IllegalProviderStepError
  */
@@ -236,7 +236,7 @@ export function dismiss(
  * Closes the profile of a provider who has deleted their account, and erases its personal data. The document stays,
  * because jobs refer to it.
  */
-export const close = (provider: ProviderDoc, now: Date): ProviderDoc => ({
+export const closeProvider = (provider: ProviderDoc, now: Date): ProviderDoc => ({
   ...withStatus(provider, "closed", null, now),
   userId: null,
   name: "",

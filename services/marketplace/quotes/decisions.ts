@@ -73,8 +73,9 @@ export function checkHours({ from, to }: Span, now: Date): void {
 }
 
 /**
- * Returns an open quote with the status `offered` or `countered`. The state machine also lets accepted and closed
- * quotes return to `offered`, but only the system may do that, so this function rejects such quotes.
+ * Returns the quote with its status changed to `offered` or `countered`. It throws unless the quote is still being
+ * negotiated. The state machine alone would also let an accepted or closed quote return to `offered`, but users may not
+ * trigger that.
  */
 function continueNegotiation(
   quote: QuoteDoc,
@@ -147,7 +148,7 @@ export function makeCounterOffer(
   if (amount === null && message === null && !from && !to)
     throw new OfferFieldsError("message", "is missing: propose other terms");
   const offerVersion = getLatestOffer(quote)?.version ?? 0;
-  const counter: CounterOffer = {
+  const counterOffer: CounterOffer = {
     offerVersion,
     amount,
     from: from ?? null,
@@ -161,7 +162,11 @@ export function makeCounterOffer(
       now.getTime() + COUNTER_ANSWER_DAYS * DAY_MS,
     ),
   );
-  return { ...updatedQuote, counters: [...quote.counters, counter], expiresAt: answerBy };
+  return {
+    ...updatedQuote,
+    counters: [...quote.counters, counterOffer],
+    expiresAt: answerBy,
+  };
 }
 
 /**
@@ -191,18 +196,18 @@ export function accept(
 function computeJobHours(offer: Offer, requestedStart: string | undefined): Span {
   const from = requestedStart === undefined ? offer.from : new Date(requestedStart);
   const to = offer.minutes === null ? offer.to : later(from, offer.minutes * MINUTE_MS);
-  const isWithin =
+  const isWithinOffer =
     from >= offer.from &&
     to <= offer.to &&
     (offer.minutes !== null || from <= offer.from);
-  if (!isWithin || from.getTime() % SLOT_MS !== 0)
+  if (!isWithinOffer || from.getTime() % SLOT_MS !== 0)
     throw new HoursOutsideOfferError(offer.from.toISOString(), offer.to.toISOString());
   return { from, to };
 }
 
 type EndStatus = "declined" | "withdrawn";
 /** The statuses in which the customer and the provider may decline or withdraw a quote. */
-const MAY_END_FROM: Readonly<
+const ENDABLE_STATUSES: Readonly<
   Record<EndStatus, Readonly<Record<Side, readonly QuoteStatus[]>>>
 > = {
   declined: { customer: ["offered", "countered"], provider: ["requested", "countered"] },
@@ -219,13 +224,17 @@ function endQuote(
   reason: string | null,
   now: Date,
 ): QuoteDoc {
-  if (!MAY_END_FROM[to][side].includes(quote.status))
-    throw new IllegalQuoteStepError(quote.status, to, listLegalEndStatuses(quote, side));
+  if (!ENDABLE_STATUSES[to][side].includes(quote.status))
+    throw new IllegalQuoteStepError(
+      quote.status,
+      to,
+      listAllowedEndStatuses(quote, side),
+    );
   return withStatus(quote, to, { reason, expiresAt: null }, now);
 }
-const listLegalEndStatuses = ({ status }: QuoteDoc, side: Side): EndStatus[] =>
+const listAllowedEndStatuses = ({ status }: QuoteDoc, side: Side): EndStatus[] =>
   (["declined", "withdrawn"] as const).filter((endStatus) =>
-    MAY_END_FROM[endStatus][side].includes(status),
+    ENDABLE_STATUSES[endStatus][side].includes(status),
   );
 
 /**

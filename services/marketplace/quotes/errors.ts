@@ -7,9 +7,9 @@ type QuoteStatus = StateOf<typeof quoteStates>;
 
 export const IllegalQuoteStepError = conflict(
   "QUOTE_STEP_ILLEGAL",
-  (from: QuoteStatus, to: QuoteStatus, legal: readonly QuoteStatus[]) =>
-    `A quote that is ${from} can't become ${to}; ${legalText(quoteStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal }),
+  (from: QuoteStatus, to: QuoteStatus, allowedStatuses: readonly QuoteStatus[]) =>
+    `A quote that is ${from} can't become ${to}; ${legalText(quoteStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: allowedStatuses }),
 );
 export const OtherSideError = forbidden(
   "QUOTE_OTHER_SIDE",
@@ -17,9 +17,9 @@ export const OtherSideError = forbidden(
 );
 export const OfferStaleError = conflict(
   "OFFER_STALE",
-  (requestedVersion: number, current: number) =>
-    `Version ${requestedVersion} is not the current offer, which is version ${current}. Read it before you accept.`,
-  (_requestedVersion, current) => ({ current }),
+  (requestedVersion: number, currentVersion: number) =>
+    `Version ${requestedVersion} is not the current offer, which is version ${currentVersion}. Read it before you accept.`,
+  (_requestedVersion, currentVersion) => ({ current: currentVersion }),
 );
 export const OfferExpiredError = conflict(
   "OFFER_EXPIRED",

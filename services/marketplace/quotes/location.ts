@@ -5,7 +5,7 @@
 import type { Call } from "#backbone";
 import { NotFoundError } from "#backbone/basics";
 import { type Actor, belongsTo, isStaffOf } from "#shared/actor";
-import { checkOpen, type ListingDoc } from "../listings/model.ts";
+import { checkRequestable, type ListingDoc } from "../listings/model.ts";
 import { ProviderNotAdmittedError } from "../providers/errors.ts";
 import { checkVerified } from "../providers/model.ts";
 import type { ProviderDoc } from "../providers/provider.ts";
@@ -33,7 +33,7 @@ export function resolveLocation(
   if (buildingId !== undefined && !belongsTo(actor, buildingId))
     throw new NotFoundError("The building");
   checkVerified(provider);
-  checkOpen(listing);
+  checkRequestable(listing);
   const chosenBuildingId =
     buildingId ?? listing.openIn.find((id) => belongsTo(actor, id));
   if (chosenBuildingId === undefined || !listing.openIn.includes(chosenBuildingId))

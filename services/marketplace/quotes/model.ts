@@ -172,9 +172,9 @@ export function withStatus(
   changes: Partial<QuoteDoc>,
   now: Date,
 ): QuoteDoc {
-  const legalStatuses = quoteStates.steps[quote.status];
-  if (!legalStatuses.includes(status))
-    throw new IllegalQuoteStepError(quote.status, status, legalStatuses);
+  const allowedStatuses = quoteStates.steps[quote.status];
+  if (!allowedStatuses.includes(status))
+    throw new IllegalQuoteStepError(quote.status, status, allowedStatuses);
   return revise(quote, now, { reason: null, ...changes, status });
 }
 

@@ -13,11 +13,11 @@ import type { QuoteDoc } from "./model.ts";
 const MAX_QUOTES_PER_REQUEST = 5;
 
 /**
- * Checks that a request may go to one more provider, and returns the lowest quote number (`seat`) that the request
+ * Checks that a request may go to one more provider, and returns the lowest quote number (`quoteNumber`) that the request
  * doesn't use yet.
  * @throws AskedTwiceError, TooManyRivalsError, RequestDecidedError
  */
-export function pickFreeSeat(
+export function pickQuoteNumber(
   existingQuotes: readonly Pick<QuoteDoc, "seat" | "providerId" | "status">[],
   providerId: string,
 ): number {
@@ -27,18 +27,19 @@ export function pickFreeSeat(
     throw new AskedTwiceError();
   if (existingQuotes.length >= MAX_QUOTES_PER_REQUEST)
     throw new TooManyRivalsError(MAX_QUOTES_PER_REQUEST);
-  const usedSeats = new Set(existingQuotes.map(({ seat }) => seat));
-  let seat = 0;
-  while (usedSeats.has(seat)) seat++;
-  return seat;
+  const usedNumbers = new Set(existingQuotes.map(({ seat: quoteNumber }) => quoteNumber));
+  let quoteNumber = 0;
+  while (usedNumbers.has(quoteNumber)) quoteNumber++;
+  return quoteNumber;
 }
 
 /**
- * Loads the quotes of an existing request, and returns the number (`seat`) for one more quote.
+ * Loads the quotes that a customer has already requested for the same work, and returns an unused number from 0 to 4
+ * for one more quote.
  * @throws NotFoundError if the request doesn't exist, is somebody else's, or is for another building
- * @throws the errors of `pickFreeSeat`
+ * @throws the errors of `pickQuoteNumber`
  */
-export async function findFreeSeat(
+export async function findFreeQuoteNumber(
   tx: MarketTx,
   actor: Actor,
   { requestId, buildingId }: Pick<QuoteDoc, "requestId" | "buildingId">,
@@ -50,5 +51,5 @@ export async function findFreeSeat(
   );
   if (existingQuotes.length === 0 || !isOwnRequest)
     throw new NotFoundError("The request");
-  return pickFreeSeat(existingQuotes, providerId);
+  return pickQuoteNumber(existingQuotes, providerId);
 }

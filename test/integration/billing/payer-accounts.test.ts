@@ -17,7 +17,7 @@ import {
   computeOutstanding,
   applyCredit as credited,
   type InvoiceDoc,
-  issue,
+  toIssuedInvoice,
 } from "../../../services/billing/invoices/model.ts";
 import { invoices } from "../../../services/billing/invoices/repository.ts";
 import { buildInvoiceEntry } from "../../../services/billing/issuing/entries.ts";
@@ -35,7 +35,7 @@ import {
 } from "../../../services/billing/ledger/postings.ts";
 import { loadTrialBalance } from "../../../services/billing/ledger/trial-balance.ts";
 import {
-  bookManualItem,
+  recordManualItem,
   reverseManualItem,
 } from "../../../services/billing/manual-entries/record.ts";
 import {
@@ -116,7 +116,7 @@ describe("random payment histories", () => {
               amount,
               currency: "EUR",
             };
-            await bookManualItem(
+            await recordManualItem(
               tx,
               book,
               newItem({ ...commonFields, isManual: true, ...more }, NOW),
@@ -238,7 +238,7 @@ describe("migration of an earlier release's billing data", () => {
       credited(sold, 100, NOW),
       over,
       bought,
-      issue(note, "INV-CN-2026-1", NOW, "UTC"),
+      toIssuedInvoice(note, "INV-CN-2026-1", NOW, "UTC"),
       fee,
     );
     await pay(sold, "cash", 300);

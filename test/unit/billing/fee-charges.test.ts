@@ -19,7 +19,7 @@ import {
   newPlan,
   type PlanDoc,
 } from "../../../services/billing/house-fees/plan.ts";
-import type { UnitFacts } from "../../../services/billing/house-fees/unit-history.ts";
+import type { BillableUnit } from "../../../services/billing/house-fees/unit-history.ts";
 
 const NOW = new Date("2026-12-18T10:00:00Z");
 const plan = (overrides: Partial<PlanDoc> = {}): PlanDoc => ({
@@ -63,7 +63,10 @@ const occupant = (
   until: null,
   ...overrides,
 });
-const unit = (holders: Holder[], overrides: Partial<UnitFacts> = {}): UnitFacts => ({
+const unit = (
+  holders: Holder[],
+  overrides: Partial<BillableUnit> = {},
+): BillableUnit => ({
   unitId: "u",
   name: "A1",
   share: null,
@@ -72,7 +75,7 @@ const unit = (holders: Holder[], overrides: Partial<UnitFacts> = {}): UnitFacts 
   holders,
   ...overrides,
 });
-const computeAmounts = (chargePlan: PlanDoc, period: string, units: UnitFacts[]) =>
+const computeAmounts = (chargePlan: PlanDoc, period: string, units: BillableUnit[]) =>
   computeCharges(chargePlan, period, units).charges.map(
     ({ holder: { payerId }, amount }) => [payerId, amount],
   );

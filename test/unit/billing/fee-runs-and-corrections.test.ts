@@ -18,8 +18,8 @@ import {
   pricePeriod,
 } from "../../../services/billing/house-fees/plan.ts";
 import type {
+  BillableUnit,
   FeeInvoice,
-  UnitFacts,
 } from "../../../services/billing/house-fees/unit-history.ts";
 
 const MARCH = { from: "2027-03-01", to: "2027-03-31" };
@@ -42,7 +42,7 @@ const holder = (
   from,
   to,
 });
-const unit = (holders: Holder[], joint: Holder[] = []): UnitFacts[] => [
+const unit = (holders: Holder[], joint: Holder[] = []): BillableUnit[] => [
   { unitId: "u", name: "A1", share: null, listedShare: null, area: null, holders, joint },
 ];
 const toInvoice = ({ holder: { payerId, name }, days, amount }: Charge): FeeInvoice => ({
@@ -191,7 +191,7 @@ describe("detection of wrong invoices", () => {
     name: null,
     knownAs: [name],
   });
-  const countWrongInvoices = (units: UnitFacts[]) =>
+  const countWrongInvoices = (units: BillableUnit[]) =>
     findWrongInvoices(olgasInvoices, units).length;
 
   it("an invoice stays correct when its payer gets a user account, but not when another person takes over", () => {

@@ -6,8 +6,8 @@ import { newCreditNote } from "../../../services/billing/invoices/credit-note.ts
 import {
   applyPayment,
   type InvoiceDoc,
-  issue,
   type Language,
+  toIssuedInvoice,
 } from "../../../services/billing/invoices/model.ts";
 import { renderPdf } from "../../../services/billing/invoices/pdf/render.ts";
 import { isElectronic, ublOf } from "../../../services/billing/invoices/ubl.ts";
@@ -122,7 +122,7 @@ describe("invoice XML", () => {
 
   it("a credit note satisfies the rules and refers to its invoice", () => {
     const invoice = buildIssuedInvoice([buildLine(1_000), buildLine(500, 700)]);
-    const note = issue(
+    const note = toIssuedInvoice(
       newCreditNote(invoice, { id: "id", amount: 700, text: "Goodwill" }, NOW),
       "ROSE-CN-2026-1",
       NOW,

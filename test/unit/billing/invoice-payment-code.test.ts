@@ -10,7 +10,7 @@ import {
   type InvoiceDoc,
 } from "../../../services/billing/invoices/model.ts";
 import {
-  type Letter,
+  type InvoicePrintInput,
   renderLetters,
   renderPdf,
 } from "../../../services/billing/invoices/pdf/render.ts";
@@ -100,7 +100,7 @@ describe("payment QR code on an invoice", () => {
 });
 
 it("prints the previous balance separately from the invoice's own amount", async () => {
-  const renderText = async (overrides: Partial<Letter["invoice"]>) => {
+  const renderText = async (overrides: Partial<InvoicePrintInput["invoice"]>) => {
     const invoice = {
       ...buildIssuedInvoice([buildLine(10_000)], { language: "en" }),
       ...overrides,

@@ -3,8 +3,8 @@ import { describe, expect, it } from "@jest/globals";
 import { buildDraft, buildLine } from "#harness/invoice";
 import {
   applyPayment,
-  issue,
   refreshStatus,
+  toIssuedInvoice,
 } from "../../../services/billing/invoices/model.ts";
 import { renderReminders } from "../../../services/billing/reminders/letter.ts";
 import {
@@ -30,7 +30,7 @@ describe("due date", () => {
   ])(
     "an invoice with %s days to pay, issued at %s, is not overdue until after %s",
     (paymentDays, issuedAt, inTime, overdueAt) => {
-      const invoice = issue(
+      const invoice = toIssuedInvoice(
         buildDraft([buildLine(100)], { paymentDays }),
         "A-1",
         at(issuedAt),

@@ -15,9 +15,9 @@ import {
   applyPayment,
   canSee,
   computeOutstanding,
-  discard,
-  issue,
   refreshStatus,
+  toDiscardedDraft,
+  toIssuedInvoice,
 } from "../../../services/billing/invoices/model.ts";
 import {
   formatInvoiceNumber,
@@ -119,7 +119,7 @@ describe("invoice lifecycle", () => {
       buyer,
     };
     const note = newCreditNote(older, { id: "id", amount: 200, text: "Wrong" }, NOW);
-    expect(issue(note, "ROSE-CN-2026-1", NOW).total).toBe(200);
+    expect(toIssuedInvoice(note, "ROSE-CN-2026-1", NOW).total).toBe(200);
   });
 
   it("issuing sets the number, reference and due date, and an issued invoice can't be reissued or discarded", () => {
@@ -130,13 +130,13 @@ describe("invoice lifecycle", () => {
       dueAt: new Date("2027-01-01T23:59:59.999+01:00"),
     });
     expect(isReference(invoice.reference ?? "")).toBe(true);
-    expect(() => issue(invoice, "ROSE-2026-18", NOW, "UTC")).toThrow(
+    expect(() => toIssuedInvoice(invoice, "ROSE-2026-18", NOW, "UTC")).toThrow(
       expect.objectContaining({
         code: "INVOICE_ISSUED",
         message: expect.stringContaining("ROSE-2026-17"),
       }),
     );
-    expect(() => discard(invoice, NOW)).toThrow(
+    expect(() => toDiscardedDraft(invoice, NOW)).toThrow(
       expect.objectContaining({ code: "INVOICE_ISSUED" }),
     );
   });

@@ -7,8 +7,8 @@ import {
 } from "../../../services/billing/card-settlement/sale.ts";
 import {
   applyPayment,
-  issue,
   newDraft,
+  toIssuedInvoice,
 } from "../../../services/billing/invoices/model.ts";
 import { newSettings } from "../../../services/billing/invoices/settings.ts";
 import { isElectronic, ublOf } from "../../../services/billing/invoices/ubl.ts";
@@ -56,7 +56,7 @@ describe("invoice for a marketplace job", () => {
     NOW,
   );
   const invoice = applyPayment(
-    issue(draftInvoice, "INV-JOB-2026-1", NOW, "UTC"),
+    toIssuedInvoice(draftInvoice, "INV-JOB-2026-1", NOW, "UTC"),
     10_000,
     NOW,
   );

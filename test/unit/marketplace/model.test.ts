@@ -3,9 +3,9 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
-  book,
+  bookPaidJob,
   computeRefund,
-  move,
+  proposeOrAcceptMove,
   transition,
 } from "../../../services/marketplace/jobs/decisions.ts";
 import {
@@ -25,7 +25,7 @@ import {
   verify,
 } from "../../../services/marketplace/providers/model.ts";
 import { accept, makeOffer } from "../../../services/marketplace/quotes/decisions.ts";
-import { pickFreeSeat } from "../../../services/marketplace/quotes/seats.ts";
+import { pickQuoteNumber } from "../../../services/marketplace/quotes/seats.ts";
 import { jobStates } from "../../../services/marketplace/states.ts";
 import { codeOf } from "../../support/code-of.ts";
 import {
@@ -79,16 +79,20 @@ describe("requests for quotes", () => {
       providerId,
       status: "requested" as const,
     }));
-    expect(pickFreeSeat(competingQuotes.slice(1), "e")).toBe(0);
-    expect(pickFreeSeat(competingQuotes, "e")).toBe(4);
+    expect(pickQuoteNumber(competingQuotes.slice(1), "e")).toBe(0);
+    expect(pickQuoteNumber(competingQuotes, "e")).toBe(4);
     const full = [
       ...competingQuotes,
       { seat: 4, providerId: "e", status: "declined" as const },
     ];
-    expect(codeOf(() => pickFreeSeat(full, "f"))).toBe("RIVALS_TOO_MANY");
-    expect(codeOf(() => pickFreeSeat(competingQuotes, "a"))).toBe("PROVIDER_ASKED_TWICE");
+    expect(codeOf(() => pickQuoteNumber(full, "f"))).toBe("RIVALS_TOO_MANY");
+    expect(codeOf(() => pickQuoteNumber(competingQuotes, "a"))).toBe(
+      "PROVIDER_ASKED_TWICE",
+    );
     expect(
-      codeOf(() => pickFreeSeat([{ seat: 0, providerId: "a", status: "accepted" }], "f")),
+      codeOf(() =>
+        pickQuoteNumber([{ seat: 0, providerId: "a", status: "accepted" }], "f"),
+      ),
     ).toBe("REQUEST_DECIDED");
   });
 });
@@ -118,7 +122,7 @@ describe("marketplace jobs", () => {
   const offered = makeOffer(quoteOf("q"), offerAt(start.getTime() + 2 * DAY), start);
   const { quote, offer, span } = accept(offered, { offerVersion: 1 }, "job", start);
   const pending = newJob("job", quote, offer, span, start);
-  const booked = book(pending, "payment", start);
+  const booked = bookPaidJob(pending, "payment", start);
 
   it("a payment can still book a job up to five minutes after its start", () => {
     const isTooLate = (ms: number) =>
@@ -161,29 +165,38 @@ describe("marketplace jobs", () => {
       from: new Date(span.from.getTime() + hours * HOUR),
       to: new Date(span.to.getTime() + hours * HOUR),
     });
-    const proposed = move(booked, shiftedSpan(24), firm, start);
+    const proposed = proposeOrAcceptMove(booked, shiftedSpan(24), firm, start);
     expect(proposed).toMatchObject({
       ...span,
       proposal: { ...shiftedSpan(24), by: "provider" },
     });
-    expect(move(proposed, shiftedSpan(24), firm, start)).toMatchObject(span);
-    const counterProposed = move(proposed, shiftedSpan(48), customer, start);
+    expect(proposeOrAcceptMove(proposed, shiftedSpan(24), firm, start)).toMatchObject(
+      span,
+    );
+    const counterProposed = proposeOrAcceptMove(
+      proposed,
+      shiftedSpan(48),
+      customer,
+      start,
+    );
     expect(counterProposed).toMatchObject({
       ...span,
       proposal: { ...shiftedSpan(48), by: "customer" },
     });
-    expect(move(counterProposed, shiftedSpan(48), firm, start)).toMatchObject({
+    expect(
+      proposeOrAcceptMove(counterProposed, shiftedSpan(48), firm, start),
+    ).toMatchObject({
       ...shiftedSpan(48),
       proposal: null,
     });
-    expect(codeOf(() => move(booked, shiftedSpan(-999), firm, start))).toBe(
-      "OFFER_HOURS",
-    );
+    expect(
+      codeOf(() => proposeOrAcceptMove(booked, shiftedSpan(-999), firm, start)),
+    ).toBe("OFFER_HOURS");
     for (const job of [pending, { ...booked, status: "in_progress" as const }])
-      expect(codeOf(() => move(job, shiftedSpan(24), firm, start))).toBe(
+      expect(codeOf(() => proposeOrAcceptMove(job, shiftedSpan(24), firm, start))).toBe(
         "JOB_TIME_FIXED",
       );
-    expect(codeOf(() => move(booked, shiftedSpan(24), mara, start))).toBe(
+    expect(codeOf(() => proposeOrAcceptMove(booked, shiftedSpan(24), mara, start))).toBe(
       "JOB_TIME_FIXED",
     );
   });

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import { computeSlots } from "../../../services/marketplace/jobs/claims.ts";
 import {
-  book,
+  bookPaidJob,
   cancel,
   transition,
 } from "../../../services/marketplace/jobs/decisions.ts";
@@ -104,7 +104,7 @@ class Market {
         candidate.quoteId === quoteId && candidate.status === "payment_pending",
     );
     this.payments.set(paymentId, job ? "booked" : "refused");
-    if (job) this.jobs.set(job._id, book(job, paymentId, this.now));
+    if (job) this.jobs.set(job._id, bookPaidJob(job, paymentId, this.now));
   }
 
   pass(ms: number): void {

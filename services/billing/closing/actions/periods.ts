@@ -13,8 +13,8 @@ import { PeriodSchema } from "../contract.ts";
 const viewPeriod = viewOf(PeriodSchema);
 
 /**
- * Runs the steps of the check before a close that can't run in a transaction, because they call other services or
- * migrate old postings.
+ * Prepares the check that precedes closing an accounting period. These steps can't run in the closing transaction,
+ * because they call other services or migrate old ledger postings.
  */
 async function prepareCheck(
   context: LoadContext,

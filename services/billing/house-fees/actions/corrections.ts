@@ -34,7 +34,7 @@ const buildCorrectionFilter =
  * Checks that the request names only credit notes of this building, and that no discount exceeds its note's amount.
  * @throws NoteAnswerInvalidError
  */
-async function checkAnswers(
+async function checkNoteAnswers(
   { db }: LoadContext,
   { id: buildingId, usedNoteIds, keptNoteIds, discounts }: CorrectionParams,
 ): Promise<void> {
@@ -48,7 +48,8 @@ async function checkAnswers(
 }
 
 /**
- * Rejects `discounts` that leave out a credit note, such as a note that was issued after the preview.
+ * Checks that the request's `discounts`, if it has any, give an amount for every credit note of the invoices to
+ * correct. A note can be missing if it was issued after the manager saw the preview.
  * @throws NoteAnswerInvalidError
  */
 function checkAllAnswered(
@@ -61,9 +62,11 @@ function checkAllAnswered(
     throw new NoteAnswerInvalidError();
 }
 
-/** Loads the corrections that one request may make, and the data that is needed to show them. */
-async function loadProposal(context: LoadContext, params: CorrectionParams) {
-  await checkAnswers(context, params);
+/**
+ * Loads the next batch of corrections for wrong fee invoices, and the data that is needed to show them in the response.
+ */
+async function loadProposedCorrections(context: LoadContext, params: CorrectionParams) {
+  await checkNoteAnswers(context, params);
   const building = await loadBuildingContext(context, params.id);
   const checkResult = await findCorrections(context.db, params, building.occupancy);
   const matches = checkResult.corrections.filter(buildCorrectionFilter(params));
@@ -88,7 +91,10 @@ export const listFeeCorrections = implement(
   "billing.listFeeCorrections",
   async ({ params, actor, store: { db }, call, now }) => {
     checkManages(actor, params.id);
-    const { batch, view, summary } = await loadProposal({ db, call, now }, params);
+    const { batch, view, summary } = await loadProposedCorrections(
+      { db, call, now },
+      params,
+    );
     return { corrections: batch.map(view), ...summary };
   },
 );
@@ -97,7 +103,7 @@ export const correctFees = implement(
   "billing.correctFees",
   async ({ params, actor, store, call, now }) => {
     checkManages(actor, params.id);
-    const { batch, summary, view, ...building } = await loadProposal(
+    const { batch, summary, view, ...building } = await loadProposedCorrections(
       { db: store.db, call, now },
       params,
     );

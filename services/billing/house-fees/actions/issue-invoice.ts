@@ -1,4 +1,7 @@
-/** Issues a single draft. A draft that belongs to a fee run is rejected if it differs from what the plan charges now. */
+/**
+ * Issues a single draft invoice. A draft for a recurring fee is rejected if it differs from what its fee plan charges
+ * now.
+ */
 import { implement } from "#shared/domain/implement";
 import { publishCorrection } from "../../basics/audit.ts";
 import type { InvoiceDoc } from "../../invoices/model.ts";

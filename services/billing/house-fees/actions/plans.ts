@@ -94,8 +94,8 @@ export const previewPlan = implement(
   async ({ params, actor, store: { db }, call, now }) => {
     const plan = await findPlan(db, params.id, actor);
     const { period } = params;
-    const charging = await loadChargingContext({ call, db, now }, plan, period);
-    const { names } = charging;
+    const chargingContext = await loadChargingContext({ call, db, now }, plan, period);
+    const { names } = chargingContext;
     const run = await runs(db).findOne({ planId: plan._id, period });
     const activeInvoices = await loadActiveInvoices(invoices(db), run);
     const {
@@ -107,7 +107,7 @@ export const previewPlan = implement(
       outdatedDrafts,
       mispricedInvoices,
     } = compareRun(
-      charging,
+      chargingContext,
       activeInvoices,
       await loadReplacedInvoices(invoices(db), run),
     );

@@ -24,13 +24,13 @@ export const createRun = implement(
   "billing.createRun",
   async ({ params, actor, store, call, now }) => {
     const plan = await findPlan(store.db, params.id, actor);
-    const charging = await loadChargingContext(
+    const chargingContext = await loadChargingContext(
       { call, db: store.db, now },
       plan,
       params.period,
     );
     const group = `runs of ${plan._id}`;
-    const { run } = await store.inTransaction((tx) => writeRun(tx, charging), {
+    const { run } = await store.inTransaction((tx) => writeRun(tx, chargingContext), {
       group,
     });
     return viewRun(store.db, run);
@@ -58,7 +58,8 @@ export const getRun = implement(
 );
 
 /**
- * Reads the run again inside a transaction, checks its version, and applies `change` to it.
+ * Reads a fee run (one period's batch of invoices) again inside a transaction, checks its version, and applies `change`
+ * to it.
  * @throws VersionMismatchError
  */
 async function changeRun(
@@ -73,14 +74,17 @@ async function changeRun(
       checkVersion(currentRun, ifMatch);
       return change(tx, currentRun);
     },
-    // Queues with the transactions that issue the building's invoices, so the change runs between two batches of
-    // invoices.
+    // Shares a queue with the transactions that issue the building's invoices, so that this change never runs while a
+    // batch of invoices is being issued.
     issuingGroup(buildingId),
   );
   return viewRun(store.db, run);
 }
 
-/** Starts issuing the drafts of a run. It is idempotent, so concurrent requests issue the run only once. */
+/**
+ * Starts issuing the draft invoices of a fee run (one period's batch of invoices). It is idempotent, so concurrent
+ * requests issue each invoice only once.
+ */
 export const issueRun = implement(
   "billing.issueRun",
   async ({ params, actor, store, ifMatch, call, now }) => {
@@ -101,13 +105,13 @@ export const redraftRun = implement(
     const storedRun = await findRun(store.db, params.id, actor);
     if (storedRun.imported) throw new RunImportedError();
     const plan = await findPlan(store.db, storedRun.planId, actor);
-    const charging = await loadChargingContext(
+    const chargingContext = await loadChargingContext(
       { call, db: store.db, now },
       plan,
       storedRun.period,
     );
     return changeRun({ store, ifMatch }, storedRun, (tx, run) =>
-      redraft(tx, run, charging),
+      redraft(tx, run, chargingContext),
     );
   },
 );

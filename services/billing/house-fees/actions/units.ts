@@ -8,7 +8,7 @@ import { checkPlausibleTerm } from "../../basics/plausible-days.ts";
 import { PayerUnknownError } from "../../invoices/errors.ts";
 import { checkManages, invoices } from "../../invoices/repository.ts";
 import { findUnrelatedUser } from "../../invoices/unrelated-users.ts";
-import { scheduleRunCheck } from "../check-runs.ts";
+import { scheduleFeeCheck } from "../check-runs.ts";
 import {
   type EnteredHolder,
   findOverwrittenHolder,
@@ -25,7 +25,7 @@ import { findRelationWarning, RELATIONS } from "../unit-payers.ts";
 
 /**
  * Checks that each new `payerId` is a user who lives or works in the building. Ids that are already stored are not
- * checked, so that a client can send a list back as it has read it.
+ * checked, so that a client can send back an unchanged list of payers even if one of them has left.
  * @throws PayerUnknownError
  */
 async function checkPayers(
@@ -59,9 +59,9 @@ const ASSUMED_SALE_WARNING = {
 };
 
 /**
- * Returns the submitted payers that are treated as buyers of a unit, although they were sent with the seller's id. This
- * applies to an entry with a new name and a later first day, if the old name was charged for days before that day.
- * Entries with `isSamePerson` are skipped, because the request has already decided them.
+ * Returns the submitted payers that are assumed to have bought a unit, because the request overwrites the previous
+ * payer's entry with another name and a later first day. If the previous name was never invoiced for earlier days, the
+ * change counts as a corrected name instead. Entries that set `isSamePerson` need no such guess, and are skipped.
  */
 async function findBuyers(
   db: Db,
@@ -153,7 +153,7 @@ export const putFeeUnits = implement(
     return store.inTransaction(async (tx) => {
       await saveFeeUnits(tx, buildingId, changes, { at: tx.now.toISOString(), from });
       if (changes.some(({ holders }) => holders?.some(({ knownAs }) => knownAs)))
-        await scheduleRunCheck({ payload: { buildingId } }, tx);
+        await scheduleFeeCheck({ payload: { buildingId } }, tx);
       return { changed: changes.length, ...(warnings.length > 0 && { warnings }) };
     });
   },

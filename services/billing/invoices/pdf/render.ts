@@ -23,7 +23,7 @@ const QR_SIZE = 90;
 /** The blank space around the QR code, in points. Scanners need a margin as wide as four of the code's squares. */
 const QR_GAP = 12;
 
-export interface Letter {
+export interface InvoicePrintInput {
   /**
    * The invoice to print. Its `previousBalance` is what the payer owed before it, in minor units, and is negative for
    * credit.
@@ -35,7 +35,7 @@ export interface Letter {
   houseAddress?: string;
 }
 
-interface DrawContext extends Letter {
+interface DrawContext extends InvoicePrintInput {
   doc: Pdf;
   words: Words;
   formatAmount: (amount: number) => string;
@@ -43,8 +43,8 @@ interface DrawContext extends Letter {
 }
 
 /** Renders one invoice, which must already be issued. */
-export async function renderPdf(letter: Letter): Promise<Buffer> {
-  const { invoice } = letter;
+export async function renderPdf(printInput: InvoicePrintInput): Promise<Buffer> {
+  const { invoice } = printInput;
   const createdAt = invoice.issuedAt ?? invoice.createdAt;
   const info = {
     Title: formatTitle(invoice),
@@ -60,7 +60,7 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
     info,
   });
   const bytes = collectBytes(doc);
-  draw(doc, letter);
+  draw(doc, printInput);
   doc.end();
   return bytes;
 }
@@ -70,11 +70,11 @@ export async function renderPdf(letter: Letter): Promise<Buffer> {
  * still unpaid now.
  */
 export async function renderLetters(
-  packed: PackedList<InvoiceDoc>,
+  packedInvoices: PackedList<InvoiceDoc>,
   buildings: Readonly<Record<string, { timeZone: string; address: string }>>,
   title: string,
 ): Promise<Buffer> {
-  const invoices = await unpack(packed);
+  const invoices = await unpack(packedInvoices);
   const { locale: language } = invoiceWords(invoices[0]?.language ?? "en");
   return drawPdf({ title, language, margin: MARGIN, bufferPages: true }, (doc) => {
     for (const invoice of invoices) {
@@ -93,8 +93,8 @@ const formatTitle = ({ kind, language, number }: InvoiceDoc): string =>
  * Draws an invoice, starting on the current page. No other page may be buffered, because all buffered pages are
  * numbered as pages of this invoice.
  */
-function draw(doc: Pdf, letter: Letter): void {
-  const { invoice, timeZone } = letter;
+function draw(doc: Pdf, printInput: InvoicePrintInput): void {
+  const { invoice, timeZone } = printInput;
   const words = invoiceWords(invoice.language);
   const { locale } = words;
   const formatDay = (time: Date | string): string =>
@@ -107,7 +107,7 @@ function draw(doc: Pdf, letter: Letter): void {
   const formatAmount = (amount: number): string =>
     formatCurrency(locale, { amount, currency: invoice.currency }, "code");
   const context: DrawContext = {
-    ...letter,
+    ...printInput,
     doc,
     words,
     formatAmount,

@@ -13,12 +13,12 @@ import {
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import {
   checkReverseCharge,
-  discard,
   type InvoiceDoc,
   type Line,
   newDraft,
   type Party,
   type Period,
+  toDiscardedDraft,
 } from "../../invoices/model.ts";
 import {
   checkManages,
@@ -128,7 +128,10 @@ export const discardInvoice = implement(
   "billing.discardInvoice",
   async ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const draft = discard(await findManagedInvoice(tx, { id, actor, ifMatch }), tx.now);
+      const draft = toDiscardedDraft(
+        await findManagedInvoice(tx, { id, actor, ifMatch }),
+        tx.now,
+      );
       await saveInvoice(tx, draft);
       return viewInvoice(draft);
     }),

@@ -4,7 +4,7 @@ import { mapPage } from "#backbone/contracts";
 import { isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { type CorrectionStep, publishCorrection } from "../../basics/audit.ts";
+import { type CorrectionKind, publishCorrection } from "../../basics/audit.ts";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
 import { accounts } from "../../payouts/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
@@ -42,7 +42,7 @@ export const listJobBills = implement(
  */
 async function loadBillForCorrection(
   tx: Tx<"billing">,
-  step: CorrectionStep,
+  step: CorrectionKind,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<BillDoc> {
   const bill = await jobBills(tx).findOne({ _id: id });

@@ -13,7 +13,7 @@ import {
 import { checkDay } from "../../invoices/settings.ts";
 import { postEntry } from "../../ledger/postings.ts";
 import { AccountBook, type Debt } from "../../payers/book.ts";
-import { commitBook } from "../../payers/commit-book.ts";
+import { commitAccountBook } from "../../payers/commit-book.ts";
 import {
   AboveCreditError,
   OpeningExistsError,
@@ -25,9 +25,9 @@ import { loadInvoiceDebts } from "../../payers/provider-invoices.ts";
 import { findAccount, findManagedAccount, items } from "../../payers/repository.ts";
 import { addWriteOff, findLowestDebt, loadDebtsAsOfDay } from "../../payers/write-off.ts";
 import {
-  bookManualItem,
   checkNotDuplicate,
   getEntrySubject,
+  recordManualItem,
   reverseManualItem,
 } from "../record.ts";
 
@@ -43,8 +43,8 @@ export const listAccountItems = implement(
 
 /**
  * Checks a request to record an item, such as a receipt or a write-off, on a payer account.
- * @returns an in-memory `book` that holds the account, the building's settings, and the fields that all manually
- * recorded items have
+ * @returns an in-memory working copy of the account, the building's settings, and the fields that all manually recorded
+ * items have
  * @throws NotFoundError, DayAheadError, CurrencyMissingError
  */
 async function prepareItem(
@@ -59,21 +59,25 @@ async function prepareItem(
   checkDay(day, settings, tx.now);
   const currency = request.currency ?? settings.currency;
   if (currency === null) throw new CurrencyMissingError();
-  const book = new AccountBook(tx.now);
-  book.accounts.load([account]);
+  const accountBook = new AccountBook(tx.now);
+  accountBook.accounts.load([account]);
   const itemFields = { _id: newId(), buildingId, accountId: id, currency, day, note };
-  return { book, settings, itemFields: { ...itemFields, isManual: true } };
+  return { book: accountBook, settings, itemFields: { ...itemFields, isManual: true } };
 }
 
 export const createAccountReceipt = implement(
   "billing.createAccountReceipt",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { way, amount } = params;
-      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
-      const item = newItem({ ...itemFields, way, amount }, tx.now);
-      await checkNotDuplicate(tx, book, item, params);
-      return viewItem(await bookManualItem(tx, book, item));
+      const { way: paymentMethod, amount } = params;
+      const { book: accountBook, itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
+      const item = newItem({ ...itemFields, way: paymentMethod, amount }, tx.now);
+      await checkNotDuplicate(tx, accountBook, item, params);
+      return viewItem(await recordManualItem(tx, accountBook, item));
     }),
 );
 
@@ -81,19 +85,28 @@ export const createRepayment = implement(
   "billing.createRepayment",
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
-      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
+      const { book: accountBook, itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
       const { currency } = itemFields;
-      await loadCredits(tx, book, [params.id]);
-      const credit = book
+      await loadCredits(tx, accountBook, [params.id]);
+      const credit = accountBook
         .listCredits()
         .reduce((sum, item) => sum + (item.currency === currency ? item.open : 0), 0);
-      const { way, amount = credit } = params;
+      const { way: paymentMethod, amount = credit } = params;
       if (amount > credit || credit === 0)
         throw new AboveCreditError({ amount: credit, currency });
-      const repayment = { kind: "repayment", side: "debt", way, amount } as const;
+      const repayment = {
+        kind: "repayment",
+        side: "debt",
+        way: paymentMethod,
+        amount,
+      } as const;
       const item = newItem({ ...itemFields, ...repayment }, tx.now);
-      await checkNotDuplicate(tx, book, item, params);
-      return viewItem(await bookManualItem(tx, book, item));
+      await checkNotDuplicate(tx, accountBook, item, params);
+      return viewItem(await recordManualItem(tx, accountBook, item));
     }),
 );
 
@@ -102,7 +115,11 @@ export const createOpeningBalance = implement(
   ({ params, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const { id: accountId, amount } = params;
-      const { book, itemFields } = await prepareItem(tx, { actor, ifMatch }, params);
+      const { book: accountBook, itemFields } = await prepareItem(
+        tx,
+        { actor, ifMatch },
+        params,
+      );
       if (amount === 0) throw new OpeningZeroError();
       const kind = "opening";
       if (await items(tx).findOne({ accountId, kind, takenBack: 0 }))
@@ -112,7 +129,7 @@ export const createOpeningBalance = implement(
         { ...itemFields, kind, side, amount: Math.abs(amount) },
         tx.now,
       );
-      return viewItem(await bookManualItem(tx, book, item));
+      return viewItem(await recordManualItem(tx, accountBook, item));
     }),
 );
 
@@ -123,34 +140,46 @@ export const createWriteOff = implement(
       const invoice = invoiceId
         ? await findManagedInvoice(tx, { id: invoiceId, actor, ifMatch: undefined })
         : undefined;
-      const { book, settings, itemFields } = await prepareItem(
+      const {
+        book: accountBook,
+        settings,
+        itemFields,
+      } = await prepareItem(
         tx,
         { actor, ifMatch },
         { ...(invoice && { currency: invoice.currency }), ...request, note },
       );
-      const invoiceDebts = invoice && (await loadInvoiceDebts(tx, book, invoice));
+      const invoiceDebts = invoice && (await loadInvoiceDebts(tx, accountBook, invoice));
       if (invoiceDebts && invoiceDebts.accountId !== request.id)
         throw new NotFoundError("The invoice");
-      await loadDebts(tx, book, [request.id]);
-      await loadCredits(tx, book, [request.id]);
+      await loadDebts(tx, accountBook, [request.id]);
+      await loadCredits(tx, accountBook, [request.id]);
       const isSelected = ({ target, currency }: Debt): boolean =>
         currency === itemFields.currency &&
         (invoiceDebts?.debtIds.includes(target.id) ?? true);
-      if (!book.listOpenDebts().some(isSelected)) throw new NothingToPayError();
-      const debts = await loadDebtsAsOfDay(tx, book, itemFields, settings.house.timeZone);
+      if (!accountBook.listOpenDebts().some(isSelected)) throw new NothingToPayError();
+      const debts = await loadDebtsAsOfDay(
+        tx,
+        accountBook,
+        itemFields,
+        settings.house.timeZone,
+      );
       const item = addWriteOff(
-        book,
+        accountBook,
         // For a single invoice, write off only what is open now, so that the payments made for it stay allocated to it.
         invoiceDebts
           ? debts
               .filter(isSelected)
-              .map(({ target }) => ({ ...book.getDebt(target.id), laterAllocations: [] }))
+              .map(({ target }) => ({
+                ...accountBook.getDebt(target.id),
+                laterAllocations: [],
+              }))
           : debts,
         { ...itemFields, amount },
-        await findLowestDebt(tx, book, itemFields),
+        await findLowestDebt(tx, accountBook, itemFields),
       );
-      await commitBook(tx, book);
-      const account = book.accounts.get(request.id);
+      await commitAccountBook(tx, accountBook);
+      const account = accountBook.accounts.get(request.id);
       await postEntry(
         tx,
         buildManualEntry(item, account, "booked", getEntrySubject(invoice)),

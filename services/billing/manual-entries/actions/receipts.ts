@@ -11,24 +11,27 @@ import {
 import { checkDay } from "../../invoices/settings.ts";
 import { ReceiptReversedError } from "../../payers/errors.ts";
 import { hideNote, type ItemDoc, newItem } from "../../payers/item.ts";
-import { loadBookWithInvoice } from "../../payers/load-book.ts";
+import { loadAccountBookWithInvoice } from "../../payers/load-book.ts";
 import { ensureMigrated } from "../../payers/migrate-invoices.ts";
 import { loadInvoiceDebts } from "../../payers/provider-invoices.ts";
 import { newReceipt, type ReceiptDoc, viewReceipt } from "../../payers/receipt.ts";
 import { receipts } from "../../payers/receipts.ts";
 import { items } from "../../payers/repository.ts";
-import { bookManualItem, checkNotDuplicate, reverseManualItem } from "../record.ts";
+import { checkNotDuplicate, recordManualItem, reverseManualItem } from "../record.ts";
 
 export const createReceipt = implement(
   "billing.createReceipt",
   async ({ params, actor, ifMatch, store }) => {
-    const { id, way, day, note = null } = params;
+    const { id, way: paymentMethod, day, note = null } = params;
     return store.inTransaction(async (tx) => {
       const storedInvoice = await findManagedInvoice(tx, { id, actor, ifMatch });
       checkDay(day, await findSettings(tx, storedInvoice.buildingId), tx.now);
-      const { book, invoice } = await loadBookWithInvoice(tx, storedInvoice);
+      const { book: accountBook, invoice } = await loadAccountBookWithInvoice(
+        tx,
+        storedInvoice,
+      );
       const receiptFields = {
-        way,
+        way: paymentMethod,
         day,
         note,
         amount: params.amount,
@@ -36,9 +39,18 @@ export const createReceipt = implement(
       };
       const receipt = newReceipt(newId(), invoice, receiptFields, tx.now);
       const { _id, buildingId, currency, amount } = receipt;
-      const { accountId } = await loadInvoiceDebts(tx, book, invoice);
+      const { accountId } = await loadInvoiceDebts(tx, accountBook, invoice);
       if (!accountId) throw new NothingToPayError();
-      const itemFields = { _id, buildingId, accountId, currency, amount, way, day, note };
+      const itemFields = {
+        _id,
+        buildingId,
+        accountId,
+        currency,
+        amount,
+        way: paymentMethod,
+        day,
+        note,
+      };
       const item = newItem({ ...itemFields, isManual: true }, tx.now);
       // A similar receipt is no duplicate if the same manager has recorded it for another invoice, because that manager
       // knows that these are two payments.
@@ -48,9 +60,9 @@ export const createReceipt = implement(
           earlierReceipt?.recordedBy === actor.userId && earlierReceipt.invoiceId !== id
         );
       };
-      await checkNotDuplicate(tx, book, item, params, isSeparatePayment);
+      await checkNotDuplicate(tx, accountBook, item, params, isSeparatePayment);
       await receipts(tx).insertOne(receipt);
-      await bookManualItem(tx, book, item, invoice);
+      await recordManualItem(tx, accountBook, item, invoice);
       return viewReceipt(receipt);
     });
   },

@@ -24,7 +24,7 @@ import { loadAccountTotals, viewAccount, viewAccounts } from "../balances.ts";
 import { AccountBook } from "../book.ts";
 import { NameMissingError, SameAccountError } from "../errors.ts";
 import { findOrOpenAccount, loadPayers } from "../find.ts";
-import { saveBook, toReplaceOperation } from "../load.ts";
+import { saveAccountBook, toReplaceOperation } from "../load.ts";
 import { linkToUser, mergeAccounts } from "../merge.ts";
 import { accounts, findAccount, findManagedAccount } from "../repository.ts";
 
@@ -122,18 +122,18 @@ export const createPayerAccount = implement(
     const payer = { payerId, ledger: payerId, name, address, email, unitId };
     return store.inTransaction(
       async (tx) => {
-        const book = new AccountBook(tx.now);
-        await loadPayers(tx, book, buildingId, [payer]);
-        const matchedAccount = findOrOpenAccount(book, buildingId, payer);
+        const accountBook = new AccountBook(tx.now);
+        await loadPayers(tx, accountBook, buildingId, [payer]);
+        const matchedAccount = findOrOpenAccount(accountBook, buildingId, payer);
         const changes = {
           ibans: union(matchedAccount.ibans, ibans),
           isEdited: matchedAccount.isEdited || params.address !== undefined,
           ...(params.address === matchedAccount.address && { hasPostalAddress: true }),
         };
-        const account = book.accounts.put(
+        const account = accountBook.accounts.put(
           withAccountChanges(matchedAccount, changes, tx.now),
         );
-        await saveBook(tx, book);
+        await saveAccountBook(tx, accountBook);
         return viewAccount(tx, account);
       },
       { group: `accounts of ${buildingId}` },

@@ -7,7 +7,7 @@ import { getPayableAmount } from "../../invoices/model.ts";
 import { findManagedInvoice } from "../../invoices/repository.ts";
 import { viewAccount } from "../balances.ts";
 import { AccountBook } from "../book.ts";
-import { commitBook } from "../commit-book.ts";
+import { commitAccountBook } from "../commit-book.ts";
 import { AboveCreditError } from "../errors.ts";
 import { viewAllocation } from "../item.ts";
 import { loadAllocations, loadCredits, loadDebts } from "../load.ts";
@@ -31,19 +31,19 @@ export const listAllocations = implement(
 type InvoiceRequest = Parameters<typeof findManagedInvoice>[1];
 
 /**
- * Loads an invoice into the in-memory book, and checks that it is unpaid and belongs to the account.
+ * Loads an invoice into the in-memory `accountBook`, and checks that it is unpaid and belongs to the payer account.
  * @throws NotFoundError, NotIssuedError, NothingToPayError
  */
 async function loadInvoice(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   accountId: string,
   request: InvoiceRequest,
 ) {
   const invoice = await findManagedInvoice(tx, request);
   getPayableAmount(invoice);
-  book.invoices.load(await ensureMigrated(tx, [invoice]));
-  if (book.getDebt(request.id).accountId !== accountId)
+  accountBook.invoices.load(await ensureMigrated(tx, [invoice]));
+  if (accountBook.getDebt(request.id).accountId !== accountId)
     throw new NotFoundError("The invoice");
 }
 
@@ -52,19 +52,23 @@ export const allocateCredit = implement(
   ({ params: { id, invoiceId, itemId, amount }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       await findManagedAccount(tx, { id, actor, ifMatch });
-      const book = new AccountBook(tx.now);
+      const accountBook = new AccountBook(tx.now);
       if (invoiceId)
-        await loadInvoice(tx, book, id, { id: invoiceId, actor, ifMatch: undefined });
-      else await loadDebts(tx, book, [id]);
-      const debts = book.listOpenDebts();
+        await loadInvoice(tx, accountBook, id, {
+          id: invoiceId,
+          actor,
+          ifMatch: undefined,
+        });
+      else await loadDebts(tx, accountBook, [id]);
+      const debts = accountBook.listOpenDebts();
       if (!debts[0]) throw new NothingToPayError();
-      await loadCredits(tx, book, [id]);
+      await loadCredits(tx, accountBook, [id]);
       let allocatedAmount = 0;
-      for (const { _id } of book
+      for (const { _id } of accountBook
         .listCredits()
         .filter(({ _id }) => _id === (itemId ?? _id)))
         for (const { target } of debts)
-          allocatedAmount += book.allocate(
+          allocatedAmount += accountBook.allocate(
             _id,
             target.id,
             (amount ?? Number.MAX_SAFE_INTEGER) - allocatedAmount,
@@ -74,8 +78,8 @@ export const allocateCredit = implement(
           amount: allocatedAmount,
           currency: debts[0].currency,
         });
-      await commitBook(tx, book);
-      return { items: book.allocations.changed.map(viewAllocation) };
+      await commitAccountBook(tx, accountBook);
+      return { items: accountBook.allocations.changed.map(viewAllocation) };
     }),
 );
 
@@ -94,10 +98,10 @@ export const undoAllocation = implement(
           : error;
       });
       checkVersion(allocation, ifMatch);
-      const book = new AccountBook(tx.now);
-      await loadAllocations(tx, book, [allocation.target.id]);
-      book.undo(id);
-      await commitBook(tx, book);
+      const accountBook = new AccountBook(tx.now);
+      await loadAllocations(tx, accountBook, [allocation.target.id]);
+      accountBook.undo(id);
+      await commitAccountBook(tx, accountBook);
       return viewAccount(tx, account);
     }),
 );

@@ -19,8 +19,9 @@ export const listAllTransfers = implement(
     const buildingId = {
       $in: await loadManagedBuildingIds(db, actor, params.buildingIds),
     };
-    // Check for unmatched transfers before reading the page. In the opposite order, a transfer that is matched between
-    // the two reads would be missed by both.
+    // The check for transfers that still await automatic matching comes before reading the page. In the opposite order,
+    // matching could finish between the two reads, and the response would show an outdated page with `isMatching:
+    // false`.
     const unmatchedTransfer = await transfers(db).findOne(
       { buildingId, status: "new" },
       { projection: { _id: 1 } },
@@ -49,8 +50,8 @@ const locateInWorker = inWorker<typeof locateAccounts>(
 );
 
 /**
- * The maximum number of different table settings that are tried on one file. This limits the work for a file that none
- * of them can read.
+ * The maximum number of import settings (country, currency and column mapping) with which one spreadsheet is parsed.
+ * This limits the work for a file that none of the settings can read.
  */
 const MAX_PARSE_ATTEMPTS = 20;
 
@@ -78,8 +79,9 @@ async function listTableSettings(
 }
 
 /**
- * Returns true if a file was rejected as a table, so that another building's settings may be able to read it. CAMT and
- * MT940 files are read in the same way for every building, and their errors have the code BANK_FILE_INVALID.
+ * Returns true if a CSV or Excel bank statement could not be parsed, so that it is worth trying another building's
+ * import settings. Errors in the bank formats CAMT and MT940 (code BANK_FILE_INVALID) don't count, because no setting
+ * affects how these are read.
  */
 const isTableError = (error: unknown): boolean =>
   error instanceof AppError &&

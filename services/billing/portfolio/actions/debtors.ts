@@ -41,8 +41,9 @@ export const listAllDebtors = implement(
   async ({ params, actor, store: { db }, call }) => {
     const { date, overdue, limit = 50 } = params;
     const buildingIds = await loadManagedBuildingIds(db, actor, params.buildingIds);
-    // Check for an invoice run in progress before reading the debts. In the opposite order, the last debts of a run
-    // that ends between the two reads would be missed.
+    // The check for a batch of invoices that is still being issued comes before reading the debts. In the opposite
+    // order, the batch could finish between the two reads, and the response would show incomplete debts with
+    // `isIssuing: false`.
     const issuingRun = await runs(db).findOne({
       buildingId: { $in: buildingIds },
       status: "issuing",

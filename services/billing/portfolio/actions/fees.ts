@@ -26,19 +26,22 @@ async function addPreview(call: Call, fee: Fee): Promise<Fee> {
   const { planId: id, period, run } = fee;
   try {
     const {
-      missing,
-      outdated,
+      missing: missingCharges,
+      outdated: outdatedDraftCount,
       total: owedTotal,
-      open,
+      open: unitsWithoutPayer,
     } = await call("billing.previewPlan", { id, period });
-    const invoices = missing.length + (run?.drafts ?? 0) - outdated;
+    const invoiceCount = missingCharges.length + (run?.drafts ?? 0) - outdatedDraftCount;
     // If some drafts are outdated, they will be replaced, so the total is derived from what is owed instead of from the
     // drafts.
     const total =
-      outdated > 0
+      outdatedDraftCount > 0
         ? Math.max(0, owedTotal - (run?.issuedTotal ?? 0))
-        : missing.reduce((sum, { amount }) => sum + amount, run?.draftTotal ?? 0);
-    return { ...fee, preview: { invoices, total, open } };
+        : missingCharges.reduce((sum, { amount }) => sum + amount, run?.draftTotal ?? 0);
+    return {
+      ...fee,
+      preview: { invoices: invoiceCount, total, open: unitsWithoutPayer },
+    };
   } catch (error) {
     const { code, message } = toRefusal(id, error);
     return { ...fee, refusal: { code, message } };

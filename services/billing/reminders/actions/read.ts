@@ -13,7 +13,7 @@ export const listReminders = implement(
     checkManages(actor, id);
     const { db } = store;
     const settings = await loadOrCreateSettings({ db, call, now }, id);
-    const { accounts: debtGroups, bank } = await store.inTransaction((tx) =>
+    const { accounts: debtGroups, bank: bankState } = await store.inTransaction((tx) =>
       loadArrears(tx, settings),
     );
     const payerAccounts = await accounts(db)
@@ -21,20 +21,26 @@ export const listReminders = implement(
       .toArray();
     const byId = new Map(payerAccounts.map((account) => [account._id, account]));
     const emails = await loadEmails({ db, call }, id, payerAccounts);
-    const planSteps = createPlanner(settings.reminderDays, settings.house.timeZone, bank);
+    const planReminders = createPlanner(
+      settings.reminderDays,
+      settings.house.timeZone,
+      bankState,
+    );
     const items = debtGroups.flatMap((debts) => {
       const [{ accountId, currency }] = debts;
       const account = byId.get(accountId);
       if (!account) return [];
-      const steps = planSteps(debts);
-      const nextStep = steps.find(({ at, wait }) => at <= now && !wait) ?? steps[0];
-      // While the next reminder is not due yet, ignore the day of the previous reminder. A bank statement for the days
-      // after it should be reported as missing only when it delays a reminder.
+      const steps = planReminders(debts);
+      const nextStep =
+        steps.find(({ at, wait: waitReason }) => at <= now && !waitReason) ?? steps[0];
+      // A reminder waits for bank statements that are newer than the previous reminder (`remindedOn`). If the next
+      // reminder is not due yet, that day is ignored, so that no missing statement is reported before it causes a
+      // delay.
       const debt = nextStep && {
         ...nextStep.debt,
         ...(nextStep.at > now && { remindedOn: undefined }),
       };
-      const waitsFor = debt ? findWaitReason(debt, bank) : null;
+      const waitsFor = debt ? findWaitReason(debt, bankState) : null;
       const isReachable = account.payerId !== null || emails.has(accountId);
       return {
         accountId,
@@ -50,7 +56,7 @@ export const listReminders = implement(
         isLetterDue: !isReachable && isLetterDue(account, debts),
       };
     });
-    return { bankBookedUntil: bank?.bookedUntil ?? null, items };
+    return { bankBookedUntil: bankState?.bookedUntil ?? null, items };
   },
 );
 

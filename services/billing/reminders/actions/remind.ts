@@ -19,7 +19,7 @@ import { sendReminders } from "../send.ts";
  */
 export const remindPayer = implement(
   "billing.remindPayer",
-  async ({ params: { id, way }, actor, ifMatch, store, call }) => {
+  async ({ params: { id, way: deliveryMethod }, actor, ifMatch, store, call }) => {
     const { db } = store;
     const storedAccount = await findAccount(db, id, actor);
     const { buildingId } = storedAccount;
@@ -28,15 +28,19 @@ export const remindPayer = implement(
     return store.inTransaction(async (tx) => {
       const account = await findManagedAccount(tx, { id, actor, ifMatch });
       const settings = await findSettings(tx, buildingId);
-      const { accounts: debtGroups, bank } = await loadArrears(tx, settings, id);
-      const isLetter = way === "letter";
+      const { accounts: debtGroups, bank: bankState } = await loadArrears(
+        tx,
+        settings,
+        id,
+      );
+      const isLetter = deliveryMethod === "letter";
       const isReachable = account.payerId !== null || emails.has(id);
-      // If a scheduled reminder could not reach the payer, this letter is only its printout, so no further reminder is
-      // recorded.
-      const isPlanned =
+      // A scheduled reminder can't reach a payer who has no user account or e-mail address. A paper letter to such a
+      // payer only delivers that reminder, so it is not recorded as a further reminder.
+      const isScheduledReminder =
         isLetter && !isReachable && isLetterDue(account, debtGroups.flat());
       const groups = debtGroups.map((accountDebts) =>
-        listRemindableDebts(accountDebts, isPlanned ? bank : null),
+        listRemindableDebts(accountDebts, isScheduledReminder ? bankState : null),
       );
       const debts = groups.flat();
       if (debts.length === 0) throw new NothingToRemindError();
@@ -62,7 +66,7 @@ export const remindPayer = implement(
         })),
         isLetter,
       }));
-      if (!isPlanned) await sendReminders(tx, settings, reminders);
+      if (!isScheduledReminder) await sendReminders(tx, settings, reminders);
       publishCorrection(tx, "payer_reminded", account, { count: debts.length });
       return {
         invoiceIds: debts.flatMap(({ id, invoice }) => (invoice ? id : [])),

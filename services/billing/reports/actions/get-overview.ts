@@ -143,8 +143,8 @@ function sumMonths(
 }
 
 /**
- * Finds the periods of the fee plans that have no issued invoices, or that still have drafts. Unlike the check before a
- * close, it does not compare each unit, because that is too slow for every visit to the overview.
+ * Finds the periods of the fee plans that have no issued invoices, or that still have drafts. It doesn't check whether
+ * every single unit was invoiced, because that is too slow to do on each visit to the overview page.
  */
 async function findUnchargedPeriods(
   db: Db,

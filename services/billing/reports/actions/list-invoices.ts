@@ -11,8 +11,9 @@ import { accounts } from "../../payers/repository.ts";
 const nameCollator = new Intl.Collator("en", { numeric: true });
 
 /**
- * Builds the filter for a unit's invoices. An invoice without a unit counts for the first of its payer's units by name,
- * as it does in the units' balances.
+ * Builds the filter for a unit's invoices. An invoice that names no unit, such as a reminder fee, is assigned to its
+ * payer's unit. If the payer has several units, it is assigned to the alphabetically first one, as in the units'
+ * balances.
  */
 async function buildUnitFilter(
   db: Db,
