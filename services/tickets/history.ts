@@ -125,14 +125,14 @@ const collectIds = (
 const isSystem = (actorId: string | null): boolean =>
   actorId?.startsWith("system:") ?? false;
 
-/** Returns the ids of the people, units and teams (`own`) whose names are needed to show these history entries. */
+/** Returns the ids of the people, units and teams (`localObjects`) whose names are needed to show these history entries. */
 export const collectNameIds = (docs: readonly HistoryDoc[]) => ({
   people: [
     ...docs.map(({ actorId }) => (isSystem(actorId) ? null : actorId)),
     ...collectIds(docs, isPersonField).filter((id) => id !== DELETED_USER),
   ],
   units: collectIds(docs, (field) => field === "unitId"),
-  own: collectIds(docs, (field) => field === "teamId"),
+  localObjects: collectIds(docs, (field) => field === "teamId"),
 });
 
 export function viewHistoryEntry(

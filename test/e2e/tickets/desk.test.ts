@@ -262,6 +262,21 @@ describe("teams", () => {
     expect(await titles(`teamId=${team.id}&assigneeId=${caretaker.id}`)).toHaveLength(1);
   });
 
+  it("a ticket's history shows the name of the team that it got from a merged duplicate", async () => {
+    const [main, duplicate] = [await report(), await report({ category: "noise" })];
+    const asManager = rest.as(manager);
+    await rest.ok(
+      200,
+      asManager.post(`/tickets/${main.id}/merge`, { duplicateIds: [duplicate.id] }),
+    );
+    const { body } = await asManager.get(`/tickets/${main.id}/history`);
+    expect(body.items.flatMap(({ changes }) => changes)).toContainEqual({
+      field: "team",
+      from: null,
+      to: "House",
+    });
+  });
+
   it("rejects a member who is not staff of the building, and a category that another team has", async () => {
     const path = `/buildings/${buildingId}/teams`;
     expect(
