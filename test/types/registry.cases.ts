@@ -81,8 +81,8 @@ export function foreignStore({ store }: ActionContext<"probe.make">): Promise<st
 export const completeDomain = domain(probe, { actions: { make: makeAction } });
 // @ts-expect-error TS2741 an action is missing
 export const missingAction = domain(probe, { actions: {} });
-// @ts-expect-error TS2561 an action that the contract does not have
 export const extraAction = domain(probe, {
+  // @ts-expect-error TS2561 an action that the contract does not have
   actions: { make: makeAction, unmake: makeAction },
 });
 

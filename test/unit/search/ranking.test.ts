@@ -16,7 +16,7 @@ import {
 import { buildSnippet } from "../../../services/search/snippet.ts";
 
 describe("ranking", () => {
-  const queryWord = (word: string) => ({ word, also: [] });
+  const queryWord = (word: string) => ({ word, variants: [] });
   const at = new Date("2030-01-01");
   const doc = (title: string, body: string, when = at) => {
     const titleWords = extractWords(title);

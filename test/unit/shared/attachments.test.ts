@@ -51,7 +51,7 @@ describe("signed file links", () => {
   it("a link is valid for 15 minutes, and only for its own file", () => {
     const token = createFileToken("secret", id, true, now);
     expect(token).toMatch(/^[\w.-]{80,120}$/);
-    expect(readFileToken("secret", token, later(15))).toEqual({ id, small: true });
+    expect(readFileToken("secret", token, later(15))).toEqual({ id, thumbnail: true });
     expect(codeOf(() => readFileToken("secret", token, later(16)))).toBe(
       "FILE_LINK_INVALID",
     );
