@@ -4,7 +4,12 @@
  */
 import { closeSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FILES, ROW_BYTES, SCALE_BYTES, WIDTH } from "../../services/ai/encoder/files.ts";
+import {
+  FILES,
+  ROW_BYTES,
+  SCALE_BYTES,
+  VECTOR_DIMENSIONS,
+} from "../../services/ai/encoder/files.ts";
 import { Graph } from "./onnx.ts";
 import { Safetensors } from "./safetensors.ts";
 
@@ -92,8 +97,11 @@ class Bert extends Graph {
     const segment = this.#weights.read("embeddings.token_type_embeddings.weight");
     const embeddings = this.#weights
       .read("embeddings.position_embeddings.weight")
-      .map((value, index) => value + (segment[index % WIDTH] as number));
-    const table = this.constant(embeddings, [embeddings.length / WIDTH, WIDTH]);
+      .map((value, index) => value + (segment[index % VECTOR_DIMENSIONS] as number));
+    const table = this.constant(embeddings, [
+      embeddings.length / VECTOR_DIMENSIONS,
+      VECTOR_DIMENSIONS,
+    ]);
     return this.apply("Slice", [
       table,
       this.integers(0, 0),
@@ -115,7 +123,7 @@ class Bert extends Graph {
   }
 
   #attend(input: string, name: string): string {
-    const headSize = WIDTH / HEADS;
+    const headSize = VECTOR_DIMENSIONS / HEADS;
     const project = (part: string, perm = [1, 0, 2]): string => {
       const projection = this.#dense(input, `${name}.${part}`);
       const heads = this.apply("Reshape", [
@@ -129,7 +137,7 @@ class Bert extends Graph {
     const attentionWeights = this.apply("Softmax", [this.apply("Mul", [scores, scale])]);
     const heads = this.apply("MatMul", [attentionWeights, project("value")]);
     const tokens = this.apply("Transpose", [heads], { perm: [1, 0, 2] });
-    return this.apply("Reshape", [tokens, this.integers(-1, WIDTH)]);
+    return this.apply("Reshape", [tokens, this.integers(-1, VECTOR_DIMENSIONS)]);
   }
 
   #dense(input: string, name: string): string {

@@ -11,16 +11,16 @@ import {
 import { isErased } from "#backbone/support";
 import { AiUnavailableError } from "./errors.ts";
 import { Refusal } from "./http/parameters.ts";
-import { type Judgement, storeJudgements } from "./judgements.ts";
+import { type AnalysisOutcome, storeOutcomes } from "./judgements.ts";
 import { moderate } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import { triage } from "./local/triage.ts";
 import {
-  type Analysis,
   buildInput,
   hashInput,
   type ModeratedSubject,
   type Provenance,
+  type TextToAnalyse,
 } from "./model.ts";
 import type { AiProvider, MaskingSource } from "./provider.ts";
 import type { Subject } from "./subject.ts";
@@ -31,9 +31,10 @@ export const ANALYSE = "analyse";
 const BACKOFF_MS = [1_000, 5_000, 30_000, 120_000];
 
 /**
- * Returns the delay before a failed job is retried, or null if the job has failed permanently.
- * While the provider is unavailable, retries don't count as attempts. After a day they do, because the text itself may
- * cause the failure. An unusable response is retried, but a request that the provider has rejected is not.
+ * Returns the delay before a failed job is retried, or null if the job has failed permanently. A request that the AI
+ * provider has rejected is never retried.
+ * While the provider is unavailable, a retry is `free`: it doesn't count towards the limit of attempts. After a day of
+ * unavailability the retries count again, because the text itself may cause the failure.
  */
 export const retryAfter = (
   failures: number,
@@ -61,15 +62,15 @@ const isSummarisable = (subject: ModeratedSubject): subject is Subject =>
  * The job that sends a text to the AI provider. If the author's account has been deleted, their name is unknown and
  * can't be masked in the text, so the built-in rules analyse the text instead.
  */
-export const analyse: JobKind<"ai", Analysis, Judgement> = {
+export const analyse: JobKind<"ai", TextToAnalyse, AnalysisOutcome> = {
   kind: ANALYSE,
   endTogether: (finishedJobs) =>
-    storeJudgements(finishedJobs.map(({ tx, end }) => ({ ...end, tx }))),
+    storeOutcomes(finishedJobs.map(({ tx, end }) => ({ ...end, tx }))),
   async run({ data }, { store, call, deps }) {
     const { authorId } = data;
     if (authorId === null || (await isErased(store.db, authorId)))
-      return judge(localProvider, data);
-    return judgeWithMasking(
+      return analyseText(localProvider, data);
+    return analyseWithMasking(
       deps.provider,
       data,
       () => createNameLoader(call)([authorId]),
@@ -92,11 +93,11 @@ export const analyse: JobKind<"ai", Analysis, Judgement> = {
  * Moderates a text with the given provider. A ticket is also triaged, and a ticket or post is also summarised.
  * @param masking the personal data to mask before the text is sent to an external provider
  */
-export async function judge(
+export async function analyseText(
   ai: AiProvider,
-  data: Analysis,
+  data: TextToAnalyse,
   masking: MaskingSource = { names: async () => [] },
-): Promise<Judgement> {
+): Promise<AnalysisOutcome> {
   const { subject, text } = data;
   const input = buildInput(data);
   const [moderation, triageResult, summary] = await Promise.all([
@@ -119,21 +120,21 @@ class AuthorGoneError extends Error {}
  * account, the name can't be loaded although it may be in the text. The text is then not sent, and the built-in rules
  * analyse it instead.
  */
-export async function judgeWithMasking(
+export async function analyseWithMasking(
   ai: AiProvider,
-  data: Analysis,
+  data: TextToAnalyse,
   loadAuthorNames: LoadNames,
   loadBuilding?: MaskingSource["loadBuilding"],
-): Promise<Judgement> {
+): Promise<AnalysisOutcome> {
   const names: LoadNames = async () => {
     const authorNames = await loadAuthorNames();
     if (authorNames.length === 0) throw new AuthorGoneError();
     return authorNames;
   };
   try {
-    return await judge(ai, data, { names, ...(loadBuilding && { loadBuilding }) });
+    return await analyseText(ai, data, { names, ...(loadBuilding && { loadBuilding }) });
   } catch (error) {
-    if (error instanceof AuthorGoneError) return judge(localProvider, data);
+    if (error instanceof AuthorGoneError) return analyseText(localProvider, data);
     throw error;
   }
 }

@@ -49,13 +49,18 @@ export async function answerQuestion(
   question: string,
 ): Promise<AnswerOutcome> {
   const firstSearch = await searchPassages(context, question);
-  const { ai, patience: deadline } = context;
+  const { ai, patience: rephraseDeadline } = context;
   const outcome = await answerWithFallback(context, firstSearch, [firstSearch]);
-  if (outcome.answer || outcome.provider !== ai || !ai.rephrase || deadline.aborted)
+  if (
+    outcome.answer ||
+    outcome.provider !== ai ||
+    !ai.rephrase ||
+    rephraseDeadline.aborted
+  )
     return outcome;
   const secondOutcome = await Promise.race([
     retryRephrased(context, firstSearch),
-    once(deadline, "abort").then(() => null),
+    once(rephraseDeadline, "abort").then(() => null),
   ]);
   return secondOutcome ?? outcome;
 }
@@ -81,20 +86,21 @@ async function retryRephrased(
   context: AnswerContext,
   firstSearch: SearchedQuestion,
 ): Promise<AnswerOutcome | null> {
-  const { ai, known: buildMasking, patience: deadline } = context;
+  const { ai, known: buildMasking, patience: rephraseDeadline } = context;
   const queries = await ai
     .rephrase?.(firstSearch.question, buildMasking([]))
     .catch((error: unknown) => {
       logProviderFailure(context, error);
       return [];
     });
-  if (deadline.aborted) return null;
+  if (rephraseDeadline.aborted) return null;
   const searches = await Promise.all(
     (queries ?? []).map((query) => searchPassages(context, query)),
   );
   const passages = interleavePassages(searches);
   const seenIds = new Set(firstSearch.passages.map(({ id }) => id));
-  if (deadline.aborted || passages.every(({ id }) => seenIds.has(id))) return null;
+  if (rephraseDeadline.aborted || passages.every(({ id }) => seenIds.has(id)))
+    return null;
   return answerWithFallback(context, { ...firstSearch, passages }, searches);
 }
 

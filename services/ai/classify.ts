@@ -1,14 +1,14 @@
 /** The background jobs in which the local language model checks a text for abuse and for dangers, such as a gas leak. */
 import { type JobKind, type PoolOptions, type Retry, untilDone } from "#backbone";
-import { judge } from "./analyse.ts";
+import { analyseText } from "./analyse.ts";
 import { embedChunks } from "./encoder/chunks.ts";
 import { findDanger, scoreAbuse } from "./encoder/classifiers.ts";
 import type { Embed } from "./encoder/embedding.ts";
-import { type Judgement, storeJudgements, toInterimJudgements } from "./judgements.ts";
+import { type AnalysisOutcome, storeOutcomes, toInterimOutcomes } from "./judgements.ts";
 import { toVerdict } from "./local/moderation.ts";
 import { localProvider, RULES_WITH_MODEL } from "./local/provider.ts";
 import { withDanger } from "./local/triage.ts";
-import { type Analysis, buildInput } from "./model.ts";
+import { buildInput, type TextToAnalyse } from "./model.ts";
 import { publishDanger } from "./repository.ts";
 import { loadThread } from "./threads.ts";
 
@@ -16,13 +16,13 @@ export const CLASSIFY = "classify";
 export const CLASSIFY_COMMENT = "classify-comment";
 
 /**
- * The job lanes (separate queues) of the language model. Tickets have their own lane, so that neither a hanging AI
- * provider nor a flood of posts delays the search for dangers.
+ * The names of the two job queues (lanes) for the local language model. Tickets have their own queue, so that neither a
+ * hanging AI provider nor a flood of posts delays the check of a ticket for dangers.
  */
-export const LANES = { tickets: "model-tickets", others: "model-others" } as const;
+export const MODEL_QUEUES = { tickets: "model-tickets", others: "model-others" } as const;
 export const MODEL_POOL: PoolOptions = {
   concurrency: 2,
-  lanes: { [LANES.tickets]: 4, [LANES.others]: 1 },
+  lanes: { [MODEL_QUEUES.tickets]: 4, [MODEL_QUEUES.others]: 1 },
 };
 
 /**
@@ -38,8 +38,8 @@ const limitedRetries = {
 
 async function addModelFindings(
   embed: Embed,
-  { data, learned: output, by: provenance }: Judgement,
-): Promise<Judgement> {
+  { data, learned: output, by: provenance }: AnalysisOutcome,
+): Promise<AnalysisOutcome> {
   const input = buildInput(data);
   const chunks = await embedChunks(embed, input);
   const moderation = toVerdict({
@@ -56,16 +56,16 @@ async function addModelFindings(
   };
 }
 
-export const classify: JobKind<"ai", Analysis> = {
+export const classify: JobKind<"ai", TextToAnalyse> = {
   kind: CLASSIFY,
   async run({ data }, { deps: { encoder, provider } }) {
-    const rulesJudgement = await judge(localProvider, data);
-    const judgement =
-      (await encoder.use((embed) => addModelFindings(embed, rulesJudgement))) ??
-      rulesJudgement;
-    const judgementsToStore =
-      provider === localProvider ? [judgement] : toInterimJudgements(judgement);
-    return (tx) => storeJudgements(judgementsToStore.map((entry) => ({ ...entry, tx })));
+    const rulesOutcome = await analyseText(localProvider, data);
+    const outcome =
+      (await encoder.use((embed) => addModelFindings(embed, rulesOutcome))) ??
+      rulesOutcome;
+    const outcomesToStore =
+      provider === localProvider ? [outcome] : toInterimOutcomes(outcome);
+    return (tx) => storeOutcomes(outcomesToStore.map((entry) => ({ ...entry, tx })));
   },
   ...limitedRetries,
 };

@@ -56,8 +56,8 @@ const TriageSchema = Type.Object({
   }),
 });
 /**
- * A ticket's suggested category and priority, as the API returns them. The field `sure` follows the fields that older
- * clients know, so that their order stays the same.
+ * A ticket's suggested category and priority, as the API returns them. The field `sure` is placed after the fields of
+ * earlier releases, so that the order of those fields in the JSON stays the same.
  */
 const TriageViewSchema = Type.Object({
   ...TriageSchema.properties,

@@ -8,8 +8,8 @@ export interface AiDeps {
   provider: AiProvider;
   encoder: Encoder;
   /**
-   * How long the answer to a user's question may take before the second attempt, with a rephrased question, is
-   * abandoned. It is 80 % of the request timeout.
+   * The time limit for the second attempt to answer a user's question, which uses a rephrased question. It is measured
+   * from the start of the request, and is 80 % of the request timeout.
    */
   rephraseDeadlineMs: number;
 }

@@ -8,58 +8,57 @@ import { findErasedIds } from "#backbone/support";
 import { combineScores, isAdvisory } from "./local/moderation.ts";
 import { localProvider } from "./local/provider.ts";
 import {
-  type Analysis,
   buildRevisionKey,
   type Findings,
   type Provenance,
   type ResultDoc,
   resultDoc,
   type Task,
+  type TextToAnalyse,
 } from "./model.ts";
 import type { Moderation, Summary, Triage } from "./provider.ts";
 import { insertOnce, publishDanger, publishSummary, results } from "./repository.ts";
 
 /**
- * The outcome of analysing one text: the text (`data`), the findings (`learned`), and the provider and model that
- * produced them (`by`).
+ * The outcome of analysing one text: the text itself, the results (moderation, triage and summary), and the provider
+ * and model that produced these results.
  */
-export interface Judgement {
-  data: Analysis;
+export interface AnalysisOutcome {
+  data: TextToAnalyse;
   learned: { moderation: Moderation; triage: Triage | null; summary: Summary | null };
   by: Provenance;
 }
-type JudgementWithTx = Judgement & { tx: Tx<"ai"> };
+type OutcomeWithTx = AnalysisOutcome & { tx: Tx<"ai"> };
 
 /**
- * Returns the part of a judgement that must be stored now, while a slower analysis of the same text is still running.
- * If the text is flagged as abusive or urgent, this is the judgement without its summary. Otherwise the list is empty.
+ * Returns the results that must be stored at once, although a slower analysis of the same text is still running. If the
+ * text is flagged as abusive or is urgent, the list holds the outcome without its summary. Otherwise the list is empty.
  */
-export function toInterimJudgements(judgement: Judgement): Judgement[] {
-  const { moderation, triage } = judgement.learned;
+export function toInterimOutcomes(outcome: AnalysisOutcome): AnalysisOutcome[] {
+  const { moderation, triage } = outcome.learned;
   return moderation.flagged || triage?.priority === "urgent"
-    ? [{ ...judgement, learned: { moderation, triage, summary: null } }]
+    ? [{ ...outcome, learned: { moderation, triage, summary: null } }]
     : [];
 }
 
 /**
- * Stores several judgements, and publishes their events. All `tx` objects belong to the same database transaction, so
- * the first is used to insert all results. Each judgement's events are published through its own `tx`.
+ * Stores the outcomes of several analyses, and publishes their events. Each outcome has its own `tx` object, but all of
+ * these belong to one database transaction. So the first `tx` inserts all results, and each outcome's own `tx`
+ * publishes its events.
  */
-export async function storeJudgements(
-  judgements: readonly JudgementWithTx[],
-): Promise<void> {
-  const [firstJudgement] = judgements;
-  if (!firstJudgement) return;
+export async function storeOutcomes(outcomes: readonly OutcomeWithTx[]): Promise<void> {
+  const [firstOutcome] = outcomes;
+  if (!firstOutcome) return;
   const erasedUserIds = await findErasedIds(
-    firstJudgement.tx,
-    judgements.flatMap(({ data }) => data.authorId ?? []),
+    firstOutcome.tx,
+    outcomes.flatMap(({ data }) => data.authorId ?? []),
   );
-  const entries = judgements.flatMap((judgement) =>
-    toDocs(judgement, erasedUserIds).map((doc) => ({ doc, tx: judgement.tx })),
+  const entries = outcomes.flatMap((outcome) =>
+    toDocs(outcome, erasedUserIds).map((doc) => ({ doc, tx: outcome.tx })),
   );
   const insertedDocs = new Set(
     await insertOnce(
-      firstJudgement.tx,
+      firstOutcome.tx,
       entries.map(({ doc }) => doc),
     ),
   );
@@ -69,11 +68,11 @@ export async function storeJudgements(
       publishSummary(tx, doc);
     } else if (doc.task !== "summary") await mergeIntoStored(tx, doc);
   }
-  for (const judgement of judgements) reportDanger(judgement);
+  for (const outcome of outcomes) reportDanger(outcome);
 }
 
 function toDocs(
-  { data: analysis, learned: output, by: provenance, tx }: JudgementWithTx,
+  { data: analysis, learned: output, by: provenance, tx }: OutcomeWithTx,
   erasedUserIds: ReadonlySet<string>,
 ): ResultDoc[] {
   const hasNoAuthor = analysis.authorId === null || erasedUserIds.has(analysis.authorId);
@@ -138,7 +137,7 @@ function reportDanger({
   data,
   learned: output,
   by: { provider, model },
-}: JudgementWithTx): void {
+}: OutcomeWithTx): void {
   const { subject, writtenAt } = data;
   const danger = output.triage?.danger;
   if (danger && writtenAt)

@@ -16,11 +16,11 @@ export interface ModeratedSubject {
  * Returns whether a text can be summarised or be the source of a summary. This holds for all texts except the
  * marketplace's listings and reviews.
  */
-export const isSubject = (subject: ModeratedSubject): subject is Subject =>
+export const canBeSummarySource = (subject: ModeratedSubject): subject is Subject =>
   subject.type !== "listing" && subject.type !== "review";
 
 /** A text to analyse. Its building and author determine who may see the results. */
-export interface Analysis {
+export interface TextToAnalyse {
   subject: ModeratedSubject;
   revision: number;
   buildingId: string;
@@ -62,16 +62,19 @@ export interface ResultDoc {
 export const buildRevisionKey = ({
   subject,
   revision,
-}: Pick<Analysis, "subject" | "revision">): string =>
+}: Pick<TextToAnalyse, "subject" | "revision">): string =>
   `${subject.type}/${subject.id}/${revision}`;
 
-export const buildInput = ({ title, text }: Pick<Analysis, "title" | "text">): string =>
+export const buildInput = ({
+  title,
+  text,
+}: Pick<TextToAnalyse, "title" | "text">): string =>
   title === "" ? text : `${title}\n\n${text}`;
 export const hashInput = (input: string): string =>
   createHash("sha256").update(input).digest("hex");
 
 export const buildResultId = (
-  target: Pick<Analysis, "subject" | "revision">,
+  target: Pick<TextToAnalyse, "subject" | "revision">,
   task: Task,
   threadHash = "",
 ): string =>

@@ -3,12 +3,12 @@ import type { Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
 import { declareCollection } from "#shared/mongo/collection";
 import {
-  type Analysis,
   buildInput,
   buildRevisionKey,
+  canBeSummarySource,
   hashInput,
-  isSubject,
   type ResultDoc,
+  type TextToAnalyse,
 } from "./model.ts";
 import type { Subject } from "./subject.ts";
 
@@ -37,9 +37,9 @@ export async function ensureIndexes(db: Db): Promise<void> {
  * Returns whether the latest moderation result for this subject was made for exactly this title and text. An edit that
  * changes neither then needs no new analysis.
  */
-export async function isJudged(
+export async function isAlreadyAnalysed(
   { collection }: Tx<"ai">,
-  data: Analysis,
+  data: TextToAnalyse,
 ): Promise<boolean> {
   const filter = {
     "subject.type": data.subject.type,
@@ -62,7 +62,7 @@ export function publishSummary(
   tx: Tx<"ai">,
   { subject, revision, summary, sources, provider, model }: ResultDoc,
 ): void {
-  if (summary === null || !isSubject(subject)) return;
+  if (summary === null || !canBeSummarySource(subject)) return;
   const aggregate = { aggregateId: buildRevisionKey({ subject, revision }) };
   tx.publish(
     "ai.summary_ready",

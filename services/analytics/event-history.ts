@@ -54,7 +54,7 @@ export function buildEventHistory(
   };
 }
 
-interface OwnedRow {
+interface ServiceOutboxRow {
   service: string;
   row: TracedRow;
 }
@@ -68,7 +68,7 @@ const isReplay = ({ target }: TracedRow): boolean => target !== undefined;
 function findOriginal(
   traces: readonly EventTrace[],
   eventId: string,
-): OwnedRow | undefined {
+): ServiceOutboxRow | undefined {
   return traces
     .flatMap(({ service, outbox }) => outbox.map((row) => ({ service, row })))
     .find(({ row }) => !isReplay(row) && row.eventId === eventId);
@@ -123,7 +123,7 @@ function parsePayload(logEntry: EventDoc | null, row: TracedRow | undefined): un
 
 function describeCommit(
   logEntry: EventDoc | null,
-  original: OwnedRow | undefined,
+  original: ServiceOutboxRow | undefined,
 ): EventHistory["committed"] {
   if (original)
     return { service: original.service, at: toIso(original.row.timestamp) ?? "" };

@@ -15,8 +15,9 @@ const EVENT_TYPES: readonly EventName[] = [
 ];
 
 /**
- * Links logged ticket titles to their reporters, so that deleting an account erases them. During an upgrade, a node of
- * 1.6.0 logs these events without the link, because it does not know that they hold personal data.
+ * A migration that sets `personId` to the ticket's reporter on logged events that contain a ticket's title, so that
+ * deleting the reporter's account erases the title. During an upgrade, a node of release 1.6.0 logs these events
+ * without `personId`, because it does not know that they hold personal data.
  */
 export const upgradeTicketTitles: Migration = async (db, logger) => {
   async function linkToReporters(batch: readonly EventDoc[]): Promise<void> {
@@ -24,15 +25,16 @@ export const upgradeTicketTitles: Migration = async (db, logger) => {
       const fields = JSON.parse(payload) as { reporterId: string };
       await events(db).updateOne({ _id }, { $set: { personId: fields.reporterId } });
       if (!(await isErased(db, fields.reporterId))) continue;
-      const erased = JSON.stringify({ ...fields, title: "" });
-      await events(db).updateOne({ _id }, { $set: { payload: erased } });
+      const erasedPayload = JSON.stringify({ ...fields, title: "" });
+      await events(db).updateOne({ _id }, { $set: { payload: erasedPayload } });
     }
   }
-  const unlinked = events(db).find({
+  const unlinkedEvents = events(db).find({
     eventType: { $in: EVENT_TYPES },
     personId: null,
-    // An event has a title only if it also has a reporter.
+    // Selects the events whose payload has a title. Every such payload also has the `reporterId` that the migration
+    // needs.
     payload: /"title":/,
   });
-  await upgradeDocuments(unlinked, linkToReporters, logger);
+  await upgradeDocuments(unlinkedEvents, linkToReporters, logger);
 };

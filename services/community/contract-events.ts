@@ -75,8 +75,8 @@ const statusChangeFields = {
   version,
 };
 /**
- * Says which fields of stored post events are blanked when the author deletes their account. The post itself stays
- * readable in the building.
+ * Declares which fields of the stored copies of a post's events are blanked when the author deletes their account. Only
+ * the events are affected: the post itself stays readable in the building.
  */
 const postErasure = {
   personal: { of: "authorId" as const, blank: { title: "", body: "", mentions: [] } },

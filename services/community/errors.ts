@@ -107,9 +107,9 @@ export const NotAuthorError = forbidden(
 );
 export const IllegalContentStepError = conflict(
   "ILLEGAL_CONTENT_STEP",
-  (from: string, to: string, _legal: readonly string[]) =>
+  (from: string, to: string, _allowedStatuses: readonly string[]) =>
     `This is ${from} and can't become ${to}.`,
-  (_from, _to, legal) => ({ legal: [...legal] }),
+  (_from, _to, allowedStatuses) => ({ legal: [...allowedStatuses] }),
 );
 export const OwnContentError = conflict(
   "OWN_CONTENT",

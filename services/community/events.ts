@@ -11,7 +11,7 @@ import type {
 } from "./model.ts";
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
 import { computeUndoDeadline } from "./notices/notices.ts";
-import { type Directory, viewAuthor } from "./people/people.ts";
+import { type PeopleById, viewAuthor } from "./people/people.ts";
 import type { SilenceDoc } from "./writing-limits/limit-rules.ts";
 
 type CommunityTx = Tx<"community">;
@@ -72,7 +72,7 @@ export function publishComment(
   comment: CommentDoc,
   post: PostDoc,
   authorId: string,
-  people: Directory,
+  people: PeopleById,
 ): void {
   const {
     _id: commentId,

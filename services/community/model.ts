@@ -158,8 +158,8 @@ const isAuthor = (doc: ContentDoc, actor: Actor): boolean =>
   doc.authorId === actor.userId;
 
 /**
- * Returns whether the actor may read the text, judging by its status. A hidden text can be read only by its author and
- * the building's managers, and a removed text by nobody.
+ * Returns whether the text's status allows the actor to read it. A hidden text can be read only by its author and the
+ * building's managers, and a removed text by nobody.
  */
 export const mayRead = (doc: ContentDoc, actor: Actor): boolean =>
   doc.status === "visible" ||
@@ -182,15 +182,15 @@ export function editContent<D extends ContentDoc>(
 }
 
 /**
- * Returns the post with an AI summary. The post's `version` increases, but `revision` doesn't, because the text is
- * unchanged.
+ * Returns a copy of the post with the AI summary set. The document's `version` increases. The text's version,
+ * `revision`, stays the same, because the text is unchanged.
  */
 export const withSummary = (post: PostDoc, summary: Summary, now: Date): PostDoc =>
   revise(post, now, { summary });
 
 /**
- * Returns the content with the status `removed`. A post or comment can be removed by its author or a manager, and a
- * private message only by its sender.
+ * Returns a copy of the post, comment or message with the status `removed`. A post or comment can be removed by its
+ * author or a manager, and a private message only by its sender.
  * @throws NotAuthorError, ContentRemovedError
  */
 export function markRemoved<D extends ContentDoc>(
@@ -208,7 +208,7 @@ export function markRemoved<D extends ContentDoc>(
 }
 
 /**
- * Returns the content with a new status.
+ * Returns a copy of the post, comment or message with the new status.
  * @throws IllegalContentStepError if the state machine doesn't allow this change of status
  */
 export function withStatus<D extends ContentDoc>(
@@ -216,8 +216,8 @@ export function withStatus<D extends ContentDoc>(
   newStatus: ContentStatus,
   now: Date,
 ): D {
-  const legalStatuses = contentStates.steps[doc.status];
-  if (!legalStatuses.includes(newStatus))
-    throw new IllegalContentStepError(doc.status, newStatus, legalStatuses);
+  const allowedStatuses = contentStates.steps[doc.status];
+  if (!allowedStatuses.includes(newStatus))
+    throw new IllegalContentStepError(doc.status, newStatus, allowedStatuses);
   return revise({ ...doc, status: newStatus }, now);
 }

@@ -19,7 +19,7 @@ import type {
   RevisionDoc,
 } from "./model.ts";
 import type { CaseDoc, FlagDoc } from "./moderation/moderation.ts";
-import { type Directory, newPerson, type PersonDoc } from "./people/people.ts";
+import { newPerson, type PeopleById, type PersonDoc } from "./people/people.ts";
 import type { Viewer } from "./texts/audience.ts";
 import type { SilenceDoc, WritingLogDoc } from "./writing-limits/limit-rules.ts";
 
@@ -40,14 +40,14 @@ export const flags = declareCollection<FlagDoc>("flags");
 export const cases = declareCollection<CaseDoc>("cases");
 export const silences = declareCollection<SilenceDoc>("silences");
 export const files = declareCollection<FileDoc>(FILES);
-export const reads = declareCollection<ReadDoc>("reads");
+export const readReceipts = declareCollection<ReadReceiptDoc>("reads");
 export const conversations = declareCollection<ConversationDoc>(CONVERSATIONS);
 export const blocks = declareCollection<BlockDoc>("blocks");
 /** What each user has written in the last 24 hours, which is needed to enforce the writing limits. */
 export const writingLogs = declareCollection<WritingLogDoc>("voices");
 
 /** Records that a user has read a post, and when they first did. */
-export interface ReadDoc {
+export interface ReadReceiptDoc {
   /** The id has the form `{postId}/{userId}`. */
   _id: string;
   postId: string;
@@ -86,10 +86,10 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { "subject.id": 1 } },
       { key: { contentId: 1 }, sparse: true },
     ]),
-    // This also creates the collection at startup, because creating it in a transaction would block the other
-    // transactions.
+    // Creating this index also creates the collection at startup. Otherwise the first transaction that writes to the
+    // collection would create it, and would block other transactions meanwhile.
     makeIndexes(writingLogs(db), [{ key: { lastAt: 1 }, expireAfterSeconds: 86_400 }]),
-    reads(db).createIndexes([{ key: { postId: 1 } }, { key: { userId: 1 } }]),
+    readReceipts(db).createIndexes([{ key: { postId: 1 } }, { key: { userId: 1 } }]),
     comments(db).createIndexes([
       { key: { postId: 1, _id: -1 } },
       { key: { postId: 1, status: 1 } },
@@ -169,10 +169,10 @@ export const loadContent = <T extends ContentType>(
  * Loads the stored records (name, roles and residencies) of the given users, as a map by user id. Null and unknown ids
  * are skipped.
  */
-export async function loadDirectory(
+export async function loadPeopleById(
   db: Db,
   ids: readonly (string | null)[],
-): Promise<Directory> {
+): Promise<PeopleById> {
   const uniqueIds = [...new Set(ids.flatMap((id) => id ?? []))];
   if (uniqueIds.length === 0) return new Map();
   const personDocs = await people(db)

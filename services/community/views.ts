@@ -4,12 +4,12 @@ import { viewResource } from "#shared/fields";
 import { viewOf } from "#shared/view";
 import type { CommentDoc, ContentDoc, MessageDoc, PostDoc } from "./model.ts";
 import { computeUndoDeadline } from "./notices/notices.ts";
-import { type Directory, viewAuthor } from "./people/people.ts";
+import { type PeopleById, viewAuthor } from "./people/people.ts";
 import { type PostSchema, RevisionSchema } from "./schemas.ts";
 
 export type PostView = Static<typeof PostSchema>;
 
-const viewText = (doc: ContentDoc, people: Directory) => ({
+const viewText = (doc: ContentDoc, people: PeopleById) => ({
   ...viewResource(doc),
   buildingId: doc.buildingId,
   ...viewAuthor(doc, people),
@@ -37,7 +37,7 @@ const viewPlaceholder = (doc: ContentDoc) => ({
 
 export function viewPost(
   doc: PostDoc,
-  people: Directory,
+  people: PeopleById,
   isReadable = doc.status !== "removed",
 ): PostView {
   const { kind, audience, public: isPublic, title, summary } = doc;
@@ -76,12 +76,16 @@ export const withoutSummary = (view: PostView): PostView => ({ ...view, summary:
  * Converts a stored comment to a response.
  * @param isReadable false to return a placeholder without the text and the author
  */
-export const viewComment = (doc: CommentDoc, people: Directory, isReadable: boolean) => ({
+export const viewComment = (
+  doc: CommentDoc,
+  people: PeopleById,
+  isReadable: boolean,
+) => ({
   ...(isReadable ? viewText(doc, people) : viewPlaceholder(doc)),
   postId: doc.postId,
 });
 
-export function viewMessage(doc: MessageDoc, people: Directory, isReadable: boolean) {
+export function viewMessage(doc: MessageDoc, people: PeopleById, isReadable: boolean) {
   const { authorId, authorName, ...rest } = isReadable
     ? viewText(doc, people)
     : viewPlaceholder(doc);

@@ -92,8 +92,8 @@ export const events = {
   // Somebody has used "forgot password" with this account's address. The token is secret, so the notifications service
   // fetches it instead of reading it from the event.
   "password_reset.created": event({ resetId: Id, userId: Id }),
-  // A change of the e-mail address was requested. `isFree` is true if no verified account has the new address, and both
-  // addresses then get an e-mail. The event contains no addresses or tokens.
+  // A user has asked to change their e-mail address. `isFree` is true if no verified account uses the new address. In
+  // that case, the old and the new address each get a confirmation e-mail. The event contains no addresses or tokens.
   "email_change.created": event({ changeId: Id, userId: Id, isFree: Type.Boolean() }),
   "user.second_factor_changed": event({
     userId: Id,

@@ -1,7 +1,7 @@
 import type { ServiceBroker } from "moleculer";
 import { SESSION_CHANGED } from "./contract.ts";
 import { buildRelyingParty, type RelyingParty } from "./passkeys/passkeys.ts";
-import { Sealer } from "./second-factor/sealer.ts";
+import { SecretCipher } from "./second-factor/sealer.ts";
 import { ActorCache } from "./sessions/actor-cache.ts";
 import { Keyring } from "./sessions/keys.ts";
 import { Tokens } from "./sessions/tokens.ts";
@@ -12,7 +12,7 @@ export interface IamDeps {
    * Returns the signing keys, and the helpers that sign tokens and encrypt secrets. They are loaded on first use, and
    * then cached.
    */
-  secrets: () => Promise<{ keys: Keyring; tokens: Tokens; sealer: Sealer }>;
+  secrets: () => Promise<{ keys: Keyring; tokens: Tokens; sealer: SecretCipher }>;
   cache: ActorCache;
   /**
    * Tells every node, including this one, to drop a user's cached permissions. Delivery to other nodes is not
@@ -46,7 +46,7 @@ export function createDeps(broker: ServiceBroker): IamDeps {
       backbone.database("iam"),
       backbone.env.JWT_PRIVATE_KEY,
     );
-    const sealer = new Sealer(
+    const sealer = new SecretCipher(
       Buffer.from(backbone.env.SECRETS_KEY || keys.computeHmac("sealing", "")),
     );
     return { keys, tokens: new Tokens(keys, backbone.env), sealer };

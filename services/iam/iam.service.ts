@@ -21,8 +21,8 @@ export default domain(iam, {
   prepare: ensureFirstAdmin,
   deps: createDeps,
   broadcasts: {
-    async [KEYS_CHANGED]({ secrets, cache }) {
-      const { keys } = await secrets();
+    async [KEYS_CHANGED]({ secrets: loadSecrets, cache }) {
+      const { keys } = await loadSecrets();
       await keys.reload();
       // Clears the cached tokens, because the key that signed them may have been revoked.
       cache.clear();

@@ -71,8 +71,8 @@ export interface UserDoc {
 }
 
 /**
- * Returns the fields to update for a new password. They also invalidate all sessions and cancel a pending change of
- * address, because an attacker who knew the old password may have started those.
+ * Returns the fields to update in an account when its password changes. These fields also invalidate all sessions and
+ * cancel a pending change of the e-mail address, because an attacker who knew the old password may have started them.
  */
 export const withPassword = (
   { sessionVersion }: UserDoc,
@@ -206,7 +206,10 @@ const PRIVILEGED_ROLES: readonly Role[] = ["admin", "observer", "manager"];
 /** Returns true if the user has a role for which the settings can require a second factor. */
 export const needsSecondFactor = ({ roles }: Pick<UserDoc, "roles">): boolean =>
   roles.some(({ role }) => PRIVILEGED_ROLES.includes(role));
-/** Returns the user without the privileged roles, unless the account has a confirmed second factor. */
+/**
+ * Returns the user unchanged if the account has a confirmed second factor. Otherwise returns a copy without the roles
+ * admin, observer and manager.
+ */
 export const applySecondFactorRule = (user: UserDoc): UserDoc =>
   user.secondFactor?.confirmedAt
     ? user

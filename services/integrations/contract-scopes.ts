@@ -58,7 +58,7 @@ const formatScope = (area: string | undefined, method: string): string =>
  * Returns the widest scope that permits a request, such as `tickets:read` for `GET /tickets/{id}`.
  * @param path the route's path without the prefix `/api/v1`
  */
-export const scopeOf = (method: string, path: string): string =>
+export const getWidestScope = (method: string, path: string): string =>
   formatScope(path.split("/")[1], method);
 
 interface ScopeParams {
@@ -73,7 +73,12 @@ interface ScopeParams {
  * Returns the scopes that allow an API key to call a route, the narrowest first. The key needs any one of them. An
  * empty list means that no API key may call the route.
  */
-export function scopesFor({ service, action, method, path }: ScopeParams): string[] {
+export function listAcceptedScopes({
+  service,
+  action,
+  method,
+  path,
+}: ScopeParams): string[] {
   const area = AREAS.find((candidate) => candidate === path.split("/")[1]);
   if (!area || PERSONAL_ACTIONS.has(action)) return [];
   const subscopes =

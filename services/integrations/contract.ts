@@ -23,7 +23,7 @@ import {
   WebhookDeliverySchema,
 } from "./schemas.ts";
 
-export { scopeOf, scopesFor } from "./contract-scopes.ts";
+export { getWidestScope, listAcceptedScopes } from "./contract-scopes.ts";
 
 /**
  * The prefix of every API key. It distinguishes an API key from a user's access token, because both are sent as bearer

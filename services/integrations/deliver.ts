@@ -13,14 +13,14 @@ import {
 } from "./model.ts";
 import { findDisableReason } from "./owner-rights.ts";
 import { type PostResult, post } from "./post.ts";
-import { deliveries, disable, endpoints } from "./repository.ts";
+import { deliveries, disableEndpoint, endpoints } from "./repository.ts";
 
 export interface DeliverData {
   deliveryId: string;
 }
 const KIND = "webhook";
 /** Webhook jobs run in their own lane (job queue), so that a slow external server can't delay other jobs. */
-export const LANE = "webhooks";
+export const WEBHOOK_QUEUE = "webhooks";
 const MAX_LOGGED_ATTEMPTS = 20;
 const HTTP_GONE = 410;
 
@@ -28,7 +28,7 @@ export const newDeliveryJob = (deliveryId: string): NewJob<DeliverData> => ({
   kind: KIND,
   key: deliveryId,
   data: { deliveryId },
-  lane: LANE,
+  lane: WEBHOOK_QUEUE,
 });
 
 const isAccepted = ({ answer }: PostResult): boolean =>
@@ -46,7 +46,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     const reason = await findDisableReason({ db, call, now: deps.clock() }, endpoint);
     if (reason)
       return async (tx) => {
-        await disable(tx, endpoint._id, reason);
+        await disableEndpoint(tx, endpoint._id, reason);
         await markDropped(deliveryId)(tx);
       };
     const attemptedAt = deps.clock();
@@ -55,7 +55,8 @@ export const deliver: JobKind<"integrations", DeliverData> = {
       buildSignedMessage(delivery, endpoint, attemptedAt),
       deps.isPrivateAllowed,
     );
-    // The attempt is recorded immediately and not at the end of the job, because the retries may go on for a day.
+    // Records the attempt in the delivery's `tries` right away. The job's result is saved only when the job succeeds or
+    // is given up, which may be after a day of retries.
     await deliveries(db).updateOne(
       { _id: deliveryId },
       {
@@ -70,7 +71,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
     if (isAccepted(result)) return markDelivered(delivery);
     if (result.answer === HTTP_GONE)
       return async (tx) => {
-        await disable(tx, endpoint._id, "gone");
+        await disableEndpoint(tx, endpoint._id, "gone");
         await markDropped(deliveryId)(tx);
       };
     throw new NotTakenError(
@@ -89,7 +90,7 @@ export const deliver: JobKind<"integrations", DeliverData> = {
       const endpoint =
         delivery && (await endpoints(tx).findOne({ _id: delivery.endpointId }));
       if (endpoint && isFailing(endpoint, delivery.createdAt))
-        await disable(tx, endpoint._id, "failing");
+        await disableEndpoint(tx, endpoint._id, "failing");
     },
 };
 

@@ -5,7 +5,7 @@
 
 import type { Tx } from "#backbone";
 import { blankPayload, type Registry } from "#backbone/contracts";
-import { deliveries, disableAll, endpoints, keys } from "./repository.ts";
+import { deliveries, disableEndpoints, endpoints, keys } from "./repository.ts";
 
 export async function forgetPerson(
   tx: Tx<"integrations">,
@@ -15,7 +15,7 @@ export async function forgetPerson(
   await keys(tx).deleteMany({ ownerId: userId });
   await endpoints(tx).deleteMany({ ownerId: userId });
   const secretFilter = { "secretBy.userId": userId };
-  await disableAll(tx, secretFilter, "secret_exposed");
+  await disableEndpoints(tx, secretFilter, "secret_exposed");
   await endpoints(tx).updateMany(secretFilter, { $set: { secretBy: null } });
   const deliveryLog = deliveries(tx);
   for (const { _id, eventType, payload } of await deliveryLog

@@ -1,7 +1,7 @@
 import { domain } from "#shared/domain/domain";
 import * as actions from "./actions/index.ts";
 import { integrations } from "./contract.ts";
-import { deliver, LANE } from "./deliver.ts";
+import { deliver, WEBHOOK_QUEUE } from "./deliver.ts";
 import { createDeps } from "./deps.ts";
 import { onEvent } from "./handlers/on-event.ts";
 import { onRoleChanged } from "./handlers/on-role-changed.ts";
@@ -12,7 +12,7 @@ export default domain(integrations, {
   indexes: ensureIndexes,
   deps: createDeps,
   jobs: [deliver],
-  pools: () => [{ concurrency: 8, lanes: { [LANE]: 1 } }],
+  pools: () => [{ concurrency: 8, lanes: { [WEBHOOK_QUEUE]: 1 } }],
   actions,
   handlers: { ...onEvent, ...onRoleChanged, ...onUserDeleted },
 });

@@ -104,8 +104,8 @@ export const isValidSecret = (
 ): boolean => isEqualInConstantTime(hash, hashKey(secret)) && expiresAt > now;
 
 /**
- * Returns the actor (the identity and roles) with which an API key's requests run. It is a manager of those of the
- * key's buildings that the key's owner still manages. It has none of the owner's other roles or residencies.
+ * Returns the actor (the identity and roles) with which an API key's requests run. The actor is a manager in each of
+ * the key's buildings that the key's owner still manages. The actor has none of the owner's other roles or residencies.
  */
 export const buildKeyActor = ({ _id, buildingIds }: ApiKeyDoc, owner: Actor): Actor => ({
   userId: owner.userId,
@@ -195,8 +195,8 @@ export const getRetryDelayMs = (failures: number): number | null =>
   RETRY_DELAYS_MS[failures - 1] ?? null;
 
 /**
- * Returns whether an endpoint has accepted no message since the given time. It is called when a delivery has failed
- * permanently, with that delivery's creation time, to decide whether to disable the endpoint.
+ * Returns true if the endpoint has accepted no message since the given time. When a delivery has failed permanently,
+ * the caller passes that delivery's creation time, and disables the endpoint if the result is true.
  */
 export const isFailing = (
   { deliveredAt }: Pick<EndpointDoc, "deliveredAt">,

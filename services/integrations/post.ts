@@ -35,7 +35,7 @@ export function post(
     const fail = (error: NodeJS.ErrnoException) =>
       resolve({ answer: null, fault: classifyError(error) });
     try {
-      const outgoing = request(url, {
+      const outgoingRequest = request(url, {
         method: "POST",
         headers: { ...headers, "content-length": Buffer.byteLength(body) },
         agent: useAgent(url, {
@@ -44,13 +44,13 @@ export function post(
         }),
         signal: AbortSignal.timeout(TIMEOUT_MS),
       });
-      outgoing.once("error", fail);
-      outgoing.once("response", (response) => {
+      outgoingRequest.once("error", fail);
+      outgoingRequest.once("response", (response) => {
         resolve({ answer: response.statusCode ?? 0, fault: null });
         // Only the status matters, so the connection is closed without reading the body.
         response.destroy();
       });
-      outgoing.end(body);
+      outgoingRequest.end(body);
     } catch (error) {
       fail(error as Error);
     }

@@ -61,7 +61,7 @@ export async function findEndpoint(
  * Disables an active webhook endpoint, and publishes an event about it. Pending delivery jobs check the status before
  * they send, so they need not be cancelled.
  */
-export async function disable(
+export async function disableEndpoint(
   tx: Tx<"integrations">,
   id: string,
   reason: DisabledBecause,
@@ -90,11 +90,11 @@ export async function disable(
   });
 }
 
-export async function disableAll(
+export async function disableEndpoints(
   tx: Tx<"integrations">,
   filter: Filter<EndpointDoc>,
   reason: DisabledBecause,
 ): Promise<void> {
   const matchingEndpoints = await endpoints(tx).find(filter).toArray();
-  for (const { _id } of matchingEndpoints) await disable(tx, _id, reason);
+  for (const { _id } of matchingEndpoints) await disableEndpoint(tx, _id, reason);
 }

@@ -9,8 +9,8 @@ import { declareCollection } from "#shared/mongo/collection";
 export interface BackupDoc {
   _id: "latest";
   /**
-   * The time of the latest backup. Before the first backup, it is the time of the installation's first start, so that a
-   * missing backup ages too.
+   * The time of the latest backup. Before the first backup, it is the time of the installation's first start, so that
+   * the reported age also grows if no backup is ever taken.
    */
   at: Date;
   /** Where the latest backup was written, or null if there is no backup yet. */
@@ -44,8 +44,8 @@ export async function recordBackupFailure(
 }
 
 /**
- * Removes the recorded failure after a restore. A backup is taken before its own success is recorded, so it may still
- * contain the failure of the previous attempt.
+ * Removes the record of a failed backup attempt. Call it after a restore: a backup is written before its own success is
+ * recorded, so the restored data may still show the failure of the attempt before it.
  */
 export async function forgetBackupFailure(db: Db): Promise<void> {
   await backups(db).updateOne(LATEST_FILTER, { $unset: { failure: true } });
@@ -60,11 +60,11 @@ export async function sampleBackupAge(backbone: Backbone): Promise<void> {
     { upsert: true },
   );
   metrics.sampleForReaders(async () => {
-    const latest = await findLatestBackup(db);
-    if (latest)
+    const latestBackup = await findLatestBackup(db);
+    if (latestBackup)
       metrics.set(
         "backup.age.seconds",
-        (clock().getTime() - latest.at.getTime()) / 1_000,
+        (clock().getTime() - latestBackup.at.getTime()) / 1_000,
         {},
       );
   });

@@ -76,8 +76,8 @@ const get = (path: string): RestDef => ({ method: "GET", path });
 const post = (path: string): RestDef => ({ method: "POST", path });
 
 /**
- * Defines a route that starts a bulk operation. Replays, discards and restores are stored in the same way, so the
- * progress of all three is read at `/ops/replays/{id}`.
+ * Defines a route that starts a bulk operation on dead letters. Bulk replays, discards and restores are all stored
+ * alike, so the `Location` header points to `/ops/replays/{id}` for all three.
  */
 const startBulkRoute = (path: string): RestDef => ({
   ...post(path),

@@ -21,8 +21,8 @@ export interface Fault {
 
 export interface SelfCheckDoc {
   /**
-   * Each machine stores one result. The id `latest` is used by the leader, the one machine that also checks what all
-   * machines share.
+   * Each machine stores one document with its latest result. One machine is the leader, which also checks the resources
+   * that all machines share. The leader's document has the id `latest`.
    */
   _id: "latest" | `machine/${string}`;
   /** The NODE_ID of the machine that ran the check, if that setting is set. */
@@ -37,8 +37,8 @@ const OFFLINE_AFTER_MS = 3 * MINUTE_MS;
 const selfChecks = declareCollection<SelfCheckDoc>("self_check");
 
 /**
- * Returns the result of the leading machine, with the faults of all other online machines added. Returns null if the
- * leader has stored no result.
+ * Returns the latest self-check result of the leader (the machine that checks the shared resources), with the faults of
+ * all other online machines added. Returns null if the leader has stored no result.
  */
 export async function findSelfCheck(db: Db): Promise<SelfCheckDoc | null> {
   const results = await selfChecks(db).find().toArray();
@@ -55,8 +55,8 @@ export async function findSelfCheck(db: Db): Promise<SelfCheckDoc | null> {
 }
 
 /**
- * Returns true if this machine may lead the self-check: there is no leader, it is the leader already, or the leader is
- * offline.
+ * Returns true if this machine may act as the leader, which checks the resources that all machines share. It may if
+ * there is no leader, if it is the leader already, or if the leader is offline.
  * Two machines may take over at the same time. The one that stores its result last then remains the only leader.
  */
 export async function mayLead(

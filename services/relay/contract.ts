@@ -4,7 +4,7 @@ import { nullable, oneOf } from "#shared/fields";
 
 /**
  * The state of a relay, which publishes outbox rows to RabbitMQ. Only the relay that holds the lease (a lock that
- * expires) publishes. `tenure` has its counters since it acquired the lease.
+ * expires) publishes. The field `tenure` holds that relay's counters for the time since it acquired the lease.
  */
 export const RelayStatusSchema = Type.Object({
   nodeId: Type.String(),

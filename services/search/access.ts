@@ -86,7 +86,8 @@ export function buildSearchAccess(
     }));
   // Users can find their own texts in their current buildings, and their own tickets even after they have moved out.
   const ownerFilter = {
-    // `$type` repeats the condition of the partial index on `ownerId`. Without it, MongoDB would scan that whole index.
+    // The index on `ownerId` is partial, and covers only strings. `$type` repeats that condition here, because MongoDB
+    // would otherwise scan the whole index.
     ownerId: { $eq: actor.userId, $type: "string" as const },
     shelf: { $ne: null },
     $or: [
@@ -111,8 +112,9 @@ const listShelves = (buildingId: string): string[] =>
   );
 
 /**
- * Returns the filters for posts that were addressed to a unit after the user's residency in it began. A document
- * without `publishedAt` is compared by the time in the post's UUIDv7 id, which is never later than its publication.
+ * Returns the filters for posts that were addressed to the user's unit (flat) after the user moved in (`since`). If a
+ * search document has no `publishedAt`, the creation time in the post's UUIDv7 id (`refId`) is used instead. That time
+ * is never later than the publication, so no older post is revealed.
  */
 const buildUnitFilters = ({ unitId, since }: Home): Filter<SearchDoc>[] => [
   { readers: `unit:${unitId}`, publishedAt: { $gte: since } },

@@ -94,14 +94,14 @@ interface ReadContext {
  * @param candidates the results of one search, which all come from the same generation (version) of the index
  */
 export async function loadFullDocs(
-  { db, allowed }: ReadContext,
+  { db, allowed: access }: ReadContext,
   candidates: readonly Candidate[],
 ): Promise<FullCandidate[]> {
   const generation = candidates[0]?.generation;
   if (generation === undefined) return [];
   const docs = await documentCollection(db, generation)
     .find<Omit<SearchDoc, "readers">>(
-      { _id: { $in: candidates.map(({ _id }) => _id) }, $or: [...allowed.filters] },
+      { _id: { $in: candidates.map(({ _id }) => _id) }, $or: [...access.filters] },
       { projection: { readers: 0 }, hint: { _id: 1 } },
     )
     .toArray();
@@ -109,8 +109,8 @@ export async function loadFullDocs(
 }
 
 /**
- * Replaces each hit's partial document by the complete one, and sorts its matching words into the order in which they
- * occur in the document. Hits that the caller may no longer find are dropped.
+ * Returns the hits with their complete documents in place of the partial ones. Each hit's matching words are sorted
+ * into the order in which they occur in the document. Hits that the caller is not allowed to see by now are dropped.
  */
 export async function loadHitTexts(
   context: ReadContext,

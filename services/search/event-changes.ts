@@ -33,8 +33,8 @@ const toTicketKey = ({
 }) => ({ type: "ticket", refId: ticketId, buildingId, version }) as const;
 
 /**
- * The fields that `ticket.created` and `ticket.updated` have in common. Only these may be indexed, because an update
- * would remove any other field from the index.
+ * The fields that the events `ticket.created` and `ticket.updated` have in common. Only these fields are indexed,
+ * because each event replaces the ticket's whole indexed text, and would erase a field that it doesn't carry.
  */
 type TicketText = PayloadOf<"ticket.created" | "ticket.updated">;
 const buildTicketChange = (payload: TicketText, status: string, at: Date): Change => {
@@ -158,15 +158,19 @@ type DocumentFields = Pick<
   PayloadOf<"document.updated">,
   "documentId" | "buildingId" | "version" | "formerPieces"
 >;
-const SURPLUS_PIECE: Status = { status: "shorter", listed: false, removed: false };
+const LEFTOVER_PIECE_STATUS: Status = {
+  status: "shorter",
+  listed: false,
+  removed: false,
+};
 /**
  * The maximum number of pieces into which one document's text is split for the index. Real documents have up to 11. The
  * limit keeps a wrong number in an event from blocking the process with millions of changes.
  */
 const MAX_PIECES = 100;
 /**
- * Returns changes that hide the pieces of a document from the index `from` on. A long text is indexed in pieces, and
- * these pieces are left over when the text gets shorter or is deleted.
+ * A long document is indexed in numbered pieces. Returns changes that hide the pieces with the number `from` and
+ * higher, which are left over when the document's text gets shorter or is deleted.
  */
 const removePieces = (
   { documentId: refId, buildingId, version, formerPieces: formerCount }: DocumentFields,
@@ -218,7 +222,10 @@ function buildDocumentChanges(
     text: { ...text, body },
     status,
   }));
-  return [...pieceChanges, ...removePieces(payload, bodies.length, SURPLUS_PIECE)];
+  return [
+    ...pieceChanges,
+    ...removePieces(payload, bodies.length, LEFTOVER_PIECE_STATUS),
+  ];
 }
 
 /**
@@ -299,13 +306,23 @@ const CHANGES_BY_EVENT = {
     }),
   "provider.updated": (payload, at) => {
     const { status, buildingIds, formerBuildingIds } = payload;
-    const removed = status === "closed";
+    const isRemoved = status === "closed";
     return [
       ...buildingIds.map((id) =>
-        buildProviderChange(payload, id, { status, listed: true, removed }, at),
+        buildProviderChange(
+          payload,
+          id,
+          { status, listed: true, removed: isRemoved },
+          at,
+        ),
       ),
       ...formerBuildingIds.map((id) =>
-        buildProviderChange(payload, id, { status, listed: false, removed }, at),
+        buildProviderChange(
+          payload,
+          id,
+          { status, listed: false, removed: isRemoved },
+          at,
+        ),
       ),
     ];
   },
@@ -313,13 +330,18 @@ const CHANGES_BY_EVENT = {
     payload.buildingIds.map((id) => buildListingChange(payload, id, PUBLISHED, at)),
   "service.listing_updated": (payload, at) => {
     const { status, buildingIds, formerBuildingIds } = payload;
-    const removed = status === "closed";
+    const isRemoved = status === "closed";
     return [
       ...buildingIds.map((id) =>
-        buildListingChange(payload, id, { status, listed: true, removed }, at),
+        buildListingChange(payload, id, { status, listed: true, removed: isRemoved }, at),
       ),
       ...formerBuildingIds.map((id) =>
-        buildListingChange(payload, id, { status, listed: false, removed }, at),
+        buildListingChange(
+          payload,
+          id,
+          { status, listed: false, removed: isRemoved },
+          at,
+        ),
       ),
     ];
   },

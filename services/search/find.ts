@@ -18,10 +18,10 @@ import {
 import type { SearchDoc } from "./model.ts";
 import {
   addTypoTerms,
-  buildCloseTerms,
   comparePositions,
   dropPrefixTerms,
   type ExpandedWord,
+  expandToCloseMatches,
   hasMeaningfulMatch,
   type Ranked,
   rank,
@@ -59,22 +59,22 @@ export interface Search {
  */
 export async function find(search: Search, query: string): Promise<Ranked<Candidate>[]> {
   const generation = (await readIndex(search.db)).live;
-  const closeQuery = await expandWords(search, generation, parseSignificantWords(query));
+  const narrowQuery = await expandWords(search, generation, parseSignificantWords(query));
   const candidates = new Map<string, Candidate>();
   const add = (docs: readonly Candidate[]): void => {
     for (const doc of docs) candidates.set(doc._id, doc);
   };
-  add(await findWithAllWords(search, generation, closeQuery));
+  add(await findWithAllWords(search, generation, narrowQuery));
   if (candidates.size >= ENOUGH_HITS)
-    return rankCandidates([...candidates.values()], closeQuery);
+    return rankCandidates([...candidates.values()], narrowQuery);
   const broadQuery = await expandSynonyms(
     buildScope(search, generation),
     query,
-    await expandTypos(search, generation, closeQuery),
+    await expandTypos(search, generation, narrowQuery),
   );
   const broadCandidates = await findWithAllWords(search, generation, broadQuery);
-  // The broader lookup has reached its limit, so it may have missed older hits of the first lookup. Their complete word
-  // lists are loaded, so that the new terms count in their ranking too.
+  // If the lookup with synonyms and typing errors has reached its limit, it may have missed older hits of the first
+  // lookup. Those hits are reloaded with all their words, so that the synonyms count in their ranking too.
   if (broadCandidates.length >= MAX_CANDIDATES)
     add(await loadFullDocs(search, [...candidates.values()]));
   add(broadCandidates);
@@ -83,7 +83,7 @@ export async function find(search: Search, query: string): Promise<Ranked<Candid
   // without its synonyms, which would match too many documents.
   const narrowGeneralWord = (queryWord: ExpandedWord): ExpandedWord =>
     queryWord.kind === "general"
-      ? (closeQuery.find(({ word }) => word === queryWord.word) ?? queryWord)
+      ? (narrowQuery.find(({ word }) => word === queryWord.word) ?? queryWord)
       : queryWord;
   return rankCandidates(
     await findWithAnyWord(
@@ -105,7 +105,7 @@ export async function findForQuestion(
   question: string,
 ): Promise<{ asked: ExpandedWord[]; found: Ranked<Candidate>[] }> {
   const generation = (await readIndex(search.db)).live;
-  const closeQuery = await expandWords(
+  const narrowQuery = await expandWords(
     search,
     generation,
     parseSignificantWords(question),
@@ -113,7 +113,7 @@ export async function findForQuestion(
   const synonymQuery = await expandSynonyms(
     buildScope(search, generation),
     question,
-    closeQuery,
+    narrowQuery,
     dropPrefixTerms,
   );
   // Only words that the thesaurus does not know (those without a `kind`) are treated as possible typing errors.
@@ -132,10 +132,10 @@ export async function findForQuestion(
   };
 }
 
-const buildScope = ({ db, allowed }: Search, generation: number) => ({
+const buildScope = ({ db, allowed: access }: Search, generation: number) => ({
   db,
   generation,
-  buildings: allowed.vocabularies,
+  buildings: access.vocabularies,
 });
 
 /**
@@ -162,12 +162,12 @@ function rankCandidates(
  * also matches "heating" and "heatwave".
  */
 function expandWords(
-  { db, allowed, languages }: Search,
+  { db, allowed: access, languages }: Search,
   generation: number,
   words: readonly QueryWord[],
 ): Promise<ExpandedWord[]> {
   const vocabulary = vocabularyCollection(db, generation);
-  const { vocabularies } = allowed;
+  const { vocabularies: vocabularyBuildingIds } = access;
   return Promise.all(
     words.map(async (queryWord) => {
       const spellings = [queryWord.word, ...queryWord.variants];
@@ -177,21 +177,26 @@ function expandWords(
           : isAlphabetic(word) && word.length > 3,
       );
       const [prefixMatches, stems] = await Promise.all([
-        Promise.all(prefixes.map((word) => findByPrefix(vocabulary, vocabularies, word))),
+        Promise.all(
+          prefixes.map((word) => findByPrefix(vocabulary, vocabularyBuildingIds, word)),
+        ),
         Promise.all(
           spellings
             .filter(isAlphabetic)
-            .map((word) => findSameStem(vocabulary, vocabularies, word, languages)),
+            .map((word) =>
+              findSameStem(vocabulary, vocabularyBuildingIds, word, languages),
+            ),
         ),
       ]);
-      return buildCloseTerms(queryWord, stems.flat(), prefixMatches.flat());
+      return expandToCloseMatches(queryWord, stems.flat(), prefixMatches.flat());
     }),
   );
 }
 
 /**
- * Returns whether the search should also find words that begin with this word. A single letter would match too many
- * words. In scripts without spaces, such as Chinese, only a single character is used as a prefix.
+ * Returns whether the search should also find words that begin with this word. A single letter is not used, because it
+ * would match too many words. Scripts without spaces, such as Chinese, are indexed as pairs of characters, so there
+ * only a single character is used as a prefix.
  */
 const isUsableAsPrefix = (word: string): boolean =>
   isCharacterPair(word) ? [...word].length === 1 : word.length > 1;
@@ -201,7 +206,7 @@ const isUsableAsPrefix = (word: string): boolean =>
  * contain it. For example, "lfit" also matches "lift".
  */
 function expandTypos(
-  { db, allowed }: Search,
+  { db, allowed: access }: Search,
   generation: number,
   query: readonly ExpandedWord[],
   mayBeMistyped: (queryWord: ExpandedWord) => boolean = () => true,
@@ -213,7 +218,7 @@ function expandTypos(
         return queryWord;
       const candidates = await findSimilar(
         vocabulary,
-        allowed.vocabularies,
+        access.vocabularies,
         queryWord.word,
       );
       return addTypoTerms(queryWord, [...candidates, ...listLetterSwaps(queryWord.word)]);
@@ -275,7 +280,7 @@ async function findWithAllWords(
   const missingWordFilters = otherWords.map((queryWord) => ({
     words: { $nin: listBestTerms(queryWord) },
   }));
-  return lookUp(
+  return findByWord(
     search,
     generation,
     rarestWord,
@@ -289,27 +294,29 @@ async function findWithAnyWord(
   search: Search,
   generation: number,
   query: readonly ExpandedWord[],
-  rankedBy = query,
+  rankingQuery = query,
 ): Promise<Candidate[]> {
   const limit = query.length === 1 ? MAX_CANDIDATES : MAX_CANDIDATES_PER_WORD;
   const results = await Promise.all(
-    query.map((queryWord) => lookUp(search, generation, queryWord, {}, limit, rankedBy)),
+    query.map((queryWord) =>
+      findByWord(search, generation, queryWord, {}, limit, rankingQuery),
+    ),
   );
   return [...new Map(results.flat().map((doc) => [doc._id, doc])).values()];
 }
 
-async function lookUp(
-  { db, allowed, where = {} }: Search,
+async function findByWord(
+  { db, allowed: access, where = {} }: Search,
   generation: number,
   word: ExpandedWord,
   extraFilter: Filter<SearchDoc>,
   limit: number,
-  rankedBy: readonly ExpandedWord[],
+  rankingQuery: readonly ExpandedWord[],
 ): Promise<Candidate[]> {
   const terms = listBestTerms(word);
   const results = await Promise.all(
-    splitFilters(allowed, terms.length).map((filter) =>
-      loadCandidates(db, generation, rankedBy, {
+    splitFilters(access, terms.length).map((filter) =>
+      loadCandidates(db, generation, rankingQuery, {
         filter: { $and: [filter, { words: { $in: terms } }, where, extraFilter] },
         hint: chooseIndex(filter),
         limit,
@@ -331,8 +338,8 @@ const hasShelfCondition = (filter: Filter<SearchDoc>): boolean =>
   typeof filter.shelf === "string" || getShelves(filter) !== undefined;
 
 /**
- * To estimate how rare a word is, the search skips this many of the newest documents with the word, and takes the time
- * of the next one. The older that document is, the rarer the word.
+ * To estimate how rare a word is, the search skips this many of the newest documents with the word, and reads the
+ * timestamp of the next document. The older that timestamp is, the rarer the word.
  */
 const SAMPLE_POSITION = 200;
 
@@ -341,7 +348,7 @@ const SAMPLE_POSITION = 200;
  * common word takes no longer than a rare one.
  */
 async function sortByRarity(
-  { db, allowed }: Search,
+  { db, allowed: access }: Search,
   generation: number,
   query: readonly ExpandedWord[],
 ): Promise<ExpandedWord[]> {
@@ -360,7 +367,7 @@ async function sortByRarity(
   const samples = await Promise.all(
     query.map(async (queryWord) => {
       const terms = listBestTerms(queryWord);
-      const filters = splitFilters(allowed, terms.length);
+      const filters = splitFilters(access, terms.length);
       const sampleDocs = await Promise.all(
         filters.map((filter) => loadSample(terms, filter)),
       );

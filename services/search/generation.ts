@@ -96,8 +96,9 @@ export async function ensureIndex(db: Db): Promise<void> {
 }
 
 /**
- * Returns the number for a new generation (version) of the search index. The number of a failed rebuild is skipped,
- * because that rebuild may still be writing to its collections.
+ * Returns the number for a new generation (version) of the search index. It is higher than the generation in use
+ * (`live`) and than the generation of the last rebuild (`last`), because a failed rebuild may still be writing to its
+ * collections.
  */
 export const nextGeneration = ({ live, last }: IndexDoc): number =>
   Math.max(live, last?.generation ?? 0) + 1;

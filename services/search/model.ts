@@ -41,7 +41,10 @@ export interface SearchDoc {
   body: string;
   /** The number of a ticket. It is absent for other types, and in an index that an earlier release has built. */
   number?: number;
-  /** The review figures of a tradesperson or of one of their listings. Other types have none. */
+  /**
+   * The number of reviews and the average rating of a tradesperson, or of one of their listings. It is absent for other
+   * types.
+   */
   rating?: Rating;
   words: string[];
   titleWords: string[];
@@ -61,8 +64,9 @@ export interface SearchDoc {
    */
   removed: boolean;
   /**
-   * The item's versions from which the text and the status were taken. Events can arrive out of order, so each of the
-   * two parts is updated only by an event with a higher version.
+   * The version that the indexed item had when its text was last copied here. `statusVersion` is the same for its
+   * status. Events can arrive out of order, so the text and the status are each updated only by an event with a higher
+   * version.
    */
   textVersion: number;
   statusVersion: number;
@@ -153,7 +157,8 @@ export function applyChange(before: SearchDoc | null, change: Change): SearchDoc
   return withShelf({
     ...doc,
     ...(text && { ...toTextFields(text), ...computeWords(text), textVersion: version }),
-    // The status that comes with the text is used only until the first status change has been applied.
+    // A change of the text also carries a status. That status is used only if no separate status change has been
+    // applied to the document yet.
     ...(text && doc.statusVersion === 0 && { status: text.status }),
     ...(status && {
       ...status,

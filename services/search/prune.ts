@@ -46,7 +46,7 @@ async function findWordUses(
 ): Promise<Map<string, string>> {
   const documents = documentCollection(db, generation);
   const options = { projection: { buildingId: 1 }, hint: BY_WORD };
-  const uses = new Map<string, string>();
+  const buildingIdByWord = new Map<string, string>();
   for (const word of words) {
     const docInAnyBuilding = await documents.findOne({ words: word }, options);
     if (!docInAnyBuilding) continue;
@@ -54,15 +54,15 @@ async function findWordUses(
       { words: word, buildingId },
       options,
     );
-    uses.set(word, (docInSameBuilding ?? docInAnyBuilding).buildingId);
+    buildingIdByWord.set(word, (docInSameBuilding ?? docInAnyBuilding).buildingId);
   }
-  return uses;
+  return buildingIdByWord;
 }
 
 /**
- * The job that deletes unused words from the search vocabulary. A concurrent transaction may store a document with such
- * a word, and not add the word because it still sees it in the vocabulary. So the job runs a second time after those
- * transactions have ended, and restores the words that are in use.
+ * The job that deletes unused words from the search vocabulary (the list of indexed words). A concurrent transaction
+ * may store a document with one of these words, and skip adding the word because it has not been deleted yet. So the
+ * job runs a second time once such transactions have ended, and adds back the words that are in use.
  */
 export const pruneJob: JobKind<"search", PruneJobData> = {
   kind: PRUNE,
@@ -70,13 +70,13 @@ export const pruneJob: JobKind<"search", PruneJobData> = {
     const { generation, buildingId, words, isRepeated } = data;
     const { live, rebuild } = await readIndex(db);
     if (generation !== live && generation !== rebuild?.generation) return async () => {};
-    const uses = await findWordUses(db, data);
-    const unusedWords = words.filter((word) => uses.get(word) !== buildingId);
+    const buildingIdByWord = await findWordUses(db, data);
+    const unusedWords = words.filter((word) => buildingIdByWord.get(word) !== buildingId);
     const keys = unusedWords.flatMap((word) => [
       buildWordId(buildingId, word),
-      ...(uses.has(word) ? [] : [buildWordId(ALL_BUILDINGS, word)]),
+      ...(buildingIdByWord.has(word) ? [] : [buildWordId(ALL_BUILDINGS, word)]),
     ]);
-    const usedWords = [...uses].map(([word, usingBuildingId]) => ({
+    const usedWords = [...buildingIdByWord].map(([word, usingBuildingId]) => ({
       buildingId: usingBuildingId,
       words: [word],
     }));

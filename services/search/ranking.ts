@@ -38,7 +38,7 @@ const COMPOUND_WEIGHT = 0.2;
  * @param stems the indexed words with the same stem
  * @param prefixMatches the indexed words that begin with the query word
  */
-export function buildCloseTerms(
+export function expandToCloseMatches(
   queryWord: QueryWord,
   stems: readonly string[],
   prefixMatches: readonly string[],
@@ -51,8 +51,8 @@ export function buildCloseTerms(
 }
 
 /**
- * Adds synonyms, and compound words that contain a synonym, to a query word's terms. A term that already has a higher
- * weight keeps it.
+ * Returns a copy of the query word whose terms also include its synonyms, and the compound words that contain a
+ * synonym. A term that already has a higher weight keeps it.
  */
 export function addSynonymTerms(
   queryWord: ExpandedWord,
@@ -67,8 +67,8 @@ export function addSynonymTerms(
 }
 
 /**
- * Removes the terms that merely begin with the query word. For example, a question about a "cat" should not match
- * "caterer".
+ * Returns a copy of the query word without the terms that merely begin with it. For example, a question about a "cat"
+ * should not match "caterer".
  */
 export const dropPrefixTerms = (queryWord: ExpandedWord): ExpandedWord => ({
   ...queryWord,
@@ -78,8 +78,9 @@ export const dropPrefixTerms = (queryWord: ExpandedWord): ExpandedWord => ({
 });
 
 /**
- * Adds the candidates that the user may have mistyped, and the compound words that contain the query word, to its
- * terms. The query word may be incomplete, so it is also compared with the beginning of each longer candidate.
+ * Returns a copy of the query word with more terms: the candidates that differ from it only by typing errors, and the
+ * candidates that are compound words containing it. The user may have typed only part of a word, so the query word is
+ * also compared with the beginning of each longer candidate.
  */
 export function addTypoTerms(
   queryWord: ExpandedWord,
@@ -125,8 +126,8 @@ export interface Ranked<D> {
 }
 /**
  * Returns whether a document matches at least one whole word of the query. In scripts without spaces, such as Chinese,
- * a run of text is searched as pairs of characters. A single pair means little, so more than half of the run's pairs
- * must match.
+ * an unbroken sequence of characters (`run`) is searched as pairs of characters. A single pair means little, so more
+ * than half of the sequence's pairs must match.
  */
 export function hasMeaningfulMatch(
   query: readonly QueryWord[],

@@ -22,15 +22,19 @@ import {
 } from "./generation.ts";
 import { mergeInto, saveInto } from "./repository.ts";
 
-const REBUILD = "rebuild";
-export const DROP = "drop";
-export const RENEW = "renew";
+const REBUILD_JOB = "rebuild";
+export const DROP_JOB = "drop";
+export const RENEW_JOB = "renew";
 
 /**
  * The job that rebuilds an index that was built with older rules for splitting texts into words. Its key contains the
  * rules' version, so the job is not scheduled twice.
  */
-export const renewalJob = { kind: RENEW, key: `rules-${WORD_RULES_VERSION}`, data: {} };
+export const renewalJob = {
+  kind: RENEW_JOB,
+  key: `rules-${WORD_RULES_VERSION}`,
+  data: {},
+};
 
 const PAGE_SIZE = 200;
 /**
@@ -44,9 +48,9 @@ const MAX_ATTEMPTS = 10;
  */
 const DROP_DELAY_MS = 60_000;
 /**
- * The merge phase begins at least this long after the rebuild has started. By then, the transactions that began before
- * the rebuild and write only to the live index have ended, because no attempt of a transaction starts after 5 seconds.
- * Later transactions write to both the live and the new index.
+ * The minimum time from the start of a rebuild until it begins to merge in the live index's documents. A transaction
+ * that began before the rebuild writes only to the live index, so the merge must wait until it has ended. Ten seconds
+ * are enough, because a transaction is not retried after 5 seconds. Later transactions write to both indexes.
  */
 const MERGE_DELAY_MS = 10_000;
 
@@ -83,21 +87,21 @@ export async function startRebuild(
 }
 
 const buildStepJob = (generation: number, step: number, dueAt?: Date) => ({
-  kind: REBUILD,
+  kind: REBUILD_JOB,
   key: `${generation}/${step}`,
   data: { generation, step },
   ...(dueAt && { dueAt }),
 });
 
 export const rebuildJob: JobKind<"search", RebuildStep> = {
-  kind: REBUILD,
-  async run({ data, lapses = 0 }, tools) {
-    const { rebuild, live } = await readIndex(tools.store.db);
+  kind: REBUILD_JOB,
+  async run({ data, lapses: crashCount = 0 }, tools) {
+    const { rebuild, live: liveGeneration } = await readIndex(tools.store.db);
     if (rebuild?.generation !== data.generation) return async () => {};
-    if (lapses >= MAX_ATTEMPTS) return failRebuild(data, TOO_MANY_CRASHES);
+    if (crashCount >= MAX_ATTEMPTS) return failRebuild(data, TOO_MANY_CRASHES);
     return rebuild.phase === "log"
       ? indexLogPage(tools, data, rebuild)
-      : mergeLivePage(tools, data, rebuild, live);
+      : mergeLivePage(tools, data, rebuild, liveGeneration);
   },
   retryAfter: (failures) =>
     failures >= MAX_ATTEMPTS ? null : backOff(failures, 1_000, 60_000),
@@ -109,8 +113,8 @@ export const rebuildJob: JobKind<"search", RebuildStep> = {
 const TOO_MANY_CRASHES = `The process ended, or took longer than a minute, ${MAX_ATTEMPTS} times at the same page.`;
 
 /**
- * Returns the step that records the rebuild as failed, and schedules the deletion of its collections. The live index
- * stays in use, and another rebuild can be started.
+ * Returns a transaction callback that records the rebuild as failed, and schedules the deletion of its collections. The
+ * live index stays in use, and another rebuild can be started.
  */
 const failRebuild =
   ({ generation }: RebuildStep, failure: string): Settle<"search"> =>
@@ -118,7 +122,7 @@ const failRebuild =
     const { rebuild } = await readIndexInTx(tx);
     if (rebuild?.generation !== generation) return;
     const { startedAt, events, documents } = rebuild;
-    const last = {
+    const rebuildResult = {
       generation,
       startedAt,
       finishedAt: tx.now,
@@ -126,13 +130,13 @@ const failRebuild =
       documents,
       failure,
     };
-    await saveIndex(tx, { rebuild: null, last });
+    await saveIndex(tx, { rebuild: null, last: rebuildResult });
     await dropLater(tx, generation);
   };
 
 const dropLater = (tx: Tx<"search">, generation: number): Promise<void> =>
   tx.schedule({
-    kind: DROP,
+    kind: DROP_JOB,
     key: String(generation),
     data: { generation, step: 0 },
     dueAt: later(tx.now, DROP_DELAY_MS),
@@ -171,19 +175,19 @@ async function indexLogPage(
 }
 
 /**
- * Merges one page of the live index's documents into the new index, which adds the items whose events have expired from
- * the event log. After the last page, the new index becomes the live one. Changes made during the rebuild are already
- * in both indexes.
+ * Merges one page of the live index's documents into the new index. The new index was built from the event log, so it
+ * lacks the items whose events have expired. After the last page, the new index becomes the live one. Changes made
+ * during the rebuild are already in both indexes.
  */
 async function mergeLivePage(
   tools: RebuildTools,
   { generation, step }: RebuildStep,
   rebuild: Rebuild,
-  live: number,
+  liveGeneration: number,
 ): Promise<Settle<"search">> {
   const { store, deps } = tools;
   const { languages } = deps;
-  const liveDocs = await documentCollection(store.db, live)
+  const liveDocs = await documentCollection(store.db, liveGeneration)
     .find(rebuild.cursor === null ? {} : { _id: { $gt: rebuild.cursor } })
     .sort({ _id: 1 })
     .limit(PAGE_SIZE)
@@ -199,9 +203,15 @@ async function mergeLivePage(
       return;
     }
     const { startedAt, events, rules = 1 } = rebuild;
-    const last = { generation, startedAt, finishedAt: tx.now, events, documents };
-    await saveIndex(tx, { live: generation, rules, rebuild: null, last });
-    await dropLater(tx, live);
+    const rebuildResult = {
+      generation,
+      startedAt,
+      finishedAt: tx.now,
+      events,
+      documents,
+    };
+    await saveIndex(tx, { live: generation, rules, rebuild: null, last: rebuildResult });
+    await dropLater(tx, liveGeneration);
     // If an earlier release started this rebuild with older rules for splitting texts into words, another rebuild is
     // needed.
     if (isOutdated({ rules })) await tx.schedule(renewalJob);
@@ -210,7 +220,7 @@ async function mergeLivePage(
 
 /** The job that drops the collections of an unused generation (version) of the search index. */
 export const dropJob: JobKind<"search", RebuildStep> = {
-  kind: DROP,
+  kind: DROP_JOB,
   async run({ data: { generation } }, { store }) {
     for (const name of [documentsName(generation), vocabularyName(generation)])
       await store.db.dropCollection(name);

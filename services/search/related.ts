@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import { loadSynonymGroups } from "./building-synonyms.ts";
 import { vocabularyCollection } from "./generation.ts";
 import { addSynonymTerms, type ExpandedWord } from "./ranking.ts";
-import { collectStems, Meanings } from "./thesaurus/meaning.ts";
+import { collectStems, SynonymLookup } from "./thesaurus/meaning.ts";
 import type { Concept } from "./thesaurus/thesaurus.ts";
 import { findByStems } from "./vocabulary.ts";
 
@@ -27,15 +27,15 @@ export async function expandSynonyms(
   /** Applied to each word that the thesaurus knows, before its synonyms are added. */
   prepareKnownWord: (queryWord: ExpandedWord) => ExpandedWord = (queryWord) => queryWord,
 ): Promise<ExpandedWord[]> {
-  const meanings = new Meanings(await loadSynonymGroups(db, buildings));
-  const wordMeanings = meanings.resolve(text, query);
+  const synonymLookup = new SynonymLookup(await loadSynonymGroups(db, buildings));
+  const wordMeanings = synonymLookup.resolve(text, query);
   const stems = collectStems(wordMeanings.flat().flatMap(({ concepts }) => concepts));
   const candidates = await findByStems(
     vocabularyCollection(db, generation),
     buildings,
     stems,
   );
-  const findRelated = meanings.createMatcher([...candidates, ...stems.literal]);
+  const findRelated = synonymLookup.createMatcher([...candidates, ...stems.literal]);
   return query.flatMap((queryWord, index) =>
     (wordMeanings[index] ?? []).map(({ word, concepts }) =>
       concepts.length === 0

@@ -11,7 +11,7 @@ import {
   readIndex,
   readIndexInTx,
 } from "./generation.ts";
-import { RENEW, renewalJob, startRebuild } from "./rebuild.ts";
+import { RENEW_JOB, renewalJob, startRebuild } from "./rebuild.ts";
 
 /**
  * Schedules a rebuild if the search index was built with older rules for splitting texts into words. It runs at every
@@ -28,9 +28,10 @@ export async function renewIfOutdated(backbone: Backbone): Promise<void> {
  * that rebuild schedules this job again if its result is outdated too.
  */
 export const renewJob: JobKind<"search"> = {
-  kind: RENEW,
+  kind: RENEW_JOB,
   async run(_job, { store }) {
-    // The indexes of the new collections are created first, because that is not possible inside the transaction.
+    // The rebuild writes to new collections. Their MongoDB indexes are created first, because that is not possible
+    // inside the transaction.
     await ensureGeneration(store.db, nextGeneration(await readIndex(store.db)));
     return async (tx) => {
       const index = await readIndexInTx(tx);

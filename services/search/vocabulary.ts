@@ -93,7 +93,7 @@ export const wordDoc = (
 
 const MAX_STEMS = 200;
 const MAX_PREFIX_MATCHES = 100;
-const MAX_TYPOS = 200;
+const MAX_SIMILAR_WORDS = 200;
 const OPTIONS = { projection: { _id: 0, word: 1 } };
 const toWords = (wordDocs: readonly Pick<WordDoc, "word">[]): string[] =>
   wordDocs.map(({ word }) => word);
@@ -170,21 +170,21 @@ export async function findSimilar(
   word: string,
 ): Promise<string[]> {
   const grams = toTrigrams(word);
-  const shared = { $size: { $setIntersection: ["$grams", grams] } };
+  const sharedGramCount = { $size: { $setIntersection: ["$grams", grams] } };
   const wordDocs = await words
     .aggregate<Pick<WordDoc, "word">>([
       { $match: { building: { $in: [...buildings] }, grams: { $in: grams } } },
-      { $set: { shared } },
+      { $set: { shared: sharedGramCount } },
       { $match: { shared: { $gte: getMinSharedTrigrams(word) } } },
       { $sort: { shared: -1, _id: 1 } },
-      { $limit: MAX_TYPOS },
+      { $limit: MAX_SIMILAR_WORDS },
       { $project: { _id: 0, word: 1 } },
     ])
     .toArray();
   return toWords(wordDocs);
 }
 
-const MAX_RELATED = 1_000;
+const MAX_STEM_MATCHES = 1_000;
 
 /**
  * Finds words that begin with one of the stems in `starts`, or end with one of the stems in `ends` plus up to three
@@ -214,7 +214,7 @@ export async function findByStems(
       { $group: { _id: "$word" } },
       { $set: { length: { $strLenCP: "$_id" } } },
       { $sort: { length: 1, _id: 1 } },
-      { $limit: MAX_RELATED },
+      { $limit: MAX_STEM_MATCHES },
     ])
     .toArray();
   return wordDocs.map(({ _id }) => _id);

@@ -27,15 +27,19 @@ const POSITION_DIGITS = 15;
 /** How long after a disconnect a client can still resume its stream. */
 const RESUME_WINDOW_MS = DAY_MS;
 /**
- * Entries are stored this much longer than clients can resume. MongoDB's TTL index deletes expired documents in any
- * order, so the oldest entries may have holes, and must not be used.
+ * Entries are stored this much longer than clients can resume. MongoDB's TTL index deletes expired entries in any
+ * order, so the sequence may have gaps among the oldest entries. The margin keeps resuming clients away from these
+ * gaps.
  */
 const TTL_MARGIN_S = 3_600;
 
 export const formatPosition = (position: number): string =>
   String(position).padStart(POSITION_DIGITS, "0");
 
-/** The number of positions that a restore skips. It is more than can be assigned between a backup and its restore. */
+/**
+ * The amount by which the position counter is increased after a backup is restored. It is larger than the number of
+ * entries that can have been stored since the backup, so no position is used twice.
+ */
 const RESTORE_POSITION_JUMP = 1_000_000_000;
 
 const entries = declareCollection<EntryDoc>("entries");
@@ -116,8 +120,8 @@ export function loadVisibleEntries(
 }
 
 /**
- * Returns true if all entries after the position still exist. Checking the next entry is enough: if it is younger than
- * the resume window, no later entry can have expired.
+ * Returns true if all stream entries after the position `after` still exist. Checking the very next entry is enough: if
+ * it is younger than `RESUME_WINDOW_MS`, no later entry can have expired.
  */
 export async function canResumeAfter(
   db: Db,
@@ -137,8 +141,8 @@ export async function canResumeAfter(
 }
 
 /**
- * Removes the user from the audience of all entries. The entries are not deleted, because other clients would take a
- * missing entry for a gap.
+ * Removes a deleted user from the recipients (`audience`) of all stream entries. The entries are not deleted, because a
+ * missing position would make other clients believe that they have lost events.
  */
 export async function forgetPerson(tx: Tx<"stream">, userId: string): Promise<void> {
   const key = `user:${userId}`;

@@ -23,7 +23,11 @@ import schema from "../../services/ai/ai.service.ts";
 import { embedChunks } from "../../services/ai/encoder/chunks.ts";
 import { findDanger } from "../../services/ai/encoder/classifiers.ts";
 import { createEncoder, type Encoder } from "../../services/ai/encoder/encoder.ts";
-import { FILES, findModelFolder, WIDTH } from "../../services/ai/encoder/files.ts";
+import {
+  FILES,
+  findModelFolder,
+  VECTOR_DIMENSIONS,
+} from "../../services/ai/encoder/files.ts";
 import { localProvider, RULES_WITH_MODEL } from "../../services/ai/local/provider.ts";
 import { setUp } from "../support/fixtures/set-up.ts";
 import { ticketCreated } from "../support/services/events.ts";
@@ -64,7 +68,7 @@ it("the model runs with only the runtime files that the package includes", async
       console.log((await embed("A tap drips.")).length);`;
     const args = ["--input-type=module", "--eval", code, installed];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: dist });
-    expect(Number(stdout)).toBe(2 * WIDTH);
+    expect(Number(stdout)).toBe(2 * VECTOR_DIMENSIONS);
   } finally {
     rmSync(dist, { recursive: true });
   }

@@ -5,9 +5,9 @@
 import { recogniseDangers } from "#shared/danger/recognise";
 import { embedChunks } from "../../../services/ai/encoder/chunks.ts";
 import {
+  type ClassifierWeights,
   classifyDanger,
   findDanger,
-  type Head,
   scoreAbuse,
 } from "../../../services/ai/encoder/classifiers.ts";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
@@ -27,7 +27,7 @@ export type Verdict = [byRules: boolean, byModel: boolean];
 export async function judgeAbuse(
   embed: Embed,
   text: string,
-  head?: Head,
+  head?: ClassifierWeights,
 ): Promise<Verdict> {
   const abuse = scoreAbuse(await embedChunks(embed, text), head);
   return [moderate(text).flagged, toVerdict({ abuse }).flagged];
@@ -55,7 +55,7 @@ async function printCounts<T>(
 async function printAbuse(
   embed: Embed,
   sets: Record<string, LabelledText[]>,
-  head?: Head,
+  head?: ClassifierWeights,
 ): Promise<void> {
   for (const [name, texts] of Object.entries(sets))
     for (const [isAbuse, group] of Map.groupBy(texts, (entry) => entry.isAbuse))

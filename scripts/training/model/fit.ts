@@ -2,7 +2,10 @@
  * Trains a classifier by multinomial logistic regression with stochastic gradient descent. The training uses no random
  * numbers, so the same samples always give the same weights.
  */
-import { type Head, predict } from "../../../services/ai/encoder/classifiers.ts";
+import {
+  type ClassifierWeights,
+  predict,
+} from "../../../services/ai/encoder/classifiers.ts";
 import { dot, type Embedding } from "../../../services/ai/encoder/embedding.ts";
 
 export interface Sample {
@@ -28,7 +31,7 @@ export function fitHead(
   samples: readonly Sample[],
   classCount: number,
   penalty: number,
-): Head {
+): ClassifierWeights {
   const [{ embedding: firstEmbedding }] = samples as [Sample];
   const width = firstEmbedding.length;
   const average = (term: (value: number, index: number) => number): Float32Array =>

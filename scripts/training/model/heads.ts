@@ -3,7 +3,7 @@
  * trains them.
  */
 import { LABELS } from "#shared/danger/model";
-import type { Head } from "../../../services/ai/encoder/classifiers.ts";
+import type { ClassifierWeights } from "../../../services/ai/encoder/classifiers.ts";
 import type { Embed } from "../../../services/ai/encoder/embedding.ts";
 import {
   type Example,
@@ -38,7 +38,7 @@ export const readAbuseSets = (clonesDir: string): Record<string, LabelledText[]>
 export async function trainAbuse(
   embed: Embed,
   sets: Record<string, LabelledText[]>,
-): Promise<Head> {
+): Promise<ClassifierWeights> {
   const repeatedTexts = Object.entries(sets).flatMap(([name, texts]) =>
     Array.from({ length: REPEATS[name] ?? 1 }, () => texts).flat(),
   );
@@ -52,7 +52,7 @@ export async function trainAbuse(
 export async function trainDanger(
   embed: Embed,
   reports: readonly Example[],
-): Promise<Head> {
+): Promise<ClassifierWeights> {
   const everydayTexts = Array.from({ length: EVERYDAY_REPEATS }, readEverydayTalk).flat();
   const samples = await Array.fromAsync(
     [...reports, ...everydayTexts],
@@ -64,7 +64,7 @@ export async function trainDanger(
   return fitHead(samples, LABELS.length, PENALTY.danger);
 }
 
-export const formatHead = (head: Head): string =>
+export const formatHead = (head: ClassifierWeights): string =>
   head
     .map((row) => Array.from(row, (weight) => Number(weight.toFixed(2))).join(" "))
     .join("\n");

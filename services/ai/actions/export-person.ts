@@ -5,7 +5,10 @@ import { results } from "../repository.ts";
 export const exportPerson = implement(
   "ai.exportPerson",
   async ({ params: { userId }, store: { db } }) => {
-    const found = await results(db).find({ authorId: userId }).sort({ _id: 1 }).toArray();
-    return { results: found.map(viewResult) };
+    const ownResults = await results(db)
+      .find({ authorId: userId })
+      .sort({ _id: 1 })
+      .toArray();
+    return { results: ownResults.map(viewResult) };
   },
 );

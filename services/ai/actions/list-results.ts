@@ -27,9 +27,9 @@ function buildPostFilter(actor: Actor): Filter<ResultDoc> {
 
 /**
  * Returns the filter for the AI results that the user may see. A result is visible to people who can read the analysed
- * text, but a result about a private message is visible only to its author.
- * A result's `_id` begins with the text's type, such as `ticket/`. Each branch of the `$or` selects its type by a range
- * of `_id`, so that it can use the index on the author or the building.
+ * text, but a result about a private message is visible only to the message's author.
+ * A result's `_id` begins with the text's type, such as `ticket/`. Each alternative of the `$or` selects one type by a
+ * range of `_id`, so that MongoDB can use the indexes on author and `_id` or on building and `_id`.
  */
 function buildAccessFilter(
   actor: Actor,

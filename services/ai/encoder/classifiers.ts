@@ -16,17 +16,17 @@ import { dot, type Embedding } from "./embedding.ts";
 import { ABUSE_HEAD, DANGER_HEAD } from "./heads.ts";
 
 /** The parameters of a classifier. Each class has one row, with its weights followed by its bias. */
-export type Head = readonly ArrayLike<number>[];
+export type ClassifierWeights = readonly ArrayLike<number>[];
 
 /**
- * The log-odds from which a text counts as abuse or as a danger. Both thresholds were chosen on texts that the
+ * The minimum log-odds at which a text counts as abuse or as a danger. Both thresholds were chosen on texts that the
  * classifiers were not trained on. `npm run model:train -- --validate` shows their effect.
  */
 const ABUSE_THRESHOLD = 0.2;
 const DANGER_THRESHOLD = -0.05;
 /**
- * The probability from which the kind of a danger, such as gas or fire, counts as certain. The value is low because the
- * classifier is strongly regularised, which keeps all its probabilities low.
+ * The minimum probability at which the kind of a danger, such as gas or fire, counts as certain. The value is low
+ * because the classifier is strongly regularised, which keeps all its probabilities low.
  */
 const MIN_SURE_PROBABILITY = 0.37;
 /**
@@ -40,19 +40,19 @@ const SHORT_TEXT_LENGTH = 140;
  */
 const RULES_WEIGHT = 0.15;
 
-const parseHead = (table: string): Head =>
+const parseWeights = (table: string): ClassifierWeights =>
   table
     .trim()
     .split("\n")
     .map((line) => line.split(" ").map(Number));
-const loadHeads = lazy(() => ({
-  abuse: parseHead(ABUSE_HEAD),
-  danger: parseHead(DANGER_HEAD),
+const loadWeights = lazy(() => ({
+  abuse: parseWeights(ABUSE_HEAD),
+  danger: parseWeights(DANGER_HEAD),
 }));
 
-export const predict = (head: Head, input: Embedding): number[] =>
+export const predict = (weights: ClassifierWeights, input: Embedding): number[] =>
   softmax(
-    head.map((row) => dot(row, input, input.length) + (row[input.length] as number)),
+    weights.map((row) => dot(row, input, input.length) + (row[input.length] as number)),
   );
 
 const toLogOdds = (probability: number): number =>
@@ -64,14 +64,16 @@ const toLogOdds = (probability: number): number =>
  */
 export function scoreAbuse(
   chunks: readonly Chunk[],
-  head: Head = loadHeads().abuse,
+  weights: ClassifierWeights = loadWeights().abuse,
 ): number {
-  const probabilities = chunks.map(({ embedding }) => predict(head, embedding)[1] ?? 0);
+  const probabilities = chunks.map(
+    ({ embedding }) => predict(weights, embedding)[1] ?? 0,
+  );
   const margin = toLogOdds(Math.max(0, ...probabilities)) - ABUSE_THRESHOLD;
   return Math.floor(100 / (1 + Math.exp(-margin))) / 100;
 }
 
-interface Evidence {
+interface DangerEvidence {
   embedding: Embedding;
   /** The probability that the chunk reports a danger, according to the built-in rules. */
   suspicion: number;
@@ -80,10 +82,10 @@ interface Evidence {
 }
 
 export function classifyDanger(
-  { embedding, suspicion, length }: Evidence,
-  head: Head = loadHeads().danger,
+  { embedding, suspicion, length }: DangerEvidence,
+  weights: ClassifierWeights = loadWeights().danger,
 ): DetectedDanger | undefined {
-  const probabilities = predict(head, embedding).slice(0, DANGERS.length);
+  const probabilities = predict(weights, embedding).slice(0, DANGERS.length);
   const modelLogOdds = toLogOdds(
     probabilities.reduce((sum, probability) => sum + probability),
   );

@@ -21,9 +21,9 @@ export const FILES = {
 } as const;
 
 /** The number of dimensions of a token's vector. */
-export const WIDTH = 384;
+export const VECTOR_DIMENSIONS = 384;
 export const SCALE_BYTES = 4;
-export const ROW_BYTES = SCALE_BYTES + WIDTH;
+export const ROW_BYTES = SCALE_BYTES + VECTOR_DIMENSIONS;
 
 /** Returns the absolute path of the folder for the model's files, or null if the model is turned off. */
 export function findModelFolder(

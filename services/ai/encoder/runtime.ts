@@ -6,7 +6,7 @@ import { closeSync, openSync, readFileSync, readSync } from "node:fs";
 import { join } from "node:path";
 import { env, InferenceSession, Tensor } from "onnxruntime-web";
 import type { Embed, Embedding } from "./embedding.ts";
-import { FILES, ROW_BYTES, SCALE_BYTES, WIDTH } from "./files.ts";
+import { FILES, ROW_BYTES, SCALE_BYTES, VECTOR_DIMENSIONS } from "./files.ts";
 import { createTokenizer } from "./tokenizer.ts";
 
 export async function loadModel(folder: string): Promise<Embed> {
@@ -25,7 +25,7 @@ export async function loadModel(folder: string): Promise<Embed> {
  * four fifths of the model's size and a text needs only a few of its rows.
  */
 function readVectors(path: string, ids: readonly number[]): Tensor {
-  const vectors = new Float32Array(ids.length * WIDTH);
+  const vectors = new Float32Array(ids.length * VECTOR_DIMENSIONS);
   const row = Buffer.alloc(ROW_BYTES);
   const file = openSync(path, "r");
   try {
@@ -33,12 +33,12 @@ function readVectors(path: string, ids: readonly number[]): Tensor {
       if (readSync(file, row, 0, ROW_BYTES, id * ROW_BYTES) < ROW_BYTES)
         throw new Error(`${path} is incomplete`);
       const scale = row.readFloatLE(0);
-      for (let dimension = 0; dimension < WIDTH; dimension++)
-        vectors[tokenIndex * WIDTH + dimension] =
+      for (let dimension = 0; dimension < VECTOR_DIMENSIONS; dimension++)
+        vectors[tokenIndex * VECTOR_DIMENSIONS + dimension] =
           row.readInt8(SCALE_BYTES + dimension) * scale;
     }
   } finally {
     closeSync(file);
   }
-  return new Tensor("float32", vectors, [ids.length, WIDTH]);
+  return new Tensor("float32", vectors, [ids.length, VECTOR_DIMENSIONS]);
 }

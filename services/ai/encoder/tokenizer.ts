@@ -13,8 +13,8 @@ const MAX_TOKENS = 128;
 export type Tokenizer = (text: string) => number[];
 
 /**
- * The most probable way to split a word up to some position. It holds the total score, and the start and id of the last
- * token.
+ * The most probable way to split the beginning of a word into tokens. `score` is the total score of these tokens.
+ * `from` and `id` are the start position and the id of the last of them.
  */
 interface Split {
   score: number;

@@ -6,18 +6,23 @@ import type { BatchHandler, HandlersOf, IncomingEvent, Tools, Tx } from "#backbo
 import { buildRecord, typedKeys } from "#backbone/basics";
 import type { EventName, PayloadOf } from "#shared/contract";
 import { SHORT_LINGER } from "#shared/flow/lingering";
-import { ANALYSE, judge } from "../analyse.ts";
-import { CLASSIFY, CLASSIFY_COMMENT, LANES, type TicketComment } from "../classify.ts";
-import { storeJudgements, toInterimJudgements } from "../judgements.ts";
+import { ANALYSE, analyseText } from "../analyse.ts";
+import {
+  CLASSIFY,
+  CLASSIFY_COMMENT,
+  MODEL_QUEUES,
+  type TicketComment,
+} from "../classify.ts";
+import { storeOutcomes, toInterimOutcomes } from "../judgements.ts";
 import { localProvider } from "../local/provider.ts";
-import { type Analysis, buildRevisionKey, isSummaryDue } from "../model.ts";
-import { dropSummaries, isJudged, threads } from "../repository.ts";
+import { buildRevisionKey, isSummaryDue, type TextToAnalyse } from "../model.ts";
+import { dropSummaries, isAlreadyAnalysed, threads } from "../repository.ts";
 import { SUMMARISE, type SummariseJobData } from "../summarise.ts";
 
 type ToAnalysis<K extends EventName> = (
   payload: PayloadOf<K>,
   writtenAt: Date,
-) => Analysis;
+) => TextToAnalyse;
 
 type TicketText = Pick<
   PayloadOf<"ticket.updated">,
@@ -40,7 +45,7 @@ const fromTicket = (
     isDangerDenied,
   }: TicketText,
   writtenAt: Date,
-): Analysis => ({
+): TextToAnalyse => ({
   subject: { type: "ticket", id: ticketId },
   revision: version,
   buildingId,
@@ -70,7 +75,7 @@ const fromComment = ({
   buildingId,
   authorId,
   body,
-}: PayloadOf<"comment.created">): Analysis => ({
+}: PayloadOf<"comment.created">): TextToAnalyse => ({
   subject: { type: "comment", id: commentId },
   revision,
   buildingId,
@@ -109,33 +114,34 @@ const toAnalysis = ({
   eventType,
   payload,
   timestamp,
-}: IncomingEvent<TextEvent>): Analysis =>
+}: IncomingEvent<TextEvent>): TextToAnalyse =>
   (ANALYSIS_BY_EVENT[eventType] as ToAnalysis<TextEvent>)(payload, timestamp);
 
-export async function judgeAll(
-  texts: readonly { tx: Tx<"ai">; data: Analysis }[],
+export async function analyseAll(
+  texts: readonly { tx: Tx<"ai">; data: TextToAnalyse }[],
   { deps }: Tools<"ai">,
 ): Promise<void> {
   const hasProvider = deps.provider !== localProvider;
   const hasModel = deps.encoder.isAvailable();
-  const judgements = [];
+  const outcomes = [];
   for (const { tx, data } of texts) {
     const job = { key: buildRevisionKey(data), data };
-    const lane = data.subject.type === "ticket" ? LANES.tickets : LANES.others;
+    const lane =
+      data.subject.type === "ticket" ? MODEL_QUEUES.tickets : MODEL_QUEUES.others;
     if (hasProvider) await tx.schedule({ ...job, kind: ANALYSE });
     if (hasModel) await tx.schedule({ ...job, kind: CLASSIFY, lane });
-    const rulesJudgement = await judge(localProvider, data);
-    const judgementsToStore =
-      hasProvider || hasModel ? toInterimJudgements(rulesJudgement) : [rulesJudgement];
-    judgements.push(...judgementsToStore.map((judgement) => ({ ...judgement, tx })));
+    const rulesOutcome = await analyseText(localProvider, data);
+    const outcomesToStore =
+      hasProvider || hasModel ? toInterimOutcomes(rulesOutcome) : [rulesOutcome];
+    outcomes.push(...outcomesToStore.map((outcome) => ({ ...outcome, tx })));
   }
-  await storeJudgements(judgements);
+  await storeOutcomes(outcomes);
 }
 
 const onText: BatchHandler<TextEvent, "ai"> = {
   ...SHORT_LINGER,
   handleAll: (deliveries, tools) =>
-    judgeAll(
+    analyseAll(
       deliveries.map(({ event, tx }) => ({ tx, data: toAnalysis(event) })),
       tools,
     ),
@@ -145,7 +151,7 @@ export const onContent = {
   ...buildRecord(typedKeys(ANALYSIS_BY_EVENT), () => onText),
   "ticket.updated": async ({ payload, timestamp }, tx, tools) => {
     const data = fromTicket(payload, timestamp);
-    if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
+    if (!(await isAlreadyAnalysed(tx, data))) await analyseAll([{ tx, data }], tools);
   },
   "ticket_comment.created": {
     when: ({ authorId, reporterId, isDangerDenied }) =>
@@ -160,19 +166,19 @@ export const onContent = {
       await tx.schedule({
         kind: CLASSIFY_COMMENT,
         key: commentId,
-        lane: LANES.tickets,
+        lane: MODEL_QUEUES.tickets,
         data,
       });
     },
     ...SHORT_LINGER,
   },
   "comment.updated": async ({ payload }, tx, tools) => {
-    await judgeAll([{ tx, data: fromComment(payload) }], tools);
+    await analyseAll([{ tx, data: fromComment(payload) }], tools);
     // The post's summaries may quote the comment's old text, so they are deleted.
     await dropSummaries(tx, { type: "post", id: payload.postId });
   },
   "comment.created": async ({ payload }, tx, tools) => {
-    await judgeAll([{ tx, data: fromComment(payload) }], tools);
+    await analyseAll([{ tx, data: fromComment(payload) }], tools);
     const { postId } = payload;
     const threadCounts = threads(tx);
     const thread = await threadCounts.findOneAndUpdate(

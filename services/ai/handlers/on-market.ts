@@ -4,28 +4,28 @@
  */
 import type { HandlersOf, Tools, Tx } from "#backbone";
 import type { PayloadOf } from "#shared/contract";
-import type { Analysis } from "../model.ts";
-import { isJudged } from "../repository.ts";
-import { judgeAll } from "./on-content.ts";
+import type { TextToAnalyse } from "../model.ts";
+import { isAlreadyAnalysed } from "../repository.ts";
+import { analyseAll } from "./on-content.ts";
 
 type Listing = Pick<
   PayloadOf<"service.listing_updated">,
   "listingId" | "revision" | "buildingIds" | "userId" | "title" | "description"
 >;
 
-async function judgeOnce(
+async function analyseOnce(
   tx: Tx<"ai">,
-  data: Analysis,
+  data: TextToAnalyse,
   tools: Tools<"ai">,
 ): Promise<void> {
-  if (!(await isJudged(tx, data))) await judgeAll([{ tx, data }], tools);
+  if (!(await isAlreadyAnalysed(tx, data))) await analyseAll([{ tx, data }], tools);
 }
 
 /**
  * Moderates the text of a listing. A listing that is offered in no building or has no title is skipped, because nobody
  * can see it.
  */
-async function judgeListing(
+async function moderateListing(
   tx: Tx<"ai">,
   listing: Listing,
   tools: Tools<"ai">,
@@ -40,7 +40,7 @@ async function judgeListing(
   } = listing;
   const [buildingId] = buildingIds;
   if (buildingId === undefined || title === "") return;
-  await judgeOnce(
+  await analyseOnce(
     tx,
     { subject: { type: "listing", id }, revision, buildingId, authorId, title, text },
     tools,
@@ -48,12 +48,14 @@ async function judgeListing(
 }
 
 export const onMarket = {
-  "service.listing_created": ({ payload }, tx, tools) => judgeListing(tx, payload, tools),
-  "service.listing_updated": ({ payload }, tx, tools) => judgeListing(tx, payload, tools),
+  "service.listing_created": ({ payload }, tx, tools) =>
+    moderateListing(tx, payload, tools),
+  "service.listing_updated": ({ payload }, tx, tools) =>
+    moderateListing(tx, payload, tools),
   "review.created": async ({ payload }, tx, tools) => {
     const { reviewId: id, buildingId, authorId, body: text } = payload;
     if (text === "") return;
-    await judgeOnce(
+    await analyseOnce(
       tx,
       {
         subject: { type: "review", id },

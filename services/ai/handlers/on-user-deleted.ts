@@ -2,7 +2,7 @@ import type { HandlersOf } from "#backbone";
 import { JOBS, type JobDoc } from "#backbone/operations";
 import { ANALYSE } from "../analyse.ts";
 import { CLASSIFY } from "../classify.ts";
-import type { Analysis } from "../model.ts";
+import type { TextToAnalyse } from "../model.ts";
 import { results } from "../repository.ts";
 
 export const onUserDeleted = {
@@ -13,7 +13,7 @@ export const onUserDeleted = {
   "user.deleted": async ({ payload: { userId } }, tx) => {
     await results(tx).deleteMany({ authorId: userId, "subject.type": "message" });
     await results(tx).updateMany({ authorId: userId }, { $set: { authorId: null } });
-    const jobs = tx.collection<JobDoc<Analysis>>(JOBS);
+    const jobs = tx.collection<JobDoc<TextToAnalyse>>(JOBS);
     const userJobsFilter: object = {
       kind: { $in: [ANALYSE, CLASSIFY] },
       "data.authorId": userId,

@@ -42,8 +42,9 @@ export function createBudget(db: Db, limit: number, clock: Clock): Budget {
       );
       return limit === 0 || tokens <= limit;
     } catch (error) {
-      // The upsert fails if today's document exists but has too few tokens left. It also fails if another node has just
-      // created the document, so the caller tries twice.
+      // The upsert fails with a duplicate key if today's document exists but has too few tokens left. It fails in the
+      // same way if another node has just created the document, so `reserve` calls this function a second time before
+      // it gives up.
       if (isDuplicateKey(error)) return false;
       throw error;
     }

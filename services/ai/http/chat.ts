@@ -10,12 +10,12 @@ import { compileCheck } from "#backbone/contracts";
 import { AiAnswerError, AiUnavailableError } from "../errors.ts";
 import type { Budget } from "./budget.ts";
 import {
-  ALTERNATIVES,
   buildParameters,
-  NO_REFUSALS,
+  FALLBACK_COUNTS,
+  NO_REJECTIONS,
   parseProviderError,
   Refusal,
-  type Refusals,
+  type RejectionCounts,
 } from "./parameters.ts";
 
 /** Reports the provider's errors and the outcome of each request to the log and the metrics. */
@@ -70,7 +70,7 @@ const BYTES_PER_TOKEN = 3;
 
 export class Chat {
   readonly #options: ChatOptions;
-  readonly #refusals = { ...NO_REFUSALS };
+  readonly #rejectionCounts = { ...NO_REJECTIONS };
   #unavailableUntil = 0;
   #failures = 0;
 
@@ -104,17 +104,21 @@ export class Chat {
   async #askWithFallbacks<S extends TSchema>(
     request: ChatRequest<S>,
   ): Promise<Static<S>> {
-    // A copy is used, because concurrent requests may update `#refusals` while this request is in progress.
-    const refusals = { ...this.#refusals };
+    // The counts of rejected parameters are copied, because concurrent requests may update them while this request is
+    // in progress.
+    const rejectionCounts = { ...this.#rejectionCounts };
     try {
-      return await this.#askWithinBudget(request, refusals);
+      return await this.#askWithinBudget(request, rejectionCounts);
     } catch (error) {
       const parameter = error instanceof Refusal ? error.unsupported : undefined;
-      if (parameter === undefined || refusals[parameter] === ALTERNATIVES[parameter])
+      if (
+        parameter === undefined ||
+        rejectionCounts[parameter] === FALLBACK_COUNTS[parameter]
+      )
         throw error;
-      this.#refusals[parameter] = Math.max(
-        this.#refusals[parameter],
-        refusals[parameter] + 1,
+      this.#rejectionCounts[parameter] = Math.max(
+        this.#rejectionCounts[parameter],
+        rejectionCounts[parameter] + 1,
       );
       return this.#askWithFallbacks(request);
     }
@@ -126,7 +130,7 @@ export class Chat {
    */
   async #askWithinBudget<S extends TSchema>(
     { instructions, data, schema, maxTokens }: ChatRequest<S>,
-    refusals: Refusals,
+    rejectionCounts: RejectionCounts,
   ): Promise<Static<S>> {
     const { model, clock, budget } = this.#options;
     const remainingPauseMs = this.#unavailableUntil - clock().getTime();
@@ -136,7 +140,7 @@ export class Chat {
       { role: "system", content: instructions },
       { role: "user", content: JSON.stringify(data) },
     ];
-    const { parameters, limit } = buildParameters(maxTokens, schema, refusals);
+    const { parameters, limit } = buildParameters(maxTokens, schema, rejectionCounts);
     const body = JSON.stringify({ model, messages, ...parameters });
     const estimate = Math.ceil(Buffer.byteLength(body) / BYTES_PER_TOKEN) + limit;
     await budget.reserve(estimate);

@@ -32,8 +32,8 @@ function guessLanguage(text: string): "en" | "de" | "uk" | undefined {
   if (/[іїє]/i.test(text)) return "uk";
   const words = splitIntoWords(text);
   const englishLead = findEnglish(words).length - findGerman(words).length;
-  // A difference of one word is not enough to decide, because a word such as "to" or "is" also exists in other
-  // languages.
+  // Decides only if one language has at least two more of its common words in the text. One word is not enough, because
+  // a word such as "to" or "is" also exists in other languages.
   if (Math.abs(englishLead) < 2) return undefined;
   return englishLead > 0 ? "en" : "de";
 }

@@ -10,8 +10,8 @@ export type Parameter = (typeof OPTIONAL_PARAMETERS)[number];
 /**
  * How many times the provider has rejected each parameter. The count selects which form of the parameter is sent next.
  */
-export type Refusals = Readonly<Record<Parameter, number>>;
-export const NO_REFUSALS: Refusals = {
+export type RejectionCounts = Readonly<Record<Parameter, number>>;
+export const NO_REJECTIONS: RejectionCounts = {
   max_tokens: 0,
   temperature: 0,
   response_format: 0,
@@ -20,7 +20,7 @@ export const NO_REFUSALS: Refusals = {
  * The number of fallbacks for each parameter. For example, `response_format` is first sent as `json_object`, and has
  * two fallbacks: sending `json_schema`, and omitting the parameter.
  */
-export const ALTERNATIVES: Refusals = {
+export const FALLBACK_COUNTS: RejectionCounts = {
   max_tokens: 1,
   temperature: 1,
   response_format: 2,
@@ -49,15 +49,19 @@ const REASONING_TOKENS = 4_000;
  * Builds a request's optional parameters, avoiding the forms that the provider has rejected. Also returns `limit`, the
  * maximum number of tokens that the answer can cost.
  */
-export function buildParameters(maxTokens: number, schema: object, refusals: Refusals) {
+export function buildParameters(
+  maxTokens: number,
+  schema: object,
+  rejectionCounts: RejectionCounts,
+) {
   const format = [
     { type: "json_object" },
     { type: "json_schema", json_schema: { name: "answer", schema } },
-  ][refusals.response_format];
-  const isReasoning = refusals.max_tokens > 0;
+  ][rejectionCounts.response_format];
+  const isReasoning = rejectionCounts.max_tokens > 0;
   const limit = isReasoning ? maxTokens + REASONING_TOKENS : maxTokens;
   const parameters = {
-    ...(refusals.temperature === 0 && { temperature: 0 }),
+    ...(rejectionCounts.temperature === 0 && { temperature: 0 }),
     [isReasoning ? "max_completion_tokens" : "max_tokens"]: limit,
     ...(format && { response_format: format }),
   };

@@ -74,8 +74,8 @@ export function httpProvider(
         schema: ModerationSchema,
         maxTokens: 200,
       });
-      // Each category gets the higher of the provider's score and the built-in rules' score. So a text that manipulates
-      // the model is still flagged if it contains a listed word.
+      // Each category gets the higher of the provider's score and the built-in rules' score. So a text that tricks the
+      // provider's model is still flagged if it contains a word from the built-in lists of abuse.
       return combineScores(scores, moderateHere(text).scores);
     },
     async triage(text, masking) {

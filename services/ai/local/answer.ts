@@ -15,7 +15,10 @@ const MAX_SENTENCES = 2;
  * consent".
  */
 const MAX_QUOTATION_LENGTH = 1_500;
-/** The weight of a general word of the question, such as "new". Every other word has the weight 1. */
+/**
+ * The weight of a question's word that says little on its own, such as "new". Every other word of the question has the
+ * weight 1.
+ */
 const GENERAL_WORD_WEIGHT = 0.35;
 /**
  * The weight of a matching word in a sentence if the passage's title has that word too. The weight is low because the
@@ -57,8 +60,8 @@ export function answer(question: Question): Answer | null {
     return (
       criteria.coverage(matches) > 0.5 &&
       missingWords.every((word) => generalWords.includes(word)) &&
-      // If a general word is missing, at least two other words must match. A single shared word shows only that the
-      // topic is the same.
+      // If the passage lacks a general word of the question, such as "new", at least two other words must match. A
+      // single shared word shows only that the topic is the same.
       (missingWords.length === 0 || matches.length > 1)
     );
   };
@@ -67,8 +70,8 @@ export function answer(question: Question): Answer | null {
   for (const [index, passage] of passages.entries()) {
     const text = isRelevant(passage) ? chooseQuote(passage, criteria) : null;
     if (text === null || text.length > MAX_QUOTATION_LENGTH) continue;
-    // A document, such as a lease, covers many topics. So its title and the quotation, not just the whole document,
-    // must cover more than half of the question.
+    // A document, such as a lease, covers many topics, so a match anywhere in it is not enough. Its title and the
+    // quoted text together must contain more than half of the question's words.
     const quoteMatches = findMatches(`${passage.title} ${text}`, passage);
     if (passage.type !== "document" || criteria.coverage(quoteMatches) > 0.5)
       return { text, sources: [index] };
@@ -122,16 +125,16 @@ function findBestSentences(
     const coverageBeyondTitle = coverage(
       matches.filter((match) => !titleMatches.includes(match)),
     );
-    const tells = sentenceCoverage > 0 && factKind?.occursIn(text);
+    const hasRequestedFact = sentenceCoverage > 0 && factKind?.occursIn(text);
     return {
       index,
       text,
       coverage: sentenceCoverage,
-      tells,
+      tells: hasRequestedFact,
       weight:
         coverageBeyondTitle +
         TITLE_WORD_WEIGHT * sentenceCoverage +
-        (tells ? FACT_BONUS : 0),
+        (hasRequestedFact ? FACT_BONUS : 0),
     };
   });
   const best = candidates.sort((a, b) => b.weight - a.weight || a.index - b.index)[0];

@@ -3,7 +3,7 @@
  * such a fact. A text that lacks the requested fact is not quoted as the answer.
  */
 import { fold } from "#shared/text/fold";
-import { toClauses } from "./phrases.ts";
+import { toNormalisedText } from "./phrases.ts";
 
 export interface FactKind {
   occursIn: (sentence: string) => boolean;
@@ -25,7 +25,7 @@ function createMatcher(list: string): (text: string) => boolean {
     .split(/[|\n]/)
     .map((phrase) => ` ${phrase.trim()} `.replace(" *", "").replace("* ", ""));
   return (raw) => {
-    const { text } = toClauses(raw);
+    const { text } = toNormalisedText(raw);
     return parts.some((part) => text.includes(part));
   };
 }

@@ -83,8 +83,8 @@ const HATE: readonly ContextualPhrase[] = [
 ];
 
 /**
- * Phrases that show that a text warns of a fraud. Such a warning often repeats the fraud's own words, so a text with
- * one of these phrases is not flagged for them.
+ * Phrases that show that a text warns of a fraud, such as "beware". A warning often repeats the fraudster's words, such
+ * as "our bank details have changed", so a text with one of these phrases is not flagged as fraud.
  */
 const FRAUD_WARNING = `scam*/fraud*/phishing/fake/beware | never ask/send/share/give | dont/not pay/send/share
   betrug*/betrüg*/gefälscht*/vorsicht | niemals
@@ -113,8 +113,10 @@ const FRAUD: readonly ContextualPhrase[] = [
   },
 ];
 
+/** The phrases for which a text is flagged, by moderation category. */
 export const SIGNS = { profanity: PROFANITY, threat: THREAT, hate: HATE, fraud: FRAUD };
 
+/** Advertising phrases. A text that has one of them and also a link is flagged as spam. */
 export const LURES = `earn/make money/cash | crypto/bitcoin/casino | guaranteed profit/income | click here | free gift
   geld verdienen | krypto*/kasino | hier klicken | ohne schufa | garantierte* gewinn*/rendite
   заробіток/заробляй*/крипт*/біткоїн*/казино | тисни/натисни тут | кредит без`;

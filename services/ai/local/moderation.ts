@@ -96,9 +96,9 @@ const removeDisguise: WordNormalizer = (word) =>
         .replace(/(\p{L})\1+/gu, "$1");
 
 const finders = lazy(() =>
-  Object.entries(lists.SIGNS).map(([category, signs]) => ({
+  Object.entries(lists.SIGNS).map(([category, phrases]) => ({
     category,
-    find: createContextualFinder(signs, removeDisguise),
+    find: createContextualFinder(phrases, removeDisguise),
   })),
 );
 const findSpamPhrases = createPhraseFinder(lists.LURES, removeDisguise);

@@ -47,7 +47,8 @@ export function isNews(sentence: string): boolean {
 export function isInformative(sentence: string): boolean {
   const words = splitIntoWords(sentence);
   const isLong =
-    words.filter(({ normalized: spelt }) => spelt).length >= MIN_INFORMATIVE_WORDS;
+    words.filter(({ normalized: normalizedWord }) => normalizedWord).length >=
+    MIN_INFORMATIVE_WORDS;
   return (isLong || hasDay(sentence)) && findReactions(words).length === 0;
 }
 

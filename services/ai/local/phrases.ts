@@ -5,7 +5,7 @@ import { fold } from "#shared/text/fold";
  * A text that is normalised for matching. Its words are in lower case without accents, and are separated by single
  * spaces. Punctuation between clauses becomes a comma.
  */
-export interface Clauses {
+export interface NormalisedText {
   text: string;
   /** Returns the original spelling of the part of `text` between these two positions. */
   originalText: (start: number, end: number) => string;
@@ -13,7 +13,7 @@ export interface Clauses {
 
 const WORD_OR_PUNCTUATION = /[\p{L}\p{N}\p{M}\p{Cf}'‘’‛ʼ`´＇]+|[.,;:!?…\n–—]+/gu;
 
-export function toClauses(raw: string): Clauses {
+export function toNormalisedText(raw: string): NormalisedText {
   let text = " ";
   const positions: { at: number; start: number; end: number }[] = [];
   for (const { 0: piece, index } of raw.matchAll(WORD_OR_PUNCTUATION)) {
@@ -29,9 +29,9 @@ export function toClauses(raw: string): Clauses {
 }
 
 /**
- * The pattern for the wildcard `*`: any characters except spaces, commas, ASCII digits and the `·` that blanks out a
- * match. In a normalised text, this leaves letters and the digits of other scripts. `\p{L}` is not used, because
- * compiling hundreds of them takes 0.1 s at every start.
+ * The regular expression for the wildcard `*` in a phrase. It matches any characters except spaces, commas, ASCII
+ * digits and `·`, which stands for blanked-out text. In a normalised text, that means letters and non-ASCII digits.
+ * `\p{L}` is avoided, because compiling it hundreds of times takes 0.1 s at every start.
  */
 const LETTERS = "[^ ,·0-9]*";
 
@@ -52,7 +52,7 @@ export const toWholeWordRegExp = (pattern: string): RegExp =>
 
 /** Returns the distinct matches of the pattern, as they were spelt in the original text but in lower case. */
 export const findPhrases = (
-  { text, originalText }: Clauses,
+  { text, originalText }: NormalisedText,
   pattern: RegExp,
 ): string[] => [
   ...new Set(
@@ -66,7 +66,10 @@ export const findPhrases = (
  * Replaces the letters of every match by `·`, so that later patterns can't match them. The rest of the text keeps its
  * positions.
  */
-export const blankOut = (clauses: Clauses, pattern: RegExp): Clauses => ({
-  ...clauses,
-  text: clauses.text.replace(pattern, (match) => match.replace(/[^ ]/g, "·")),
+export const blankOut = (
+  normalisedText: NormalisedText,
+  pattern: RegExp,
+): NormalisedText => ({
+  ...normalisedText,
+  text: normalisedText.text.replace(pattern, (match) => match.replace(/[^ ]/g, "·")),
 });

@@ -2,7 +2,7 @@
  * Recognises questions in a text. A question contains no information, so it must not be quoted as the answer to a
  * user's question.
  */
-import { toClauses, toPhrasePattern } from "./phrases.ts";
+import { toNormalisedText, toPhrasePattern } from "./phrases.ts";
 import { splitSentences } from "./sentences.ts";
 
 /** Matches a question mark of any script at the end of a sentence. Closing quotes, brackets and emojis may follow it. */
@@ -34,7 +34,7 @@ const COURTESY_START = toPrefixRegExp(`
  * as "does anybody know".
  */
 export function isQuestion(sentence: string): boolean {
-  const { text } = toClauses(sentence);
+  const { text } = toNormalisedText(sentence);
   if (FINAL_QUESTION_MARK.test(sentence) || INQUIRY_START.test(text)) return true;
   return (
     QUESTION_WORD_START.test(text) &&
@@ -46,7 +46,7 @@ export function isQuestion(sentence: string): boolean {
 }
 
 export const isCourtesy = (sentence: string): boolean => {
-  const { text } = toClauses(sentence);
+  const { text } = toNormalisedText(sentence);
   return COURTESY_START.test(text) && text.length < 60;
 };
 

@@ -156,21 +156,25 @@ export const QUESTIONS: Readonly<Record<string, Readonly<Record<Language, string
     uk: "Який предмет і який рівень?",
   },
 };
+/** The question that is suggested if a request names no quantity. */
 export const HOW_MUCH: Readonly<Record<Language, string>> = {
   en: "How much is it: rooms, pieces, square metres?",
   de: "Wie viel ist es: Zimmer, Stück, Quadratmeter?",
   uk: "Скільки цього: кімнат, штук, квадратних метрів?",
 };
+/** The question that is suggested if a request names no day or time. */
 export const WHEN: Readonly<Record<Language, string>> = {
   en: "Which days and hours would suit you?",
   de: "Welche Tage und Uhrzeiten passen?",
   uk: "Які дні та години вам підходять?",
 };
 
+/** Words that show that a request names a quantity. */
 export const AMOUNTS = `
     one | two | three | four | five | six | seven | eight | nine | ten | whole
     ein | eine | einen | zwei | drei | vier | fünf | sechs | sieben | acht | neun | zehn | ganze*
     один | одна | одне | дві | два | три | чотири | п'ять | шість | сім | вісім | дев'ять | десять | вся | всю | весь`;
+/** Words that show that a request names a day or time. */
 export const TIMES = `
     today | tomorrow | tonight | weekend | morning | afternoon | evening | monday | tuesday | wednesday | thursday | friday
     saturday | sunday | urgent* | now | next week | january | february | march | april | june | july | august | september

@@ -1,6 +1,11 @@
 /** Finds the category of a resident's request to a tradesperson, and suggests details that the request lacks. */
-import type { Clauses } from "./phrases.ts";
-import { findPhrases, toClauses, toPhrasePattern, toWholeWordRegExp } from "./phrases.ts";
+import type { NormalisedText } from "./phrases.ts";
+import {
+  findPhrases,
+  toNormalisedText,
+  toPhrasePattern,
+  toWholeWordRegExp,
+} from "./phrases.ts";
 import * as words from "./request-words.ts";
 
 interface Category {
@@ -40,8 +45,8 @@ export function detectLanguage(text: string): words.Language {
     : "en";
 }
 
-const hasMatch = (clauses: Clauses, pattern: RegExp): boolean =>
-  findPhrases(clauses, pattern).length > 0;
+const hasMatch = (normalisedText: NormalisedText, pattern: RegExp): boolean =>
+  findPhrases(normalisedText, pattern).length > 0;
 
 /** The confidence that is reported if no keyword matches the text. */
 const NO_MATCH_CONFIDENCE = 0.2;
@@ -51,11 +56,14 @@ const NO_MATCH_CONFIDENCE = 0.2;
  * category. A tie gives 0.5, which counts as a guess.
  */
 function findCategory(
-  clauses: Clauses,
+  normalisedText: NormalisedText,
   categories: readonly Category[],
 ): { category: string; found: string[]; confidence: number } {
   const [best, second] = categories
-    .map(({ category, pattern }) => ({ category, found: findPhrases(clauses, pattern) }))
+    .map(({ category, pattern }) => ({
+      category,
+      found: findPhrases(normalisedText, pattern),
+    }))
     .sort((a, b) => b.found.length - a.found.length);
   if (!best || best.found.length === 0)
     return { category: "other", found: [], confidence: NO_MATCH_CONFIDENCE };
@@ -64,16 +72,18 @@ function findCategory(
 }
 
 export function propose(text: string): Proposal {
-  const clauses = toClauses(text);
-  const activity = findCategory(clauses, ACTIVITIES);
+  const normalisedText = toNormalisedText(text);
+  const activity = findCategory(normalisedText, ACTIVITIES);
   const { category, confidence, found } =
-    activity.found.length > 0 ? activity : findCategory(clauses, OBJECTS);
+    activity.found.length > 0 ? activity : findCategory(normalisedText, OBJECTS);
   const language = detectLanguage(text);
   const categoryQuestion = words.QUESTIONS[category]?.[language];
   const questions = [
     ...(categoryQuestion === undefined ? [] : [categoryQuestion]),
-    ...(/\d/.test(text) || hasMatch(clauses, AMOUNTS) ? [] : [words.HOW_MUCH[language]]),
-    ...(/\d{1,2}[:.]\d{2}/.test(text) || hasMatch(clauses, TIMES)
+    ...(/\d/.test(text) || hasMatch(normalisedText, AMOUNTS)
+      ? []
+      : [words.HOW_MUCH[language]]),
+    ...(/\d{1,2}[:.]\d{2}/.test(text) || hasMatch(normalisedText, TIMES)
       ? []
       : [words.WHEN[language]]),
   ];

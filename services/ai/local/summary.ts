@@ -51,9 +51,10 @@ export function summarise(parts: readonly ThreadPart[]): Summary | null {
 }
 
 /**
- * Quotes up to two comments that show how the matter stands. The first choice is the latest comment with news, such as
- * "fixed" or "postponed". Keywords can miss news, so the second choice is the last informative comment after it. If
- * there is no such comment, the previous comment with news is quoted.
+ * Quotes up to two comments that show the current state of the discussed matter. The first is the latest comment with a
+ * news keyword, such as "fixed" or "postponed". The second is the last informative comment after that one, because
+ * keywords can miss news. If there is no later informative comment, the second is the previous comment with a news
+ * keyword.
  */
 function quoteOutcomes(comments: readonly ThreadPart[]): ThreadPart[] {
   const statements = comments.map(({ text }) =>

@@ -3,7 +3,7 @@
  */
 import type { Danger } from "#shared/danger/kinds";
 
-interface Urgency {
+interface UrgencyRule {
   category: string;
   words: string;
   /** If this is set, the rule applies only if the text also contains one of these words. */
@@ -14,7 +14,7 @@ interface Urgency {
  * Problems for which the priority `urgent` is suggested, such as having no water. Unlike a danger, they don't change
  * the ticket's priority automatically. The first matching rule decides the category.
  */
-export const URGENT: readonly Urgency[] = [
+export const URGENT: readonly UrgencyRule[] = [
   {
     category: "plumbing",
     words:
@@ -67,6 +67,7 @@ export const DANGER_CATEGORIES: Readonly<Record<Danger, string>> = {
   entrance: "security",
 };
 
+/** Keywords for which the priority `high` is suggested, unless the ticket is urgent. */
 export const HIGH = `
     leak* | water coming | water running | no power | power outage | no light* | no hot water | broken | does not work | doesn't work | not working | out of order | stuck | elderly | baby | child*
     undicht* | tropft | wasser läuft | wasser strömt | wasser kommt | wasserschaden | leckt | *leck | stromausfall* | strom ausgefallen | strom ist ausgefallen | kein strom | kein licht | kein warmwasser | kein warmes wasser | kaputt* | defekt* | funktioniert nicht | geht nicht | außer betrieb | baby | säugling* | kind | kinder* | gebrechlich*
@@ -80,6 +81,7 @@ export const DENIABLE = `
     gas | fire | smoke | smell* | danger* | leak* | flood* | spark* | burning | burst*
     gas | gasgeruch* | geruch* | riech* | feuer | rauch* | brand | brandgeruch* | brennt | gefahr* | funken | leck* | überschwemm* | kurzschluss* | rohrbruch
     газ | газу | газом | запах* | пахне | дим | диму | димом | вогонь | вогню | пожеж* | горить | іскр* | небезпе* | протіка* | протікан* | загазован*`;
+/** Negations that stand before the negated word, such as "no" in "no smoke". */
 export const DENIALS = `
     no | not | without | never | isn't | is not | doesn't | don't | didn't
     kein* | nicht | ohne | weder

@@ -7,9 +7,9 @@ import { classifyReport, type RecognisedDanger } from "#shared/danger/recognise"
 import type { Triage } from "../provider.ts";
 import {
   blankOut,
-  type Clauses,
   findPhrases,
-  toClauses,
+  type NormalisedText,
+  toNormalisedText,
   toPhrasePattern,
   toWholeWordRegExp,
 } from "./phrases.ts";
@@ -30,14 +30,14 @@ const HIGH_PRIORITY = compileKeywords(words.HIGH);
  * The parts of the patterns that find a negated danger within one clause, such as "No smell of gas or smoke" or "запаху
  * газу немає". "Not sure, gas smell" does not match, because the negation is in another clause.
  */
-const deniable = toPhrasePattern(words.DENIABLE);
+const negatableWord = toPhrasePattern(words.DENIABLE);
 const filler = toPhrasePattern(words.FILLERS);
-const deniedWords = `${deniable}(?: (?:of |von |nach )?${deniable})*`;
-const DENIED = toWholeWordRegExp(
-  `${toPhrasePattern(words.DENIALS)}(?: ${filler}){0,3} ${deniedWords}(?: (?:or|nor|oder|noch|чи|або|ні|ані) (?:${filler} )?${deniedWords})*`,
+const negatedWords = `${negatableWord}(?: (?:of |von |nach )?${negatableWord})*`;
+const NEGATED_DANGER = toWholeWordRegExp(
+  `${toPhrasePattern(words.DENIALS)}(?: ${filler}){0,3} ${negatedWords}(?: (?:or|nor|oder|noch|чи|або|ні|ані) (?:${filler} )?${negatedWords})*`,
 );
-const DENIED_AFTER = toWholeWordRegExp(
-  `${deniedWords} ${toPhrasePattern(words.DENIED_AFTER)}`,
+const DANGER_THEN_NEGATION = toWholeWordRegExp(
+  `${negatedWords} ${toPhrasePattern(words.DENIED_AFTER)}`,
 );
 
 /**
@@ -51,7 +51,10 @@ const MAX_CONFIDENCE = 0.95;
 const MAX_REASON_WORDS = 10;
 
 export function triage(text: string): Triage {
-  const clauses = [DENIED, DENIED_AFTER].reduce(blankOut, toClauses(text));
+  const normalisedText = [NEGATED_DANGER, DANGER_THEN_NEGATION].reduce(
+    blankOut,
+    toNormalisedText(text),
+  );
   const { dangers, keywords, ...classification } = classifyReport(text);
   // If the text has no known keyword, the classifier has only fragments of words to go by, so its category gets a low
   // confidence.
@@ -66,8 +69,8 @@ export function triage(text: string): Triage {
         }
       : { ...classification, confidence: NO_MATCH_CONFIDENCE };
   const [highPriorityWords, urgency] = [
-    findPhrases(clauses, HIGH_PRIORITY),
-    toDangerUrgency(dangers) ?? findUrgency(clauses),
+    findPhrases(normalisedText, HIGH_PRIORITY),
+    toDangerUrgency(dangers) ?? findUrgency(normalisedText),
   ];
   if (!urgency) {
     const because = [...keywords, ...highPriorityWords].slice(0, MAX_REASON_WORDS);
@@ -81,8 +84,8 @@ export function triage(text: string): Triage {
   const because = [
     ...new Set([...urgency.found, ...keywords, ...highPriorityWords]),
   ].slice(0, MAX_REASON_WORDS);
-  // An urgent problem, such as a gas leak, usually determines the category. If it has none, the classifier's category
-  // is used, except that an urgent ticket is never categorised as "cleaning".
+  // An urgent problem, such as a gas leak, usually determines the category. If the problem's category is only "other",
+  // the classifier's category is used, except that an urgent ticket is never categorised as "cleaning".
   if (urgency.category !== "other")
     return {
       category: urgency.category,
@@ -98,8 +101,8 @@ export function triage(text: string): Triage {
 }
 
 /**
- * Returns the triage with a danger that the built-in rules have missed. The priority becomes urgent, and the category
- * becomes that of the danger.
+ * Returns a copy of the triage result that reports a danger which the built-in rules have missed. The priority becomes
+ * urgent, and the category becomes that of the danger.
  */
 export const withDanger = (triageResult: Triage, danger: Danger): Triage => ({
   ...triageResult,
@@ -120,11 +123,11 @@ function toDangerUrgency([danger]: readonly RecognisedDanger[]): Urgency | undef
   );
 }
 
-function findUrgency(clauses: Clauses): Urgency | undefined {
+function findUrgency(normalisedText: NormalisedText): Urgency | undefined {
   for (const { category, pattern, requiredContext } of URGENT) {
     const [matches, contextMatches] = [
-      findPhrases(clauses, pattern),
-      requiredContext ? findPhrases(clauses, requiredContext) : [],
+      findPhrases(normalisedText, pattern),
+      requiredContext ? findPhrases(normalisedText, requiredContext) : [],
     ];
     if (matches.length > 0 && (!requiredContext || contextMatches.length > 0))
       return { category, found: [...matches, ...contextMatches] };

@@ -36,8 +36,8 @@ export const showEvent = implement(
 );
 
 /**
- * Asks a service for its records of an event, such as its outbox row, inbox entry and dead letter. Returns the
- * service's name instead if the service is unavailable.
+ * Asks a service for its records of an event: its outbox row, its inbox entry (the record that it has handled the
+ * event) and its dead letter. Returns the service's name instead if the service is unavailable.
  */
 async function fetchTrace(
   call: Call,

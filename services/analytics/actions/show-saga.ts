@@ -2,7 +2,7 @@ import type { Db } from "mongodb";
 import { implement } from "#shared/domain/implement";
 import { findSaga, loadEvents, MAX_EVENTS } from "../saga/find.ts";
 import { sagas, viewIntervention } from "../saga/saga-state.ts";
-import { buildStory } from "../saga/story.ts";
+import { buildTimeline } from "../saga/story.ts";
 import { viewLoggedEvent } from "../views.ts";
 
 /**
@@ -13,19 +13,19 @@ export const showSaga = implement(
   "analytics.showSaga",
   async ({ params: { correlationId }, store: { db }, now }) => {
     const { events, sagaId } = await findSaga(db, correlationId);
-    const story = sagaId === null ? null : await loadStory(db, sagaId, now);
+    const story = sagaId === null ? null : await loadTimeline(db, sagaId, now);
     const items = events.slice(0, MAX_EVENTS).map(viewLoggedEvent);
     return { correlationId, items, truncated: events.length > MAX_EVENTS, story };
   },
 );
 
-async function loadStory(db: Db, sagaId: string, now: Date) {
+async function loadTimeline(db: Db, sagaId: string, now: Date) {
   const [events, saga] = await Promise.all([
     loadEvents(db, { sagaId }),
     sagas(db).findOne({ _id: sagaId }),
   ]);
   return {
-    ...buildStory(sagaId, events, now),
+    ...buildTimeline(sagaId, events, now),
     intervention: viewIntervention(saga ?? {}),
   };
 }

@@ -42,8 +42,9 @@ export const onAny: BatchHandler<EventName, "analytics"> = {
     for (const doc of docs)
       if (doc.personId !== null && erasedUserIds.has(doc.personId))
         doc.payload = erasePayload(doc, registry);
-    // An event that is replayed after its inbox entry has expired reaches this handler again. It is already in the log,
-    // so it is not inserted or counted a second time.
+    // The inbox, which records handled events to filter out duplicates, forgets an event after a while. An event that
+    // is replayed later reaches this handler again. It is already in the log, so it is not inserted or counted a second
+    // time.
     const insertedDocs = await events(tx).insertMissing(docs);
     incrementCounts(tx, insertedDocs);
     await audit(tx).insertMissing(buildAuditDocs(insertedDocs));

@@ -1,7 +1,10 @@
 import type { Migration } from "#backbone/support";
 import { sagas } from "./saga-state.ts";
 
-/** Ends the sagas that an earlier release has left waiting for a refund, because billing lists missing and failed refunds. */
+/**
+ * A migration that ends the sagas (multi-service processes) that an earlier release has left waiting for a refund. A
+ * saga need not track its refund, because the billing service has its own list of missing and failed refunds.
+ */
 export const closeRefundWaits: Migration = async (db) => {
   await sagas(db).updateMany(
     { until: { $gt: new Date(0) }, "waitsFor.for": "the refund" },

@@ -25,9 +25,9 @@ export function isRefundOutstanding(events: readonly EventDoc[]): boolean {
 }
 
 /**
- * Returns the saga with the operator's intervention (resume or cancel) recorded in it.
- * @param hasOutstandingRefund allows the intervention although the saga is not stuck, because every intervention makes
- * billing send a refund that is missing or has failed
+ * Returns a copy of the saga in which the operator's intervention (resume or cancel) is recorded.
+ * @param hasOutstandingRefund if true, the intervention is allowed even if the saga is not stuck. The operator uses it
+ * to make the billing service send the missing or failed refund.
  * @throws SagaNotStuckError if the saga's next step is not overdue
  * @throws SagaHandledError if the same kind of intervention was made in the last ten minutes, and the saga has not
  * advanced since

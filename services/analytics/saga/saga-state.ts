@@ -46,7 +46,8 @@ export async function ensureSagaIndexes(db: Db, retentionDays: number): Promise<
 }
 
 /**
- * Returns the state in which these events leave each saga. The latest event that says what the saga waits for decides.
+ * Returns the new state of each saga (a process such as a paid booking) that these events affect. The state comes from
+ * the saga's latest event that sets what the saga waits for.
  */
 export function computeSagaStates(docs: readonly EventDoc[]): SagaDoc[] {
   const states = new Map<string, SagaDoc>();

@@ -30,17 +30,17 @@ export interface SagaStep {
 
 /** Formats an amount of money in English, such as `€12.00`. */
 const formatMoney = (money: Money): string => formatCurrency("en", money);
-const ok = (step: string, wait?: Wait | null): SagaStep => ({
+const successStep = (step: string, wait?: Wait | null): SagaStep => ({
   step,
   outcome: "ok",
   ...(wait !== undefined && { wait }),
 });
-const compensated = (step: string, wait?: Wait | null): SagaStep => ({
-  ...ok(step, wait),
+const undoStep = (step: string, wait?: Wait | null): SagaStep => ({
+  ...successStep(step, wait),
   outcome: "compensated",
 });
-const failed = (step: string, wait?: Wait | null): SagaStep => ({
-  ...ok(step, wait),
+const failureStep = (step: string, wait?: Wait | null): SagaStep => ({
+  ...successStep(step, wait),
   outcome: "failed",
 });
 
@@ -94,12 +94,13 @@ function bookingStep({
   const description = `Booking ${to.replaceAll("_", " ")}${formatReason(reason)}`;
   const wait = WAIT_BY_BOOKING_STATUS[to]?.(startsAt) ?? null;
   if (to === "expired" || to === "rejected" || to === "no_show")
-    return compensated(description, null);
-  // A cancelled booking that was still waiting for its payment ends its saga here. Otherwise the separate event
-  // `booking.cancelled` ends the saga, and shows the amount to refund.
+    return undoStep(description, null);
+  // If the cancelled booking was still waiting for its payment, this step ends the saga (a wait of null). Otherwise the
+  // wait is left unchanged, because the separate event `booking.cancelled` ends the saga and shows the amount to
+  // refund.
   return to === "cancelled"
-    ? compensated(description, from === "pending_payment" ? null : undefined)
-    : ok(description, wait);
+    ? undoStep(description, from === "pending_payment" ? null : undefined)
+    : successStep(description, wait);
 }
 
 function jobStep(
@@ -108,98 +109,99 @@ function jobStep(
 ): SagaStep {
   const description = `Job ${to.replaceAll("_", " ")}${formatReason(reason)}`;
   if (to === "cancelled") {
-    // Cancelling an unpaid job reopens its quote. The wait is left unchanged here, because the quote's own event sets
-    // the next one.
-    if (from === "payment_pending") return compensated(description);
-    // The saga does not wait for the refund, because billing lists refunds that are missing or have failed.
+    // Cancelling an unpaid job reopens its quote. This step doesn't change what the saga waits for, because the quote's
+    // own status event does that.
+    if (from === "payment_pending") return undoStep(description);
+    // The saga ends here without waiting for the refund, because the billing service has its own list of missing and
+    // failed refunds.
     const promisesRefund = Boolean(refundAmount) && !onAccount;
-    return { ...compensated(description, null), promisesRefund };
+    return { ...undoStep(description, null), promisesRefund };
   }
-  return ok(description, WAIT_BY_JOB_STATUS[to]?.(endsAt, at) ?? null);
+  return successStep(description, WAIT_BY_JOB_STATUS[to]?.(endsAt, at) ?? null);
 }
 
 function quoteStep({ to, reason }: PayloadOf<"quote.status_changed">): SagaStep {
   const description = `Quote ${to === "offered" ? "open again" : to}${formatReason(reason)}`;
   if (to === "offered")
-    return compensated(description, {
+    return undoStep(description, {
       for: "an answer to the offer",
       by: "customer",
       until: null,
     });
-  return compensated(description, null);
+  return undoStep(description, null);
 }
 
 type StepBuilder<K extends EventName> = (payload: PayloadOf<K>, at: Date) => SagaStep;
 
 const STEP_BY_EVENT = {
   "booking.created": ({ status, holdExpiresAt, from }) =>
-    ok(
+    successStep(
       `Booked: ${status.replaceAll("_", " ")}`,
       WAIT_BY_BOOKING_STATUS[status]?.(holdExpiresAt ?? from) ?? null,
     ),
   "booking.status_changed": bookingStep,
   "booking.cancelled": ({ refundAmount: amount, currency }) => ({
-    ...compensated(`To be refunded: ${formatMoney({ amount, currency })}`, null),
+    ...undoStep(`To be refunded: ${formatMoney({ amount, currency })}`, null),
     promisesRefund: amount > 0,
   }),
   "quote.requested": (_, at) =>
-    ok("Quote requested", {
+    successStep("Quote requested", {
       for: "an offer",
       by: "provider",
       until: addMs(at, 14 * DAY_MS),
     }),
   "quote.offered": (offer) =>
-    ok(`Offer ${offer.offerVersion}: ${formatMoney(offer)}`, {
+    successStep(`Offer ${offer.offerVersion}: ${formatMoney(offer)}`, {
       for: "an answer to the offer",
       by: "customer",
       until: offer.expiresAt,
     }),
   "quote.countered": () =>
-    ok("Counter-offer", { for: "another offer", by: "provider", until: null }),
+    successStep("Counter-offer", { for: "another offer", by: "provider", until: null }),
   "quote.accepted": ({ offerVersion, payBefore, onAccount }) =>
-    ok(
+    successStep(
       `Offer ${offerVersion} accepted`,
       onAccount ? undefined : { ...WAIT_FOR_PAYMENT, until: payBefore },
     ),
   "quote.status_changed": quoteStep,
   "job.status_changed": jobStep,
   "job.refused": ({ reason, isReleased }) => ({
-    ...failed(`Payment without a job: ${reason}`),
+    ...failureStep(`Payment without a job: ${reason}`),
     promisesRefund: !isReleased,
   }),
   "payment.initiated": (payment) =>
-    ok(`Payment of ${formatMoney(payment)} requested`, {
+    successStep(`Payment of ${formatMoney(payment)} requested`, {
       ...WAIT_FOR_PAYMENT,
       until: payment.expiresAt,
     }),
   "payment.succeeded": (payment) =>
-    ok(
+    successStep(
       `Paid: ${formatMoney(payment)}`,
       payment.subject.type === "invoice" ? null : undefined,
     ),
   // After a failed payment, a house fee's invoice is still owed and can be paid in another way, so the saga waits
   // without a deadline.
   "payment.failed": ({ code, reason, subject }) =>
-    failed(
+    failureStep(
       `Payment ${code}: ${reason}`,
       subject.type === "invoice" ? { ...WAIT_FOR_PAYMENT, until: null } : undefined,
     ),
   "payment.disputed": ({ status }) =>
-    failed(`The payer's bank disputes the payment: ${status}`),
+    failureStep(`The payer's bank disputes the payment: ${status}`),
   "payment.returned": (payment) =>
-    failed(`Taken back by the payer's bank: ${formatMoney(payment)}`),
+    failureStep(`Taken back by the payer's bank: ${formatMoney(payment)}`),
   "payment.reinstated": (payment) =>
-    ok(`Given back by the payer's bank: ${formatMoney(payment)}`),
-  "refund.issued": (refund) => compensated(`Paid back: ${formatMoney(refund)}`, null),
+    successStep(`Given back by the payer's bank: ${formatMoney(payment)}`),
+  "refund.issued": (refund) => undoStep(`Paid back: ${formatMoney(refund)}`, null),
   "intervention.made": ({ step, outcome, reason }) =>
-    ok(
+    successStep(
       `By an operator: ${outcome ? `money ${outcome}` : step.replaceAll("_", " ")}${formatReason(reason)}`,
       outcome === "kept" ? null : undefined,
     ),
-  "saga.resumed": ({ reason }) => ok(`Resumed by an operator: ${reason}`),
-  "saga.compensated": ({ reason }) => compensated(`Cancelled by an operator: ${reason}`),
+  "saga.resumed": ({ reason }) => successStep(`Resumed by an operator: ${reason}`),
+  "saga.compensated": ({ reason }) => undoStep(`Cancelled by an operator: ${reason}`),
   "invoice.created": ({ kind, number, subject }) =>
-    ok(
+    successStep(
       `${kind === "credit_note" ? "Credit note" : "Invoice"} ${number}`,
       subject.type === "invoice" ? { ...WAIT_FOR_PAYMENT, until: null } : undefined,
     ),

@@ -18,7 +18,7 @@ export interface Step extends Pick<SagaStep, "step" | "outcome"> {
   actorId: string | null;
 }
 
-export interface Story {
+export interface SagaTimeline {
   id: string;
   kind: SagaKind;
   /** A saga is `stuck` if the step that it waits for is overdue. */
@@ -33,7 +33,7 @@ export interface Story {
  */
 export const OVERDUE_AFTER_MS = 10 * 60_000;
 
-export const computeSagaState = (wait: Wait | null, now: Date): Story["state"] => {
+export const computeSagaState = (wait: Wait | null, now: Date): SagaTimeline["state"] => {
   if (wait === null) return "done";
   return wait.until !== null && Date.parse(wait.until) + OVERDUE_AFTER_MS < now.getTime()
     ? "stuck"
@@ -44,11 +44,11 @@ export const computeSagaState = (wait: Wait | null, now: Date): Story["state"] =
  * Returns the steps of a saga and its current state.
  * @param events the saga's events, oldest first
  */
-export function buildStory(
+export function buildTimeline(
   sagaId: string,
   events: readonly EventDoc[],
   now: Date,
-): Story {
+): SagaTimeline {
   const steps: Step[] = [];
   let waitsFor: Wait | null = null;
   for (const { _id: eventId, eventType, payload, timestamp, actorId } of events) {

@@ -7,10 +7,10 @@ import {
   conversations,
   files,
   flags,
-  loadDirectory,
+  loadPeopleById,
   messages,
   posts,
-  reads,
+  readReceipts,
   revisions,
   silences,
 } from "../repository.ts";
@@ -34,7 +34,7 @@ export const exportPerson = implement(
       ownConversations,
       ownFlags,
       ownBlocks,
-      ownReads,
+      ownReadReceipts,
       ownSilences,
       ownFiles,
     ] = await Promise.all([
@@ -45,14 +45,14 @@ export const exportPerson = implement(
       conversations(db).find({ "participants.userId": userId }, oldestFirst).toArray(),
       flags(db).find({ reporterId: userId }, oldestFirst).toArray(),
       blocks(db).find({ blockerId: userId }, oldestFirst).toArray(),
-      reads(db).find({ userId }, oldestFirst).toArray(),
+      readReceipts(db).find({ userId }, oldestFirst).toArray(),
       silences(db).find({ userId }, oldestFirst).toArray(),
       files(db).find({ ownerId: userId }, oldestFirst).toArray(),
     ]);
     const participantIds = ownConversations.flatMap(({ participants }) =>
       participants.map((participant) => participant.userId),
     );
-    const people = await loadDirectory(db, [
+    const people = await loadPeopleById(db, [
       userId,
       ...participantIds,
       ...ownBlocks.map(({ blockedId }) => blockedId),
@@ -72,7 +72,7 @@ export const exportPerson = implement(
         bytes,
       })),
       silences: ownSilences.map(viewSilence(people)),
-      reads: ownReads.map(({ postId, at }) => ({ postId, at: at.toISOString() })),
+      reads: ownReadReceipts.map(({ postId, at }) => ({ postId, at: at.toISOString() })),
     };
   },
 );

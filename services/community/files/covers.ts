@@ -4,11 +4,11 @@ import { files } from "../repository.ts";
 import { FILE_LINK_PATH } from "./files.ts";
 
 /**
- * Adds `coverUrl`, a link to the first picture, to each post. All pictures are found with one query. The function takes
- * responses instead of stored posts, because the response for a hidden or removed post lists no files, and so gets no
- * cover.
+ * Returns the posts with an added `coverUrl`, a link to each post's first picture. One query finds all pictures. The
+ * input is the posts' API responses, not the stored posts: the response for a hidden or removed post lists no files, so
+ * that post gets no cover picture.
  */
-export async function addCovers<T extends { files: readonly { id: string }[] }>(
+export async function addCoverUrls<T extends { files: readonly { id: string }[] }>(
   context: { store: { db: Db }; now: Date },
   views: readonly T[],
   size: CoverSize,

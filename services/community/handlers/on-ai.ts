@@ -37,7 +37,8 @@ export const onAi = {
       const { subject, revision, summary, sources, provider, model } = payload;
       const post = await loadContent(tx, "post", subject.id);
       if (post?.revision !== revision || post.status === "removed") return;
-      // Discards the summary if one of the summarised comments has been hidden or removed in the meantime.
+      // Discards the summary if one of the summarised comments has been hidden or removed since the summary was
+      // written.
       const sourceIds = sources.map(({ id }) => id);
       const invisibleSources = {
         _id: { $in: sourceIds },

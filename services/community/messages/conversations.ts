@@ -5,7 +5,7 @@
 import { type ResourceDoc, viewResource } from "#shared/fields";
 import { revise } from "#shared/revise";
 import { MessageBlockedError, NobodyLeftError } from "../errors.ts";
-import { type Directory, FORMER_RESIDENT_NAME, hasLeft } from "../people/people.ts";
+import { FORMER_RESIDENT_NAME, hasLeft, type PeopleById } from "../people/people.ts";
 
 export interface Participant {
   /** The participant's user id, or null if the participant has deleted their account. */
@@ -74,12 +74,12 @@ export const isParticipant = (conversation: ConversationDoc, userId: string): bo
   );
 
 /**
- * Marks participants as `left` if their record in `people` says that they have left the building. The stored flag can
- * be out of date for a person who moved out while the conversation was being created.
+ * Returns a copy of the conversation in which `left` is set for each participant who has left the building according to
+ * `people`. The stored flag can be out of date for a person who moved out while the conversation was being created.
  */
-export const markDeparted = (
+export const withLeftFlags = (
   conversation: ConversationDoc,
-  people: Directory,
+  people: PeopleById,
 ): ConversationDoc => ({
   ...conversation,
   participants: conversation.participants.map((participant) => {
@@ -147,7 +147,7 @@ export const getUnreadCount = (
 ): number =>
   participants.find((participant) => participant.userId === userId)?.unread ?? 0;
 
-/** Returns a copy of the conversation with another unread count for the user, without increasing the version. */
+/** Returns a copy of the conversation in which the user's unread count is replaced. The version is not increased. */
 export const withUnreadCount = <C extends WithParticipants>(
   conversation: C,
   userId: string,
@@ -188,10 +188,10 @@ export function removeParticipant(
 
 export function viewConversation(
   doc: ConversationDoc,
-  people: Directory,
+  people: PeopleById,
   userId: string,
 ) {
-  const participants = markDeparted(doc, people).participants.map((participant) => {
+  const participants = withLeftFlags(doc, people).participants.map((participant) => {
     const name = people.get(participant.userId ?? "")?.displayName ?? "";
     return {
       userId: participant.left ? null : participant.userId,
@@ -209,7 +209,7 @@ export function viewConversation(
   };
 }
 
-export const viewBlock = ({ blockedId, createdAt }: BlockDoc, people: Directory) => ({
+export const viewBlock = ({ blockedId, createdAt }: BlockDoc, people: PeopleById) => ({
   userId: blockedId,
   name: people.get(blockedId)?.displayName ?? "",
   createdAt: createdAt.toISOString(),

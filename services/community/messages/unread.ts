@@ -7,9 +7,10 @@ import {
 } from "./conversations.ts";
 
 /**
- * Returns the conversations with unread counts that leave out removed and hidden messages. The corrected count is not
- * stored, because a hidden message counts again once a moderator approves it.
- * One query finds the conversations that have a removed or hidden message, and only these need a further query each.
+ * Returns copies of the conversations in which the user's unread count leaves out removed and hidden messages. The
+ * corrected count is not stored, because a hidden message counts again once a moderator approves it.
+ * A first query finds the conversations that have a removed or hidden message. Only those conversations are recounted,
+ * with one query each.
  */
 export async function correctUnreadCounts<
   C extends Pick<ConversationDoc, "_id" | "participants">,

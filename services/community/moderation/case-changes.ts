@@ -77,8 +77,9 @@ export async function clearPostSummary(
 }
 
 /**
- * Opens a moderation case for the content, or updates its pending case. Also hides the content if `shouldHide` is set
- * or the reports have reached `AUTO_HIDE_SCORE`, provided that `mayHideAutomatically` allows it.
+ * Opens a moderation case for a post, comment or message, or updates its pending case. If `shouldHide` is set or the
+ * reports' total weight has reached `AUTO_HIDE_SCORE`, the content is hidden too. Announcements, emergencies and texts
+ * that a moderator has approved are not hidden.
  * @returns the content, with its new status if it was hidden
  */
 export async function requestReview<D extends ContentDoc>(
@@ -113,8 +114,8 @@ export async function closeFlags(
 }
 
 /**
- * Decides the text's pending moderation case as `removed`, and closes its open reports. Call it when the text is
- * removed.
+ * Closes the text's pending moderation case with the decision `removed`, and closes the open reports about the text.
+ * Call it when the text is removed.
  */
 export async function closeCase(
   tx: CommunityTx,

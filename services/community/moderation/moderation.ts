@@ -146,8 +146,9 @@ export function newCase(
 }
 
 /**
- * Updates a pending case with further reasons, and with the text's current revision and score. The case's version
- * increases, so a decision that is sent with the old version in `If-Match` is rejected.
+ * Returns a copy of a pending moderation case with further reasons, and with the text's current revision and score. The
+ * case's version increases. So a moderator who has seen only the old version, and sends it in `If-Match`, can't decide
+ * the case.
  */
 export const updateCase = (
   storedCase: CaseDoc,
@@ -162,7 +163,7 @@ export const updateCase = (
   });
 
 /**
- * Returns the case with a moderator's decision recorded.
+ * Returns a copy of the moderation case in which the moderator's decision is recorded.
  * @throws CaseDecidedError if the case has already been decided
  */
 export function decide(

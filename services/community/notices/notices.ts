@@ -67,8 +67,8 @@ export function parseSchedule(
  */
 const PINNED_PREFIX = "pinned-";
 /**
- * Builds a post's sort key, which is stored as `place`. In descending order, pinned posts come first, then the newest
- * posts.
+ * Builds the key by which the feed sorts a post. It is stored in the post's field `place`. In descending order, pinned
+ * posts come first, then the newest posts.
  */
 export const buildSortKey = (id: string, isPinned: boolean): string =>
   isPinned ? PINNED_PREFIX + id : id;
@@ -77,7 +77,7 @@ export const SORT_KEY_PATTERN = new RegExp(`^(?:${PINNED_PREFIX})?${UUID}$`);
 const nextVersion = (post: PostDoc, now: Date) => revise(post, now);
 
 /**
- * Returns the post pinned to the top of the feed.
+ * Returns a copy of the post that is pinned to the top of the feed. The pin changes the post's sort key, `place`.
  * @param until when the pin ends, or null to keep the post pinned until a manager unpins it
  * @throws PostExpiredError, NotPublishedError
  */
@@ -97,9 +97,9 @@ export function unpin(post: PostDoc, now: Date): PostDoc {
 }
 
 /**
- * Returns a scheduled post as published now.
- * @param id a newly generated id for the sort key. Ids sort by time, so the post appears in the feed as the newest
- * post.
+ * Returns a copy of a scheduled post that is visible and has `now` as its time of publication.
+ * @param id a newly generated id for the sort key, `place`. Ids sort by time, so the post appears in the feed as the
+ * newest post.
  */
 export function publish(post: PostDoc, id: string, now: Date): PostDoc {
   const { publishAt, ...rest } = nextVersion(post, now);

@@ -10,7 +10,8 @@ import { computeNextChange, expire, isPastExpiry, publish, unpin } from "./notic
 const POST_TIMER_JOB = "post";
 
 /**
- * Saves a post, and removes `publishAt` and `pinnedUntil` from the stored document if the new state doesn't have them.
+ * Saves a post. If the given post has no `publishAt` or no `pinnedUntil`, that field is also removed from the stored
+ * document.
  */
 export async function savePost(
   tx: Tx<"community">,

@@ -2,7 +2,7 @@
 import type { Db } from "mongodb";
 import { type Actor, isManagerOf } from "#shared/actor";
 import type { PostDoc } from "../model.ts";
-import { reads } from "../repository.ts";
+import { readReceipts } from "../repository.ts";
 
 /**
  * Returns the number of readers by post id. The map contains only posts that the caller has written or whose building
@@ -18,7 +18,7 @@ export async function countReaders(
   );
   if (permittedPosts.length === 0) return new Map();
   const ids = permittedPosts.map(({ _id }) => _id);
-  const rows = await reads(db)
+  const rows = await readReceipts(db)
     .aggregate<{ _id: string; count: number }>([
       { $match: { postId: { $in: ids } } },
       { $group: { _id: "$postId", count: { $sum: 1 } } },

@@ -13,7 +13,7 @@ import {
   flags,
   loadContent,
   messages,
-  reads,
+  readReceipts,
   revisions,
   silences,
   writingLogs,
@@ -46,8 +46,8 @@ export const leaveBuilding = (
 ): Promise<void> => leaveConversations(tx, userId, { buildingId }, false);
 
 /**
- * Deletes the files of a deleted account, except those that are still attached to a text that has not been removed. The
- * remaining files lose their owner. Files that were kept only as evidence for moderators are deleted too.
+ * Deletes the files of a deleted account. A file that is still attached to a visible or hidden text is kept, but its
+ * `ownerId` is cleared. Files that were kept only as evidence for moderators are deleted.
  */
 async function eraseFiles(tx: CommunityTx, userId: string): Promise<void> {
   for (const file of await files(tx).find({ ownerId: userId }).toArray()) {
@@ -113,7 +113,7 @@ export async function erasePerson(tx: CommunityTx, userId: string): Promise<void
     { $pull: { recipientIds: userId } },
   );
   await revisions(tx).deleteMany(byAuthor);
-  await reads(tx).deleteMany({ userId });
+  await readReceipts(tx).deleteMany({ userId });
   await writingLogs(tx).deleteOne({ _id: userId });
   await silences(tx).deleteMany({ userId });
   await silences(tx).updateMany({ byId: userId }, { $set: { byId: null } });

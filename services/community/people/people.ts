@@ -30,7 +30,7 @@ export interface PersonDoc {
   residencies: StoredResidency[];
   roles: StoredRole[];
 }
-export type Directory = ReadonlyMap<string, PersonDoc>;
+export type PeopleById = ReadonlyMap<string, PersonDoc>;
 
 export const newPerson = (userId: string): PersonDoc => ({
   _id: userId,
@@ -42,8 +42,8 @@ export const newPerson = (userId: string): PersonDoc => ({
 });
 
 /**
- * Returns the person with the residency added or updated. Events may arrive out of order, so the update is ignored
- * unless its version is higher than the stored residency's version.
+ * Returns a copy of the person in which the residency is added or updated. Events may arrive out of order, so the
+ * update is ignored unless its version is higher than the stored residency's version.
  */
 export function withResidency(person: PersonDoc, update: StoredResidency): PersonDoc {
   const storedEntry = person.residencies.find(
@@ -111,18 +111,19 @@ export const listUnitIds = (person: PersonDoc, buildingId: string): string[] =>
  * Converts a stored person to the input of the permission checks: their granted roles and verified residencies. The
  * result can be slightly out of date, because the stored person is updated by events.
  */
-export const toAccessFacts = ({ _id, residencies, roles }: PersonDoc) => ({
+export const toAccessProfile = ({ _id, residencies, roles }: PersonDoc) => ({
   userId: _id,
   roles: roles.filter(({ granted }) => granted),
   memberships: residencies.filter(({ state }) => state === "verified"),
 });
 
 export const isMember = (person: PersonDoc, buildingId: string): boolean =>
-  !person.deleted && can(toAccessFacts(person), "visit", buildingId);
+  !person.deleted && can(toAccessProfile(person), "visit", buildingId);
 
 /**
- * Returns true if the account is deleted, or if the person's membership in the building has ended. A person without any
- * record for the building has not left, because the event about a new member may still be on its way.
+ * Returns true if the account is deleted, or if the person's membership in the building has ended. Returns false for a
+ * person who has no residency or role in the building at all, because they may be a new member whose event has not
+ * arrived yet.
  */
 export function hasLeft(person: PersonDoc, buildingId: string): boolean {
   if (person.deleted) return true;
@@ -153,7 +154,7 @@ export const FORMER_RESIDENT_NAME = "Former resident";
  */
 export function viewAuthor(
   { authorId, buildingId }: { authorId: string | null; buildingId: string },
-  people: Directory,
+  people: PeopleById,
 ): { authorId: string | null; authorName: string } {
   const person = authorId === null ? undefined : people.get(authorId);
   if (authorId === null || (person && hasLeft(person, buildingId)))

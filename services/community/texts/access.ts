@@ -31,7 +31,7 @@ export async function findPost(db: Db, id: string, viewer: Viewer): Promise<Post
   return post;
 }
 
-export interface CommentOfPost {
+export interface CommentWithPost {
   comment: CommentDoc;
   post: PostDoc;
 }
@@ -45,7 +45,7 @@ export async function findComment(
   db: Db,
   id: string,
   viewer: Viewer,
-): Promise<CommentOfPost> {
+): Promise<CommentWithPost> {
   const comment = await comments(db).findOne({ _id: id });
   const post = comment && (await posts(db).findOne({ _id: comment.postId }));
   if (!post || !canSee(viewer, post)) throw new NotFoundError("The comment");

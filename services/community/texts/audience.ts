@@ -112,7 +112,7 @@ export interface Viewer {
   actor: Actor;
   /** The buildings in which the caller says they live, but no manager has verified that yet. */
   unverifiedBuildingIds: readonly string[];
-  /** The units in which the caller lives, each with the time since when. */
+  /** The units (flats) in which the caller lives, each with the time at which the caller moved in. */
   homes: readonly Home[];
 }
 

@@ -49,8 +49,8 @@ export interface ContentDoc extends ResourceDoc {
   /** The revision that a moderator has approved, or null. This revision of the text is never hidden automatically. */
   approvedRevision: number | null;
   /**
-   * The sum of the weights of the open reports about this text. Every report and decision writes this field, so
-   * concurrent moderation transactions conflict and run one after the other.
+   * The sum of the weights of the open reports about this text. Every new report and every moderator's decision writes
+   * this field, so MongoDB detects two concurrent ones as a write conflict, and they run one after the other.
    */
   flagScore: number;
 }

@@ -5,8 +5,8 @@ import type { Call } from "#backbone";
 import { type Home, loadHomesOfPeople } from "#shared/access/homes";
 import { MentionUnknownError } from "../errors.ts";
 import type { PostDoc } from "../model.ts";
-import { isMember, type PersonDoc, toAccessFacts } from "../people/people.ts";
-import { findBlockedIds, loadDirectory } from "../repository.ts";
+import { isMember, type PersonDoc, toAccessProfile } from "../people/people.ts";
+import { findBlockedIds, loadPeopleById } from "../repository.ts";
 import { canSee } from "./audience.ts";
 
 type AudienceFields = Pick<
@@ -28,7 +28,7 @@ export function isInAudience(
   return (
     isMember(person, post.buildingId) &&
     canSee(
-      { actor: toAccessFacts(person), unverifiedBuildingIds: [], homes: ownHomes },
+      { actor: toAccessProfile(person), unverifiedBuildingIds: [], homes: ownHomes },
       { ...post, ...audienceOnlyFields, publishedAt: publishAt ?? publishedAt },
     )
   );
@@ -47,7 +47,7 @@ export async function resolveMentions(
 ): Promise<string[]> {
   if (mentions.length === 0) return [];
   const [people, blockedIds, homes] = await Promise.all([
-    loadDirectory(db, mentions),
+    loadPeopleById(db, mentions),
     findBlockedIds(db, authorId, mentions),
     post.audience.type === "unit" ? loadHomesOfPeople(call, mentions) : [],
   ]);

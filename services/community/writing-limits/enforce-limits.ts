@@ -53,12 +53,12 @@ export async function checkNotSilenced(
  */
 export async function enforceWritingLimits(
   tx: Tx<"community">,
-  { actor, isLimited }: Writer,
+  { actor, isLimited: hasWritingLimits }: Writer,
   buildingId: string,
   submittedText: SubmittedText,
 ): Promise<void> {
   await checkNotSilenced(tx, actor, buildingId);
-  if (!isLimited || isStaffOf(actor, buildingId)) return;
+  if (!hasWritingLimits || isStaffOf(actor, buildingId)) return;
   const { userId } = actor;
   const writingLog = (await writingLogs(tx).findOne({ _id: userId })) ?? {
     _id: userId,

@@ -52,8 +52,8 @@ const FIRST_DAY_LIMITS: Readonly<Partial<Record<ContentType, number>>> = {
   comment: 10,
 };
 /**
- * How often a user may repeat the same text within 24 hours. A private message may be repeated, because a user may want
- * to send it to several people.
+ * How many times a user may send a text again within 24 hours. Posts and comments may not be repeated. A private
+ * message may, because a user may want to send it to several people.
  */
 const MAX_REPEATS: Readonly<Record<ContentType, number>> = {
   post: 0,

@@ -5,7 +5,7 @@
 import type { IncomingHttpHeaders } from "node:http";
 import type { Actor } from "#shared/actor";
 import { isAppError } from "#shared/domain/app-error-regenerator";
-import { KEY_PREFIX, scopesFor } from "../../integrations/contract.ts";
+import { KEY_PREFIX, listAcceptedScopes } from "../../integrations/contract.ts";
 import { ScopeMissingError } from "../errors.ts";
 import { parseBearerToken } from "../requests/request.ts";
 import type { Route } from "../routes.ts";
@@ -32,7 +32,7 @@ export async function authenticate(
     if (token === undefined) return undefined;
     if (!token.startsWith(KEY_PREFIX)) return await authenticators.byAccessToken(token);
     const { actor, scopes } = await authenticators.byApiKey(token);
-    const acceptedScopes = scopesFor(route);
+    const acceptedScopes = listAcceptedScopes(route);
     if (!acceptedScopes.some((scope) => scopes.includes(scope)))
       throw new ScopeMissingError(acceptedScopes[0]);
     return actor;

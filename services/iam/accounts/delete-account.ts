@@ -36,8 +36,8 @@ export async function deleteAccount(
   });
   const version = user.version + 1;
   await deputies(tx).deleteMany({ userId });
-  // The deputies whom this user has appointed stay until their term ends, because the buildings need a stand-in for the
-  // deleted manager.
+  // If this user was a manager, the deputies (temporary managers) whom they appointed keep their role until their term
+  // ends, because the buildings still need a manager. Only the reference to the appointer is cleared.
   await deputies(tx).updateMany({ namedById: userId }, { $set: { namedById: null } });
   await erasePerson(tx, registry, userId);
   await blankAnswersWith(tx, userId, [user.email]);

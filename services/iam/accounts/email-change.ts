@@ -9,8 +9,8 @@ import type { EmailChange } from "../model.ts";
 import type { Keyring } from "../sessions/keys.ts";
 
 export const EMAIL_CHANGE_TTL_MS = DAY_MS;
-export type AddressSide = "old" | "new";
-const SIDES: readonly AddressSide[] = ["old", "new"];
+export type AddressKind = "old" | "new";
+const ADDRESS_KINDS: readonly AddressKind[] = ["old", "new"];
 
 type HmacKeys = Pick<Keyring, "computeHmac">;
 
@@ -19,7 +19,7 @@ export function buildEmailToken(
   keys: HmacKeys,
   userId: string,
   changeId: string,
-  side: AddressSide,
+  side: AddressKind,
 ): string {
   const payload = `${userId}.${changeId}.${side}`;
   return `${payload}.${keys.computeHmac("email-change", payload)}`;
@@ -32,9 +32,9 @@ export function buildEmailToken(
 export function readEmailToken(
   keys: HmacKeys,
   token: string,
-): { userId: string; changeId: string; side: AddressSide } {
-  const [userId = "", changeId = "", sideText] = token.split(".");
-  const side = SIDES.find((candidate) => candidate === sideText);
+): { userId: string; changeId: string; side: AddressKind } {
+  const [userId = "", changeId = "", kindText] = token.split(".");
+  const side = ADDRESS_KINDS.find((candidate) => candidate === kindText);
   if (!isId(userId) || !isId(changeId) || !side) throw new EmailTokenError();
   if (!isEqualInConstantTime(token, buildEmailToken(keys, userId, changeId, side)))
     throw new EmailTokenError();
@@ -45,13 +45,13 @@ export function readEmailToken(
  * Marks the old or the new address as confirmed. Returns the updated change, and the address that is still unconfirmed
  * (null if both are confirmed).
  */
-export function confirmSide(
+export function confirmAddress(
   change: EmailChange,
-  side: AddressSide,
-): { next: EmailChange; waitingFor: AddressSide | null } {
+  side: AddressKind,
+): { next: EmailChange; waitingFor: AddressKind | null } {
   const confirmed = [...new Set([...change.confirmed, side])];
   return {
     next: { ...change, confirmed },
-    waitingFor: SIDES.find((candidate) => !confirmed.includes(candidate)) ?? null,
+    waitingFor: ADDRESS_KINDS.find((candidate) => !confirmed.includes(candidate)) ?? null,
   };
 }

@@ -67,7 +67,8 @@ export async function ensureFirstAdmin(backbone: Backbone): Promise<void> {
       publishCreated(tx, user);
     });
   } catch (error) {
-    // A taken address is ignored, because it means that another node has created the administrator first.
+    // Ignores the error that the address is already registered, because it means that another node has created the
+    // administrator first.
     if (!(error instanceof EmailTakenError)) throw error;
   }
 }

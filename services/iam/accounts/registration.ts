@@ -1,7 +1,7 @@
 /**
  * Registers accounts. If the address already has a verified account, that account stays as it is, and its owner gets an
- * e-mail. An unverified account is replaced by the latest registration, and only that registration's e-mail can verify
- * it. This prevents an account with a password that a stranger has chosen.
+ * e-mail. An unverified account is overwritten by the latest registration, and only that registration's e-mail can
+ * verify it. So the address's owner never verifies an account whose password a stranger has chosen earlier.
  */
 
 import type { Tx } from "#backbone";

@@ -27,8 +27,9 @@ export const userExists = implement("iam.userExists", async ({ params, store }) 
 });
 
 /**
- * Returns the display name and version of each account. A deleted account gets the name null and version 0, so that any
- * event about the account counts as newer.
+ * Returns the display name and version of each account, for services that keep copies of names. A deleted account gets
+ * the name null and version 0. The caller compares versions, so any later event about that account overrides this
+ * entry.
  */
 export const displayNames = implement(
   "iam.displayNames",

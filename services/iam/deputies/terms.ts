@@ -12,8 +12,8 @@ const DEPUTY_TIMER = "deputy";
 /** The actor id for changes that no user makes, such as the expiry of a deputy's term. */
 const SYSTEM_ACTOR_ID = "system:iam";
 /**
- * Begins or ends the deputy's term if that is due. Unless the term has ended, it sets a timer for the term's start or
- * end.
+ * Begins or ends the term of a deputy (a temporary manager) if its start or end time has come. If the term is not over,
+ * also schedules a job for its start or, once it has begun, for its end.
  */
 export async function advanceTerm(
   tx: Tx<"iam">,
@@ -25,14 +25,14 @@ export async function advanceTerm(
     return deputy;
   }
   const shouldBegin = deputy.granted === undefined && deputy.from <= tx.now;
-  const next = shouldBegin ? await beginTerm(tx, deps, deputy) : deputy;
+  const currentTerm = shouldBegin ? await beginTerm(tx, deps, deputy) : deputy;
   await tx.reschedule({
     kind: DEPUTY_TIMER,
-    key: next._id,
-    data: { deputyId: next._id },
-    dueAt: next.granted === undefined ? next.from : next.to,
+    key: currentTerm._id,
+    data: { deputyId: currentTerm._id },
+    dueAt: currentTerm.granted === undefined ? currentTerm.from : currentTerm.to,
   });
-  return next;
+  return currentTerm;
 }
 
 async function beginTerm(
@@ -42,7 +42,7 @@ async function beginTerm(
 ): Promise<DeputyDoc> {
   const { _id, userId, namedById, buildingIds, to } = deputy;
   const actorId = namedById ?? SYSTEM_ACTOR_ID;
-  const granted: string[] = [];
+  const grantedBuildingIds: string[] = [];
   for (const id of buildingIds) {
     const grant = buildRoleGrant("manager", id);
     const isNew = await changeRole(tx, deps, userId, {
@@ -51,12 +51,13 @@ async function beginTerm(
       actorId,
       until: to,
     });
-    // If the user still has the role from a previous term that ends at this moment, this term takes the role over.
-    // Otherwise the end of the previous term would revoke the role.
-    if (isNew || (await cancelRoleRevocation(tx, userId, id))) granted.push(id);
+    // The user may already have the manager role from a previous term as deputy, which ends at this moment. The role is
+    // then recorded as granted by this term instead, so that the end of the previous term doesn't revoke it.
+    if (isNew || (await cancelRoleRevocation(tx, userId, id)))
+      grantedBuildingIds.push(id);
   }
-  await deputies(tx).updateOne({ _id }, { $set: { granted } });
-  return { ...deputy, granted };
+  await deputies(tx).updateOne({ _id }, { $set: { granted: grantedBuildingIds } });
+  return { ...deputy, granted: grantedBuildingIds };
 }
 
 /**
@@ -70,8 +71,10 @@ export async function endTermInBuildings(
   endedBuildingIds: readonly string[],
   actorId: string,
 ): Promise<void> {
-  const { _id, userId, buildingIds, granted = [] } = deputy;
-  for (const id of granted.filter((buildingId) => endedBuildingIds.includes(buildingId)))
+  const { _id, userId, buildingIds, granted: grantedBuildingIds = [] } = deputy;
+  for (const id of grantedBuildingIds.filter((buildingId) =>
+    endedBuildingIds.includes(buildingId),
+  ))
     await changeRole(tx, deps, userId, {
       grant: buildRoleGrant("manager", id),
       to: "revoked",
@@ -82,7 +85,7 @@ export async function endTermInBuildings(
   if (buildingIds.some(isRemaining)) {
     const remainingFields = {
       buildingIds: buildingIds.filter(isRemaining),
-      ...(deputy.granted && { granted: granted.filter(isRemaining) }),
+      ...(deputy.granted && { granted: grantedBuildingIds.filter(isRemaining) }),
     };
     await collection.updateOne(
       { _id },
@@ -96,8 +99,8 @@ export async function endTermInBuildings(
 }
 
 /**
- * Call it when a user loses the manager role in a building. It ends the user's own terms as a deputy there, and the
- * terms of the deputies whom the user appointed there.
+ * Ends the deputy terms that depend on the user's manager role in a building: the user's own terms as a deputy there,
+ * and the terms of the deputies whom the user appointed there. Call it when the user loses that role.
  */
 export async function endDeputies(
   tx: Tx<"iam">,

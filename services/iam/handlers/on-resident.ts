@@ -9,7 +9,7 @@ async function saveResidency(
   tx: Tx<"iam">,
   userId: string,
   incoming: ResidencyCopy,
-  { sessionChanged }: IamDeps,
+  { sessionChanged: invalidateActorCache }: IamDeps,
 ): Promise<void> {
   const user = await users(tx).findOne({ _id: userId });
   const residencies = user && withResidency(user.residencies, incoming);
@@ -18,7 +18,7 @@ async function saveResidency(
     { _id: userId },
     { $set: { residencies }, $inc: { version: 1 } },
   );
-  tx.afterCommit(() => sessionChanged(userId));
+  tx.afterCommit(() => invalidateActorCache(userId));
 }
 
 /**

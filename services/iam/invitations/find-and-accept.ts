@@ -56,11 +56,11 @@ export async function findInvitation(
   });
   if (name === null) throw new UnavailableError("The building is currently unavailable.");
   const { email, role, expiresAt } = staffInvitation;
-  const place = { unitName: null, buildingName: name };
+  const locationFields = { unitName: null, buildingName: name };
   return {
     email,
     name: null,
-    ...place,
+    ...locationFields,
     role,
     expiresAt: expiresAt.toISOString(),
     acceptedBy: null,
@@ -95,7 +95,8 @@ export async function acceptStaffInvitation(
   const invitations = staffInvitations(tx);
   const invitation = await invitations.findOne({ _id: id });
   if (!invitation) throw new InvitationInvalidError();
-  // Prevents inviters from giving themselves a role by changing their own account to the invited address.
+  // The sender may not accept their own invitation. Otherwise they could give themselves a role by changing their
+  // account's e-mail address to the invited one.
   if (invitation.invitedBy === userId) throw new OwnRoleError();
   await invitations.deleteOne({ _id: id });
   const { buildingId, role, invitedBy } = invitation;

@@ -40,11 +40,11 @@ export function checkManages(actor: Actor, buildingId: string): void {
   if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
 }
 
-type InvitedPosition = Pick<StaffInvitationDoc, "role" | "buildingId">;
+type InvitedRole = Pick<StaffInvitationDoc, "role" | "buildingId">;
 
 const mayInvite = (
   inviter: Pick<Actor, "roles">,
-  { role, buildingId }: InvitedPosition,
+  { role, buildingId }: InvitedRole,
 ): boolean => (role === "manager" ? isAdmin(inviter) : isManagerOf(inviter, buildingId));
 
 /**
@@ -52,8 +52,8 @@ const mayInvite = (
  * managers.
  * @throws ForbiddenError
  */
-export function checkMayInvite(actor: Actor, position: InvitedPosition): void {
-  if (!mayInvite(actor, position))
+export function checkMayInvite(actor: Actor, invitedRole: InvitedRole): void {
+  if (!mayInvite(actor, invitedRole))
     throw new ForbiddenError("Only administrators decide who is invited as a manager.");
 }
 
@@ -77,8 +77,8 @@ export async function loadManagedUser(
 }
 
 /**
- * Deletes the invitations that this user has sent, but could not send with their current roles. Call it after revoking
- * one of the user's roles.
+ * Deletes the staff invitations that this user has sent, if the user's current roles no longer allow sending them. Call
+ * it after revoking one of the user's roles.
  */
 export async function deleteUnauthorizedInvitations(
   tx: Tx<"iam">,
@@ -96,8 +96,8 @@ export async function deleteUnauthorizedInvitations(
 }
 
 /**
- * Deletes the user's open invitation to the building if it offers one of these roles. Call it after granting or
- * revoking a role, so that an older invitation can't override that decision.
+ * Deletes the open staff invitation that was sent to this user for the building, if it offers one of these roles. Call
+ * it after granting or revoking a role, so that the user can't undo that decision by accepting an older invitation.
  */
 export async function deleteInvitationsToUser(
   tx: Tx<"iam">,

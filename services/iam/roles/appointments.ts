@@ -50,8 +50,8 @@ export async function dismiss(
   if (role === "manager" && buildingId !== null)
     await endDeputies(tx, deps, userId, buildingId, actorId);
   if (!user) return false;
-  // Deletes the user's open invitations to the building. An invitation as manager survives the loss of a lower role,
-  // because an administrator has sent it.
+  // Deletes the user's open invitation to the building if it is for the revoked role, or for staff or provider. An
+  // invitation to become a manager is kept when a lower role is revoked, because an administrator has sent it.
   await deleteInvitationsToUser(tx, userId, buildingId, [role, "staff", "provider"]);
   if (isAdminGrant(grant)) {
     await checkAdminRemains(tx);

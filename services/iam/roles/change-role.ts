@@ -14,7 +14,7 @@ import { changeUser, endSessions, users } from "../repository.ts";
  */
 export async function changeRole(
   tx: Tx<"iam">,
-  { sessionChanged }: IamDeps,
+  { sessionChanged: invalidateActorCache }: IamDeps,
   userId: string,
   change: RoleChange,
 ): Promise<UserDoc | undefined> {
@@ -31,6 +31,6 @@ export async function changeRole(
   if (endsSessions) await endSessions(tx, userId);
   if (to === "revoked") await deleteUnauthorizedInvitations(tx, updatedUser);
   publishRoleChanged(tx, updatedUser, change);
-  tx.afterCommit(() => sessionChanged(userId));
+  tx.afterCommit(() => invalidateActorCache(userId));
   return updatedUser;
 }

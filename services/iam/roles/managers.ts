@@ -31,15 +31,15 @@ export async function syncMainManager(
   { buildingId, managerId, version }: ManagerUpdate,
   actorId: string,
 ): Promise<void> {
-  const stored = await managers(tx).findOne({ _id: buildingId });
-  if (stored && stored.version >= version) return;
+  const storedManager = await managers(tx).findOne({ _id: buildingId });
+  if (storedManager && storedManager.version >= version) return;
   await managers(tx).updateOne(
     { _id: buildingId },
     { $set: { managerId, version } },
     { upsert: true },
   );
-  if (stored?.managerId === managerId) return;
+  if (storedManager?.managerId === managerId) return;
   const grant = buildRoleGrant("manager", buildingId);
   await appoint(tx, deps, managerId, { grant, actorId });
-  if (stored) await dismiss(tx, deps, stored.managerId, { grant, actorId });
+  if (storedManager) await dismiss(tx, deps, storedManager.managerId, { grant, actorId });
 }

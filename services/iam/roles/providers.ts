@@ -31,15 +31,15 @@ export async function syncProviderRoles(
   { providerId, userId, buildingIds, version }: ProviderUpdate,
   actorId: string,
 ): Promise<void> {
-  const stored = await providers(tx).findOne({ _id: providerId });
-  if (stored && stored.version >= version) return;
+  const storedProvider = await providers(tx).findOne({ _id: providerId });
+  if (storedProvider && storedProvider.version >= version) return;
   await providers(tx).updateOne(
     { _id: providerId },
     { $set: { buildingIds, version } },
     { upsert: true },
   );
   if (userId === null) return;
-  const previousIds = stored?.buildingIds ?? [];
+  const previousIds = storedProvider?.buildingIds ?? [];
   const addedIds = buildingIds.filter((id) => !previousIds.includes(id));
   const removedIds = previousIds.filter((id) => !buildingIds.includes(id));
   const buildAppointment = (id: string) =>

@@ -9,7 +9,7 @@ const CIPHER = "aes-256-gcm";
 const IV_BYTES = 12;
 const TAG_BYTES = 16;
 
-export class Sealer {
+export class SecretCipher {
   readonly #key: Buffer;
   /** Derives the encryption key from `secret`, which can have any length. */
   constructor(secret: Buffer) {
@@ -22,12 +22,12 @@ export class Sealer {
   seal(text: string, userId: string): string {
     const iv = randomBytes(IV_BYTES);
     const cipher = createCipheriv(CIPHER, this.#key, iv).setAAD(Buffer.from(userId));
-    const sealed = Buffer.concat([cipher.update(text, "utf8"), cipher.final()]);
-    return Buffer.concat([iv, cipher.getAuthTag(), sealed]).toString("base64url");
+    const ciphertext = Buffer.concat([cipher.update(text, "utf8"), cipher.final()]);
+    return Buffer.concat([iv, cipher.getAuthTag(), ciphertext]).toString("base64url");
   }
 
   /**
-   * Decrypts a text that `seal` has encrypted.
+   * Decrypts a text that this class has encrypted.
    * @throws Error if the key or the user id is different, or if the text was modified
    */
   open(text: string, userId: string): string {

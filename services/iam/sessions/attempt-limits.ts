@@ -97,13 +97,13 @@ export async function countAttempt(
   if (doc.count > max) throw buildLimitError(doc, now);
 }
 
-const serial = new KeyedQueue();
+const checkQueue = new KeyedQueue();
 
 /**
  * Runs `check`, which tests a password or a code, unless one of the limits has been reached. A failure counts towards
  * all limits, and a success resets the first (strictest) limit.
- * Within a process, checks with the same first limit run one at a time, so that concurrent attempts can't exceed that
- * limit. Each further process may allow one extra attempt.
+ * Within one process, checks that share their first limit run one at a time, so that concurrent attempts can't exceed
+ * it. Processes don't wait for each other, so each additional process may let one extra attempt through.
  * @throws TooManyTriesError
  */
 export const checkWithLimits = (
@@ -112,7 +112,7 @@ export const checkWithLimits = (
   now: Date,
   check: () => Promise<boolean>,
 ): Promise<boolean> =>
-  serial.run(limits[0].key, async () => {
+  checkQueue.run(limits[0].key, async () => {
     const counters = await checkLimitsNotReached(db, limits, now);
     const isCorrect = await check();
     if (!isCorrect) await Promise.all(limits.map(({ key }) => increment(db, key, now)));

@@ -71,8 +71,9 @@ export class Keyring {
 
   private constructor(collection: Collection<KeyDoc>, configuredPem: string) {
     this.#collection = collection;
-    // A key from the settings becomes the signing key. It counts as created long ago, so the last stored key, which it
-    // replaces, is invalid at once.
+    // A key from the settings becomes the signing key. A replaced key normally stays valid for 25 hours after its
+    // successor was created. This key gets the creation time 1970, so the last stored key, which it replaces, is
+    // invalid at once.
     if (configuredPem)
       this.#configuredKey = parseSigningKey(
         Buffer.from(configuredPem, "base64").toString(),

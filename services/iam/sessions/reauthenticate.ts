@@ -19,7 +19,7 @@ type Context = Pick<
  * @throws SessionEndedError, WrongPasswordError, SecondFactorNeededError, SecondFactorWrongError, TooManyTriesError
  */
 export async function reauthenticate(
-  { actor, store: { db }, now, clientIp: ip, deps: { secrets } }: Context,
+  { actor, store: { db }, now, clientIp: ip, deps: { secrets: loadSecrets } }: Context,
   { currentPassword, code }: { currentPassword: string; code?: string },
 ): Promise<UserDoc> {
   const user = await findUser(db, actor.userId);
@@ -27,7 +27,7 @@ export async function reauthenticate(
   const isCorrect = () => passwordMatches(user.passwordHash, currentPassword);
   if (!(await checkWithLimits(db, loginLimits(user.email, ip), now, isCorrect)))
     throw new WrongPasswordError();
-  const { sealer } = await secrets();
+  const { sealer } = await loadSecrets();
   await checkSecondFactor({ db, sealer, now, ip }, user, code);
   return user;
 }

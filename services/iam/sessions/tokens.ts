@@ -74,8 +74,8 @@ export class Tokens {
 
   /**
    * Signs the token that verifies an e-mail address.
-   * @param registrationId ties the token to one registration, so that it can't activate a password from a later
-   * registration
+   * @param registrationId ties the token to one registration. If somebody registers the address again with another
+   * password, this token stops working.
    */
   signVerification(
     userId: string,

@@ -73,8 +73,9 @@ export const updateEndpoint = implement(
       const after = await save(tx, endpoints, before, {
         ...changes,
         ...(hasNewUrl && toOwnerFields(actor)),
-        // The user who enables an endpoint becomes its owner, and accepts its current URL and secret. So the endpoint
-        // stops depending on the rights of whoever last changed the secret.
+        // The user who enables an endpoint becomes its owner, and takes responsibility for its current URL and secret.
+        // `secretBy`, the user who last changed the secret, is cleared, so the endpoint stays enabled if that user
+        // loses their rights.
         ...(changes.status === "active" && { ...toOwnerFields(actor), secretBy: null }),
         disabledBecause,
       });

@@ -3,7 +3,7 @@ import { DAY_MS, later, NotFoundError, newId } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type ApiKeyDoc, formatApiKey, hashKey, managesAll, viewKey } from "../model.ts";
-import { disableAll, keys } from "../repository.ts";
+import { disableEndpoints, keys } from "../repository.ts";
 
 export const createKey = implement(
   "integrations.createKey",
@@ -39,8 +39,8 @@ export const revokeKey = implement(
       const { userId: ownerId } = actor;
       const { deletedCount } = await keys(tx).deleteOne({ _id: id, ownerId });
       if (deletedCount === 0) throw new NotFoundError("The API key");
-      await disableAll(tx, { ownerId, keyId: id }, "key_ended");
-      await disableAll(
+      await disableEndpoints(tx, { ownerId, keyId: id }, "key_ended");
+      await disableEndpoints(
         tx,
         { "secretBy.userId": ownerId, "secretBy.keyId": id },
         "secret_exposed",

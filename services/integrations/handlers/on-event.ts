@@ -21,7 +21,7 @@ const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
       .toArray();
     for (const { event, tx: eventTx } of batch) {
       const { eventId, eventType, timestamp, payload } = event;
-      const person = findPersonId(registry.event(eventType)?.def, payload);
+      const personId = findPersonId(registry.event(eventType)?.def, payload);
       const newDeliveries = activeEndpoints
         .filter(
           (endpoint) =>
@@ -36,7 +36,7 @@ const createDeliveries: BatchHandler<WebhookEvent, "integrations"> = {
             eventType,
             occurredAt: timestamp,
             payload,
-            ...(person && { person }),
+            ...(personId && { person: personId }),
             status: "waiting",
             tries: [],
             createdAt: tx.now,

@@ -1,7 +1,7 @@
 import type { HandlersOf } from "#backbone";
 import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
 import { findDisableReason } from "../owner-rights.ts";
-import { disable, endpoints, keys } from "../repository.ts";
+import { disableEndpoint, endpoints, keys } from "../repository.ts";
 
 export const onRoleChanged = {
   /**
@@ -34,7 +34,7 @@ export const onRoleChanged = {
           { db: tx.db, call, now: tx.now },
           endpoint,
         );
-        if (reason) await disable(tx, endpoint._id, reason);
+        if (reason) await disableEndpoint(tx, endpoint._id, reason);
       }
     },
     batch: false,

@@ -1,8 +1,8 @@
 import { implement } from "#shared/domain/implement";
 
 /**
- * Returns the names of the people and buildings with these ids. If a service is unavailable, its names are left out, so
- * the caller keeps showing the ids.
+ * Returns the names of the people and buildings with these ids. If the service that knows the people or the buildings
+ * is unavailable, those names are left out, and the client shows the plain ids.
  */
 export const names = implement("ops.names", async ({ params: { ids }, call }) => {
   const [people, buildings] = await Promise.all([

@@ -44,12 +44,12 @@ export const replaySelection = implement(
       ? await gatherFromOwners(context, filter.consumer, replayInService)
       : await gatherFrom([...idsByService.keys()], replayInService);
     const selectedCount = results.flatMap((result) => result.ids).length;
-    const refused = results.flatMap((result) => result.refused);
+    const refusals = results.flatMap((result) => result.refused);
     const remaining = results.reduce((sum, result) => sum + result.remaining, 0);
     return {
       selected: selectedCount,
-      replayed: selectedCount - refused.length,
-      refused,
+      replayed: selectedCount - refusals.length,
+      refused: refusals,
       remaining,
       unavailable,
     };

@@ -5,14 +5,14 @@ import { describeFault, findSelfCheck } from "../self-check.ts";
 export const selfCheck = implement(
   "ops.selfCheck",
   async ({ params: { locale }, store, now }) => {
-    const latest = await findSelfCheck(store.db);
-    // A result that is older than a day is ignored. It comes from a backup that was restored into an installation which
-    // runs no self-check.
-    if (!latest || latest.at < earlier(now, DAY_MS))
+    const latestCheck = await findSelfCheck(store.db);
+    // Ignores a result that is older than a day, because a running self-check would have replaced it. Such a result
+    // remains when a backup is restored into an installation that runs no self-check.
+    if (!latestCheck || latestCheck.at < earlier(now, DAY_MS))
       return { checkedAt: null, items: [] };
     return {
-      checkedAt: latest.at.toISOString(),
-      items: latest.faults.map((fault) => ({
+      checkedAt: latestCheck.at.toISOString(),
+      items: latestCheck.faults.map((fault) => ({
         code: fault.code,
         subject: fault.subject,
         since: fault.since.toISOString(),

@@ -51,8 +51,8 @@ const createTeamAction = (name: DeadLetterAction): ActionSchema =>
   );
 
 /**
- * The actions `ops.teamLetters.<verb>`. They work on the dead letters of another team's application, as
- * `{service}.deadLetters.<verb>` do for a service.
+ * The actions `ops.teamLetters.<verb>`, such as `list` and `replay`. They work on the dead letters of an external
+ * team's application, as the actions `{service}.deadLetters.<verb>` do for one of the product's own services.
  */
 export const teamDeadLetterActions: Actions = Object.fromEntries(
   typedKeys(deadLetterSchemas).map((name) => [

@@ -11,7 +11,10 @@ export interface TeamDoc {
 
 export const teamCollection = declareCollection<TeamDoc>("teams");
 
-/** The queue through which `ops` learns that a team has handled a replayed dead letter, or that a user was deleted. */
+/**
+ * The queue on which the `ops` service receives two kinds of message: reports that an external team's application has
+ * handled a replayed dead letter, and events about deleted users.
+ */
 export const TEAMS_QUEUE = "teams.q";
 /** The routing key with which a team reports that it has handled a replayed dead letter. */
 export const HANDLED_KEY = "handled";

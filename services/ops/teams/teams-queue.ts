@@ -70,8 +70,8 @@ async function eraseDeletedUser(
 }
 
 /**
- * Records that a team has handled a replayed dead letter. It writes an inbox entry for the event, because the archive
- * treats a dead letter as handled once such an entry exists.
+ * Records that an external team's application has handled a replayed dead letter. It adds the event to the inbox (the
+ * collection of processed events), because a dead letter counts as handled once its event is listed there.
  */
 async function recordHandledReplay(
   { database, clock }: Backbone,

@@ -67,8 +67,8 @@ export class Teams {
         .sort({ _id: 1 })
         .toArray();
       if (!this.#isRunning) return;
-      // A later release may add a service with the same name as a team. That service then owns the queues, so the team
-      // is ignored.
+      // Skips a team that has the same name as one of the product's services, which can happen if a later release adds
+      // such a service. The queues with that name then belong to the service.
       this.#teams = storedTeams.filter(({ _id }) => !registry.contract(_id));
       if (storedTeams.length > 0)
         this.#subscription ??= consumeTeamsQueue(this.#backbone, this.#logger);

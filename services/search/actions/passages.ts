@@ -20,7 +20,7 @@ export const passages = implement(
     ]);
     if (!belongsTo(actor, buildingId) && !pendingBuildingIds.includes(buildingId))
       throw new NotFoundError("The building");
-    const allowed = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
-    return findPassages({ db: store.db, allowed, languages }, question, limit);
+    const access = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
+    return findPassages({ db: store.db, allowed: access, languages }, question, limit);
   },
 );

@@ -26,11 +26,11 @@ export const query = implement(
       loadHomesOrEmpty(call, actor),
       loadPendingBuildingIds(call),
     ]);
-    const allowed = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
-    // The status is part of the database query. The type is filtered afterwards, because the facet `type` must also
-    // count the hits of the other types.
+    const access = buildSearchAccess(actor, residencies, pendingBuildingIds, buildingId);
+    // The status is filtered in the database query. The type is filtered afterwards in memory, because the response
+    // also counts the hits of every type (the facet `type`).
     const where: Filter<SearchDoc> = status === undefined ? {} : { status };
-    const search = { db: store.db, allowed, languages, where };
+    const search = { db: store.db, allowed: access, languages, where };
     const allHits = await find(search, q);
     const typeHits = allHits.filter(({ doc }) => type === undefined || doc.type === type);
     const remainingHits = cursorPosition

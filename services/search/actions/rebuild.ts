@@ -11,8 +11,9 @@ import { startRebuild } from "../rebuild.ts";
 export const rebuild = implement("search.rebuild", async ({ actor, store }) => {
   const index = await readIndex(store.db);
   if (index.rebuild) throw new RebuildRunningError();
-  // The indexes of the new generation (version of the search index) are created first, because that is not possible
-  // inside the transaction. Its collections are still empty, so this is fast.
+  // A rebuild fills a new generation (version) of the search index, which has its own collections. Their MongoDB
+  // indexes are created first, because that is not possible inside the transaction. The collections are still empty, so
+  // this is fast.
   await ensureGeneration(store.db, nextGeneration(index));
   return store.inTransaction(async (tx) => {
     const startedRebuild = await startRebuild(tx, actor.userId);

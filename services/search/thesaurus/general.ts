@@ -3,7 +3,7 @@
  * answer to a question need not contain them. Each line lists synonyms as English | German | Ukrainian, and `_` joins
  * the words of a phrase.
  */
-export const GENERAL = `
+export const GENERAL_THESAURUS = `
 broken faulty defective fault fail down out_of_order out_of_service not_working | kaputt defekt störung ausfall ausgefallen außer_betrieb | зламаний зламатися поломка несправний не_працює
 repair fix mend | reparatur reparieren instandsetzung beheben | ремонт ремонтувати лагодити полагодити відремонтувати
 replace replacement change renew | austausch ersetzen ersatz wechseln ändern erneuern | заміна замінити міняти поміняти змінити

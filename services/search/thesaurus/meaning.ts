@@ -29,7 +29,7 @@ export const parseSignificantWords = (query: string): QueryWord[] =>
   parseQueryWords(query, FILLER_WORDS);
 
 /** Looks up words in the built-in thesaurus, and in the groups of synonyms that a building's managers have added. */
-export class Meanings {
+export class SynonymLookup {
   readonly #customThesaurus: Thesaurus;
   /**
    * Links each custom group of synonyms with the built-in concepts of its words, in both directions. For example, the
@@ -97,8 +97,8 @@ export class Meanings {
   }
 
   /**
-   * Returns a function that selects, for some concepts, the candidate words that are their synonyms, and the compound
-   * words that contain such a synonym.
+   * Returns a function that takes concepts (groups of synonyms) and picks two lists from `candidates`: the words that
+   * belong to one of these concepts, and the compound words with a part that does.
    */
   createMatcher(
     candidates: readonly string[],

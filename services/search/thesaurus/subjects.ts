@@ -195,7 +195,7 @@ complaint complain | beschwerde beschweren | скарга скаржитися �
 dispute quarrel conflict | streit konflikt | сварка конфлікт суперечка
 `;
 
-const AFFAIRS = `
+const ADMINISTRATION = `
 caretaker janitor concierge superintendent porter handyman | hausmeister hauswart hausbesorger abwart | двірник консьєрж завгосп доглядач
 management manager administration | verwaltung hausverwaltung verwalter | управитель управління адміністрація жек правління осбб
 board chairman chair committee | beirat vorstand vorsitzende | правління голова
@@ -254,4 +254,4 @@ sell sale buy | verkauf verkaufen kaufen flohmarkt | продаж продати
 borrow lend | leihen ausleihen verleihen | позичити прокат
 `;
 
-export const SUBJECTS: string = BUILDING + SERVICES + DAILY_LIFE + AFFAIRS;
+export const TOPIC_THESAURUS: string = BUILDING + SERVICES + DAILY_LIFE + ADMINISTRATION;

@@ -4,8 +4,8 @@
  */
 import { fold } from "#shared/text/fold";
 import { isFormOf, type Language, listStems, type Stem } from "./forms.ts";
-import { GENERAL } from "./general.ts";
-import { SUBJECTS } from "./subjects.ts";
+import { GENERAL_THESAURUS } from "./general.ts";
+import { TOPIC_THESAURUS } from "./subjects.ts";
 
 export interface ThesaurusWord {
   word: string;
@@ -30,8 +30,8 @@ interface Entry extends ThesaurusWord, Stem {
 }
 
 /**
- * The minimum length of each part of a compound word. If only one part is in the thesaurus, that part must have
- * `MIN_LONE_PART_LENGTH` letters, to avoid accidental matches.
+ * The minimum length of each part when a compound word is split in two. If only one of the parts is in the thesaurus,
+ * that part must have at least `MIN_LONE_PART_LENGTH` letters, to avoid accidental matches.
  */
 const MIN_PART_LENGTH = 3;
 const MIN_LONE_PART_LENGTH = 5;
@@ -157,7 +157,7 @@ function parseConcepts(table: string, general: boolean): Concept[] {
 }
 
 export const CONCEPTS: readonly Concept[] = [
-  ...parseConcepts(SUBJECTS, false),
-  ...parseConcepts(GENERAL, true),
+  ...parseConcepts(TOPIC_THESAURUS, false),
+  ...parseConcepts(GENERAL_THESAURUS, true),
 ];
 export const BUILT_IN_THESAURUS = new Thesaurus(CONCEPTS);

@@ -5,7 +5,7 @@ import { nameKey } from "#shared/text/name-key";
 import { parsePhoneDigits } from "#shared/text/spellings";
 import { findExactHits } from "../exact-hits.ts";
 
-const limit = 5;
+const MAX_GROUP_HITS = 5;
 const MAX_TEXT_HITS = 10;
 /** A longer query can't be a name or a number, so only the full-text search runs for it. */
 const MAX_NAME_LENGTH = 80;
@@ -19,11 +19,14 @@ const toGroup = <T>(page: { items: T[]; nextCursor: string | null } | null) =>
  * first, so that newer invoices with a similar number can't push the exact hit off the page.
  */
 async function findInvoices({ get: tryCall }: TolerantReader, q: string) {
-  const exactPage = await tryCall("billing.listInvoices", { number: q, limit });
+  const exactPage = await tryCall("billing.listInvoices", {
+    number: q,
+    limit: MAX_GROUP_HITS,
+  });
   return toGroup(
     exactPage?.items.length
       ? exactPage
-      : await tryCall("billing.listInvoices", { q, limit }),
+      : await tryCall("billing.listInvoices", { q, limit: MAX_GROUP_HITS }),
   );
 }
 
@@ -34,9 +37,9 @@ async function findInvoices({ get: tryCall }: TolerantReader, q: string) {
 async function findTickets({ get: tryCall }: TolerantReader, text: string) {
   const number = /^[1-9]\d{0,8}$/.test(text) ? Number(text) : undefined;
   const [textHits, numberHits] = await Promise.all([
-    tryCall("tickets.list", { text, limit }).then(toGroup),
+    tryCall("tickets.list", { text, limit: MAX_GROUP_HITS }).then(toGroup),
     number
-      ? tryCall("tickets.findByNumber", { number, limit }).then(toGroup)
+      ? tryCall("tickets.findByNumber", { number, limit: MAX_GROUP_HITS }).then(toGroup)
       : EMPTY_GROUP,
   ]);
   const otherHits = textHits.items.filter(

@@ -1,10 +1,10 @@
 import { implement } from "#shared/domain/implement";
 import { createTolerantReader } from "#shared/domain/reader";
-import { loadAwaiting } from "../start/awaiting.ts";
+import { loadPendingItems } from "../start/awaiting.ts";
 import {
-  loadClaims,
   loadIncidents,
   loadOwnTickets,
+  loadPendingResidencies,
   loadPosts,
   loadUnitOffers,
 } from "../start/news.ts";
@@ -28,9 +28,9 @@ export const start = implement("stream.start", async ({ actor, call }) => {
     loadPosts(reader),
     loadOwnTickets(reader),
     loadIncidents(reader, actor),
-    loadAwaiting(reader, actor.userId),
+    loadPendingItems(reader, actor.userId),
     loadUnitOffers(reader),
-    loadClaims(reader),
+    loadPendingResidencies(reader),
     listDangers(reader, actor),
     countWork(reader, actor),
     reader.get("booking.getNext", { userId: actor.userId }),

@@ -1,16 +1,19 @@
 /** Loads what the caller has to pay, answer or accept as a resident or customer, for the app's start page. */
 import type { TolerantReader } from "#shared/domain/reader";
-import type { Awaiting } from "./schemas.ts";
+import type { PendingItem } from "./schemas.ts";
 
-type AwaitingLoader = (reader: TolerantReader, userId: string) => Promise<Awaiting[]>;
+type PendingItemLoader = (
+  reader: TolerantReader,
+  userId: string,
+) => Promise<PendingItem[]>;
 
 /**
- * A large page for lists that are filtered afterwards. For staff and providers, these lists also contain other people's
- * items.
+ * The page size for lists from which only the caller's own items are kept afterwards. It is large because, for staff
+ * and providers, these lists also contain other people's items.
  */
 const LARGE_PAGE = { limit: 100 };
 
-const loadUnpaidInvoices: AwaitingLoader = async ({ list }, payerId) => {
+const loadUnpaidInvoices: PendingItemLoader = async ({ list }, payerId) => {
   const unpaidInvoices = await list("billing.listInvoices", {
     status: ["issued", "partly_paid", "overdue"],
     kind: "invoice",
@@ -31,8 +34,8 @@ const loadUnpaidInvoices: AwaitingLoader = async ({ list }, payerId) => {
 };
 
 /**
- * Asks billing whether the booking or quote has been paid. Billing knows that first, and the booking or job may still
- * look unpaid for minutes if its service is paused.
+ * Asks the billing service whether the booking or quote has been paid. Billing learns of a payment first. The booking
+ * or marketplace service may still show it as unpaid for minutes, if that service's event consumer is paused.
  */
 async function checkPaid(
   { list }: TolerantReader,
@@ -45,7 +48,7 @@ async function checkPaid(
   return isPaid ? { isPaid } : {};
 }
 
-const loadUnpaidBookings: AwaitingLoader = async (reader, userId) =>
+const loadUnpaidBookings: PendingItemLoader = async (reader, userId) =>
   Promise.all(
     (await reader.list("booking.list", { status: "pending_payment", ...LARGE_PAGE }))
       .filter((booking) => booking.userId === userId)
@@ -60,7 +63,7 @@ const loadUnpaidBookings: AwaitingLoader = async (reader, userId) =>
       })),
   );
 
-const loadOfferedSlots: AwaitingLoader = async ({ list }) =>
+const loadOfferedSlots: PendingItemLoader = async ({ list }) =>
   (await list("booking.listWaiting", {}))
     .filter(({ status }) => status === "offered")
     .map(({ id, status, resourceName, offeredUntil }) => ({
@@ -72,7 +75,7 @@ const loadOfferedSlots: AwaitingLoader = async ({ list }) =>
       toPay: null,
     }));
 
-const loadOfferedQuotes: AwaitingLoader = async ({ list }) =>
+const loadOfferedQuotes: PendingItemLoader = async ({ list }) =>
   (await list("marketplace.listQuotes", { status: "offered", ...LARGE_PAGE }))
     .filter(({ side }) => side === "customer")
     .map(({ id, status, title, expiresAt }) => ({
@@ -85,7 +88,7 @@ const loadOfferedQuotes: AwaitingLoader = async ({ list }) =>
     }));
 
 const createJobLoader =
-  (status: "payment_pending" | "delivered"): AwaitingLoader =>
+  (status: "payment_pending" | "delivered"): PendingItemLoader =>
   async (reader, userId) =>
     Promise.all(
       (await reader.list("marketplace.listJobs", { status, ...LARGE_PAGE }))
@@ -118,5 +121,5 @@ const LOADERS = [
   loadUnpaidInvoices,
 ];
 
-export const loadAwaiting: AwaitingLoader = async (reader, userId) =>
+export const loadPendingItems: PendingItemLoader = async (reader, userId) =>
   (await Promise.all(LOADERS.map((load) => load(reader, userId)))).flat();

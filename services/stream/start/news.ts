@@ -88,7 +88,9 @@ export async function loadUnitOffers({ list }: TolerantReader): Promise<Start["o
   }));
 }
 
-export async function loadClaims({ list }: TolerantReader): Promise<Start["claims"]> {
+export async function loadPendingResidencies({
+  list,
+}: TolerantReader): Promise<Start["claims"]> {
   const residencies = await list("residency.listResidencies", {});
   return residencies.flatMap(({ id, unitName, buildingName, from, status }) =>
     status === "pending" || status === "upcoming"

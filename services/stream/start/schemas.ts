@@ -21,7 +21,7 @@ export const UnreadSchema = Type.Object({
   conversations: Type.Integer(),
 });
 
-const AwaitingSchema = Type.Object({
+const PendingItemSchema = Type.Object({
   type: oneOf("invoice", "booking", "waiting", "quote", "job"),
   id: Id,
   status: Type.String(),
@@ -41,9 +41,9 @@ const AwaitingSchema = Type.Object({
     }),
   ),
 });
-export type Awaiting = Static<typeof AwaitingSchema>;
+export type PendingItem = Static<typeof PendingItemSchema>;
 
-const WorkSchema = Type.Object({
+const WorkCountSchema = Type.Object({
   kind: oneOf(
     "urgent_tickets",
     "overdue_tickets",
@@ -66,7 +66,7 @@ const WorkSchema = Type.Object({
     description: "True if the real number may be higher than `count`.",
   }),
 });
-export type Work = Static<typeof WorkSchema>;
+export type WorkCount = Static<typeof WorkCountSchema>;
 
 const Day = Type.String({ format: "date" });
 const OverdueSchema = Type.Object({
@@ -156,7 +156,7 @@ export const StartSchema = Type.Object({
       },
     ),
   ),
-  awaiting: Type.Array(AwaitingSchema, {
+  awaiting: Type.Array(PendingItemSchema, {
     description: "What the caller has to pay, answer or accept.",
   }),
   nextBooking: Type.Optional(
@@ -191,7 +191,7 @@ export const StartSchema = Type.Object({
     ]),
     { description: "For staff: the open dangers of their buildings, at most 100." },
   ),
-  work: Type.Array(WorkSchema, {
+  work: Type.Array(WorkCountSchema, {
     description:
       "The amounts of work that wait for a member of staff, a manager or a provider. Kinds with a count of 0 are omitted.",
   }),

@@ -7,7 +7,7 @@ import {
   staffBuildingsOf,
 } from "#shared/actor";
 import type { TolerantReader } from "#shared/domain/reader";
-import type { Start, Work } from "./schemas.ts";
+import type { Start, WorkCount } from "./schemas.ts";
 
 /** The page size. Only the first page of each list is counted, and `isMore` is set if that page is full. */
 const limit = 100;
@@ -17,7 +17,10 @@ const limit = 100;
  */
 export const BUILDING_CONCURRENCY = 5;
 
-export async function countWork(reader: TolerantReader, actor: Actor): Promise<Work[]> {
+export async function countWork(
+  reader: TolerantReader,
+  actor: Actor,
+): Promise<WorkCount[]> {
   const staffBuildingIds = [...new Set(staffBuildingsOf(actor))];
   const managedBuildingIds = staffBuildingIds.filter((id) => isManagerOf(actor, id));
   const isProvider = actor.roles.some(({ role }) => role === "provider");
@@ -34,7 +37,8 @@ export async function listDangers(
   actor: Actor,
 ): Promise<Start["dangers"]> {
   if (staffBuildingsOf(actor).length === 0 && !isAdmin(actor)) return [];
-  // Sorting by priority is fast here, because dangers are urgent, and that sort order reads the urgent tickets first.
+  // Tickets that report a danger are urgent. Sorting by priority makes the tickets service read the urgent tickets
+  // first, so this query is fast.
   const dangerTickets = await list("tickets.list", {
     danger: true,
     sort: "-priority",
@@ -52,7 +56,7 @@ export async function listDangers(
     }));
 }
 
-async function countTicketWork({ get: tryCall }: TolerantReader): Promise<Work[]> {
+async function countTicketWork({ get: tryCall }: TolerantReader): Promise<WorkCount[]> {
   const totals = await tryCall("tickets.totals", { status: ["open", "in_progress"] });
   if (!totals) return [];
   const commonFields = { buildingId: null, isMore: false };
@@ -66,13 +70,13 @@ async function countTicketWork({ get: tryCall }: TolerantReader): Promise<Work[]
 async function countManagerWork(
   { list }: TolerantReader,
   managedBuildingIds: string[],
-): Promise<Work[]> {
+): Promise<WorkCount[]> {
   const [cases, bookings] = await Promise.all([
     list("community.listCases", { status: "pending", limit }),
     list("booking.list", { status: "pending_approval", limit }),
   ]);
-  async function countBuildingWork(buildingId: string): Promise<Work[]> {
-    const [claims, transfers] = await Promise.all([
+  async function countBuildingWork(buildingId: string): Promise<WorkCount[]> {
+    const [pendingResidencies, transfers] = await Promise.all([
       list("residency.listResidencies", { buildingId, status: "pending", limit }),
       list("billing.listTransfers", {
         id: buildingId,
@@ -82,34 +86,34 @@ async function countManagerWork(
       }),
     ]);
     const countInBuilding = (
-      kind: Work["kind"],
+      kind: WorkCount["kind"],
       page: { buildingId: string }[],
-    ): Work => ({
+    ): WorkCount => ({
       kind,
       buildingId,
       count: page.filter((item) => item.buildingId === buildingId).length,
       isMore: page.length === limit,
     });
     return [
-      countInBuilding("claims", claims),
+      countInBuilding("claims", pendingResidencies),
       countInBuilding("moderation_cases", cases),
       countInBuilding("bookings", bookings),
       countInBuilding("transfers", transfers),
     ];
   }
-  const work: Work[] = [];
+  const workCounts: WorkCount[] = [];
   for (
     let offset = 0;
     offset < managedBuildingIds.length;
     offset += BUILDING_CONCURRENCY
   ) {
     const batch = managedBuildingIds.slice(offset, offset + BUILDING_CONCURRENCY);
-    work.push(...(await Promise.all(batch.map(countBuildingWork))).flat());
+    workCounts.push(...(await Promise.all(batch.map(countBuildingWork))).flat());
   }
-  return work;
+  return workCounts;
 }
 
-async function countProviderWork({ list }: TolerantReader): Promise<Work[]> {
+async function countProviderWork({ list }: TolerantReader): Promise<WorkCount[]> {
   const quotes = (["requested", "countered"] as const).map((status) =>
     list("marketplace.listQuotes", { status, limit }),
   );
@@ -117,9 +121,9 @@ async function countProviderWork({ list }: TolerantReader): Promise<Work[]> {
     list("marketplace.listJobs", { status, limit }),
   );
   async function countAsProvider(
-    kind: Work["kind"],
+    kind: WorkCount["kind"],
     pendingPages: Promise<{ side: string | null }[]>[],
-  ): Promise<Work> {
+  ): Promise<WorkCount> {
     const pages = await Promise.all(pendingPages);
     return {
       kind,

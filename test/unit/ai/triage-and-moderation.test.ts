@@ -1,7 +1,7 @@
 /** Tests how the built-in AI triages tickets and moderates texts. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { judgeWithMasking } from "../../../services/ai/analyse.ts";
+import { analyseWithMasking } from "../../../services/ai/analyse.ts";
 import { httpProvider } from "../../../services/ai/http/provider.ts";
 import { moderate } from "../../../services/ai/local/moderation.ts";
 import { triage } from "../../../services/ai/local/triage.ts";
@@ -133,10 +133,10 @@ describe("triage", () => {
       text: "Call Zoe, please.",
     };
     const externalProvider = httpProvider({ ask }, "outside", "model");
-    const { by } = await judgeWithMasking(externalProvider, text, async () => []);
+    const { by } = await analyseWithMasking(externalProvider, text, async () => []);
     expect([by.provider, requests]).toEqual(["local", []]);
     await expect(
-      judgeWithMasking(externalProvider, text, async () => ["Zoe"]),
+      analyseWithMasking(externalProvider, text, async () => ["Zoe"]),
     ).rejects.toThrow("Nobody may be asked.");
     expect(JSON.stringify(requests)).not.toContain("Zoe");
   });

@@ -5,7 +5,7 @@ import { createRegistry } from "#shared/domain/registry";
 import type { EventDoc } from "../../../services/analytics/event-doc.ts";
 import { buildEventDoc } from "../../../services/analytics/model.ts";
 import { computeSagaStates } from "../../../services/analytics/saga/saga-state.ts";
-import { buildStory } from "../../../services/analytics/saga/story.ts";
+import { buildTimeline } from "../../../services/analytics/saga/story.ts";
 import { contracts } from "../../../services/contracts.ts";
 
 const registry = createRegistry(contracts);
@@ -57,7 +57,7 @@ const bookingEvents = [
 
 describe("a booking's saga", () => {
   it("waits for the payment until the hold expires, and counts as stuck ten minutes later", () => {
-    const story = buildStory(`booking/${BOOKING}`, bookingEvents, at(5));
+    const story = buildTimeline(`booking/${BOOKING}`, bookingEvents, at(5));
     expect(story).toMatchObject({
       kind: "booking",
       state: "running",
@@ -67,8 +67,12 @@ describe("a booking's saga", () => {
       "booking.created",
       "payment.initiated",
     ]);
-    expect(buildStory(`booking/${BOOKING}`, bookingEvents, at(24)).state).toBe("running");
-    expect(buildStory(`booking/${BOOKING}`, bookingEvents, at(26)).state).toBe("stuck");
+    expect(buildTimeline(`booking/${BOOKING}`, bookingEvents, at(24)).state).toBe(
+      "running",
+    );
+    expect(buildTimeline(`booking/${BOOKING}`, bookingEvents, at(26)).state).toBe(
+      "stuck",
+    );
   });
 
   it("a paid and confirmed booking is done, and an unpaid one shows a failed and a compensated step", () => {
@@ -82,7 +86,7 @@ describe("a booking's saga", () => {
         startsAt: iso(600),
       });
     expect(
-      buildStory(
+      buildTimeline(
         `booking/${BOOKING}`,
         [...bookingEvents, paid, statusChange("confirmed")],
         at(99),
@@ -93,7 +97,7 @@ describe("a booking's saga", () => {
       code: "expired",
       reason: "It was not paid in time.",
     });
-    const ended = buildStory(
+    const ended = buildTimeline(
       `booking/${BOOKING}`,
       [...bookingEvents, failed, statusChange("expired")],
       at(99),
@@ -134,12 +138,12 @@ describe("a job's saga", () => {
   ];
 
   it("names who has to act next, and by when", () => {
-    expect(buildStory(`job/${QUOTE}`, jobEvents, at(4)).waitsFor).toEqual({
+    expect(buildTimeline(`job/${QUOTE}`, jobEvents, at(4)).waitsFor).toEqual({
       for: "the work",
       by: "provider",
       until: iso(600 + 14 * 24 * 60),
     });
-    const delivered = buildStory(
+    const delivered = buildTimeline(
       `job/${QUOTE}`,
       [...jobEvents, statusChange(5, "booked", "delivered")],
       at(6),
@@ -152,7 +156,9 @@ describe("a job's saga", () => {
     const refunded = (minute: number) =>
       loggedEvent(minute, "refund.issued", quotePayment);
     for (const end of [[cancelled], [refunded(4), cancelled], [cancelled, refunded(7)]])
-      expect(buildStory(`job/${QUOTE}`, [...jobEvents, ...end], at(999))).toMatchObject({
+      expect(
+        buildTimeline(`job/${QUOTE}`, [...jobEvents, ...end], at(999)),
+      ).toMatchObject({
         state: "done",
         waitsFor: null,
       });
@@ -181,5 +187,5 @@ it("an unrelated event belongs to no saga", () => {
 
 it("the saga of a payment without a job is done without waiting for the refund", () => {
   const rejected = loggedEvent(5, "job.refused", { quoteId: QUOTE, reason: "Too late." });
-  expect(buildStory(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
+  expect(buildTimeline(`job/${QUOTE}`, [rejected], at(99)).state).toBe("done");
 });

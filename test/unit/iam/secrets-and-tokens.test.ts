@@ -2,14 +2,14 @@
 import { describe, expect, it } from "@jest/globals";
 import {
   buildEmailToken,
-  confirmSide,
+  confirmAddress,
   readEmailToken,
 } from "../../../services/iam/accounts/email-change.ts";
 import {
   buildInvitationToken,
   readInvitationToken,
 } from "../../../services/iam/invitations/token.ts";
-import { Sealer } from "../../../services/iam/second-factor/sealer.ts";
+import { SecretCipher } from "../../../services/iam/second-factor/sealer.ts";
 
 const [A, B] = [
   "01932b6e-7c00-7000-8000-000000000001",
@@ -21,13 +21,13 @@ const keys = {
 };
 
 describe("encrypted secrets", () => {
-  const sealer = new Sealer(Buffer.from("a key"));
+  const sealer = new SecretCipher(Buffer.from("a key"));
   it("decrypts only with the same key and owner, detects tampering, and encrypts differently each time", () => {
     const sealed = sealer.seal("JBSWY3DPEHPK3PXP", A);
     expect(sealer.open(sealed, A)).toBe("JBSWY3DPEHPK3PXP");
     expect(sealer.seal("JBSWY3DPEHPK3PXP", A)).not.toBe(sealed);
     expect(() => sealer.open(sealed, B)).toThrow();
-    expect(() => new Sealer(Buffer.from("another")).open(sealed, A)).toThrow();
+    expect(() => new SecretCipher(Buffer.from("another")).open(sealed, A)).toThrow();
     const tampered = Buffer.from(sealed, "base64url");
     tampered[tampered.length - 1] = (tampered.at(-1) ?? 0) ^ 1;
     expect(() => sealer.open(tampered.toString("base64url"), A)).toThrow();
@@ -74,11 +74,11 @@ describe("tokens in e-mailed links", () => {
       confirmed: [],
       expiresAt: new Date(0),
     };
-    const afterFirstConfirmation = confirmSide(change, "new");
+    const afterFirstConfirmation = confirmAddress(change, "new");
     expect([
       afterFirstConfirmation.waitingFor,
-      confirmSide(afterFirstConfirmation.next, "new").waitingFor,
+      confirmAddress(afterFirstConfirmation.next, "new").waitingFor,
     ]).toEqual(["old", "old"]);
-    expect(confirmSide(afterFirstConfirmation.next, "old").waitingFor).toBeNull();
+    expect(confirmAddress(afterFirstConfirmation.next, "old").waitingFor).toBeNull();
   });
 });

@@ -2,13 +2,16 @@
 import { expect, it } from "@jest/globals";
 import { contracts } from "../../../services/contracts.ts";
 import { buildRoutes } from "../../../services/gateway/routes.ts";
-import { scopeOf, scopesFor } from "../../../services/integrations/contract.ts";
+import {
+  getWidestScope,
+  listAcceptedScopes,
+} from "../../../services/integrations/contract.ts";
 import { SCOPES } from "../../../services/integrations/contract-scopes.ts";
 
 const routes = buildRoutes(contracts);
 const findScopes = (request: string): string[] | undefined => {
   const route = routes.find(({ method, path }) => `${method} ${path}` === request);
-  return route && scopesFor(route);
+  return route && listAcceptedScopes(route);
 };
 
 it.each([
@@ -26,9 +29,10 @@ it.each([
 
 it("only personal routes reject an API key that has the scope matching their path", () => {
   const excludedRoutes = routes.filter((route) => {
-    const pathScope = scopeOf(route.method, route.path);
+    const pathScope = getWidestScope(route.method, route.path);
     return (
-      SCOPES.some((scope) => scope === pathScope) && !scopesFor(route).includes(pathScope)
+      SCOPES.some((scope) => scope === pathScope) &&
+      !listAcceptedScopes(route).includes(pathScope)
     );
   });
   expect(

@@ -7,8 +7,8 @@ import { extractWords, parseQueryWords } from "#shared/text/words";
 import { applyChange, type SearchDoc } from "../../../services/search/model.ts";
 import {
   addTypoTerms,
-  buildCloseTerms,
   comparePositions,
+  expandToCloseMatches,
   hasMeaningfulMatch,
   rank,
   toSortPosition,
@@ -32,7 +32,7 @@ describe("ranking", () => {
     const candidates = ["lake", "leek", "rainleak", "roof"];
     const query = [
       addTypoTerms(
-        buildCloseTerms(queryWord("leak"), ["leaking"], ["leakproof"]),
+        expandToCloseMatches(queryWord("leak"), ["leaking"], ["leakproof"]),
         candidates,
       ),
     ];
@@ -61,7 +61,7 @@ describe("ranking", () => {
     (query, text) => {
       const candidates = extractWords(text);
       const widened = parseQueryWords(query).map((queryTerm) =>
-        addTypoTerms(buildCloseTerms(queryTerm, [], []), [
+        addTypoTerms(expandToCloseMatches(queryTerm, [], []), [
           ...candidates,
           ...listLetterSwaps(queryTerm.word),
         ]),
@@ -75,7 +75,7 @@ describe("ranking", () => {
   it("in scripts without spaces, a match needs more than half of the query", () => {
     const matches = (query: string, text: string) => {
       const terms = parseQueryWords(query).map((queryTerm) =>
-        buildCloseTerms(queryTerm, [], []),
+        expandToCloseMatches(queryTerm, [], []),
       );
       return hasMeaningfulMatch(terms, rank(doc(text, ""), terms).matches);
     };
@@ -107,7 +107,9 @@ describe("ranking", () => {
         (candidate) =>
           rank(
             candidate,
-            parseQueryWords(query).map((queryTerm) => buildCloseTerms(queryTerm, [], [])),
+            parseQueryWords(query).map((queryTerm) =>
+              expandToCloseMatches(queryTerm, [], []),
+            ),
           ).score,
       );
       expect(ownScore).toBeGreaterThan(mentionScore);
@@ -116,7 +118,7 @@ describe("ranking", () => {
   });
 
   it("the sort order is total and deterministic, so a cursor identifies a position", () => {
-    const query = [buildCloseTerms(queryWord("tap"), [], [])];
+    const query = [expandToCloseMatches(queryWord("tap"), [], [])];
     const docs = Array.from({ length: 20 }, (_, n) =>
       doc(n % 3 === 0 ? "tap" : "", "tap", new Date(n % 4)),
     );

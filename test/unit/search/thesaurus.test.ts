@@ -4,18 +4,18 @@ import { extractWords } from "#shared/text/words";
 import { normaliseGroups } from "../../../services/search/building-synonyms.ts";
 import {
   addSynonymTerms,
-  buildCloseTerms,
+  expandToCloseMatches,
   rank,
 } from "../../../services/search/ranking.ts";
 import {
-  Meanings,
   parseSignificantWords,
+  SynonymLookup,
 } from "../../../services/search/thesaurus/meaning.ts";
 import { CONCEPTS } from "../../../services/search/thesaurus/thesaurus.ts";
 
 /** Checks whether every word of the query has a related word in the text. */
 function matchesByMeaning(query: string, text: string, groups: string[][] = []): boolean {
-  const meanings = new Meanings(normaliseGroups(groups));
+  const meanings = new SynonymLookup(normaliseGroups(groups));
   const relatedTo = meanings.createMatcher(extractWords(text));
   return meanings
     .resolve(query, parseSignificantWords(query))
@@ -81,7 +81,11 @@ describe("the thesaurus", () => {
   });
 
   it("a synonym in the title ranks below an inflection of the query word in the body", () => {
-    const terms = buildCloseTerms({ word: "elevator", variants: [] }, ["elevators"], []);
+    const terms = expandToCloseMatches(
+      { word: "elevator", variants: [] },
+      ["elevators"],
+      [],
+    );
     const query = [
       addSynonymTerms(terms, {
         synonyms: ["lift", "elevator"],

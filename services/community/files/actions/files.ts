@@ -192,12 +192,15 @@ const mayDelete = (
 
 export const openFile = implement("community.openFile", async (context) => {
   const { params, store, now } = context;
-  const { id, thumbnail: small } = readFileToken(
+  const { id, thumbnail: isThumbnail } = readFileToken(
     await loadFileSecret(store.db),
     params.token,
     now,
   );
   const file = await files(store.db).findOne({ _id: id });
   if (!file) throw new FileLinkError();
-  return serveFile(context, getContentId(file), file, { thumbnail: small, shared: true });
+  return serveFile(context, getContentId(file), file, {
+    thumbnail: isThumbnail,
+    shared: true,
+  });
 });

@@ -5,8 +5,8 @@ import { canFind } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
-import { toAccessFacts } from "../../people/people.ts";
-import { conversations, findBlockedIds, loadDirectory } from "../../repository.ts";
+import { toAccessProfile } from "../../people/people.ts";
+import { conversations, findBlockedIds, loadPeopleById } from "../../repository.ts";
 import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { newConversation, viewConversation } from "../conversations.ts";
 
@@ -56,12 +56,12 @@ async function checkParticipants(
   const selfIndex = otherIds.indexOf(userId);
   if (selfIndex >= 0) throw new OwnSelfError(`/participantIds/${selfIndex}`);
   const [people, blockedIds] = await Promise.all([
-    loadDirectory(db, [userId, ...otherIds]),
+    loadPeopleById(db, [userId, ...otherIds]),
     findBlockedIds(db, userId, otherIds),
   ]);
   const unknownIndex = otherIds.findIndex((otherId) => {
     const person = people.get(otherId);
-    return !person || !canFind(actor, toAccessFacts(person), buildingId);
+    return !person || !canFind(actor, toAccessProfile(person), buildingId);
   });
   if (unknownIndex >= 0) throw new PersonUnknownError(unknownIndex);
   if (blockedIds.size > 0) throw new MessageBlockedError();

@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { loadDirectory, messages } from "../../repository.ts";
+import { loadPeopleById, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { viewMessage } from "../../views.ts";
 
@@ -19,7 +19,7 @@ export const listMessages = implement(
       $or: [{ authorId: userId }, { recipientIds: userId }],
     };
     const page = await findPage(messages(db), filter, request, (message) => message);
-    const people = await loadDirectory(
+    const people = await loadPeopleById(
       db,
       page.items.map(({ authorId }) => authorId),
     );

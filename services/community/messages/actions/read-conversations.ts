@@ -4,8 +4,8 @@ import { buildingsOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { overwrite } from "#shared/mongo/save";
-import { type Directory, viewAuthor } from "../../people/people.ts";
-import { conversations, loadDirectory, messages } from "../../repository.ts";
+import { type PeopleById, viewAuthor } from "../../people/people.ts";
+import { conversations, loadPeopleById, messages } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
 import { type ConversationDoc, markRead, viewConversation } from "../conversations.ts";
 import { correctUnreadCounts } from "../unread.ts";
@@ -24,7 +24,7 @@ const EXCERPT_LENGTH = 140;
 async function loadLastMessage(
   db: Db,
   conversationId: string,
-  people: Directory,
+  people: PeopleById,
   userId: string,
 ) {
   const message = await messages(db).findOne(
@@ -60,7 +60,7 @@ export const listConversations = implement(
         key: "activity",
       },
     );
-    const people = await loadDirectory(db, listParticipantIds(page.items));
+    const people = await loadPeopleById(db, listParticipantIds(page.items));
     const correctedConversations = await correctUnreadCounts(db, page.items, userId);
     const items = correctedConversations.map(async (conversation) => ({
       ...viewConversation(conversation, people, userId),
@@ -81,7 +81,7 @@ export const getConversation = implement(
     );
     return viewConversation(
       correctedConversation,
-      await loadDirectory(db, listParticipantIds([conversation])),
+      await loadPeopleById(db, listParticipantIds([conversation])),
       actor.userId,
     );
   },
@@ -93,7 +93,7 @@ export const readConversation = implement(
     const { id, upTo } = params;
     const { userId } = actor;
     const conversation = await findConversation(store.db, id, actor);
-    const people = await loadDirectory(store.db, listParticipantIds([conversation]));
+    const people = await loadPeopleById(store.db, listParticipantIds([conversation]));
     const updatedConversation = await store.inTransaction(async (tx) => {
       const before = await conversations(tx).findOne({ _id: id });
       if (!before) throw new NotFoundError("The conversation");

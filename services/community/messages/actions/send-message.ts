@@ -8,7 +8,7 @@ import { type MessageDoc, newMessage } from "../../model.ts";
 import {
   conversations,
   findBlockedIds,
-  loadDirectory,
+  loadPeopleById,
   messages,
 } from "../../repository.ts";
 import { findConversation } from "../../texts/access.ts";
@@ -17,7 +17,7 @@ import {
   enforceWritingLimits,
   runSeriallyPerAuthor,
 } from "../../writing-limits/enforce-limits.ts";
-import { markDeparted, selectRecipients, withMessage } from "../conversations.ts";
+import { selectRecipients, withLeftFlags, withMessage } from "../conversations.ts";
 
 export const sendMessage = implement(
   "community.sendMessage",
@@ -29,7 +29,7 @@ export const sendMessage = implement(
       (participant) => participant.userId ?? [],
     );
     const [people, blockedIds] = await Promise.all([
-      loadDirectory(store.db, [userId, ...participantIds]),
+      loadPeopleById(store.db, [userId, ...participantIds]),
       findBlockedIds(store.db, userId, participantIds),
     ]);
     const storeMessage = async (tx: Tx<"community">) => {
@@ -40,7 +40,7 @@ export const sendMessage = implement(
         text: body,
       });
       const recipientIds = selectRecipients(
-        markDeparted(conversation, people),
+        withLeftFlags(conversation, people),
         userId,
         blockedIds,
       );
@@ -70,8 +70,8 @@ export const sendMessage = implement(
       publishMessage(tx, message, userId);
       return viewMessage(message, people, true);
     };
-    // Every message updates the conversation's document. Transactions are therefore grouped by conversation, so that
-    // they don't conflict with each other.
+    // Every message updates the conversation's document, so concurrent messages would cause write conflicts. The option
+    // `group` makes this node run the transactions for the same conversation one after the other.
     return runSeriallyPerAuthor(actor, () =>
       store.inTransaction(storeMessage, { group: id }),
     );

@@ -66,8 +66,8 @@ async function flagContent(
     });
     return viewFlag(flag);
   };
-  // Every report updates the content's `flagScore`. Transactions are therefore grouped by content, so that they don't
-  // conflict with each other.
+  // Every report updates the content's `flagScore`, so concurrent reports about one text would cause write conflicts.
+  // The option `group` makes this node run the transactions for the same text one after the other.
   return store.inTransaction(storeFlag, { group: contentId });
 }
 

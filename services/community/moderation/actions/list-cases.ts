@@ -11,7 +11,7 @@ import {
   cases,
   files,
   flags,
-  loadDirectory,
+  loadPeopleById,
 } from "../../repository.ts";
 import { type CaseDoc, type FlagDoc, viewCase } from "../moderation.ts";
 
@@ -30,7 +30,7 @@ export const listCases = implement(
       (moderationCase) => moderationCase,
     );
     const contents = await loadCaseContents(db, page.items);
-    const people = await loadDirectory(
+    const people = await loadPeopleById(
       db,
       [...contents.values()].map(({ authorId }) => authorId),
     );

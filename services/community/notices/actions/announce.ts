@@ -16,7 +16,7 @@ export const announce = implement("community.announce", async (context) => {
   const { buildingIds, fileIds: ids, kind = "announcement", ...postParams } = params;
   const batchId = newId();
   const drafts: Draft[] = [];
-  const refused: Refusal[] = [];
+  const refusals: Refusal[] = [];
   let firstError: unknown;
   for (const id of buildingIds)
     try {
@@ -27,7 +27,7 @@ export const announce = implement("community.announce", async (context) => {
       );
       drafts.push({ ...draft, post: { ...draft.post, batchId } });
     } catch (error) {
-      refused.push(toRefusal(id, error));
+      refusals.push(toRefusal(id, error));
       firstError ??= error;
     }
   if (drafts.length === 0) throw firstError;
@@ -47,6 +47,6 @@ export const announce = implement("community.announce", async (context) => {
       buildingId: post.buildingId,
       undoUntil: computeUndoDeadline(post)?.toISOString() ?? null,
     }));
-    return { posts, refused };
+    return { posts, refused: refusals };
   });
 });

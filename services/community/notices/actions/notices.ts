@@ -11,10 +11,10 @@ import { markRemoved, type PostDoc } from "../../model.ts";
 import { closeCase, saveStatusChange } from "../../moderation/case-changes.ts";
 import {
   loadContent,
-  loadDirectory,
+  loadPeopleById,
   loadViewer,
-  type ReadDoc,
-  reads,
+  type ReadReceiptDoc,
+  readReceipts,
 } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { canSee, type Viewer } from "../../texts/audience.ts";
@@ -77,19 +77,19 @@ export const undoPosts = implement(
   async ({ params: { ids }, actor, call, store }) => {
     const viewer = await loadViewer(store.db, actor, call);
     return store.inTransaction(async (tx) => {
-      const refused: Refusal[] = [];
-      const withdrawn: string[] = [];
+      const refusals: Refusal[] = [];
+      const withdrawnIds: string[] = [];
       for (const id of ids) {
         const withdrawal = await prepareWithdrawal(tx, id, viewer).catch(
           (error: unknown) => toRefusal(id, error),
         );
-        if ("code" in withdrawal) refused.push(withdrawal);
+        if ("code" in withdrawal) refusals.push(withdrawal);
         else {
           await saveWithdrawal(tx, withdrawal, actor.userId);
-          withdrawn.push(id);
+          withdrawnIds.push(id);
         }
       }
-      return { withdrawn, refused };
+      return { withdrawn: withdrawnIds, refused: refusals };
     });
   },
 );
@@ -98,7 +98,7 @@ export const pinPost = implement(
   "community.pinPost",
   async ({ params, actor, ifMatch, store }) => {
     const { id, until = null } = params;
-    const people = await loadDirectory(store.db, [actor.userId]);
+    const people = await loadPeopleById(store.db, [actor.userId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "post", id);
       if (before?.status !== "visible" || !isManagerOf(actor, before.buildingId))
@@ -139,15 +139,20 @@ export const readPost = implement(
     if (!can(actor, "visit", buildingId)) throw new MembersOnlyError("mark this as read");
     const { userId } = actor;
     return store.inTransaction(async (tx) => {
-      const newRead: ReadDoc = { _id: `${id}/${userId}`, postId: id, userId, at: tx.now };
-      const { _id, ...fields } = newRead;
+      const newReceipt: ReadReceiptDoc = {
+        _id: `${id}/${userId}`,
+        postId: id,
+        userId,
+        at: tx.now,
+      };
+      const { _id, ...fields } = newReceipt;
       // `$setOnInsert` keeps the time of the first reading if the user marks the post as read again.
       const { at } =
-        (await reads(tx).findOneAndUpdate(
+        (await readReceipts(tx).findOneAndUpdate(
           { _id },
           { $setOnInsert: fields },
           { upsert: true },
-        )) ?? newRead;
+        )) ?? newReceipt;
       return { readAt: at.toISOString() };
     });
   },

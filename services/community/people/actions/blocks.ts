@@ -8,8 +8,8 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { OwnSelfError } from "../../errors.ts";
 import { buildBlockId, viewBlock } from "../../messages/conversations.ts";
-import { blocks, loadDirectory } from "../../repository.ts";
-import { type Directory, toAccessFacts } from "../people.ts";
+import { blocks, loadPeopleById } from "../../repository.ts";
+import { type PeopleById, toAccessProfile } from "../people.ts";
 
 /**
  * Loads those of the given people whom the caller may look up, such as neighbours. The other people are left out, so
@@ -19,10 +19,10 @@ async function loadVisiblePeople(
   db: Db,
   actor: Actor,
   ids: readonly string[],
-): Promise<Directory> {
-  const people = await loadDirectory(db, ids);
+): Promise<PeopleById> {
+  const people = await loadPeopleById(db, ids);
   return new Map(
-    [...people].filter(([, person]) => canFindAnywhere(actor, toAccessFacts(person))),
+    [...people].filter(([, person]) => canFindAnywhere(actor, toAccessProfile(person))),
   );
 }
 

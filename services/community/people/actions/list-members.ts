@@ -12,14 +12,14 @@ import { listUnitIds, type PersonDoc, viewMember } from "../people.ts";
 export const listMembers = implement(
   "community.listMembers",
   async ({ params, actor, store }) => {
-    const { q, unitId, staff, ...request } = params;
+    const { q: query, unitId, staff: onlyStaff, ...request } = params;
     const buildingId = resolveBuildingId(actor, params.buildingId, "visit");
     if (unitId !== undefined && !isStaffOf(actor, buildingId))
       throw new ForbiddenError("Only the building's staff may list a unit's residents.");
     const verifiedResidency = { buildingId, state: "verified" as const };
     const memberFilter: Filter<PersonDoc> = {
       deleted: false,
-      ...((staff || !belongsTo(actor, buildingId)) && {
+      ...((onlyStaff || !belongsTo(actor, buildingId)) && {
         roles: {
           $elemMatch: { buildingId, granted: true, role: { $in: RIGHTS.desk } },
         },
@@ -34,12 +34,12 @@ export const listMembers = implement(
         : { residencies: { $elemMatch: { ...verifiedResidency, unitId } } }),
     };
     const filter =
-      q === undefined
+      query === undefined
         ? memberFilter
         : {
             $and: [
               memberFilter,
-              { _id: { $in: await findIdsByName(store.db, memberFilter, q) } },
+              { _id: { $in: await findIdsByName(store.db, memberFilter, query) } },
             ],
           };
     return findPage(people(store.db), filter, request, (person) => ({
@@ -50,16 +50,16 @@ export const listMembers = implement(
 );
 
 /**
- * Returns the ids of the members whose name has a word that begins with `q`. Names are normalised before the
+ * Returns the ids of the members whose name has a word that begins with the query. Names are normalised before the
  * comparison, so that "o'neil" finds "O’Neil". A MongoDB regular expression can't normalise names, so they are filtered
  * in memory.
  */
 async function findIdsByName(
   db: Db,
   memberFilter: Filter<PersonDoc>,
-  q: string,
+  query: string,
 ): Promise<string[]> {
-  const queryKey = nameKey(q);
+  const queryKey = nameKey(query);
   const hasMatchingWord = (key: string): boolean =>
     key.startsWith(queryKey) ||
     key.includes(` ${queryKey}`) ||

@@ -5,7 +5,7 @@ import { MembersOnlyError } from "../../errors.ts";
 import { publishComment, publishMentions } from "../../events.ts";
 import { attachFiles } from "../../files/files.ts";
 import { type CommentDoc, newComment } from "../../model.ts";
-import { comments, loadDirectory, loadViewer } from "../../repository.ts";
+import { comments, loadPeopleById, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
 import { viewComment } from "../../views.ts";
@@ -28,7 +28,7 @@ export const createComment = implement(
       userId,
       comment.mentions,
     );
-    const people = await loadDirectory(store.db, [userId, post.authorId]);
+    const people = await loadPeopleById(store.db, [userId, post.authorId]);
     return runSeriallyPerAuthor(actor, () =>
       store.inTransaction(async (tx) => {
         await enforceWritingLimits(tx, { actor, ...deps }, post.buildingId, {

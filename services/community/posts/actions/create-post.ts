@@ -1,6 +1,6 @@
 import { implement } from "#shared/domain/implement";
 import { attachFiles } from "../../files/files.ts";
-import { loadDirectory } from "../../repository.ts";
+import { loadPeopleById } from "../../repository.ts";
 import { resolveBuildingId } from "../../texts/resolve-building.ts";
 import { viewPost } from "../../views.ts";
 import { runSeriallyPerAuthor } from "../../writing-limits/enforce-limits.ts";
@@ -15,7 +15,7 @@ export const createPost = implement("community.createPost", async (context) => {
     postParams,
     resolveBuildingId(actor, buildingId),
   );
-  const people = await loadDirectory(store.db, [ownerId]);
+  const people = await loadPeopleById(store.db, [ownerId]);
   return runSeriallyPerAuthor(actor, () =>
     store.inTransaction(async (tx) => {
       const post = await writePost(tx, { actor, ...deps }, draft, (subject) =>

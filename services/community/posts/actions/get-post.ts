@@ -1,7 +1,7 @@
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { countReaders } from "../../notices/read-counts.ts";
-import { loadDirectory, loadViewer } from "../../repository.ts";
+import { loadPeopleById, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { viewPost, withoutSummary } from "../../views.ts";
 
@@ -9,7 +9,7 @@ export const getPost = implement(
   "community.getPost",
   async ({ params, actor, call, store: { db } }) => {
     const post = await findPost(db, params.id, await loadViewer(db, actor, call));
-    const view = viewPost(post, await loadDirectory(db, [post.authorId]));
+    const view = viewPost(post, await loadPeopleById(db, [post.authorId]));
     if (!belongsTo(actor, post.buildingId)) return withoutSummary(view);
     return {
       ...view,

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { MembersOnlyError } from "../../errors.ts";
 import { mayRead } from "../../model.ts";
-import { comments, loadDirectory, loadViewer } from "../../repository.ts";
+import { comments, loadPeopleById, loadViewer } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { viewComment } from "../../views.ts";
 
@@ -19,7 +19,7 @@ export const listComments = implement(
       request,
       (comment) => comment,
     );
-    const people = await loadDirectory(
+    const people = await loadPeopleById(
       db,
       page.items.map(({ authorId }) => authorId),
     );

@@ -5,11 +5,11 @@ import { can } from "#shared/access/rights";
 import { belongsTo } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { addCovers } from "../../files/covers.ts";
+import { addCoverUrls } from "../../files/covers.ts";
 import { mayRead, type PostDoc } from "../../model.ts";
 import { SORT_KEY_PATTERN } from "../../notices/notices.ts";
 import { countReaders } from "../../notices/read-counts.ts";
-import { comments, loadDirectory, loadViewer, posts } from "../../repository.ts";
+import { comments, loadPeopleById, loadViewer, posts } from "../../repository.ts";
 import { buildFeedFilter } from "../../texts/audience.ts";
 import { viewPost, withoutSummary } from "../../views.ts";
 
@@ -30,8 +30,9 @@ export const listPosts = implement("community.listPosts", async (context) => {
     ...request
   } = params;
   const isSync = request.updatedSince !== undefined;
-  // If the caller's units can't be loaded, a normal request just omits the posts addressed to these units. A sync
-  // request (`updatedSince`) fails instead, because the client would never ask for the omitted posts again.
+  // The caller's units (flats) are loaded from another service. If that fails, a normal request just omits the posts
+  // addressed to these units. An incremental sync (`updatedSince`) fails instead, because the client would never ask
+  // for the omitted posts again.
   const viewer = await loadViewer(db, actor, call, isSync ? loadHomes : loadHomesOrEmpty);
   if (
     buildingId !== undefined &&
@@ -54,7 +55,7 @@ export const listPosts = implement("community.listPosts", async (context) => {
     form: SORT_KEY_PATTERN,
   });
   const [people, commentCounts, readerCounts] = await Promise.all([
-    loadDirectory(
+    loadPeopleById(
       db,
       page.items.map((post) => post.authorId),
     ),
@@ -72,7 +73,7 @@ export const listPosts = implement("community.listPosts", async (context) => {
       : { ...withoutSummary(view), commentCount: 0 };
   });
   return {
-    items: covers ? await addCovers(context, items, covers) : items,
+    items: covers ? await addCoverUrls(context, items, covers) : items,
     nextCursor: page.nextCursor,
   };
 });

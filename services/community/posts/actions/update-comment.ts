@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { publishComment, publishMentions } from "../../events.ts";
 import { editContent } from "../../model.ts";
 import { reviewAfterEdit } from "../../moderation/case-changes.ts";
-import { loadContent, loadDirectory, loadViewer } from "../../repository.ts";
+import { loadContent, loadPeopleById, loadViewer } from "../../repository.ts";
 import { findComment } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
@@ -29,7 +29,7 @@ export const updateComment = implement(
       userId,
       newMentions,
     );
-    const people = await loadDirectory(store.db, [userId, post.authorId]);
+    const people = await loadPeopleById(store.db, [userId, post.authorId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "comment", id);
       if (!before) throw new NotFoundError("The comment");

@@ -7,7 +7,7 @@ import { publishMentions, publishPost } from "../../events.ts";
 import { editContent, type PostDoc, type TextParams } from "../../model.ts";
 import { reviewAfterEdit } from "../../moderation/case-changes.ts";
 import { checkMayWriteKind } from "../../notices/notices.ts";
-import { loadContent, loadDirectory, loadViewer, posts } from "../../repository.ts";
+import { loadContent, loadPeopleById, loadViewer, posts } from "../../repository.ts";
 import { findPost } from "../../texts/access.ts";
 import { saveEdit } from "../../texts/editing.ts";
 import { resolveMentions } from "../../texts/mentions.ts";
@@ -68,7 +68,7 @@ export const updatePost = implement(
       userId,
       newMentions,
     );
-    const people = await loadDirectory(store.db, [userId]);
+    const people = await loadPeopleById(store.db, [userId]);
     return store.inTransaction(async (tx) => {
       const before = await loadContent(tx, "post", id);
       if (!before) throw new NotFoundError("The post");
@@ -76,8 +76,8 @@ export const updatePost = implement(
       const after = await editPost(tx, before, changes, actor);
       if (after.status === "visible")
         publishMentions(tx, after, after, userId, notifyIds);
-      // The mentions are not applied to the copies in other buildings, because the mentioned people belong to this
-      // post's building.
+      // With `everywhere`, the edit is also applied to the announcement's copies in other buildings. The mentions are
+      // left out there, because the mentioned people belong to this post's building.
       const { mentions: _, ...textChanges } = changes;
       for (const copy of everywhere ? await findCopies(tx, before) : [])
         await editPost(tx, copy, textChanges, actor);

@@ -9,7 +9,7 @@ import { findPage } from "#shared/mongo/find-page";
 import { StaffNotSilencedError, TimeOrderError } from "../../errors.ts";
 import { publishSilence } from "../../events.ts";
 import { isMember, listRoles } from "../../people/people.ts";
-import { loadDirectory, silences } from "../../repository.ts";
+import { loadPeopleById, silences } from "../../repository.ts";
 import { buildSilenceId, type SilenceDoc } from "../limit-rules.ts";
 import { viewSilence } from "../silence.ts";
 
@@ -24,7 +24,7 @@ export const silence = implement(
     checkManager(actor, buildingId);
     const until = new Date(params.until);
     if (until <= now) throw new TimeOrderError("until", "now");
-    const people = await loadDirectory(store.db, [userId]);
+    const people = await loadPeopleById(store.db, [userId]);
     const person = people.get(userId);
     if (!person || !isMember(person, buildingId)) throw new NotFoundError("The member");
     const roles = listRoles(person, buildingId);
@@ -59,7 +59,10 @@ export const endSilence = implement(
   },
 );
 
-/** Lists the building's silences that have not ended yet, sorted by the id of the silenced member. */
+/**
+ * Lists the building's silences (temporary bans on writing) that have not ended yet, sorted by the id of the silenced
+ * member.
+ */
 export const listSilences = implement(
   "community.listSilences",
   async ({ params, actor, store, now }) => {
@@ -69,7 +72,7 @@ export const listSilences = implement(
     const page = await findPage(silences(store.db), activeFilter, request, (doc) => doc, {
       key: "userId",
     });
-    const people = await loadDirectory(
+    const people = await loadPeopleById(
       store.db,
       page.items.map(({ userId }) => userId),
     );

@@ -13,16 +13,17 @@ import { changeUser, findUser, users } from "../../repository.ts";
 import { countAttempt, emailChangeLimit } from "../../sessions/attempt-limits.ts";
 import { reauthenticate } from "../../sessions/reauthenticate.ts";
 import {
-  type AddressSide,
+  type AddressKind,
   buildEmailToken,
-  confirmSide,
+  confirmAddress,
   EMAIL_CHANGE_TTL_MS,
   readEmailToken,
 } from "../email-change.ts";
 
 /**
  * Starts a change of the caller's e-mail address. The response is the same whether or not the new address already has
- * an account, so that only the owner of that address finds out.
+ * an account, so that the caller can't find out which addresses are registered. Only the owner of such an account is
+ * told, by e-mail.
  */
 export const changeEmail = implement("iam.changeEmail", async (context) => {
   const { email, ...credentials } = context.params;
@@ -64,13 +65,13 @@ async function startEmailChange(
     return { emailChange };
   });
   const changeId = emailChange.id;
-  const isFree = !existingUser?.emailVerifiedAt;
+  const isAddressUnused = !existingUser?.emailVerifiedAt;
   tx.publish(
     "email_change.created",
-    { changeId, userId, isFree },
+    { changeId, userId, isFree: isAddressUnused },
     { aggregateId: changeId },
   );
-  if (!isFree) publishRegistrationRepeated(tx, existingUser);
+  if (!isAddressUnused) publishRegistrationRepeated(tx, existingUser);
 }
 
 export const confirmEmail = implement(
@@ -84,7 +85,7 @@ export const confirmEmail = implement(
         const pendingChange = user?.emailChange;
         if (pendingChange?.id !== changeId || pendingChange.expiresAt <= tx.now)
           throw new EmailTokenError();
-        const { next, waitingFor } = confirmSide(pendingChange, side);
+        const { next, waitingFor } = confirmAddress(pendingChange, side);
         if (waitingFor === null) await applyEmailChange(tx, userId, pendingChange.email);
         else await changeUser(tx, userId, () => ({ emailChange: next }));
         return { changed: waitingFor === null, waitingFor };
@@ -100,7 +101,8 @@ async function applyEmailChange(
   userId: string,
   email: string,
 ): Promise<void> {
-  // Deletes an unverified account with the new address, so that such an account can't block the address's real owner.
+  // If an unverified account has the new address, that account is deleted. Otherwise anybody could block an address by
+  // registering it without owning it.
   const unverifiedUser = await users(tx).findOne({ email, emailVerifiedAt: null });
   if (unverifiedUser) {
     const { _id, version } = unverifiedUser;
@@ -127,7 +129,7 @@ export const emailChange = implement(
     const { emailChange: change } = (await findUser(store.db, userId)) ?? {};
     if (change?.id !== changeId || change.expiresAt <= now) return { change: null };
     const { keys } = await deps.secrets();
-    const buildToken = (side: AddressSide): string =>
+    const buildToken = (side: AddressKind): string =>
       buildEmailToken(keys, userId, changeId, side);
     const { email, expiresAt } = change;
     return {

@@ -32,23 +32,28 @@ export const updateMe = implement(
 
 export const deleteMe = implement(
   "iam.deleteMe",
-  async ({ deps: { sessionChanged }, actor, store, registry }) => {
+  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store, registry }) => {
     const { userId } = actor;
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, userId))) throw new SessionEndedError();
     });
-    sessionChanged(userId);
+    invalidateActorCache(userId);
     return {};
   },
 );
 
 export const deleteUser = implement(
   "iam.deleteUser",
-  async ({ deps: { sessionChanged }, params: { id }, store, registry }) => {
+  async ({
+    deps: { sessionChanged: invalidateActorCache },
+    params: { id },
+    store,
+    registry,
+  }) => {
     await store.inTransaction(async (tx) => {
       if (!(await deleteAccount(tx, registry, id))) throw new NotFoundError("The user");
     });
-    sessionChanged(id);
+    invalidateActorCache(id);
     return {};
   },
 );

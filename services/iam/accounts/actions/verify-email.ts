@@ -8,10 +8,10 @@ import { VERIFICATION_TTL_S } from "../../sessions/tokens.ts";
 
 export const verificationToken = implement(
   "iam.verificationToken",
-  async ({ deps: { secrets }, params, store, now }) => {
+  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
     const user = await findUser(store.db, params.userId);
     if (!user) throw new NotFoundError("The user");
-    const { tokens } = await secrets();
+    const { tokens } = await loadSecrets();
     return {
       alreadyVerified: user.emailVerifiedAt !== null,
       token: await tokens.signVerification(
@@ -28,8 +28,8 @@ export const verificationToken = implement(
 
 export const verifyEmail = implement(
   "iam.verifyEmail",
-  async ({ deps: { secrets }, params, store, now }) => {
-    const { tokens } = await secrets();
+  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
+    const { tokens } = await loadSecrets();
     const { userId, email, registrationId } = await tokens.readVerification(
       params.token,
       now,

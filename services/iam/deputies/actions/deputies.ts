@@ -27,8 +27,9 @@ const canSeeDeputy = (actor: Actor, { userId, buildingIds }: DeputyDoc): boolean
   userId === actor.userId || buildingIds.some((id) => isManagerOf(actor, id));
 
 /**
- * Checks that the actor may create or change this deputy's term. The actor must manage all its buildings, and not just
- * as a deputy. Nobody can appoint themselves, and a user's terms in one building must not overlap.
+ * Checks that the actor may create or change this term of a deputy (a temporary manager). The actor must be a permanent
+ * manager of all the term's buildings. Nobody can appoint themselves, and a user's terms in one building must not
+ * overlap.
  * @throws NotFoundError, OwnRoleError, DeputyOfDeputyError, DeputyExistsError
  */
 async function checkCanAppoint(
@@ -132,8 +133,8 @@ export const updateDeputy = implement(
       checkVersion(current, ifMatch);
       const updated = revise(current, tx.now, {
         to: new Date(to),
-        // Whoever extends the term becomes its appointer, so the term ends early if that person stops managing the
-        // building.
+        // Whoever extends the deputy's term is recorded as the appointer (`namedById`). This matters because a term
+        // ends early if its appointer stops managing the building.
         ...(new Date(to) > current.to && { namedById: actor.userId }),
       });
       checkPeriod(updated, tx.now);

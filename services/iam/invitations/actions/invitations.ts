@@ -24,13 +24,13 @@ type Context =
  * @throws InvitationInvalidError
  */
 async function loadInvitationAndOwner({
-  deps: { secrets },
+  deps: { secrets: loadSecrets },
   call,
   params,
   store,
   now,
 }: Context) {
-  const { keys } = await secrets();
+  const { keys } = await loadSecrets();
   const id = readInvitationToken(keys, params.token);
   const invitation = await findInvitation({ db: store.db, call, now }, id);
   if (!invitation) throw new InvitationInvalidError();
@@ -88,8 +88,8 @@ async function createAccount(
 
 export const invitationToken = implement(
   "iam.invitationToken",
-  async ({ deps: { secrets }, params }) => {
-    const { keys } = await secrets();
+  async ({ deps: { secrets: loadSecrets }, params }) => {
+    const { keys } = await loadSecrets();
     return { token: buildInvitationToken(keys, params.id) };
   },
 );

@@ -8,7 +8,14 @@ import { checkPassword } from "../strength.ts";
 
 export const changePassword = implement(
   "iam.changePassword",
-  async ({ deps: { sessionChanged }, params, actor, store, now, clientIp }) => {
+  async ({
+    deps: { sessionChanged: invalidateActorCache },
+    params,
+    actor,
+    store,
+    now,
+    clientIp,
+  }) => {
     const { userId } = actor;
     const account = await findUser(store.db, userId);
     if (!account) throw new SessionEndedError();
@@ -30,7 +37,7 @@ export const changePassword = implement(
       });
       await endSessions(tx, userId);
     });
-    sessionChanged(userId);
+    invalidateActorCache(userId);
     return {};
   },
 );

@@ -8,8 +8,13 @@ import { checkPassword } from "../strength.ts";
 
 export const resetPassword = implement(
   "iam.resetPassword",
-  async ({ deps: { secrets, sessionChanged }, params, store, now }) => {
-    const { tokens } = await secrets();
+  async ({
+    deps: { secrets: loadSecrets, sessionChanged: invalidateActorCache },
+    params,
+    store,
+    now,
+  }) => {
+    const { tokens } = await loadSecrets();
     const { userId, passwordFingerprint } = await tokens.readReset(params.token, now);
     const account = await findUser(store.db, userId);
     if (!account || computeFingerprint(account.passwordHash) !== passwordFingerprint)
@@ -29,7 +34,7 @@ export const resetPassword = implement(
       if (!account.emailVerifiedAt) publishEmailVerified(tx, updatedUser);
       await endSessions(tx, userId);
     });
-    sessionChanged(userId);
+    invalidateActorCache(userId);
     return {};
   },
 );

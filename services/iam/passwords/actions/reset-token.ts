@@ -6,10 +6,10 @@ import { computeFingerprint } from "../hash.ts";
 
 export const resetToken = implement(
   "iam.resetToken",
-  async ({ deps: { secrets }, params, store, now }) => {
+  async ({ deps: { secrets: loadSecrets }, params, store, now }) => {
     const user = await findUser(store.db, params.userId);
     if (!user) throw new NotFoundError("The user");
-    const { tokens } = await secrets();
+    const { tokens } = await loadSecrets();
     return {
       token: await tokens.signReset(user._id, computeFingerprint(user.passwordHash), now),
       expiresAt: later(now, RESET_TTL_S * 1000).toISOString(),

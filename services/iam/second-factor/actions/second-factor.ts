@@ -112,7 +112,12 @@ export const disableSecondFactor = implement(
 
 export const resetSecondFactor = implement(
   "iam.resetSecondFactor",
-  async ({ params: { id }, actor, store, deps: { sessionChanged } }) => {
+  async ({
+    params: { id },
+    actor,
+    store,
+    deps: { sessionChanged: invalidateActorCache },
+  }) => {
     if (id === actor.userId) throw new OwnSecondFactorError();
     await store.inTransaction(async (tx) => {
       await saveSecondFactor(tx, id, null, "reset");
@@ -121,7 +126,7 @@ export const resetSecondFactor = implement(
       }));
       await endSessions(tx, id);
     });
-    sessionChanged(id);
+    invalidateActorCache(id);
     return {};
   },
 );

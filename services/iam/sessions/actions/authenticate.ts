@@ -18,8 +18,8 @@ export const authenticate = implement("iam.authenticate", async (context) => {
 
 async function loadActor(context: ActionContext<"iam.authenticate">): Promise<Actor> {
   const { deps, params, store, now } = context;
-  const { secrets, managersNeedSecondFactor } = deps;
-  const { tokens } = await secrets();
+  const { secrets: loadSecrets, managersNeedSecondFactor } = deps;
+  const { tokens } = await loadSecrets();
   const { userId, sessionId, sessionVersion } = await tokens.readAccess(
     params.token,
     now,

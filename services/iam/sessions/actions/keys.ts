@@ -1,16 +1,23 @@
 import { implement } from "#shared/domain/implement";
 
-export const jwks = implement("iam.jwks", async ({ deps: { secrets }, now }) => {
-  const { keys } = await secrets();
-  return { keys: keys.jwks(now) as never };
-});
+export const jwks = implement(
+  "iam.jwks",
+  async ({ deps: { secrets: loadSecrets }, now }) => {
+    const { keys } = await loadSecrets();
+    return { keys: keys.jwks(now) as never };
+  },
+);
 
 export const rotateKeys = implement(
   "iam.rotateKeys",
-  async ({ deps: { secrets, keysChanged }, params, now }) => {
-    const { keys } = await secrets();
+  async ({
+    deps: { secrets: loadSecrets, keysChanged: broadcastKeysChanged },
+    params,
+    now,
+  }) => {
+    const { keys } = await loadSecrets();
     await keys.rotate(now, params.revoke ?? false);
-    keysChanged();
+    broadcastKeysChanged();
     return { keys: keys.jwks(now) as never };
   },
 );

@@ -3,23 +3,23 @@ import { changeUser, endSession, endSessions } from "../../repository.ts";
 
 export const logout = implement(
   "iam.logout",
-  async ({ deps: { sessionChanged }, actor, store }) => {
+  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store }) => {
     await store.inTransaction((tx) => endSession(tx, actor.sessionId));
-    sessionChanged(actor.userId);
+    invalidateActorCache(actor.userId);
     return {};
   },
 );
 
 export const logoutAll = implement(
   "iam.logoutAll",
-  async ({ deps: { sessionChanged }, actor, store }) => {
+  async ({ deps: { sessionChanged: invalidateActorCache }, actor, store }) => {
     await store.inTransaction(async (tx) => {
       await changeUser(tx, actor.userId, (user) => ({
         sessionVersion: user.sessionVersion + 1,
       }));
       await endSessions(tx, actor.userId);
     });
-    sessionChanged(actor.userId);
+    invalidateActorCache(actor.userId);
     return {};
   },
 );

@@ -7,8 +7,13 @@ import { hashToken, parseSessionId } from "../sessions.ts";
 
 export const refresh = implement(
   "iam.refresh",
-  async ({ deps: { secrets, sessionChanged, ttlSeconds }, params, store, now }) => {
-    const { tokens, keys } = await secrets();
+  async ({
+    deps: { secrets: loadSecrets, sessionChanged: invalidateActorCache, ttlSeconds },
+    params,
+    store,
+    now,
+  }) => {
+    const { tokens, keys } = await loadSecrets();
     const nextToken = keys.deriveNextRefreshToken(params.refreshToken);
     const { verdict, session } = await rotateRefreshToken(
       store,
@@ -17,7 +22,7 @@ export const refresh = implement(
       now,
     );
     if (verdict === "reused") {
-      sessionChanged(session.userId);
+      invalidateActorCache(session.userId);
       throw new RefreshReusedError();
     }
     const user = await findUser(store.db, session.userId);
@@ -40,8 +45,8 @@ export const refresh = implement(
 );
 
 /**
- * Replaces the session's refresh token, or ends the session if an old token was reused. Reuse is returned and not
- * thrown, because an error would roll back the ending of the session.
+ * Replaces the session's refresh token, or ends the session if an old token was reused. A reused token is reported in
+ * the return value, because throwing an error would roll back the transaction that ends the session.
  * @throws SessionEndedError
  */
 function rotateRefreshToken(

@@ -18,13 +18,18 @@ export const listSessions = implement(
 
 export const endSession = implement(
   "iam.endSession",
-  async ({ deps: { sessionChanged }, params: { id }, actor: { userId }, store }) => {
+  async ({
+    deps: { sessionChanged: invalidateActorCache },
+    params: { id },
+    actor: { userId },
+    store,
+  }) => {
     await store.inTransaction(async (tx) => {
       const session = await sessions(tx).findOne({ _id: id, userId, endedAt: null });
       if (!session) throw new NotFoundError("The session");
       await end(tx, id);
     });
-    sessionChanged(userId);
+    invalidateActorCache(userId);
     return {};
   },
 );
