@@ -70,10 +70,10 @@ export function backbone(options: BackboneOptions): Middleware {
         throw error;
       }
     },
-    started: warnOfUnknownOrdered,
+    started: warnOfUnknownOrderedServices,
     stopping: abortStart,
     stopped: stop,
-    serviceStarting: joinInstallationLate,
+    serviceStarting: registerWithFirstService,
     serviceCreated(service: Service) {
       if (service.name !== "$node")
         service.broker.backbone.declarations.hasServices = true;
@@ -95,10 +95,10 @@ export function backbone(options: BackboneOptions): Middleware {
 }
 
 /**
- * Registers the node in MongoDB and declares its queues when its first service starts. This is needed only if the
- * broker had no services when it started.
+ * Runs the start checks and declares the node's queues when a service starts. This does something only if the broker
+ * had no services at its own start, because `connect` has then skipped the queues.
  */
-async function joinInstallationLate({ broker }: Service): Promise<void> {
+async function registerWithFirstService({ broker }: Service): Promise<void> {
   const { declarations, connection, settings } = broker.backbone;
   if (!settings.hasAmqp || !declarations.hasServices || declarations.hasBegun) return;
   await startStep(broker, async () => {
@@ -108,12 +108,13 @@ async function joinInstallationLate({ broker }: Service): Promise<void> {
 }
 
 /**
- * Logs a warning for each name in the option `ordered` that is not a known consumer. It does not throw, because all
- * nodes have the same list, and the service may start later on another node.
+ * Logs a warning for each service in the option `ordered` (services that handle their events in order) that is not a
+ * known consumer. It does not throw, because all nodes have the same list, and the service may start later on another
+ * node.
  */
-function warnOfUnknownOrdered(broker: ServiceBroker): void {
-  const { settings, record, services } = broker.backbone;
-  const consumerNames = [...services(), ...record.subscribers].flatMap(
+function warnOfUnknownOrderedServices(broker: ServiceBroker): void {
+  const { settings, record: installationRecord, services } = broker.backbone;
+  const consumerNames = [...services(), ...installationRecord.subscribers].flatMap(
     ({ service, consumes }) => (consumes.length > 0 ? service : []),
   );
   for (const name of settings.hasAmqp ? settings.ordered : [])
@@ -126,19 +127,26 @@ function warnOfUnknownOrdered(broker: ServiceBroker): void {
 }
 
 async function connect(broker: ServiceBroker, signal: AbortSignal): Promise<void> {
-  const { client, connection, consuming, metrics, record, settings } = broker.backbone;
+  const {
+    client,
+    connection,
+    consuming: consumerConnection,
+    metrics,
+    record: installationRecord,
+    settings,
+  } = broker.backbone;
   await waitForMongo(client, broker.getLogger("MONGO"), signal);
   await startStep(broker, () => joinInstallation(broker.backbone));
   // Aborts the transactions that a crashed process has left open, because they would block jobs and requests.
   await abortOrphanedTransactions(client);
   if (settings.hasAmqp) {
-    for (const amqpConnection of [connection, consuming]) {
+    for (const amqpConnection of [connection, consumerConnection]) {
       signal.throwIfAborted();
       await amqpConnection.start();
     }
   }
   signal.throwIfAborted();
-  if (settings.hasAmqp) record.start();
+  if (settings.hasAmqp) installationRecord.start();
   broker.backbone.reports.start();
   metrics.start();
 }

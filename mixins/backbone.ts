@@ -73,7 +73,10 @@ export interface Backbone extends BackboneExtras {
   tracer?: Tracer;
   /** Declares the queues and bindings after every connect to RabbitMQ. */
   readonly declarations: Declarations;
-  /** The list of all services and their releases, which is stored in the relay's database. */
+  /**
+   * The installation record: the list of all services of the application and their releases. It is stored in the
+   * database of the relay, the service that publishes events.
+   */
   readonly record: InstallationRecord;
   /** Shares the state of this node's consumers and job runners with the other nodes. */
   readonly reports: NodeReports;
@@ -100,8 +103,8 @@ export interface Backbone extends BackboneExtras {
    */
   transactionOptions(service: string, cause: EventMeta): TransactionOptions;
   /**
-   * Registers a job runner of the service, so that a transaction that schedules a job can wake the runner after its
-   * commit.
+   * Registers a function that finds the way to wake one of the service's job runners. A transaction that schedules a
+   * job uses it after its commit, so that the job starts without waiting for a poll.
    */
   addWaker(service: string, findWaker: WakerFinder): void;
   /**

@@ -65,12 +65,13 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       backbone.declarations.add({ service, consumes, extraDelays, handles, handlerKeys });
       const tools = createTools(this);
       this.consumer = new Consumer({ service, backbone, handlers, tools });
-      const isCompensated = (type: string): boolean => hasCompensation(handlers, type);
+      const hasDeadLetterHook = (type: string): boolean =>
+        hasCompensation(handlers, type);
       this.archiver = new DeadLetterArchiver({
         service,
         backbone,
         logger: this.logger,
-        isCompensated,
+        isCompensated: hasDeadLetterHook,
       });
       if (!Object.values(handlers).some((handler) => "onDeadLetter" in handler)) return;
       const db = backbone.database(service);

@@ -12,7 +12,7 @@ import {
 } from "moleculer";
 import type { Db } from "mongodb";
 import { normalizeServiceName } from "./contracts/schema/checked-action.ts";
-import { readAnswer } from "./idempotency/answer.ts";
+import { readResponse } from "./idempotency/answer.ts";
 import { type Command, commandKey, runOnce } from "./idempotency/command.ts";
 import {
   ActionIncompleteError,
@@ -45,7 +45,10 @@ export interface IdempotencyMeta extends KeyedMeta {
 
 type Handler = (ctx: Context) => Promise<unknown>;
 
-/** For each running call with an idempotency key, the store that saves the key together with the call's transaction. */
+/**
+ * For each running call with an idempotency key, the `Store` through which the call must begin its transaction. That
+ * store saves the key in the same commit.
+ */
 const keyedStores = new WeakMap<Context, Store<string>>();
 
 /**
@@ -130,9 +133,9 @@ async function runWithKey(
   const params = readParams(ctx);
   const { actorId = SYSTEM_ACTOR } = cause;
   const request = { actorId, action, key, params };
-  // A user without an id is identified by a fingerprint of the user object, which may change between two calls. The
-  // fingerprint is hashed with the parameters, so that a change is rejected. If it were used as the user's id, a change
-  // would run the action again.
+  // A user without an id is recognised by a fingerprint of the user object, which may change between two calls. The
+  // fingerprint is hashed together with the parameters, so a repeated call with a changed fingerprint is rejected as a
+  // reused key. If the fingerprint served as the user's id, that call would count as new, and run the action again.
   const lacksUserId =
     actorId.startsWith(FINGERPRINT_PREFIX) ||
     getBackbone(service).settings.actorOf(ctx) === undefined;
@@ -180,14 +183,14 @@ function readParams(ctx: Context): unknown {
 }
 
 /**
- * Whether release 1.0.0 has stored a response for this key and these parameters. That release stores the responses of
- * all users without `user.id` under the user `system`, and without a `state`. Such a call must not run again, but the
- * stored response can't be returned, because it may belong to another user.
+ * Whether release 1.0.0 has already run a call with this key and these parameters. That release stored the responses of
+ * all users without `user.id` under the user `system`, and without a `state`. The caller then rejects the call: it must
+ * not run again, and the stored response may belong to another user.
  */
 function wasUsedByOldRelease(db: Db, request: Command): Promise<boolean> {
   const { _id, hash } = commandKey({ ...request, actorId: SYSTEM_ACTOR });
   // Errors are ignored here, because this read is batched with the normal lookup of the key, which reports them.
-  return readAnswer(db, _id).then(
+  return readResponse(db, _id).then(
     (doc) => doc?.hash === hash && !doc.state,
     () => false,
   );

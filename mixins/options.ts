@@ -46,8 +46,9 @@ export interface BackboneOptions {
    */
   queuePrefix?: string | undefined;
   /**
-   * Lets this application take over queues that are marked as another application's, if they have no consumers. Set it
-   * for one start after you have moved to other MongoDB servers.
+   * Lets this application use existing RabbitMQ queues that are marked as belonging to another application, provided
+   * that they have no consumers. Set it for one start after you have moved to other MongoDB servers, because your own
+   * queues then appear to be another application's.
    */
   takeOverQueues?: boolean | undefined;
   /**
@@ -69,14 +70,14 @@ export interface BackboneOptions {
    */
   plain?: boolean | undefined;
   /**
-   * For tests. Runs every transaction's function twice and commits only the second run, as happens after a write
+   * For tests. Runs every transaction's callback twice and commits only the second run, as happens after a write
    * conflict. This reveals side effects that are not safe to retry. Default: false.
    */
   strict?: boolean | undefined;
   /**
-   * Whether the library undoes a function's changes to `ctx.params`, `ctx.meta` and `ctx.locals` before it retries the
-   * transaction. Set it to `false` in a new application, which is faster. With `false` and `strict: true`, such a
-   * change fails the transaction. Default: true.
+   * Whether the library undoes the changes that a transaction's callback has made to `ctx.params`, `ctx.meta` and
+   * `ctx.locals`, before it retries the callback. `false` is faster, so use it in a new application. With `false` and
+   * `strict: true`, such a change fails the transaction. Default: true.
    */
   restoreInput?: boolean | undefined;
   /** How many days the library keeps published events and its other records, such as `{ outboxDays: 30 }`. */

@@ -32,19 +32,20 @@ export interface OutboxOptions {
 export interface TransactionGroup {
   /**
    * Simultaneous transactions of this service with the same group name run one after the other on a node, instead of
-   * conflicting, and may share a commit. Their functions must change nothing except through `tx`, because they all run
+   * conflicting, and may share a commit. Their callbacks must change nothing except through `tx`, because they all run
    * again if one of them fails.
    */
   group?: string;
   /**
-   * The ids that the function will read with `findOne({ _id })`, by collection, such as `{ customers: customerId }`.
-   * Transactions that share a commit through `group` then read all their documents with one query for each collection.
-   * The results stay the same.
+   * The ids that the transaction's callback will read with `findOne({ _id })`, by collection, such as `{ customers:
+   * customerId }`. Transactions that share a commit through `group` then read all their documents with one query for
+   * each collection. The results stay the same.
    */
   preload?: Preload;
   /**
-   * With `false`, the function runs at most once, so it may read from a stream or an iterator. A write conflict is then
-   * thrown to the caller. Such a transaction can't be nested in another transaction, or have a `group`.
+   * With `false`, the transaction's callback runs at most once, so it may read from a stream or an iterator. A write
+   * conflict is then thrown to the caller. Such a transaction can't be nested in another transaction, or have a
+   * `group`.
    */
   retry?: boolean;
 }

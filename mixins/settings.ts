@@ -72,8 +72,8 @@ const RULES: Rules<BackboneOptions> = {
   relay: booleanRule,
   relayOptions: {
     leaseMs: integerBetween(500, 60_000),
-    // The maximum is limited, because the relay's search for unpublished rows must read more than twice this number of
-    // rows at a time.
+    // `window` is the number of events that the relay may send without a confirmation. It has a maximum, because the
+    // relay's search for unpublished rows must read more than twice that many rows at a time.
     window: integerBetween(1, 10_000),
     sweepMs: integerBetween(500, 3_600_000),
     unrouted: patternRule('"keep" or "drop"', /^(keep|drop)$/),

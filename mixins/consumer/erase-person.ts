@@ -12,7 +12,7 @@ import {
   type DeadLetter,
   type DeadLetterChunk,
 } from "../dead-letters/dead-letter.ts";
-import { eraseAnswers } from "../idempotency/blank-answers.ts";
+import { eraseResponses } from "../idempotency/blank-answers.ts";
 import { eraseFailedJobs } from "../jobs/failed-jobs.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { DELAYED_EVENTS, type DelayedRow } from "../outbox/delayed-events.ts";
@@ -30,7 +30,7 @@ export async function erasePerson(
   await eraseDeadLetters(tx, registry, personId);
   eraseFailedJobs(tx, personId);
   // An error is ignored, because a periodic cleanup repeats this step.
-  tx.afterCommit(() => void eraseAnswers(tx.db).catch(() => {}));
+  tx.afterCommit(() => void eraseResponses(tx.db).catch(() => {}));
 }
 
 /**

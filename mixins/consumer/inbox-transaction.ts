@@ -5,7 +5,7 @@
  */
 import { rejectIfClosed } from "../dead-letters/closed.ts";
 import { addInboxEntries, type InboxEntry, inboxKey } from "../idempotency/inbox.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { bookkeeping } from "../util/errors/failure.ts";
 import { crashPoint } from "../util/process/crash-point.ts";
@@ -43,9 +43,9 @@ export const runInboxTransaction = <W extends TransactionItem>(
 export async function commitDelivery(
   { backbone: { client, clock, settings } }: ConsumerContext,
   { signal }: AbortController,
-  handle: (run: Run, now: Date) => Promise<(() => void)[]>,
+  handle: (run: CallbackRun, now: Date) => Promise<(() => void)[]>,
 ): Promise<void> {
-  const handleOnce = async (_: unknown, run: Run): Promise<(() => void)[]> => {
+  const handleOnce = async (_: unknown, run: CallbackRun): Promise<(() => void)[]> => {
     const afterCommitHooks = await handle(run, clock());
     await run.attempt.send();
     crashPoint("consumer.mid-handler");

@@ -3,7 +3,7 @@ import type { EventName } from "../contracts/contract.ts";
 import { findErasedPersonId } from "../contracts/personal.ts";
 import { Batch } from "../mongo/batching/batch.ts";
 import { deepCopy } from "../mongo/deep-copy.ts";
-import { Run } from "../mongo/run.ts";
+import { CallbackRun } from "../mongo/run.ts";
 import { runInScope } from "../mongo/scope.ts";
 import type { TransactionAttempt } from "../mongo/transaction-attempt.ts";
 import { openTx } from "../outbox/tx.ts";
@@ -47,7 +47,7 @@ export async function runHandlers(
   const afterCommitHooks: (() => void)[] = [];
   const toArrival = (
     { event }: TransactionItem,
-    run: Run,
+    run: CallbackRun,
   ): Arrival<EventName, string> => {
     const cause = deriveEventMeta(event, service, settings.metaKeys);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
@@ -69,7 +69,7 @@ export async function runHandlers(
       // limit.
       abort.signal.throwIfAborted();
       attempt.batch?.beginMember(firstItem.handler);
-      const run = new Run(attempt);
+      const run = new CallbackRun(attempt);
       const arrivals = group.map((item) => toArrival(item, run)) as Arrivals;
       const [{ tx }] = arrivals;
       const handle = () => runHandler(context, firstItem, arrivals, abort.signal);

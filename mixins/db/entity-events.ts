@@ -3,7 +3,7 @@ import type { Service } from "moleculer";
 import { BSON, type ClientSession, type Document } from "mongodb";
 import { MAX_PAYLOAD_BYTES } from "../amqp/envelope.ts";
 import { normalizeServiceName } from "../contracts/schema/checked-action.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { findRun, getScope } from "../mongo/scope.ts";
 import { findOuterTx } from "../outbox/join-or-begin.ts";
 import type { GroupOptions } from "../outbox/store.ts";
@@ -22,11 +22,12 @@ export interface DbService extends Service {
 type ChangeType = "created" | "updated" | "removed";
 
 /**
- * Returns the transaction's session for an adapter. `tx.session` restarts the transaction's function if inserts are
- * still buffered. This function does not need to, because an adapter's operations are queued behind those inserts.
+ * Returns the transaction's session for a moleculer-db adapter. Reading `tx.session` instead would restart the
+ * transaction's callback if inserts are still buffered. An adapter needs no restart, because its operations are queued
+ * behind those inserts.
  */
 export const getAdapterSession = (tx: Tx): ClientSession =>
-  (findRun(tx) as Run).lendSession(true);
+  (findRun(tx) as CallbackRun).lendSession(true);
 
 /**
  * Changes one entity and publishes its event. Simultaneous changes of the same entity run one after the other and may
@@ -95,8 +96,8 @@ export async function changeEntities<D extends Document>(
 }
 
 /**
- * Thrown to roll back a transaction that has changed nothing. A commit would use up the call's idempotency key,
- * although moleculer-db then rejects the call as "not found".
+ * Thrown to roll back a transaction that has changed no entity. moleculer-db rejects such a call as "not found". A
+ * commit would still store the call's idempotency key, so that the caller could not try again with that key.
  */
 class Unchanged extends Error {}
 function throwUnchanged(): never {

@@ -10,7 +10,7 @@ import { blankBody, findPersonId } from "../contracts/personal.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { INBOX, type InboxEntry } from "../idempotency/inbox.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { checkErasedInTransaction } from "../outbox/erased-people.ts";
 import { openTx } from "../outbox/tx.ts";
@@ -106,7 +106,7 @@ export async function archiveBatch(
 async function scheduleCompensation(
   { backbone, service }: Archive,
   incoming: IncomingDeadLetter,
-  run: Run,
+  run: CallbackRun,
 ): Promise<() => void> {
   const event = {
     eventId: incoming.eventId,

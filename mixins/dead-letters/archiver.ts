@@ -16,7 +16,7 @@ import { createCopySender, type SendCopy } from "../amqp/send-copy.ts";
 import { type Delivery, Subscription } from "../amqp/subscription.ts";
 import type { Backbone } from "../backbone.ts";
 import type { Logger } from "../contracts/tools.ts";
-import { eraseAnswers } from "../idempotency/blank-answers.ts";
+import { eraseResponses } from "../idempotency/blank-answers.ts";
 import {
   affectsAllOperations,
   isInfrastructureFailure,
@@ -289,7 +289,7 @@ export class DeadLetterArchiver implements Worker {
   async #resolveHandled(): Promise<void> {
     const { service, logger } = this.#options;
     try {
-      await eraseAnswers(this.#archive.db);
+      await eraseResponses(this.#archive.db);
       const isFullRun = this.#resolveRunCount++ % RUNS_PER_FULL_RESOLVE === 0;
       const resolve = isFullRun ? resolveAllHandled : resolveReplays;
       this.counts.resolved += await resolve(this.#archive);

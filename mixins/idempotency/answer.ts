@@ -13,15 +13,15 @@ export interface ResponseDoc {
   _id: string;
   /** The SHA-256 hash of the call's parameters. It shows whether a key is reused with other parameters. */
   hash: string;
-  /** The response as JSON, or `ERASED_ANSWER` if the response was erased, is encrypted, or was never stored. */
+  /** The response as JSON, or `ERASED_RESPONSE` if the response was erased, is encrypted, or was never stored. */
   answer: string;
   /** The id of the caller. It is absent in erased responses, and in responses that earlier releases have stored. */
   actorId?: string;
-  /** The encrypted JSON of a response that contains a secret. If this is set, `answer` is `ERASED_ANSWER`. */
+  /** The encrypted JSON of a response that contains a secret. If this is set, `answer` is `ERASED_RESPONSE`. */
   sealed?: string;
   /**
-   * The state of an action that may continue after its commit. While it is `running`, the response is provisional. If
-   * the field is absent, the response is final.
+   * The state of the action, which may keep running after it has committed its transaction. While it is `running`, the
+   * stored response is provisional. If the field is absent, the response is final.
    */
   state?: "running" | "finished" | "failed";
   /** A counter that the running action increases every second, to show that its process is alive. */
@@ -33,21 +33,23 @@ export interface ResponseDoc {
  * Stored in place of a response that contains a secret or mentions a deleted person. It is not valid JSON, so no real
  * response can equal it.
  */
-export const ERASED_ANSWER = "erased";
+export const ERASED_RESPONSE = "erased";
 
-export const serializeAnswer = (value: unknown): string =>
+export const serializeResponse = (value: unknown): string =>
   JSON.stringify(value) ?? "null";
 
-export const answerCollection = (db: Db): Collection<ResponseDoc> =>
+export const responseCollection = (db: Db): Collection<ResponseDoc> =>
   libraryCollection<ResponseDoc>(db, IDEMPOTENCY);
 
-const readAnswers = batchPerTick(async (db, ids: string[]) => {
-  const docs = await answerCollection(db)
+const readResponses = batchPerTick(async (db, ids: string[]) => {
+  const docs = await responseCollection(db)
     .find({ _id: { $in: ids } })
     .toArray();
   return new Map(docs.map((doc) => [doc._id, doc]));
 });
 
 /** Reads a stored response by its id. Simultaneous calls share one query. */
-export const readAnswer = async (db: Db, id: string): Promise<ResponseDoc | undefined> =>
-  (await readAnswers(db, id)).get(id);
+export const readResponse = async (
+  db: Db,
+  id: string,
+): Promise<ResponseDoc | undefined> => (await readResponses(db, id)).get(id);

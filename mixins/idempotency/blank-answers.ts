@@ -6,7 +6,7 @@ import type { Db } from "mongodb";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { ERASED, type ErasedDoc } from "../outbox/erased-people.ts";
 import type { Tx } from "../outbox/tx.ts";
-import { ERASED_ANSWER, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
+import { ERASED_RESPONSE, IDEMPOTENCY, type ResponseDoc } from "./answer.ts";
 
 const PENDING_ERASURE = { answersWait: true } as const;
 
@@ -41,16 +41,17 @@ export async function blankAnswersWith(
     },
     { upsert: true },
   );
-  // A failure is ignored, because the dead-letter archiver regularly calls `eraseAnswers` too.
-  tx.afterCommit(() => void eraseAnswers(tx.db).catch(() => {}));
+  // A failure is ignored, because the service's dead-letter archiver also calls `eraseResponses` at regular intervals,
+  // and so repeats the erasure.
+  tx.afterCommit(() => void eraseResponses(tx.db).catch(() => {}));
 }
 
 /**
- * Erases the stored responses of all people who are marked as waiting for that. It runs outside the transaction that
- * erases a person, because it scans a whole day of responses. Until it has finished, `mentionsErasedPerson` keeps those
- * responses from being returned.
+ * Erases the stored responses that mention a deleted person, for each person who has the flag `answersWait`. It runs
+ * outside the transaction that deletes the person, because it scans a whole day of responses. Until it has finished,
+ * `mentionsErasedPerson` keeps those responses from being returned.
  */
-export async function eraseAnswers(db: Db): Promise<void> {
+export async function eraseResponses(db: Db): Promise<void> {
   const erasedPeople = libraryCollection<ErasedDoc>(db, ERASED);
   for (const person of await erasedPeople.find(PENDING_ERASURE).toArray()) {
     const { _id } = person;
@@ -59,10 +60,11 @@ export async function eraseAnswers(db: Db): Promise<void> {
     }));
     await libraryCollection<ResponseDoc>(db, IDEMPOTENCY).updateMany(
       { $or: [{ actorId: _id }, ...mentionFilters] },
-      { $set: { answer: ERASED_ANSWER }, $unset: { actorId: 1, sealed: 1 } },
+      { $set: { answer: ERASED_RESPONSE }, $unset: { actorId: 1, sealed: 1 } },
     );
-    // The mark is removed only if no search value (`naming`) was added meanwhile. Otherwise the next pass erases the
-    // responses with the new value.
+    // The flag `answersWait` (responses still to be erased) is removed only if the person's list of search strings
+    // (`naming`) is unchanged. If a string was added meanwhile, the flag stays, and the next call searches for that
+    // string too.
     await erasedPeople.updateOne(
       { _id, naming: person.naming ?? { $exists: false } },
       { $unset: { answersWait: 1, naming: 1 } },

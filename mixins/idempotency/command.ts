@@ -18,12 +18,12 @@ import type { Tx } from "../outbox/tx.ts";
 import { affectsAllOperations, isDuplicateKey } from "../util/errors/failure.ts";
 import { canonicalJson } from "../util/values/canonical.ts";
 import {
-  answerCollection,
-  ERASED_ANSWER,
+  ERASED_RESPONSE,
   IDEMPOTENCY,
   type ResponseDoc,
-  readAnswer,
-  serializeAnswer,
+  readResponse,
+  responseCollection,
+  serializeResponse,
 } from "./answer.ts";
 import { mentionsErasedPerson } from "./blank-answers.ts";
 import { decryptAnswer, deriveEncryptionKey, encryptAnswer } from "./encryption.ts";
@@ -34,7 +34,7 @@ import {
   KeyInUseError,
   KeyReusedError,
 } from "./errors.ts";
-import { ActionProgress, waitForFinalAnswer } from "./progress.ts";
+import { ActionProgress, waitForFinalResponse } from "./progress.ts";
 
 /**
  * The hashes under which a command's response is stored. `seal` is the key that encrypts the response, if it is stored
@@ -88,20 +88,20 @@ const omitPasswords = (params: unknown): object =>
  * @throws if the key was used with other parameters, the first call is still running or has failed, or the response was
  * erased
  */
-async function findAnswer(
+async function findResponse(
   db: Db,
   { _id, hash, shownOnce, seal: encryptionKey }: CommandKey,
 ): Promise<{ answer: unknown } | undefined> {
-  const storedDoc = await readAnswer(db, _id);
+  const storedDoc = await readResponse(db, _id);
   if (!storedDoc) return undefined;
   if (storedDoc.hash !== hash) throw new KeyReusedError();
   const doc =
-    storedDoc.state === "running" ? await waitForFinalAnswer(db, storedDoc) : storedDoc;
+    storedDoc.state === "running" ? await waitForFinalResponse(db, storedDoc) : storedDoc;
   if (doc.state === "failed") throw new ActionIncompleteError();
   if (doc.sealed && encryptionKey)
     return { answer: JSON.parse(decryptAnswer(doc.sealed, encryptionKey)) };
-  if (doc.answer === ERASED_ANSWER && shownOnce) throw new AnswerShownOnceError();
-  if (doc.answer === ERASED_ANSWER || (await mentionsErasedPerson(db, doc.answer)))
+  if (doc.answer === ERASED_RESPONSE && shownOnce) throw new AnswerShownOnceError();
+  if (doc.answer === ERASED_RESPONSE || (await mentionsErasedPerson(db, doc.answer)))
     throw new AnswerErasedError();
   return { answer: JSON.parse(doc.answer) };
 }
@@ -113,10 +113,10 @@ async function findAnswer(
 const runningKeys = new WeakMap<Db, Set<string>>();
 
 /**
- * Runs a command, or returns its stored response if it has already run with this key.
- * @param command if it has a `state`, the final result of `run` is stored. Otherwise the result of its transaction is
- * stored
- * @param toResponse converts that result to the response
+ * Runs a command, or returns its stored response if it has already run with this idempotency key.
+ * @param command the hashed key. If it has a `state`, the stored response is replaced with the final result of `run`.
+ * Otherwise the result of the command's transaction stays stored
+ * @param toResponse converts either result to the response
  * @param run executes the command. It must use the store that it is given, and may commit only one transaction
  */
 export async function runOnce<O extends string>(
@@ -129,7 +129,8 @@ export async function runOnce<O extends string>(
   const { db } = store;
   const activeKeys = runningKeys.get(db) ?? new Set<string>();
   runningKeys.set(db, activeKeys);
-  const storedResponse = !activeKeys.has(command._id) && (await findAnswer(db, command));
+  const storedResponse =
+    !activeKeys.has(command._id) && (await findResponse(db, command));
   if (storedResponse) return { ...storedResponse, isRepeated: true };
   if (activeKeys.has(command._id)) throw new KeyInUseError();
   activeKeys.add(command._id);
@@ -174,7 +175,7 @@ async function runAndStoreResponse<O extends string>(
       .inTransaction(async (tx) => {
         const storedAt = new Date(tx.now);
         const value = await work(tx);
-        storedJson = storeAnswer(
+        storedJson = storeResponse(
           tx,
           storedAt,
           command,
@@ -202,13 +203,14 @@ async function runAndStoreResponse<O extends string>(
     // requests.
     if (!(await commitOutcome)) await inTransaction(async () => result);
     const answer = toResponse(result);
-    await (await commitOutcome)?.progress?.finish(serializeAnswer(answer));
+    await (await commitOutcome)?.progress?.finish(serializeResponse(answer));
     return answer;
   } catch (error) {
     const { $idempotencyOf: keyOwner, $idempotencyCommitted: committedKey }: KeyedMeta =
       ctx?.meta ?? {};
-    // If the action has committed a change in a transaction without the key, the key is stored now, so that a repeated
-    // call can't repeat the change. A failure to store it is ignored, because the caller should get the action's error.
+    // The action has failed after another transaction, such as that of a called action, had committed without storing
+    // the idempotency key. The key is stored now, so that a repeated call can't repeat that change. A failure to store
+    // it is ignored, because the caller should get the action's error.
     if (
       !(await commitOutcome) &&
       command.state &&
@@ -226,13 +228,13 @@ async function runAndStoreResponse<O extends string>(
  * and transactions with keys can still share a commit.
  * @returns the JSON of the response
  */
-function storeAnswer(
+function storeResponse(
   tx: Pick<Tx, "db" | "collection">,
   storedAt: Date,
   { _id, hash, actorId, state, shownOnce, seal: encryptionKey }: CommandKey,
   value: unknown,
 ): string {
-  const answer = shownOnce ? ERASED_ANSWER : serializeAnswer(value);
+  const answer = shownOnce ? ERASED_RESPONSE : serializeResponse(value);
   libraryCollection<ResponseDoc>(tx, IDEMPOTENCY).later.insertOne({
     _id,
     hash,
@@ -240,15 +242,16 @@ function storeAnswer(
     at: storedAt,
     ...(state && { state }),
     ...(encryptionKey
-      ? { answer: ERASED_ANSWER, sealed: encryptAnswer(answer, encryptionKey) }
+      ? { answer: ERASED_RESPONSE, sealed: encryptAnswer(answer, encryptionKey) }
       : { answer }),
   });
   return answer;
 }
 
 /**
- * Whether another process has just committed a command with the same key. The check applies to other errors than
- * duplicate keys too, because the other commit can make this command fail, for example by taking the last seat.
+ * Whether another process has just committed a command with the same idempotency key. Errors other than duplicate keys
+ * are checked too, because that commit can cause them. For example, this command fails with "out of stock" because its
+ * duplicate has taken the last item.
  */
 async function hasConcurrentDuplicate(
   db: Db,
@@ -263,5 +266,7 @@ async function hasConcurrentDuplicate(
     return true;
   // The read concern is "local", because the failed transaction may have seen the other commit before it reached a
   // majority.
-  return (await answerCollection(db).findOne({ _id }, { readConcern: "local" })) !== null;
+  return (
+    (await responseCollection(db).findOne({ _id }, { readConcern: "local" })) !== null
+  );
 }

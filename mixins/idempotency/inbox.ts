@@ -5,7 +5,7 @@
  */
 import type { Db, Filter } from "mongodb";
 import { libraryCollection, toPrefixedName } from "../mongo/library-collection.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 
 export const INBOX = "inbox";
@@ -19,7 +19,10 @@ export interface InboxEntry {
   at: Date;
   /** The number of the attempt that succeeded, counted from 1. By default, an event gets six attempts. */
   attempt: number;
-  /** The number of the retry cycle. It starts at 1, and a new cycle begins when an operator replays the event. */
+  /**
+   * The number of the retry cycle (episode) in which the event was handled. It starts at 1, and a new cycle begins when
+   * an operator replays the event.
+   */
   episode: number;
   /** `ignored` means that the event has reached the queue, but no handler has run for it. */
   result: "handled" | "ignored";
@@ -33,8 +36,8 @@ export interface InboxEntry {
 }
 
 /**
- * Matches the entries of skipped events, which were ignored because there was no handler, and not because of a
- * handler's `when`.
+ * Matches the inbox entries of events that were skipped because the node had no handler for them. Events that a
+ * handler's `when` condition has rejected don't match.
  */
 export const SKIPPED_FILTER: Filter<InboxEntry> = {
   result: "ignored",
@@ -50,20 +53,20 @@ export const inboxKey = (consumer: string, eventId: string): string =>
   `${consumer}/${eventId}`;
 
 /**
- * Adds the entries to the transaction's buffered writes. If an event was already handled, the transaction later fails
- * with a duplicate key.
+ * Records the events as processed, by adding their inbox entries to the transaction's buffered writes. If an event was
+ * already processed, the transaction later fails with a duplicate key.
  */
-export function addInboxEntries(db: Db, run: Run, entries: InboxEntry[]): void {
+export function addInboxEntries(db: Db, run: CallbackRun, entries: InboxEntry[]): void {
   const inbox = libraryCollection(db, INBOX);
   for (const document of entries) run.add(inbox, { name: "insertOne", document });
 }
 
 /**
- * Returns the ids of the given events that the consumer has already processed, read with majority read concern. A
- * duplicate-key error alone is no proof of that: a failover may roll back the other transaction, and the event would
- * then be lost.
- * @param handleableIds the events for which the caller has a handler. If another node has only skipped such an event,
- * it does not count as processed
+ * Returns the ids of the given events that the consumer has already processed, according to a majority read of its
+ * inbox. A duplicate-key error in the inbox is not enough proof: a failover may roll back the transaction that wrote
+ * the entry, and the event would then be lost.
+ * @param handleableIds the events for which the caller has a handler. If another node has skipped such an event for
+ * lack of a handler, the event does not count as processed
  */
 export async function findProcessedIds(
   db: Db,

@@ -6,7 +6,7 @@
 import type { Db } from "mongodb";
 import { withTransaction } from "../mongo/with-transaction.ts";
 import { Pause } from "../util/time/pause.ts";
-import { answerCollection } from "./answer.ts";
+import { responseCollection } from "./answer.ts";
 
 const LINGER_MS = 100;
 
@@ -32,7 +32,7 @@ async function writeMarks(db: Db, ids: string[]): Promise<void> {
   await lingerPause.wait(LINGER_MS);
   pendingIdsByDb.delete(db);
   await withTransaction(db.client, (session) =>
-    answerCollection(db).updateMany(
+    responseCollection(db).updateMany(
       { _id: { $in: ids }, state: "running" },
       { $set: { state: "finished" } },
       { session },

@@ -6,10 +6,10 @@
 import { setTimeout as delay } from "node:timers/promises";
 import type { Db } from "mongodb";
 import {
-  answerCollection,
-  ERASED_ANSWER,
+  ERASED_RESPONSE,
   type ResponseDoc,
-  readAnswer,
+  readResponse,
+  responseCollection,
 } from "./answer.ts";
 import { KeyInUseError } from "./errors.ts";
 import { markFinished } from "./mark-finished.ts";
@@ -17,8 +17,9 @@ import { markFinished } from "./mark-finished.ts";
 const HEARTBEAT_MS = 1_000;
 const POLL_MS = 50;
 /**
- * A repeated call polls this many times for a heartbeat, which takes about 5 seconds. Successful reads are counted
- * instead of time, because an outage of MongoDB stops the heartbeats too.
+ * How often a call that reuses an idempotency key polls for a heartbeat of the first call, before assuming a crash.
+ * That takes about 5 seconds. Successful reads are counted instead of time, because an outage of MongoDB stops the
+ * heartbeats too.
  */
 const MAX_POLLS = 100;
 
@@ -47,7 +48,7 @@ export class ActionProgress {
     this.#id = _id;
     this.#storedJson = storedJson;
     const sendHeartbeat = (): unknown =>
-      answerCollection(db)
+      responseCollection(db)
         .updateOne({ _id }, { $inc: { heartbeats: 1 } })
         .catch(ignoreError);
     this.#heartbeat = setInterval(sendHeartbeat, HEARTBEAT_MS).unref();
@@ -60,9 +61,9 @@ export class ActionProgress {
     clearInterval(this.#heartbeat);
     if (answer === this.#storedJson) return markFinished(this.#db, this.#id);
     const answerUnlessErased = {
-      $cond: [{ $eq: ["$answer", ERASED_ANSWER] }, "$answer", { $literal: answer }],
+      $cond: [{ $eq: ["$answer", ERASED_RESPONSE] }, "$answer", { $literal: answer }],
     };
-    await answerCollection(this.#db)
+    await responseCollection(this.#db)
       .updateOne({ _id: this.#id }, [
         { $set: { state: "finished", answer: answerUnlessErased } },
       ])
@@ -71,7 +72,7 @@ export class ActionProgress {
 
   async fail(): Promise<void> {
     clearInterval(this.#heartbeat);
-    await answerCollection(this.#db)
+    await responseCollection(this.#db)
       .updateOne({ _id: this.#id }, { $set: { state: "failed" } })
       .catch(ignoreError);
   }
@@ -83,13 +84,13 @@ export class ActionProgress {
  * response.
  * @throws KeyInUseError if a heartbeat shows that the first call is still running
  */
-export async function waitForFinalAnswer(
+export async function waitForFinalResponse(
   db: Db,
   initialDoc: ResponseDoc,
 ): Promise<ResponseDoc> {
   for (let polls = 0; polls < MAX_POLLS; polls++) {
     await delay(POLL_MS);
-    const doc = (await readAnswer(db, initialDoc._id)) ?? initialDoc;
+    const doc = (await readResponse(db, initialDoc._id)) ?? initialDoc;
     if (doc.state !== "running") return doc;
     if (doc.heartbeats !== initialDoc.heartbeats) throw new KeyInUseError();
   }

@@ -1,6 +1,7 @@
 /**
- * Jobs that were given up. They stay until an operator retries or discards them, in a collection of their own, so that their
- * keys are free. One that an operator closes keeps who has decided what, and loses its data.
+ * Stores the jobs that have failed permanently, until an operator retries or discards them. They have their own
+ * collection, so that new jobs can reuse their keys. After a retry or discard, the job's data are deleted, and the
+ * operator's decision is kept.
  */
 import type { Db, UpdateFilter } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
@@ -51,7 +52,10 @@ export interface FailedJobDoc {
  */
 const MAX_ID_LENGTH = 100;
 const MAX_MENTIONS = 10_000;
-/** The `closedBy` of a schedule's failed run that no operator has closed. */
+/**
+ * The value of `closedBy` if a failed recurring job was closed automatically, because a later job of the same schedule
+ * has succeeded.
+ */
 const BY_LATER_RUN = "system:later-run";
 const UUID_PATTERN = new RegExp(UUID, "g");
 
@@ -121,8 +125,8 @@ export async function keepFailedJob(
 }
 
 /**
- * Closes the failed runs of a schedule that were due before this successful run. They keep their data, which is only the due
- * time, so that an operator can still retry them.
+ * Marks the earlier failed jobs of a recurring schedule as discarded, now that the given job of that schedule has
+ * succeeded. They keep their data, which is only the due time, so that an operator can still retry them.
  */
 export function closeEarlierRuns(tx: Tx, service: string, { _id, kind }: JobDoc): void {
   const key = { $gt: REPEAT_KEY, $lt: _id.slice(_id.lastIndexOf(REPEAT_KEY)) };

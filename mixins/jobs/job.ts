@@ -24,8 +24,8 @@ import { DAY_MS } from "../util/time/clock.ts";
 export interface JobTools<O extends string> extends Tools<O> {
   readonly store: BackgroundStore<O>;
   /**
-   * Aborted when the run must stop: it has exceeded its time limit, another node has taken over the job, the job was
-   * rescheduled, or this node is shutting down.
+   * Aborted when the job's function must stop: it has exceeded its time limit, another node has taken over the job, the
+   * job was rescheduled, or this node is shutting down.
    */
   readonly signal?: AbortSignal;
   /**
@@ -51,7 +51,10 @@ export interface Repeat {
  */
 export type Retry = number | { inMs: number; free: true };
 
-/** If a job has met outage errors for this long, the cause is probably the job itself rather than an outage. */
+/**
+ * If a job has failed with outage errors (a server or service is unavailable) for this long, the job itself is the
+ * likely cause. Such errors then count towards its limit of failures.
+ */
 const MAX_OUTAGE_MS = DAY_MS;
 
 export type Unavailability = Pick<JobDoc, "awaySince">;
@@ -77,8 +80,8 @@ export const unavailablePauseMs = ({ awaySince }: Unavailability, now: Date): nu
 export type Settle<O extends string> = (tx: Tx<O>) => Promise<void>;
 
 /**
- * One of several jobs that end together. `end` is the value that its `run` or `giveUp` has returned. Publish this job's
- * events through this `tx`, so that they are attributed to the job.
+ * One of several finished jobs whose results are stored in one transaction. `end` is the value that the job's `run` or
+ * `giveUp` function has returned. Publish this job's events through this `tx`, so that they are attributed to the job.
  */
 export interface End<O extends string, E> {
   readonly tx: Tx<O>;
@@ -195,23 +198,27 @@ export async function ensureJobIndexes(db: Db): Promise<void> {
  */
 export const LEASE_MS = 60_000;
 /**
- * How often a job's lease may expire (lapse) before the job itself is suspected of crashing or blocking its node. Each
- * further lapse doubles the length of its lease.
+ * How often a job's lease may expire before the job itself is suspected of crashing or blocking its node. The job's
+ * field `lapses` counts these expiries. Each further expiry doubles the length of the job's lease.
  */
 export const TOLERATED_LAPSES = 10;
 /** The longest lease. So a job that keeps crashing its process ends up doing that only once an hour. */
 const MAX_LEASE_MS = 3_600_000;
 
 /**
- * Returns how often a job's lease has expired, at the moment when the job is claimed. If the job still has a token, the
- * previous run's lease has expired too. `LAPSES_EXPR` is the same as an aggregation expression.
+ * Returns the new value of `lapses`, the number of a job's expired leases, for a job that is being claimed. If the job
+ * still has a token, its last lease was never released, which counts as one more expiry. `LAPSES_EXPR` computes the
+ * same in MongoDB.
  */
 const countLapses = ({ lapses = 0, token }: JobDoc): number =>
   lapses + (token === null ? 0 : 1);
 const LAPSES_EXPR = {
   $add: [{ $ifNull: ["$lapses", 0] }, { $cond: [{ $eq: ["$token", null] }, 0, 1] }],
 };
-/** An aggregation expression for the length of a job's lease. The job's field `lapses` must have been updated before. */
+/**
+ * An aggregation expression for the length of a job's lease, which doubles with each expired lease beyond
+ * `TOLERATED_LAPSES`. It must be evaluated after `lapses`, the count of expired leases, has been updated.
+ */
 const LEASE_MS_EXPR = {
   $min: [
     MAX_LEASE_MS,
@@ -232,8 +239,9 @@ export interface ClaimCriteria {
 }
 
 /**
- * Claims up to `maxCount` due jobs of a lane, oldest first, by giving them a lease with a new token. It relies on
- * majority reads, because the transaction that later ends a job may not see writes that only the primary has.
+ * Claims up to `maxCount` due jobs of a lane (a job queue) for this node, oldest first. Each job gets a lease and a new
+ * fencing token. The collection must use majority reads, because the transaction that later deletes a job may not see
+ * writes that only the primary has.
  */
 export async function claimJobs(
   jobs: Collection<JobDoc>,
@@ -261,8 +269,8 @@ export async function claimJobs(
 }
 
 /**
- * Returns any one job that could be claimed, or null if there is none. This single read is much cheaper than trying a
- * claim in each lane.
+ * Returns any one due job that no node is running, or null if there is none. This single read is much cheaper than
+ * trying to claim a job in each lane (job queue).
  */
 export const findDueJob = (
   jobs: Collection<JobDoc>,
@@ -361,9 +369,9 @@ export async function releaseJob(
 }
 
 /**
- * Lets a rescheduled job start, once the old job's run has ended. Until then, the new job waits because it has taken
- * over that run's lease.
- * @returns whether the job had been rescheduled during this run
+ * Lets a job start that was rescheduled while it was running. The new job has inherited the lease of the running one,
+ * so that the two can't overlap. Call this when the old execution has ended, to release that lease.
+ * @returns whether the job had been rescheduled during that execution
  */
 export async function releaseReplacement(
   jobs: Collection<JobDoc>,

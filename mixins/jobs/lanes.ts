@@ -4,14 +4,17 @@
  */
 export type Weights = Readonly<Record<string, number>>;
 
-export class Lanes {
+export class LaneScheduler {
   readonly #weights: Weights;
   readonly #credits = new Map<string, number>();
-  /** The lanes in which a poll has found that there may be due jobs. */
+  /** The lanes (job queues) that may contain due jobs, according to a poll of MongoDB. */
   readonly #mayHaveJobs = new Set<string>();
-  /** For each lane, the number of due jobs that this node has scheduled and not yet tried to claim. */
+  /**
+   * For each lane (job queue), the number of due jobs that this node has scheduled itself, and has not yet tried to
+   * claim.
+   */
   readonly #announcedCounts = new Map<string, number>();
-  /** The lanes from `#mayHaveJobs` in which a claim is in progress. */
+  /** The lanes that were taken out of `#mayHaveJobs` because a query is claiming their jobs right now. */
   readonly #beingChecked = new Set<string>();
 
   readonly #isFull: (lane: string) => boolean;
@@ -41,20 +44,26 @@ export class Lanes {
     );
   }
 
-  /** Notes that a lane may have due jobs, so that it is chosen until a claim finds it empty. */
+  /**
+   * Notes that a lane (job queue) may have due jobs. `take` then keeps choosing the lane until a query finds too few
+   * jobs in it.
+   */
   open(lane: string): void {
     if (lane in this.#weights) this.#mayHaveJobs.add(lane);
   }
 
-  /** Notes that one due job was added to a lane. The lane is then chosen once for that job, without a poll. */
+  /**
+   * Notes that this node has added one due job to a lane (job queue). `take` then chooses the lane once for that job,
+   * without waiting for a poll.
+   */
   add(lane: string): void {
     if (lane in this.#weights)
       this.#announcedCounts.set(lane, (this.#announcedCounts.get(lane) ?? 0) + 1);
   }
 
   /**
-   * Returns the lane from which to claim the next job, or undefined if no lane is eligible. After the claim, call
-   * `found` or `empty`.
+   * Returns the lane (job queue) from which to claim the next job, or undefined if no lane is eligible. It uses smooth
+   * weighted round robin. After the claim, call `recordFullClaim` or `recordShortClaim`.
    */
   take(): string | undefined {
     let bestLane: string | undefined;
@@ -74,16 +83,16 @@ export class Lanes {
   }
 
   /**
-   * Call it if a claim has got all the jobs that it asked for. A lane that a poll had opened then stays open, because
-   * it may have more jobs.
+   * Call it if a query has claimed as many jobs from the lane as it asked for. If a poll had marked the lane as having
+   * jobs, the mark is set again, because more jobs may be waiting.
    */
   found(lane: string): void {
     if (this.#beingChecked.delete(lane)) this.open(lane);
   }
 
   /**
-   * Call it if a claim has found fewer jobs than it asked for. The lane loses its credit, so that it gets no unfair
-   * share when it has jobs again.
+   * Call it if a query has found fewer jobs in the lane than it asked for. The lane's round-robin credit is reset, so
+   * that the lane gets no unfair share when it has jobs again.
    */
   empty(lane: string): void {
     this.#beingChecked.delete(lane);

@@ -4,16 +4,16 @@
  */
 
 /**
- * How long the cached time is used before it is read again. A job from another node can go unnoticed here for this
- * long, which matters only if that node has stopped or is busy.
+ * How long the cached due time of the next job is used before it is read from MongoDB again. This node can overlook a
+ * job that another node has scheduled for this long. That matters only if the other node has stopped or is busy.
  */
 export const MAX_CACHE_AGE_MS = 10_000;
 /** Pools that poll within this time of each other share one read from MongoDB. */
 const MIN_READ_INTERVAL_MS = 100;
 
-export class NextDue {
+export class NextDueCache {
   readonly #read: () => Promise<Date | undefined>;
-  readonly #monotonic: () => number;
+  readonly #monotonicClock: () => number;
   /**
    * When the next job is due, according to the application's clock. It may be too early, which only causes a needless
    * read.
@@ -28,7 +28,7 @@ export class NextDue {
     monotonic = () => performance.now(),
   ) {
     this.#read = read;
-    this.#monotonic = monotonic;
+    this.#monotonicClock = monotonic;
   }
 
   /** Notes that a job with this due time has been stored. */
@@ -42,7 +42,7 @@ export class NextDue {
    */
   async isReached(now: Date): Promise<boolean> {
     const isReached = (): boolean => this.#nextDueAt <= now.getTime();
-    const age = this.#monotonic() - this.#readAt;
+    const age = this.#monotonicClock() - this.#readAt;
     if (age >= (isReached() ? MIN_READ_INTERVAL_MS : MAX_CACHE_AGE_MS))
       this.#currentRead = this.#refresh();
     await this.#currentRead;
@@ -50,11 +50,11 @@ export class NextDue {
   }
 
   /**
-   * Reads the earliest due time from MongoDB. A time that `expect` reports during the read is kept if it is earlier,
-   * because the read may miss that job.
+   * Reads the earliest due time from MongoDB. If `noteDueTime` reports an earlier time during the read, that time is
+   * kept, because the read may miss the new job.
    */
   async #refresh(): Promise<void> {
-    this.#readAt = this.#monotonic();
+    this.#readAt = this.#monotonicClock();
     this.#nextDueAt = Number.POSITIVE_INFINITY;
     try {
       const dueAt = await this.#read();

@@ -8,8 +8,8 @@ import type { JobDoc } from "../outbox/job-row.ts";
 import { getErrorCode } from "../util/errors/failure.ts";
 import { runDetached } from "../util/process/async-context.ts";
 import { Pause } from "../util/time/pause.ts";
-import { Lanes, type Weights } from "./lanes.ts";
-import type { Gate } from "./rate-gate.ts";
+import { LaneScheduler, type Weights } from "./lanes.ts";
+import type { RateLimiter } from "./rate-gate.ts";
 
 /** How often a pool polls for due jobs. It is also the delay before a failed claim is retried. */
 export const POLL_MS = 1_000;
@@ -25,11 +25,11 @@ export interface PoolOptions {
    */
   perSecond?: number | undefined;
   /** @deprecated Use `perSecond`. */
-  gate?: Gate;
+  gate?: RateLimiter;
 }
 
-export interface PoolWork {
-  /** Returns those of the given lanes that may have a job to claim. */
+export interface PoolOperations {
+  /** Returns those of the given lanes (job queues) that may have a due job. */
   findDue(lanes: readonly string[]): Promise<readonly string[]>;
   /** Returns how many jobs of this lane may run at the same time. By default, only the pool's own limit applies. */
   limit?(lane: string): number;
@@ -43,12 +43,12 @@ export interface PoolWork {
 
 export class JobPool {
   readonly #options: PoolOptions;
-  readonly #work: PoolWork;
-  readonly #lanes: Lanes;
+  readonly #operations: PoolOperations;
+  readonly #lanes: LaneScheduler;
   readonly #activeRuns = new Set<Promise<void>>();
   /**
-   * The number of running jobs in each lane. While `#allocateSlots` runs, it also includes the jobs that are about to
-   * be claimed.
+   * The number of running jobs in each lane (job queue). While `#allocateSlots` runs, it also includes the jobs that
+   * are about to be claimed.
    */
   readonly #runningByLane = new Map<string, number>();
   #timer: NodeJS.Timeout | undefined;
@@ -62,10 +62,10 @@ export class JobPool {
   /** The error's code if the last attempt to claim jobs has failed. */
   fault: string | undefined;
 
-  constructor(options: PoolOptions, work: PoolWork) {
+  constructor(options: PoolOptions, operations: PoolOperations) {
     this.#options = options;
-    this.#work = work;
-    this.#lanes = new Lanes(options.lanes, (lane) => this.#isFull(lane));
+    this.#operations = operations;
+    this.#lanes = new LaneScheduler(options.lanes, (lane) => this.#isFull(lane));
   }
 
   start(): void {
@@ -83,7 +83,7 @@ export class JobPool {
     await Promise.all(this.#activeRuns);
   }
 
-  get gate(): Gate | undefined {
+  get gate(): RateLimiter | undefined {
     return this.#options.gate;
   }
 
@@ -104,7 +104,10 @@ export class JobPool {
     this.#claim();
   }
 
-  /** Tells the pool that a job has been scheduled in this lane and is due. */
+  /**
+   * Tells the pool that a due job has been scheduled in this lane (job queue), so that the pool claims it without
+   * waiting for a poll.
+   */
   add(lane: string): void {
     if (!this.#running) return;
     this.#lanes.add(lane);
@@ -121,13 +124,13 @@ export class JobPool {
     // once.
     this.#pollAt = (Math.floor(performance.now() / POLL_MS) + 1) * POLL_MS;
     const lanes = this.#lanes.names.filter((lane) => !this.#isFull(lane));
-    for (const lane of await this.#work.findDue(lanes)) this.#lanes.open(lane);
+    for (const lane of await this.#operations.findDue(lanes)) this.#lanes.open(lane);
   }
 
   #isFull(lane: string): boolean {
     return (
       (this.#runningByLane.get(lane) ?? 0) >=
-      (this.#work.limit?.(lane) ?? Number.POSITIVE_INFINITY)
+      (this.#operations.limit?.(lane) ?? Number.POSITIVE_INFINITY)
     );
   }
 
@@ -169,17 +172,17 @@ export class JobPool {
   async #claimAll(): Promise<boolean> {
     clearTimeout(this.#timer);
     try {
-      // This await also gives the other jobs of the same transaction time to be added, so that they are claimed
-      // together.
+      // This await has a second purpose. If one transaction has scheduled several jobs, `add` is called for all of them
+      // before the loop starts, so they are claimed with one query.
       await this.#pollIfDue();
       while (this.#mayClaim()) {
         const countsByLane = this.#allocateSlots();
         if (countsByLane.size === 0) break;
         for (const [lane, count] of countsByLane) {
-          const jobs = await this.#work.claim(lane, count);
+          const jobs = await this.#operations.claim(lane, count);
           if (jobs.length === count) this.#lanes.found(lane);
           else this.#lanes.empty(lane);
-          for (const job of jobs) await this.#admit(job, lane);
+          for (const job of jobs) await this.#startWithinRateLimit(job, lane);
         }
         await this.#pollIfDue();
       }
@@ -188,7 +191,7 @@ export class JobPool {
     } catch (error) {
       this.fault = getErrorCode(error);
       this.#pollAt = performance.now() + POLL_MS;
-      this.#work.logger.warn(
+      this.#operations.logger.warn(
         `jobs: can't be read (${getErrorCode(error)}); trying again`,
       );
       return false;
@@ -200,10 +203,10 @@ export class JobPool {
    * rate limit claims only one job at a time.
    */
   #allocateSlots(): Map<string, number> {
-    const { concurrency, gate } = this.#options;
+    const { concurrency, gate: rateLimiter } = this.#options;
     const countsByLane = new Map<string, number>();
     for (
-      let freeSlots = gate ? 1 : concurrency - this.#activeRuns.size;
+      let freeSlots = rateLimiter ? 1 : concurrency - this.#activeRuns.size;
       freeSlots > 0;
       freeSlots--
     ) {
@@ -216,35 +219,36 @@ export class JobPool {
     return countsByLane;
   }
 
-  async #admit(job: JobDoc, lane: string): Promise<void> {
-    const { gate } = this.#options;
-    if (!gate) return this.#launch(job, lane, 0);
-    const { granted, inMs } = await gate.take().catch(async (error: unknown) => {
-      await this.#work.release(job);
+  async #startWithinRateLimit(job: JobDoc, lane: string): Promise<void> {
+    const { gate: rateLimiter } = this.#options;
+    if (!rateLimiter) return this.#launch(job, lane, 0);
+    const { granted, inMs } = await rateLimiter.take().catch(async (error: unknown) => {
+      await this.#operations.release(job);
       throw error;
     });
     if (granted) return this.#launch(job, lane, inMs);
     this.#blockedUntil = performance.now() + inMs;
     // Poll again when the rate limit allows the next job, to pick up the job that is released here.
     this.#pollAt = this.#blockedUntil;
-    await this.#work.release(job);
+    await this.#operations.release(job);
   }
 
-  #launch(job: JobDoc, lane: string, inMs: number): void {
+  #launch(job: JobDoc, lane: string, delayMs: number): void {
     this.#addToCount(lane, 1);
-    const work = this.#runAfter(job, inMs).finally(() => {
+    const runPromise = this.#runAfter(job, delayMs).finally(() => {
       this.#addToCount(lane, -1);
-      this.#activeRuns.delete(work);
+      this.#activeRuns.delete(runPromise);
       if (this.#running && this.#lanes.hasEligibleLane) this.#claim();
     });
-    this.#activeRuns.add(work);
+    this.#activeRuns.add(runPromise);
   }
 
-  async #runAfter(job: JobDoc, inMs: number): Promise<void> {
-    if (inMs > 0 && this.#running) await this.#slotWait.wait(inMs);
+  async #runAfter(job: JobDoc, delayMs: number): Promise<void> {
+    if (delayMs > 0 && this.#running) await this.#slotWait.wait(delayMs);
     const isThrottled =
-      inMs > 0 && this.#running && (await this.gate?.isPaused?.().catch(() => true));
-    if (!this.#running || isThrottled) await this.#work.release(job).catch(() => {});
-    else await this.#work.run(job);
+      delayMs > 0 && this.#running && (await this.gate?.isPaused?.().catch(() => true));
+    if (!this.#running || isThrottled)
+      await this.#operations.release(job).catch(() => {});
+    else await this.#operations.run(job);
   }
 }

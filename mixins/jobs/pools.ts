@@ -6,15 +6,18 @@ import type { Db } from "mongodb";
 import { DEFAULT_LANE } from "../outbox/job-row.ts";
 import type { AnyJobKind } from "./job.ts";
 import { checkPerSecond } from "./kinds.ts";
-import { JobPool, type PoolOptions, type PoolWork } from "./pool.ts";
-import { type Gate, RATE_LIMITS, RateGate } from "./rate-gate.ts";
+import { JobPool, type PoolOperations, type PoolOptions } from "./pool.ts";
+import { RATE_LIMITS, RateGate, type RateLimiter } from "./rate-gate.ts";
 
 interface PoolsOptions {
   service: string;
   db: Db;
-  work: PoolWork;
-  /** How to claim and run the jobs that have no lane. The pools for those jobs treat each job type as a lane. */
-  workByKind: PoolWork;
+  work: PoolOperations;
+  /**
+   * The functions that claim and run jobs which were scheduled without a lane (a named job queue). The pools for those
+   * jobs treat each job type as its own lane.
+   */
+  workByKind: PoolOperations;
 }
 
 export class JobPools {
@@ -48,23 +51,35 @@ export class JobPools {
 
   get throttled(): JobPools["limited"] {
     const listPaused = (pools: Map<string, JobPool>): string[] =>
-      [...pools].flatMap(([name, { gate }]) => (gate?.wasPaused ? name : []));
+      [...pools].flatMap(([name, { gate: rateLimiter }]) =>
+        rateLimiter?.wasPaused ? name : [],
+      );
     return { kinds: listPaused(this.#byKind), lanes: listPaused(this.#byLane) };
   }
 
   addPool(options: PoolOptions): void {
     const lanes = Object.keys(options.lanes);
-    const gate = this.#createGate(`pool ${lanes.toSorted()[0]}`, options.perSecond);
-    const pool = new JobPool({ ...options, ...(gate && { gate }) }, this.#options.work);
+    const rateLimiter = this.#createRateLimiter(
+      `pool ${lanes.toSorted()[0]}`,
+      options.perSecond,
+    );
+    const pool = new JobPool(
+      { ...options, ...(rateLimiter && { gate: rateLimiter }) },
+      this.#options.work,
+    );
     for (const lane of lanes) this.#byLane.set(lane, pool);
-    if (gate) this.limited.lanes.push(...lanes);
+    if (rateLimiter) this.limited.lanes.push(...lanes);
   }
 
   addKind({ kind, perSecond }: Pick<AnyJobKind<never>, "kind" | "perSecond">): void {
-    const gate = this.#createGate(`kind ${kind}`, perSecond);
-    if (!gate) this.#defaultWeights[kind] = 1;
+    const rateLimiter = this.#createRateLimiter(`kind ${kind}`, perSecond);
+    if (!rateLimiter) this.#defaultWeights[kind] = 1;
     else {
-      const poolOptions = { concurrency: Infinity, lanes: { [kind]: 1 }, gate };
+      const poolOptions = {
+        concurrency: Infinity,
+        lanes: { [kind]: 1 },
+        gate: rateLimiter,
+      };
       this.#byKind.set(kind, new JobPool(poolOptions, this.#options.workByKind));
       this.limited.kinds.push(kind);
     }
@@ -77,9 +92,10 @@ export class JobPools {
   }
 
   /**
-   * Returns a function that tells the responsible pool that a job of this lane and type is due, or undefined if this
-   * node has no such pool.
-   * @throws TypeError if the job has a pool's lane although its type has `perSecond`, which the pool would ignore
+   * Returns a function that tells the responsible pool of a due job with this lane (job queue) and type. Returns
+   * undefined if this node has no such pool.
+   * @throws TypeError if the job is put into a pool's lane although its type has `perSecond`, because that pool would
+   * ignore the type's rate limit
    */
   findWaker(lane: string, kind = ""): (() => void) | undefined {
     const hasLane = this.#byLane.has(lane);
@@ -91,7 +107,10 @@ export class JobPools {
     return pool && (() => pool.add(hasLane ? lane : kind));
   }
 
-  #createGate(name: string, perSecond: number | undefined): Gate | undefined {
+  #createRateLimiter(
+    name: string,
+    perSecond: number | undefined,
+  ): RateLimiter | undefined {
     if (perSecond === undefined) return undefined;
     const { service, db } = this.#options;
     checkPerSecond(`The ${name} of ${service}`, perSecond);

@@ -18,7 +18,7 @@ export interface SlotReservation {
   inMs: number;
 }
 
-export interface Gate {
+export interface RateLimiter {
   take(): Promise<SlotReservation>;
   pause?(ms: number): Promise<void>;
   /**
@@ -30,13 +30,13 @@ export interface Gate {
   readonly wasPaused?: boolean;
 }
 
-interface GateDoc {
+interface RateLimitDoc {
   _id: string;
   /** The time of the next free slot. */
   next: Date;
   /** The time of the last update, according to MongoDB's clock. */
   at: Date;
-  /** Whether the last call of `take()` got a slot. */
+  /** Whether the last call of `take()` has reserved a time slot. */
   taken?: boolean;
   /** When the latest pause ends. */
   pausedUntil?: Date;
@@ -63,16 +63,16 @@ const PAUSED_UNTIL = { $cond: [CLOCK_WENT_BACK, "$$REMOVE", "$pausedUntil"] };
  */
 const TIMER_TOLERANCE_MS = 5;
 
-export class RateGate implements Gate {
-  readonly #gates: Collection<GateDoc>;
+export class RateGate implements RateLimiter {
+  readonly #rateLimits: Collection<RateLimitDoc>;
   readonly #name: string;
   readonly #intervalMs: number;
-  /** By `performance.now()`. */
+  /** When the latest known pause of the rate limit ends, as a time from `performance.now()`. */
   #pausedUntil = Number.NEGATIVE_INFINITY;
 
   /** @param perSecond the number of slots in a second. With 0 or Infinity there is no limit, but pauses still apply. */
   constructor(db: Db, name: string, perSecond: number, collection = "gates") {
-    this.#gates = libraryCollection<GateDoc>(db, collection);
+    this.#rateLimits = libraryCollection<RateLimitDoc>(db, collection);
     this.#name = name;
     // Round the interval up, because dates have whole milliseconds, and a shorter interval would exceed the limit.
     this.#intervalMs = perSecond === 0 ? 0 : Math.ceil(1_000 / perSecond);
@@ -108,16 +108,18 @@ export class RateGate implements Gate {
   async isPaused(): Promise<boolean> {
     const $expr = { $gt: ["$pausedUntil", { $add: ["$$NOW", TIMER_TOLERANCE_MS] }] };
     const options = { readConcern: { level: "local" } } as const;
-    return (await this.#gates.findOne({ _id: this.#name, $expr }, options)) !== null;
+    return (await this.#rateLimits.findOne({ _id: this.#name, $expr }, options)) !== null;
   }
 
   get wasPaused(): boolean {
     return performance.now() < this.#pausedUntil + MAX_SLOT_WAIT_MS;
   }
 
-  async #update(fields: Partial<Record<keyof GateDoc, object>>): Promise<GateDoc> {
+  async #update(
+    fields: Partial<Record<keyof RateLimitDoc, object>>,
+  ): Promise<RateLimitDoc> {
     const update = () =>
-      this.#gates.findOneAndUpdate(
+      this.#rateLimits.findOneAndUpdate(
         { _id: this.#name },
         [{ $set: { ...fields, at: "$$NOW" } }],
         {
@@ -131,7 +133,7 @@ export class RateGate implements Gate {
       // Another caller has created the document at the same time, so try again to update it.
       if (isDuplicateKey(error)) return update();
       throw error;
-    })) as GateDoc;
+    })) as RateLimitDoc;
     this.#pausedUntil = performance.now() + Number(doc.pausedUntil ?? 0) - Number(doc.at);
     return doc;
   }

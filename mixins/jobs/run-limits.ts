@@ -10,8 +10,8 @@ import { LEASE_MS, releaseJob } from "./job.ts";
 const DEFAULT_TIMEOUT_MS = 3_600_000;
 
 /**
- * The run has lost its claim, because another node has taken over the job or the job was rescheduled. The run's result
- * is not stored.
+ * Thrown if a running job no longer belongs to this execution, because another node has taken it over or the job was
+ * rescheduled. The execution's result is not stored.
  */
 export class JobLostError extends Error {}
 
@@ -22,11 +22,14 @@ export class JobStoppedError extends Error {
   }
 }
 
-/** How long a run gets to return after its signal was aborted because the node is shutting down. */
+/** At shutdown, how long a job's function gets to return after its abort signal has fired. */
 const ABORT_GRACE_MS = 2_000;
 
 interface Limits {
-  /** Aborting this controller ends the run, and aborts the signal that the job has got. */
+  /**
+   * Aborting this controller stops the wait for the job's function, and also aborts the signal that was passed to that
+   * function.
+   */
   stop: AbortController;
   timeoutMs?: number | undefined;
   /**
@@ -86,8 +89,8 @@ export async function runWithLease<R>(
   try {
     return await abortable(runPromise, stop.signal);
   } catch (error) {
-    // On shutdown, release the job only if the run returns in time. Otherwise let the lease expire, so that no other
-    // node starts the job while this run may still be going.
+    // On shutdown, the job is released for other nodes only if its function returns within the grace period. Otherwise
+    // its lease is left to expire, so that no other node starts the job while it may still be running here.
     if (error instanceof JobStoppedError)
       await withTimeout(ABORT_GRACE_MS, Promise.allSettled([runPromise]), Error)
         .then(() => releaseJob(jobs, job))

@@ -34,7 +34,7 @@ import {
   unavailablePauseMs,
 } from "./job.ts";
 import { planRetry } from "./kinds.ts";
-import type { Gate } from "./rate-gate.ts";
+import type { RateLimiter } from "./rate-gate.ts";
 import {
   JobLostError,
   JobStoppedError,
@@ -52,9 +52,9 @@ import {
  * How long a finished job waits for others, to store their results in one transaction (`endTogether`). Jobs that
  * started together usually finish within this time.
  */
-const END_LINGER_MS = 10;
+const RESULT_LINGER_MS = 10;
 /** The time limit for storing a job's result. It equals MongoDB's own limit for a transaction. */
-const END_TIMEOUT_MS = 60_000;
+const RESULT_TIMEOUT_MS = 60_000;
 /** A job's failures are logged only from the third one on, because a few failures are normal. */
 const MIN_FAILURES_TO_LOG = 3;
 /** A job that is waiting for an event (`waitsFor`) is postponed by this time, and then checks again. */
@@ -74,22 +74,28 @@ export interface RunOptions<O extends string> {
   isEventPending?: IsEventPending;
 }
 
-/** The value that a job's `run` or `giveUp` has returned, with what else is needed to end the job. */
+/**
+ * The value that a job's `run` or `giveUp` function has returned, together with the data needed to store that result
+ * and delete the job.
+ */
 interface RunOutcome<O extends string> {
   job: JobDoc;
   result: unknown;
   /**
-   * The saved state of the job's copy that the application's function got. It is restored before each attempt of the
-   * final transaction, because storing the result may change that copy.
+   * A snapshot of the job object that was passed to the application's function. The code that stores the result may
+   * change that object, so the snapshot is restored before each attempt of the transaction that stores it.
    */
   checkpoint: Checkpoint;
-  /** Writes the library's own records in the final transaction: the schedule's last run, or the failed job. */
+  /**
+   * Writes the library's own records in the transaction that deletes the job: the result of a recurring job, or the
+   * entry in the list of failed jobs.
+   */
   recordOutcome?: ((tx: Tx<O>) => Promise<void>) | undefined;
   isCommitted?: boolean;
 }
 
 /**
- * Deletes jobs that have ended, provided that each still has the token of its claim.
+ * Deletes finished jobs, provided that each still has the fencing token with which this node claimed it.
  * @throws JobLostError if one of them was taken over by another node, or was rescheduled or cancelled
  */
 async function deleteClaimed<O extends string>(
@@ -105,8 +111,8 @@ async function deleteClaimed<O extends string>(
   if (deletedCount < jobs.length) throw new JobLostError();
 }
 
-const createEndTimeoutError = (): Error =>
-  new JobTimeoutError(`The job's transaction took more than ${END_TIMEOUT_MS} ms.`);
+const createResultTimeoutError = (): Error =>
+  new JobTimeoutError(`The job's transaction took more than ${RESULT_TIMEOUT_MS} ms.`);
 
 export class JobRun<O extends string> {
   readonly #options: RunOptions<O>;
@@ -114,7 +120,7 @@ export class JobRun<O extends string> {
   /** The job as it was claimed. The application's functions get copies, so that they can't change it. */
   readonly #job: JobDoc;
   readonly #tools: JobTools<O>;
-  readonly #gate: Gate | undefined;
+  readonly #rateLimiter: RateLimiter | undefined;
   readonly #stop = new AbortController();
   /** Whether the job has succeeded or failed permanently, so that it will not run again. */
   hasEnded = false;
@@ -127,12 +133,12 @@ export class JobRun<O extends string> {
     options: RunOptions<O>,
     kind: AnyJobKind<O>,
     storedJob: JobDoc,
-    gate?: Gate,
+    rateLimiter?: RateLimiter,
   ) {
     const { backbone, service, tools } = options;
     this.#options = options;
     this.#kind = kind;
-    this.#gate = gate;
+    this.#rateLimiter = rateLimiter;
     if (storedJob._id.startsWith(`${storedJob.kind}/${REPEAT_KEY}`))
       this.#scheduleId = storedJob.kind;
     this.#job = { ...storedJob, kind: kind.kind };
@@ -140,8 +146,8 @@ export class JobRun<O extends string> {
       ...tools,
       call: continueRequest(tools.call, storedJob.cause, backbone.settings.metaKeys),
       throttle: async (ms) =>
-        gate?.pause
-          ? gate.pause(ms)
+        rateLimiter?.pause
+          ? rateLimiter.pause(ms)
           : warnOnce(
               "BACKBONE_NO_LIMIT",
               `A job ${kind.kind} calls throttle, which has no effect; remedy: give its kind perSecond.`,
@@ -224,9 +230,9 @@ export class JobRun<O extends string> {
     const { _id, token, dueAt } = this.#job;
     const search = async (): Promise<boolean> => {
       if (await isEventPending(event as AwaitedEvent, dueAt)) return true;
-      // The search may have taken long, so check again that the job may run. Another job may have called `throttle`, or
-      // the event's handler may have cancelled this job.
-      if (await this.#gate?.isPaused?.()) return true;
+      // The search for the awaited event may have taken long, so check again that the job may start. Meanwhile another
+      // job may have paused the rate limit with `throttle`, or the event's handler may have cancelled this job.
+      if (await this.#rateLimiter?.isPaused?.()) return true;
       if (await this.#jobs.findOne({ _id, token })) return false;
       throw new JobLostError();
     };
@@ -234,8 +240,9 @@ export class JobRun<O extends string> {
   }
 
   /**
-   * Ends a schedule's job without running it, and returns true, in two cases. The job has failed before and the
-   * schedule's next run is due (`isOvertaken`), or the schedule was removed.
+   * Ends a recurring job without running it, and returns true, in two cases:
+   * - The job has failed before, and its schedule's next time has come (`isOvertaken`). It then fails permanently.
+   * - Its schedule was removed. It is then deleted.
    */
   async #endIfObsolete(_id: string): Promise<boolean> {
     const { store, logger } = this.#tools;
@@ -280,15 +287,16 @@ export class JobRun<O extends string> {
   }
 
   /**
-   * Records a failed run, and then either schedules a retry or lets the job fail permanently.
-   * @param isWorkDone whether the work succeeded, and only storing its result failed. The attempt then stays counted
-   * even during an outage, so the next run can tell that it is a repetition.
+   * Records that the job has failed, and then either schedules a retry or lets the job fail permanently.
+   * @param isWorkDone true if the job's function succeeded, and only storing its result failed. The job's `attempts` is
+   * then not reduced after an outage, so the retry can tell that the work may already have been done.
    */
   async #handleFailure(error: unknown, isWorkDone: boolean): Promise<void> {
     const job = this.#job;
     const now = this.#options.backbone.clock();
     const failures = (job.failures ?? 0) + 1;
-    // An outage or a write conflict doesn't count as a failure (`free`), unless that has gone on for more than a day.
+    // An outage or a write conflict is not the job's fault, so its retry is `free`: it doesn't count as a failure. That
+    // ends once such errors have lasted for more than a day.
     const retry: Retry | null =
       isTransient(error) && !isUnavailableTooLong(job, now)
         ? { inMs: unavailablePauseMs(job, now), free: true }
@@ -343,15 +351,16 @@ export class JobRun<O extends string> {
         this.#kind.giveUp(jobCopy, error),
       );
       const outcome = await withTimeout(
-        END_TIMEOUT_MS,
+        RESULT_TIMEOUT_MS,
         giveUpCall,
-        createEndTimeoutError,
+        createResultTimeoutError,
       );
       await this.#commitOutcome({ ...outcome, recordOutcome });
     } catch (giveUpError) {
       if (giveUpError instanceof JobLostError) return;
-      // After an outage or a conflict, leave the job as it is. Its lease expires, it runs again, and ending it is tried
-      // again.
+      // If an outage or a write conflict has kept the failure from being stored, the job is left as it is. It runs
+      // again when its lease expires, and can be given up then. This is allowed only until its lease has expired
+      // (`lapses`) too often.
       if (isTransient(giveUpError) && (job.lapses ?? 0) < TOLERATED_LAPSES)
         throw giveUpError;
       logger.warn(
@@ -372,7 +381,7 @@ export class JobRun<O extends string> {
   async #commitOutcome(outcome: RunOutcome<O>): Promise<void> {
     const { store } = this.#tools;
     const { kind, endTogether } = this.#kind;
-    const endAll = async (
+    const storeResults = async (
       members: readonly SharedItem<O, RunOutcome<O>>[],
     ): Promise<void> => {
       const [{ tx, item }] = members as [SharedItem<O, RunOutcome<O>>];
@@ -388,15 +397,15 @@ export class JobRun<O extends string> {
       const ends = members.map(({ tx, item }) => ({ tx, end: item.result as never }));
       // Without `endTogether`, a result that is not a function is ignored. It is just what `run` happened to return,
       // such as a mail server's response.
-      const settle = async (): Promise<void> => {
+      const runResultCallback = async (): Promise<void> => {
         if (endTogether) await endTogether(ends);
         else if (typeof item.result === "function") await (item.result as Settle<O>)(tx);
       };
-      await withTimeout(END_TIMEOUT_MS, settle(), createEndTimeoutError);
+      await withTimeout(RESULT_TIMEOUT_MS, runResultCallback(), createResultTimeoutError);
     };
-    const group = { group: `end of ${kind}`, lingerMs: END_LINGER_MS };
-    if (endTogether) await store.inSharedTransaction(outcome, endAll, group);
-    else await store.inTransaction((tx) => endAll([{ tx, item: outcome }]));
+    const group = { group: `end of ${kind}`, lingerMs: RESULT_LINGER_MS };
+    if (endTogether) await store.inSharedTransaction(outcome, storeResults, group);
+    else await store.inTransaction((tx) => storeResults([{ tx, item: outcome }]));
     if (outcome.isCommitted) return;
     // The application's function has aborted the transaction. Its result is then not stored, but the job must still be
     // deleted.

@@ -22,8 +22,8 @@ import {
   findEarliestDueAt,
   releaseJob,
 } from "./job.ts";
-import { NextDue } from "./next-due.ts";
-import type { PoolOptions, PoolWork } from "./pool.ts";
+import { NextDueCache } from "./next-due.ts";
+import type { PoolOperations, PoolOptions } from "./pool.ts";
 import { JobPools } from "./pools.ts";
 import { JobRun, type RunOptions } from "./run.ts";
 import { Schedule } from "./schedule.ts";
@@ -53,7 +53,7 @@ export class JobRunner<O extends string> implements Worker {
   /** For each job type (by its stored name), how many jobs have ended on this node, and when the last one did. */
   readonly #endedByKind = new Map<string, { kind: string; count: number; at: Date }>();
   readonly #runs = new Map<JobRun<O>, JobDoc>();
-  readonly #nextDue = new NextDue(() =>
+  readonly #nextDue = new NextDueCache(() =>
     findEarliestDueAt(this.#jobs, this.#pools.lanes, this.#claimCriteria().kinds),
   );
   #running = false;
@@ -64,7 +64,7 @@ export class JobRunner<O extends string> implements Worker {
     this.#options = options;
     const { service, tools, backbone, pools = [] } = options;
     const isReached = (): Promise<boolean> => this.#nextDue.isReached(backbone.clock());
-    const work: PoolWork = {
+    const laneOperations: PoolOperations = {
       logger: tools.logger,
       findDue: async (lanes) =>
         (await isReached()) &&
@@ -73,17 +73,17 @@ export class JobRunner<O extends string> implements Worker {
           : [],
       claim: (lane, maxCount) =>
         claimJobs(this.#jobs, { lane, ...this.#claimCriteria() }, maxCount),
-      // A job that was paused since its claim is released. After a run, note the job's due time, because the job still
-      // exists if it has failed.
+      // If an operator has paused the job's type since the job was claimed, the job is released instead of run. After a
+      // run, the cache of due times is told of the job again, because a job that has failed still exists.
       run: (job) =>
         this.#findPause(this.#findKind(job.kind).kind)
-          ? work.release(job).catch(() => {})
+          ? laneOperations.release(job).catch(() => {})
           : this.#run(job).finally(() => this.#nextDue.expect(job.dueAt)),
       release: (job) =>
         releaseJob(this.#jobs, job).finally(() => this.#nextDue.expect(job.dueAt)),
     };
-    const workByKind: PoolWork = {
-      ...work,
+    const kindOperations: PoolOperations = {
+      ...laneOperations,
       limit: (kind) => this.#kinds.get(kind)?.concurrency ?? DEFAULT_CONCURRENCY,
       findDue: async (kinds) => ((await isReached()) ? this.#findDueKinds(kinds) : []),
       claim: (kind, maxCount) =>
@@ -93,7 +93,12 @@ export class JobRunner<O extends string> implements Worker {
           maxCount,
         ),
     };
-    this.#pools = new JobPools({ service, db: this.#db, work, workByKind });
+    this.#pools = new JobPools({
+      service,
+      db: this.#db,
+      work: laneOperations,
+      workByKind: kindOperations,
+    });
     for (const pool of pools) this.addPool(pool);
     backbone.addWaker(service, (lane, kind) => {
       const wake = this.#pools.findWaker(lane, kind);
@@ -190,8 +195,8 @@ export class JobRunner<O extends string> implements Worker {
   busy(): string | undefined {
     if (!this.#pools.all.some((pool) => pool.isBusy)) return undefined;
     const ids = [...this.#runs.values()].map(({ _id }) => _id);
-    // Also name the pauses. A paused job that is due keeps the pools busy with polling, and `waiting()`, which would
-    // name the pause, is not called while a worker is busy.
+    // The text also names the paused job types. A paused job that is due keeps the pools polling, so this runner
+    // reports itself as busy. `waiting()`, which would normally name the pause, is not called for a busy runner.
     const pauses = [...this.#kinds.keys()].flatMap((kind) => this.#findPause(kind) ?? []);
     return [
       ...pauses.map(describePause),
@@ -219,13 +224,13 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   report(): WorkerReport {
-    const { lanes, limited, throttled } = this.#pools;
+    const { lanes, limited: rateLimited, throttled } = this.#pools;
     return {
       database: this.#db.databaseName,
       kinds: this.#toStoredKinds(this.#kinds.keys()),
       lanes,
       ended: [...this.#endedByKind.values()],
-      limited: { ...limited, kinds: this.#toStoredKinds(limited.kinds) },
+      limited: { ...rateLimited, kinds: this.#toStoredKinds(rateLimited.kinds) },
       throttled: { ...throttled, kinds: this.#toStoredKinds(throttled.kinds) },
       schedules: this.#toStoredKinds(this.#schedules.keys()),
       fault: this.#pools.all.find(({ fault }) => fault)?.fault,
@@ -233,8 +238,8 @@ export class JobRunner<O extends string> implements Worker {
   }
 
   /**
-   * Stores this node's schedules in MongoDB, and marks the stored schedules that this node doesn't have. Call it after
-   * `makeIndexes`.
+   * Stores this node's recurring schedules in MongoDB. Stored schedules that this node doesn't declare are marked as
+   * possibly removed. Call it after `makeIndexes`.
    */
   async beginSchedules(): Promise<void> {
     const { backbone, service } = this.#options;

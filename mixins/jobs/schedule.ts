@@ -70,7 +70,7 @@ export async function requestRun(tx: Tx, job: NewJob): Promise<boolean> {
 const hasOwnFailures = ({ failures = 0, lapses = 0 }: JobDoc): boolean =>
   failures > 0 || lapses > TOLERATED_LAPSES;
 
-interface Owner {
+interface ScheduleDeps {
   backbone: Backbone;
   service: string;
   tools: { logger: Logger };
@@ -91,7 +91,7 @@ export class Schedule {
 
   /** @param wake makes the job runner look for due jobs immediately */
   constructor(
-    { backbone, service, tools }: Owner,
+    { backbone, service, tools }: ScheduleDeps,
     kind: string,
     repeat: Repeat,
     wake: () => void,
@@ -111,7 +111,7 @@ export class Schedule {
 
   start(): void {
     const tick = async (): Promise<void> => {
-      const ownTimer = this.#timer;
+      const timerAtStart = this.#timer;
       await this.advance().catch((error: unknown) => {
         // An outage of MongoDB is not logged here, because the relay and the consumers already report it.
         if (!isTransient(error) && this.#errorLog.isDue(false))
@@ -120,7 +120,7 @@ export class Schedule {
           );
       });
       const inMs = this.#msUntilDue > 0 ? Math.min(this.#msUntilDue, POLL_MS) : POLL_MS;
-      if (ownTimer === this.#timer) this.#timer = setTimeout(tick, inMs).unref();
+      if (timerAtStart === this.#timer) this.#timer = setTimeout(tick, inMs).unref();
     };
     this.#timer ??= runDetached(() => setTimeout(tick).unref());
   }
@@ -131,8 +131,9 @@ export class Schedule {
   }
 
   /**
-   * Stores the schedule when the node starts. A new or changed schedule counts its times from now. An unchanged
-   * schedule keeps its position, so that it makes up for the times that it has missed.
+   * Stores the cron schedule in MongoDB when the node starts. A new or changed schedule first runs at its next time
+   * from now. An unchanged schedule keeps `doneUntil`, the time up to which jobs were created, so it catches up if it
+   * has missed a time.
    */
   async begin(): Promise<void> {
     const db = this.#backbone.database(this.#service);

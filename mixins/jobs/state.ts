@@ -14,7 +14,10 @@ export interface JobsOfKind {
   /** The number of jobs that are due, but not running. */
   due: number;
   running: number;
-  /** The number of jobs whose earlier run ended with an error. They are also counted in `later`, `due` or `running`. */
+  /**
+   * The number of jobs that have failed at least once and will be retried. They are also counted in `later`, `due` or
+   * `running`.
+   */
   failing: number;
   /** The number of jobs that have failed permanently, and wait for an operator. */
   failed?: number;

@@ -26,11 +26,11 @@ export interface ScheduleDoc {
   _id: string;
   /** The cron expression and the time zone, separated by a space. Each node overwrites it when it starts. */
   expression: string;
-  /** All scheduled times up to this time have got their job. */
+  /** Jobs have been created for all scheduled times up to this time. */
   doneUntil: Date;
   /**
-   * How often an operator has requested a run. It is increased only to cause a write conflict with a node that is
-   * creating a job.
+   * How often an operator has started this schedule's job manually. The counter exists only so that the update causes a
+   * write conflict with a node that is creating a regular job at the same moment.
    */
   retried?: number;
   /** The service that has the schedule. Release 1.4.0 doesn't write this field, nor any of the fields below. */
@@ -70,8 +70,9 @@ export const buildRunsFilter = (kind: string): Filter<JobDoc> => ({
 });
 
 /**
- * Returns whether a node has started without this schedule, and the schedule stopped running soon afterwards. If it
- * kept running for over an hour, that node was not a new release, but only runs other job types.
+ * Returns whether a new release appears to have removed this schedule: a node has started without it (`omittedAt`), and
+ * its last job was created less than an hour after that. If jobs were created later, that node was not a new release,
+ * but just runs other job types.
  */
 const wasOmittedByRelease = ({ omittedAt, doneUntil }: ScheduleDoc): boolean =>
   omittedAt !== undefined && doneUntil < later(omittedAt, ROLLOUT_WINDOW_MS);
@@ -81,7 +82,8 @@ function decideState(
   runners: readonly RunnerReport[],
 ): StoredSchedule["state"] {
   const kindRunners = runners.filter(({ kinds }) => kinds.includes(doc._id));
-  // A node of release 1.4.0 reports `ended`, but not its schedules. Assume that such a node has this schedule.
+  // Nodes of release 1.4.0 don't report their schedules, and are recognised by the field `ended` in their reports. Such
+  // a node is assumed to have this schedule.
   if (kindRunners.some((runner) => runner.schedules?.includes(doc._id) ?? runner.ended))
     return "active";
   return wasOmittedByRelease(doc) || (doc.omittedAt && kindRunners.length > 0)

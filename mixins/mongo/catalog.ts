@@ -1,7 +1,7 @@
 /**
- * Caches which collections are ordinary, which means that they are not views and have no collation. Batching can track
+ * Caches which collections are plain, which means that they are not views and have no collation. Batching can track
  * documents by `_id` only in such collections: a view shows documents of other collections, and with a collation
- * different ids can match the same document. An unknown collection counts as not ordinary, which is safe but slower.
+ * different ids can match the same document. An unknown collection counts as not plain, which is safe but slower.
  */
 import type { Collection, CollectionInfo, Db, MongoClient } from "mongodb";
 
@@ -43,17 +43,18 @@ export async function refreshCatalog(db: Db): Promise<void> {
 }
 
 /**
- * Whether the collection is neither a view nor has a collation, according to the cache.
- * @param assumeOrdinary the result for a collection that is not in the cache yet
+ * Whether the collection is plain, which means that it is not a view and has no collation. The result comes from the
+ * cached list of collections.
+ * @param assumePlain the result for a collection that is not in the cache yet
  */
-export function isOrdinary(
+export function isPlainCollection(
   { db, collectionName }: Collection,
-  assumeOrdinary = false,
+  assumePlain = false,
 ): boolean {
   const catalog = getCatalog(db);
   const cachedResult = catalog.isOrdinary.get(collectionName);
   const age = performance.now() - catalog.readAt;
   if (age > (cachedResult === undefined ? MAX_AGE_IF_MISSING_MS : MAX_AGE_MS))
     void refreshCatalog(db);
-  return cachedResult ?? assumeOrdinary;
+  return cachedResult ?? assumePlain;
 }

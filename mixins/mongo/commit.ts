@@ -67,8 +67,9 @@ export async function commit(
       );
     } catch (error) {
       cause ??= error;
-      // If the first commit failed with a permanent error, that error is thrown instead of the later abort. The abort
-      // would cause a retry of the transaction, which would fail in the same way.
+      // If the first try to commit failed with a permanent error, that error is thrown, and not the "transaction
+      // aborted" error of a later try. The abort error would make the caller retry the whole transaction, which would
+      // fail in the same way.
       if (isCertainAbort(error)) throw isTransient(cause) ? error : cause;
       const pauseMs = backOff(tries, 25, 500);
       if (

@@ -14,7 +14,7 @@ import {
   listInsertedIds,
   listMatchedIds,
 } from "./batching/batch.ts";
-import { isOrdinary } from "./catalog.ts";
+import { isPlainCollection } from "./catalog.ts";
 import {
   normalizeBulkWrites,
   normalizeFilter,
@@ -22,12 +22,12 @@ import {
   normalizeUpdate,
   normalizeWrite,
 } from "./filters.ts";
-import type { Run } from "./run.ts";
+import type { CallbackRun } from "./run.ts";
 import { findBatch, findRun } from "./scope.ts";
 
 /**
- * The option under which an operation carries its `Run`, the execution of a transaction's function that it belongs to.
- * The session is not enough, because several runs may share one session.
+ * The key of a hidden option that tells which execution of a transaction's callback (`CallbackRun`) a database
+ * operation belongs to. The session doesn't tell that, because several callbacks may share one session.
  */
 export const RUN = Symbol("run");
 
@@ -87,25 +87,31 @@ export function guardCollection<T extends Document>(
   const { namespace, collectionName } = collection;
   const guarded = Object.create(collection) as Collection<T>;
   guardedCollections.add(guarded);
-  const ownNamespaces = [namespace];
+  const collectionNamespaces = [namespace];
   for (const [name, preparers] of Object.entries(METHOD_ARGUMENTS)) {
     const builderName = CURSOR_METHODS[name];
     const isRead = READ_METHODS.includes(name);
     // An aggregation pipeline or a view can read any collection, so it counts as reading all of them.
-    const listReadNamespaces = ({ attempt: { writes, batch } }: Run): Namespaces =>
+    const listReadNamespaces = ({
+      attempt: { writes, batch },
+    }: CallbackRun): Namespaces =>
       name === "aggregate" ||
-      (isRead && (batch || !writes.isEmpty) && !isOrdinary(collection as never))
+      (isRead && (batch || !writes.isEmpty) && !isPlainCollection(collection as never))
         ? "all"
-        : ownNamespaces;
-    const needsBufferedWrites = ({ attempt }: Run, args: readonly unknown[]): boolean =>
+        : collectionNamespaces;
+    const needsBufferedWrites = (
+      { attempt }: CallbackRun,
+      args: readonly unknown[],
+    ): boolean =>
       name !== "findOne" ||
       attempt.writes.mayChange(collection as never, listFilterIds(args));
-    const recordInRun = (run: Run, args: readonly unknown[]): void => {
+    const recordInRun = (run: CallbackRun, args: readonly unknown[]): void => {
       for (const argument of args.slice(0, preparers.length - 1))
         rejectPromises(argument, `${name} on ${collectionName}`);
       if (isRead) return run.locks.noteRead(namespace, listFilterIds(args));
-      // For the lock check, an unknown collection is assumed to be ordinary (no view, no collation). Otherwise a
-      // transaction could fail that check only because its collection is new.
+      // The ids are used to check that the write respects `tx.lock`. For that check, an unknown collection is assumed
+      // to be plain (no view, no collation). Otherwise a transaction could fail the check only because its collection
+      // is new.
       run.noteWrite(namespace, () =>
         listAffectedIds(collection as never, name, args, true),
       );
@@ -119,7 +125,7 @@ export function guardCollection<T extends Document>(
     };
     /** Records the operation in the batch of event handlers that it belongs to, if any, and returns that batch. */
     const findAndUpdateBatch = (
-      run: Run | undefined,
+      run: CallbackRun | undefined,
       args: readonly unknown[],
     ): Batch | undefined => {
       const batch = isRead && !run ? findBatch() : run?.attempt.batch;
@@ -130,7 +136,7 @@ export function guardCollection<T extends Document>(
       const args = rawArgs.map((argument, position) =>
         preparers[position]?.(argument, collectionName),
       );
-      const options: { [RUN]?: Run; session?: unknown } = Object(
+      const options: { [RUN]?: CallbackRun; session?: unknown } = Object(
         args[preparers.length - 1],
       );
       const run = options[RUN] ?? findRun(options.session);
@@ -173,10 +179,10 @@ function listAffectedIds(
   collection: Collection,
   method: string,
   args: readonly unknown[],
-  assumeOrdinary = false,
+  assumePlain = false,
 ): DocumentIds {
   if (method.startsWith("insert")) return listInsertedIds([args[0]].flat());
-  return isOrdinary(collection, assumeOrdinary) ? listFilterIds(args) : undefined;
+  return isPlainCollection(collection, assumePlain) ? listFilterIds(args) : undefined;
 }
 
 function recordInBatch(
@@ -188,7 +194,7 @@ function recordInBatch(
   const { namespace } = collection;
   if (!READ_METHODS.includes(method))
     batch.write(namespace, listAffectedIds(collection, method, args));
-  else if (method !== "aggregate" && isOrdinary(collection))
+  else if (method !== "aggregate" && isPlainCollection(collection))
     batch.read(namespace, listFilterIds(args));
   else batch.readAnything();
 }
@@ -208,7 +214,7 @@ function markErrorOrigin(cursor: AbstractCursor): AbstractCursor {
  */
 function queueReads(
   cursor: AbstractCursor,
-  run: Run,
+  run: CallbackRun,
   listReadNamespaces: () => Namespaces,
 ): AbstractCursor {
   const { hasNext, next } = cursor;

@@ -9,8 +9,8 @@ const ABORTED_MESSAGE =
   "The transaction was aborted through tx.session while other code still needed it; remedy: abort last, and in the outermost function, or throw an error instead.";
 
 /**
- * Thrown internally when the function has aborted its transaction and then returned normally. Nothing was committed,
- * and the caller gets `result`.
+ * Thrown internally when a transaction's callback has aborted the transaction and then returned normally. Nothing was
+ * committed, and the caller gets `result`.
  */
 export class RolledBack extends Error {
   readonly result: unknown;
@@ -22,7 +22,7 @@ export class RolledBack extends Error {
 
 /**
  * Wraps the session's `commitTransaction` and `abortTransaction`, so that they also apply to buffered writes that are
- * not sent yet. The wrapper also keeps a function from committing a transaction that it shares with other functions.
+ * not sent yet. The wrapper also keeps a callback from committing a transaction that it shares with other callers.
  */
 export function guardSession(
   attempt: TransactionAttempt,

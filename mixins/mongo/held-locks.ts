@@ -17,8 +17,8 @@ import type { TransactionAttempt } from "./transaction-attempt.ts";
 export const LOCKS = "backbone.locks";
 
 /**
- * How long a branch waits for a nested transaction to release a lock. The limit is needed, because that transaction may
- * itself be waiting for the branch.
+ * How long code waits for a nested transaction to release a `tx.lock` key. The limit is needed, because that
+ * transaction may itself be waiting for this code.
  */
 const MAX_LOCK_WAIT_MS = 5_000;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -27,14 +27,14 @@ const NEVER = Number.POSITIVE_INFINITY;
  * Identifies what an operation reads or writes: one document, or unknown documents of a collection. A write affects a
  * read if their lists of targets overlap.
  */
-type Target = string;
+type AccessTarget = string;
 
-const listReadTargets = (collection: string, ids: DocumentIds): Target[] =>
+const listReadTargets = (collection: string, ids: DocumentIds): AccessTarget[] =>
   ids
     ? [`${collection}$unnamed`, ...ids.map((id) => `${collection}$id:${id}`)]
     : [`${collection}$any`];
 
-const listWrittenTargets = (collection: string, ids: DocumentIds): Target[] => [
+const listWrittenTargets = (collection: string, ids: DocumentIds): AccessTarget[] => [
   `${collection}$any`,
   ...(ids?.map((id) => `${collection}$id:${id}`) ?? [`${collection}$unnamed`]),
 ];
@@ -43,17 +43,17 @@ const listWrittenTargets = (collection: string, ids: DocumentIds): Target[] => [
  * Represents one call of `tx.lock`. Its times are values of a counter that rises with each operation, and not clock
  * times.
  */
-export interface Hold {
+export interface LockCall {
   readonly key: string;
   readonly calledAt: number;
   /**
-   * The hold that the calling code already had on this key, if any. Both holds then belong to the same branch of the
-   * function.
+   * The earlier `tx.lock` call with which the calling code had already locked this key, if any. Both calls then come
+   * from the same sequence of `await`s, and don't compete.
    */
-  readonly within: Hold | undefined;
-  /** For each target (a document or collection) that the holder has read since the lock, the time of its first read. */
-  readonly reads: Map<Target, number>;
-  /** The number of entries in the key's write log that this hold has already been checked against. */
+  readonly within: LockCall | undefined;
+  /** For each document or collection that the lock's holder has read since this call, the time of its first read. */
+  readonly reads: Map<AccessTarget, number>;
+  /** How many entries of the key's write log have already been checked for conflicts with this holder's reads. */
   checked?: number;
   isGranted: boolean;
 }
@@ -66,68 +66,71 @@ interface NestedTransaction {
    */
   completion: Promise<void> | undefined;
   /**
-   * Set once the transaction has joined the queue of nested transactions that lock. `wait` is undefined when the
-   * transaction may proceed.
+   * Set once this nested transaction has joined the queue in which nested transactions wait before they take any lock.
+   * `wait` is undefined when the transaction may proceed.
    */
   turn?: { wait?: Promise<void> | undefined };
   /** The transactions whose locks this transaction, or a transaction nested in it, is waiting for. */
   waitsFor?: Set<NestedTransaction>;
 }
 
-/** The latest write to one document or collection by any holder of a lock's key. */
-interface HolderWrite {
-  readonly target: Target;
+/** The latest write to one document or collection that was made while a particular `tx.lock` key was held. */
+interface LockedWrite {
+  readonly target: AccessTarget;
   readonly collection: string;
-  writer: Hold;
+  writer: LockCall;
   time: number;
 }
 
 interface KeyState {
   /** The nested transaction that has locked the key most recently. */
   owner?: NestedTransaction | undefined;
-  readonly writes: Map<Target, HolderWrite>;
-  readonly log: HolderWrite[];
+  readonly writes: Map<AccessTarget, LockedWrite>;
+  readonly log: LockedWrite[];
 }
 
 /**
- * The state of one concurrent branch of a transaction's function: the locks that it holds, and the nested transaction
- * that it is in.
+ * The state of one concurrent strand of a transaction's callback, such as one element of a `Promise.all`. It has the
+ * strand's `tx.lock` calls, and the nested transaction that the strand runs in.
  */
-interface Branch {
+interface AsyncBranch {
   readonly locks: HeldLocks;
-  readonly holds?: ReadonlyMap<string, Hold>;
+  readonly holds?: ReadonlyMap<string, LockCall>;
   readonly nested?: NestedTransaction | undefined;
 }
 
-const branches = new AsyncLocalStorage<Branch>();
+const branches = new AsyncLocalStorage<AsyncBranch>();
 
 export class HeldLocks {
   readonly #attempt: TransactionAttempt;
   #sequence = 0;
   /**
-   * For each document or collection, the time of its first read in this run, and the reader's locks. `holds` becomes
-   * undefined once a reader with other locks reads it too.
+   * For each document or collection, when the transaction's callback first read it, and which locks the reading code
+   * held. `lockCalls` becomes undefined once code with other locks reads it too.
    */
-  readonly #reads = new Map<Target, { time: number; holds: Branch["holds"] }>();
+  readonly #reads = new Map<
+    AccessTarget,
+    { time: number; holds: AsyncBranch["holds"] }
+  >();
   #keys: Map<string, KeyState> | undefined;
   /** For each outer transaction, the nested transaction that is last in its queue for locks. */
   #lastQueued: Map<NestedTransaction | undefined, NestedTransaction> | undefined;
   /**
-   * The branch whose database operation has just completed, and whose code is therefore resuming. It is reset by
-   * `setImmediate`.
+   * The async branch (such as one element of a `Promise.all`) whose database operation has just completed, and whose
+   * code is therefore resuming. It is reset by `setImmediate`.
    */
-  #resumedBranch: Branch | undefined;
+  #resumedBranch: AsyncBranch | undefined;
 
   constructor(attempt: TransactionAttempt) {
     this.#attempt = attempt;
   }
 
   /**
-   * Returns the branch of the calling code. A lock that an async helper has taken is missing from its caller's async
-   * context. So code that resumes after a database operation also inherits the locks of the branch that issued the
-   * operation.
+   * Returns the async branch (such as one element of a `Promise.all`) that the calling code runs in. If an async helper
+   * function takes a lock, its caller's AsyncLocalStorage context doesn't show that lock. So code that resumes after a
+   * database operation also inherits the locks of the code that issued the operation.
    */
-  get #branch(): Branch {
+  get #branch(): AsyncBranch {
     const storedBranch = branches.getStore();
     const currentBranch = storedBranch?.locks === this ? storedBranch : { locks: this };
     const resumedBranch = this.#resumedBranch;
@@ -137,20 +140,26 @@ export class HeldLocks {
       resumedBranch.nested !== currentBranch.nested
     )
       return currentBranch;
-    const inheritedHolds = [...resumedBranch.holds].filter(([key, hold]) => {
-      const currentHold = currentBranch.holds?.get(key);
-      return !currentHold || (hold !== currentHold && isWithin(hold, currentHold));
+    const inheritedLockCalls = [...resumedBranch.holds].filter(([key, lockCall]) => {
+      const currentLockCall = currentBranch.holds?.get(key);
+      return (
+        !currentLockCall ||
+        (lockCall !== currentLockCall && isDescendantOf(lockCall, currentLockCall))
+      );
     });
-    if (inheritedHolds.length === 0) return currentBranch;
+    if (inheritedLockCalls.length === 0) return currentBranch;
     const branch = {
       ...currentBranch,
-      holds: new Map([...(currentBranch.holds ?? []), ...inheritedHolds]),
+      holds: new Map([...(currentBranch.holds ?? []), ...inheritedLockCalls]),
     };
     branches.enterWith(branch);
     return branch;
   }
 
-  /** Wraps a database command, so that the calling branch is recorded as resuming when the command completes. */
+  /**
+   * Wraps a database command. When the command completes, the async branch that issued it is stored in
+   * `#resumedBranch`, so that the code which continues keeps that branch's locks.
+   */
   follow<T>(command: () => Promise<T>): () => Promise<T> {
     if (!this.#keys) return command;
     const branch = this.#branch;
@@ -165,32 +174,37 @@ export class HeldLocks {
 
   runInner<R>(work: () => Promise<R>): Promise<R> {
     const { promise, resolve } = deferred<void>();
-    const nested: NestedTransaction = { outer: this.#branch.nested, completion: promise };
-    return branches.run({ ...this.#branch, nested }, work).finally(() => {
-      nested.completion = undefined;
+    const nestedTx: NestedTransaction = {
+      outer: this.#branch.nested,
+      completion: promise,
+    };
+    return branches.run({ ...this.#branch, nested: nestedTx }, work).finally(() => {
+      nestedTx.completion = undefined;
       resolve();
     });
   }
 
   /** Records that the calling code holds the key from now on, including after its next `await`. */
-  hold(key: string): Hold {
+  hold(key: string): LockCall {
     const branch = this.#branch;
-    const earlierHold = branch.holds?.get(key);
-    // A hold that is not granted yet may belong to another branch. It is therefore skipped, and the granted hold before
-    // it is used.
-    const within = earlierHold?.isGranted ? earlierHold : earlierHold?.within;
-    const hold = {
+    const earlierLockCall = branch.holds?.get(key);
+    // If the previous `tx.lock` call for this key is not granted yet, it may come from concurrent code. It is therefore
+    // skipped, and the granted call before it becomes the parent.
+    const parentCall = earlierLockCall?.isGranted
+      ? earlierLockCall
+      : earlierLockCall?.within;
+    const lockCall = {
       key,
       calledAt: ++this.#sequence,
-      within,
+      within: parentCall,
       reads: new Map(),
       checked: this.#keys?.get(key)?.log.length ?? 0,
       isGranted: false,
     };
-    branches.enterWith({ ...branch, holds: new Map(branch.holds).set(key, hold) });
+    branches.enterWith({ ...branch, holds: new Map(branch.holds).set(key, lockCall) });
     this.#keys ??= new Map();
     if (!this.#keys.has(key)) this.#keys.set(key, { writes: new Map(), log: [] });
-    return hold;
+    return lockCall;
   }
 
   /**
@@ -199,51 +213,53 @@ export class HeldLocks {
    * @throws LockSharedError after a deadlock or a time-out
    */
   takeTurn(key: string): Promise<void> | undefined {
-    const { nested } = this.#branch;
-    const take = (): Promise<void> | undefined => this.#takeKey(key, nested);
-    const queueTurn = this.#attempt.mode.hasOneLine ? this.#joinQueue(nested) : undefined;
-    return queueTurn?.then(take) ?? take();
+    const { nested: nestedTx } = this.#branch;
+    const take = (): Promise<void> | undefined => this.#takeKey(key, nestedTx);
+    const queueWait = this.#attempt.mode.hasOneLine
+      ? this.#joinQueue(nestedTx)
+      : undefined;
+    return queueWait?.then(take) ?? take();
   }
 
   /**
    * Queues a nested transaction behind the earlier ones that lock any key, so that they run one after the other. This
    * mode prevents deadlocks, such as when one transaction locks A and then B, while another locks B and then A.
    */
-  #joinQueue(nested: NestedTransaction | undefined): Promise<void> | undefined {
-    if (!nested || nested.turn) return nested?.turn?.wait;
+  #joinQueue(nestedTx: NestedTransaction | undefined): Promise<void> | undefined {
+    if (!nestedTx || nestedTx.turn) return nestedTx?.turn?.wait;
     this.#lastQueued ??= new Map();
-    const predecessor = this.#lastQueued.get(nested.outer);
-    this.#lastQueued.set(nested.outer, nested);
-    const earlierTurn = this.#joinQueue(predecessor ?? nested.outer);
+    const predecessor = this.#lastQueued.get(nestedTx.outer);
+    this.#lastQueued.set(nestedTx.outer, nestedTx);
+    const earlierWait = this.#joinQueue(predecessor ?? nestedTx.outer);
     const wait = async (): Promise<void> => {
-      await earlierTurn;
+      await earlierWait;
       // If the previous transaction takes too long, this one continues anyway. That is safe, because each key is still
       // locked separately.
       if (predecessor?.completion)
         await withTimeout(MAX_LOCK_WAIT_MS, predecessor.completion, Error).catch(
           () => {},
         );
-      nested.turn = {};
+      nestedTx.turn = {};
     };
-    nested.turn = { wait: earlierTurn || predecessor?.completion ? wait() : undefined };
-    return nested.turn.wait;
+    nestedTx.turn = { wait: earlierWait || predecessor?.completion ? wait() : undefined };
+    return nestedTx.turn.wait;
   }
 
   #takeKey(
     key: string,
-    nested: NestedTransaction | undefined,
+    nestedTx: NestedTransaction | undefined,
   ): Promise<void> | undefined {
     const state = this.#keys?.get(key);
     let owner = state?.owner;
     while (owner && !owner.completion) owner = owner.outer;
     const callerChain: NestedTransaction[] = [];
-    for (let transaction = nested; transaction; transaction = transaction.outer)
+    for (let transaction = nestedTx; transaction; transaction = transaction.outer)
       callerChain.push(transaction);
     if (owner && !callerChain.includes(owner))
       return this.#waitFor(owner, callerChain, key).then(() =>
-        this.#takeKey(key, nested),
+        this.#takeKey(key, nestedTx),
       );
-    if (state) state.owner = nested;
+    if (state) state.owner = nestedTx;
     return undefined;
   }
 
@@ -274,58 +290,59 @@ export class HeldLocks {
 
   noteRead(collection: string, ids?: DocumentIds): void {
     const time = ++this.#sequence;
-    const holds = this.#keys && this.#branch.holds;
+    const lockCalls = this.#keys && this.#branch.holds;
     for (const target of [collection, ...listReadTargets(collection, ids)]) {
       const firstRead = this.#reads.get(target);
-      if (!firstRead) this.#reads.set(target, { time, holds });
-      else if (firstRead.holds !== holds) firstRead.holds = undefined;
-      for (const { reads } of holds?.values() ?? [])
+      if (!firstRead) this.#reads.set(target, { time, holds: lockCalls });
+      else if (firstRead.holds !== lockCalls) firstRead.holds = undefined;
+      for (const { reads } of lockCalls?.values() ?? [])
         if (!reads.has(target)) reads.set(target, time);
     }
   }
 
   /**
-   * Records a write of the calling branch.
-   * @returns a LockSharedError if another holder of the same key has changed data that this branch has read. The
-   * transaction must then fail
+   * Records a write, and checks it against the `tx.lock` keys that the calling code holds.
+   * @returns a LockSharedError if concurrent code with the same key has changed data that the calling code has read.
+   * The transaction must then fail
    */
   noteWrite(collection: string, listIds?: () => DocumentIds): Error | undefined {
     // The write to the lock collection itself is not checked. It depends on no earlier read, and the caller reads its
     // data after taking the lock.
     if (!this.#keys || collection.endsWith(`.${LOCKS}`)) return undefined;
     const time = ++this.#sequence;
-    for (const hold of this.#branch.holds?.values() ?? []) {
-      const { writes, log } = this.#keys.get(hold.key) as KeyState;
-      const invalidatesRead = (write: HolderWrite): boolean =>
-        write.time > this.#findReadTime(hold, write) && !isWithin(write.writer, hold);
-      if (log.slice(hold.checked).some(invalidatesRead))
-        return new LockSharedError(hold.key);
+    for (const lockCall of this.#branch.holds?.values() ?? []) {
+      const { writes, log } = this.#keys.get(lockCall.key) as KeyState;
+      const invalidatesRead = (write: LockedWrite): boolean =>
+        write.time > this.#findReadTime(lockCall, write) &&
+        !isDescendantOf(write.writer, lockCall);
+      if (log.slice(lockCall.checked).some(invalidatesRead))
+        return new LockSharedError(lockCall.key);
       for (const target of listWrittenTargets(collection, listIds?.())) {
         const write = Object.assign(writes.get(target) ?? { target, collection }, {
-          writer: hold,
+          writer: lockCall,
           time,
         });
         writes.set(target, write);
-        hold.checked = log.push(write);
+        lockCall.checked = log.push(write);
       }
     }
     return undefined;
   }
 
   /**
-   * Returns the time at which the lock's holder has read the target of another holder's write, or `NEVER` if it has not
-   * read that target. A write after this time makes the holder's read outdated.
+   * Returns when one holder of a lock has read the data that another holder has written, or `NEVER` if it has not read
+   * that data. If the write came after this time, the read is outdated.
    */
   #findReadTime(
-    { key, reads, calledAt }: Hold,
-    { target, collection, writer }: HolderWrite,
+    { key, reads, calledAt }: LockCall,
+    { target, collection, writer }: LockedWrite,
   ): number {
     const firstRead = this.#reads.get(target);
     if (reads.has(target) || !firstRead || firstRead.time > calledAt)
       return reads.get(target) ?? NEVER;
-    // Some branch has read the target before this lock was taken. That may have been this branch, so the read counts
-    // for it. The exception is if this branch has read other documents of the collection, and only the writer has read
-    // the target.
+    // The data was read before this lock was taken, and it is unknown by which concurrent code. To be safe, the read is
+    // attributed to this lock's holder. The exception is when only the writer has read the data, while this holder has
+    // read other documents of the collection.
     if (!reads.has(collection)) return calledAt;
     return firstRead.holds?.get(key) === writer
       ? NEVER
@@ -333,20 +350,23 @@ export class HeldLocks {
   }
 }
 
-/** Whether `nested` waits, directly or indirectly, for one of `targets`, or is one of them. */
+/**
+ * Whether `nestedTx` is one of `targets`, or waits directly or indirectly for one of them. It is used to detect
+ * deadlocks.
+ */
 function isWaitingFor(
-  nested: NestedTransaction,
+  nestedTx: NestedTransaction,
   targets: readonly NestedTransaction[],
 ): boolean {
-  const reachable = new Set([nested]);
+  const reachable = new Set([nestedTx]);
   for (const transaction of reachable)
     for (const awaitedTransaction of transaction.waitsFor ?? [])
       if (awaitedTransaction.completion) reachable.add(awaitedTransaction);
   return targets.some((transaction) => reachable.has(transaction));
 }
 
-function isWithin(hold: Hold, outer: Hold): boolean {
-  let ancestor: Hold | undefined = hold;
+function isDescendantOf(lockCall: LockCall, outer: LockCall): boolean {
+  let ancestor: LockCall | undefined = lockCall;
   while (ancestor && ancestor !== outer) ancestor = ancestor.within;
   return ancestor !== undefined;
 }

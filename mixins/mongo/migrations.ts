@@ -26,7 +26,10 @@ export type Migration = (db: Db, logger: MigrationLogger) => Promise<void>;
  */
 export interface MigrationState {
   _id: "state";
-  /** The number of migrations that have had their first run. */
+  /**
+   * The number of migrations that have run for the first time. Each migration runs twice, to convert what old nodes
+   * write during a rolling upgrade.
+   */
   version: number;
   /**
    * The number of migrations that have also had their second run, which follows when the last node of an older release
@@ -50,8 +53,9 @@ const LEASE_EXTENSION = { leasedUntil: { $add: ["$$NOW", LEASE_MS] } };
 const LEASE_RETRY_MS = 200;
 const CHECK_INTERVAL_MS = 5_000;
 /**
- * A migration's second run starts after this many consecutive checks have found no old node. One check is not enough,
- * because a stopping node leaves Moleculer's registry before it has finished its work.
+ * Each migration runs a second time once no node of an older release is left. This many consecutive checks must have
+ * found no such node. One check is not enough, because a stopping node leaves Moleculer's registry before it has
+ * finished its work.
  */
 const REQUIRED_CLEAN_CHECKS = 6;
 
@@ -77,8 +81,8 @@ export class Migrations {
     getLowestVersion: () => number,
     checkIntervalMs = CHECK_INTERVAL_MS,
   ): Promise<void> {
-    const { settled } = await this.#runPending("version");
-    if (settled > this.#migrations.length)
+    const { settled: secondRunCount } = await this.#runPending("version");
+    if (secondRunCount > this.#migrations.length)
       await this.#requireSecondRun(this.#migrations.length);
     this.#watching = this.#watchForOldNodes(getLowestVersion, checkIntervalMs);
   }
@@ -107,8 +111,8 @@ export class Migrations {
     }
   }
 
-  async #requireSecondRun(settled: number): Promise<void> {
-    await this.#states.updateOne(STATE_FILTER, { $min: { settled } });
+  async #requireSecondRun(secondRunCount: number): Promise<void> {
+    await this.#states.updateOne(STATE_FILTER, { $min: { settled: secondRunCount } });
   }
 
   async #runPending(counter: CounterName): Promise<MigrationState> {

@@ -15,7 +15,7 @@ import {
 const CAUGHT_DUPLICATE_HINT =
   ". MongoDB aborts a transaction at a duplicate key, even if the error is caught; remedy: use updateOne with upsert, look first, or catch the error outside of the transaction.";
 
-/** How long a transaction waits for work that its function has started but not awaited. */
+/** How long a transaction waits for work that its callback has started but not awaited. */
 const DRAIN_TIMEOUT_MS = 1_000;
 
 /**
@@ -49,13 +49,13 @@ export class OperationQueue {
   /** Resolves when all operations that are queued so far have completed. */
   idle: Promise<void> = Promise.resolve();
   /**
-   * The transaction's first failure. `wasTold` is true if the transaction's function has received this error, and so
-   * may throw its own error instead.
+   * The transaction's first failure. `reachedCallback` is true if the transaction's callback has received this error,
+   * and so may throw its own error instead.
    */
   failure: { readonly error: unknown; readonly wasTold: boolean } | undefined;
   /**
-   * Whether the function has received an error that does not abort the transaction, such as an invalid argument. It may
-   * have caught that error.
+   * Whether the transaction's callback has received an error that does not abort the transaction, such as an invalid
+   * argument. The callback may have caught that error.
    */
   hasHarmlessError = false;
   readonly #pending = new Set<Operation<unknown>>();
@@ -81,13 +81,13 @@ export class OperationQueue {
           this.throwFailure();
           resolve(await command().catch(rethrowFromBackbone));
         } catch (error) {
-          const reachedFunction = operation.isAwaited;
-          // The driver rejects an invalid argument before it sends anything, so the transaction can continue if the
-          // function catches the error.
+          const reachedCallback = operation.isAwaited;
+          // The driver rejects an invalid argument before it sends anything, so the transaction can continue if its
+          // callback catches the error.
           const isHarmless =
-            reachedFunction && error instanceof MongoInvalidArgumentError;
+            reachedCallback && error instanceof MongoInvalidArgumentError;
           if (isHarmless) this.hasHarmlessError = true;
-          else this.failStep(error, reachedFunction);
+          else this.failStep(error, reachedCallback);
           operation.markHandled();
           reject(error);
         }
@@ -129,26 +129,26 @@ export class OperationQueue {
   }
 
   /**
-   * Records that a step of the transaction's function has failed. If an awaited insert is still unconfirmed, the
-   * function must run again with immediate inserts, because that insert might have thrown before this step.
+   * Records that an operation of the transaction's callback has failed. If an earlier insert was buffered and is still
+   * unconfirmed, the callback must run again without buffering, because that insert might have thrown first.
    * @returns the error to report, which may be an earlier error
    */
-  failStep(error: unknown, reachedFunction = false): unknown {
+  failStep(error: unknown, reachedCallback = false): unknown {
     if (
       this.#writes.isSpeculative &&
       isCausedByFunction(error) &&
       !(error instanceof DeferralFailed)
     )
-      this.fail(new DeferralFailed({ cause: error }), reachedFunction);
-    return this.fail(error, reachedFunction);
+      this.fail(new DeferralFailed({ cause: error }), reachedCallback);
+    return this.fail(error, reachedCallback);
   }
 
   /**
    * Marks the transaction as failed, and returns the error to report. That is usually the first error. But if the
-   * function has received the first error, an error that it throws afterwards replaces it.
+   * transaction's callback has received the first error and then throws another, the callback's error is reported.
    */
-  fail(error: unknown, reachedFunction = false): unknown {
-    this.failure ??= { error, wasTold: reachedFunction };
+  fail(error: unknown, reachedCallback = false): unknown {
+    this.failure ??= { error, wasTold: reachedCallback };
     const firstError = this.failure.error;
     if (!isCausedByFunction(firstError)) return firstError;
     if (error instanceof BookkeepingError) return error;
@@ -160,9 +160,9 @@ export class OperationQueue {
 
   throwFailure(): void {
     if (!this.failure) return;
-    const { error, wasTold: reachedFunction } = this.failure;
+    const { error, wasTold: reachedCallback } = this.failure;
     if (
-      reachedFunction &&
+      reachedCallback &&
       isDuplicateKey(error) &&
       !error.message.endsWith(CAUGHT_DUPLICATE_HINT)
     )

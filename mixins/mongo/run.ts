@@ -1,6 +1,6 @@
 /**
- * Represents one execution of a transaction's function. Several runs can share one attempt of a MongoDB transaction. A
- * run ends when its own function returns, even if the other runs continue.
+ * Represents one execution (run) of a transaction's callback. Several callbacks can share one attempt of a MongoDB
+ * transaction. A run ends when its own callback returns, even if the other callbacks continue.
  */
 import type { ClientSession, Collection, Document } from "mongodb";
 import { TransactionEndedError } from "../util/errors/errors.ts";
@@ -14,10 +14,10 @@ import { flushMicrotasks, Operation } from "./operation-queue.ts";
 import { recordNamespaces } from "./sharding.ts";
 import type { TransactionAttempt } from "./transaction-attempt.ts";
 
-export class Run {
+export class CallbackRun {
   readonly attempt: TransactionAttempt;
   readonly locks: HeldLocks;
-  /** The number of writes that this run has made. */
+  /** The number of writes that this execution of the transaction's callback has made. */
   writes = 0;
   readonly #nestedTransactions = new Set<Promise<unknown>>();
   #hasEnded = false;
@@ -28,7 +28,7 @@ export class Run {
     this.locks = new HeldLocks(attempt);
   }
 
-  /** Whether the function has returned, and no operation of the transaction has failed. */
+  /** Whether the transaction's callback has returned, and no operation of the transaction has failed. */
   get hasSucceeded(): boolean {
     return this.#hasEnded && !this.attempt.queue.failure;
   }
@@ -38,8 +38,9 @@ export class Run {
   }
 
   /**
-   * Checks that the function may still use its transaction.
-   * @throws TransactionEndedError if the run has ended. This also aborts the transaction, unless its commit has begun
+   * Checks that the transaction's callback may still use its `tx`.
+   * @throws TransactionEndedError if the callback has already returned, or the transaction is not open. This also
+   * aborts the transaction, unless its commit has begun
    */
   assertOpen(): void {
     if (this.#isOpen) return;
@@ -49,10 +50,10 @@ export class Run {
   }
 
   /**
-   * Ends the run. Call it when the function has returned. An operation that no code awaits still becomes part of the
-   * transaction. But if some code still awaits an operation, as with `forEach(async …)`, the transaction fails, because
-   * the rest of that code would run too late.
-   * @throws RolledBack if the function has aborted the transaction, or else the attempt's first failure
+   * Call it when the transaction's callback has returned. A database operation that no code awaits still becomes part
+   * of the transaction. But if some code is still awaiting an operation, as with `forEach(async …)`, the transaction
+   * fails, because the rest of that code would run too late.
+   * @throws RolledBack if the callback has aborted the transaction, or else the transaction's first failure
    */
   async end<R>(result: R): Promise<R> {
     const { queue } = this.attempt;
@@ -73,9 +74,9 @@ export class Run {
   }
 
   /**
-   * Call it before the function calls an action, whose effects a rollback can't undo. Awaited inserts that are still
-   * buffered must succeed first. The call is rejected if batching or a buffered insert may cause this run to be
-   * repeated.
+   * Call it before the transaction's callback calls an action, whose effects a rollback can't undo. Buffered inserts
+   * that the callback has awaited are sent first, and must succeed. The call is rejected if the library's batching may
+   * force the callback to run again, which would repeat the action.
    * @returns a promise that the call must wait for, if any. It rejects if the call must not be made
    */
   prepareCall(): Promise<void> | undefined {
@@ -84,8 +85,8 @@ export class Run {
     if (firstError instanceof DeferralFailed || firstError instanceof BatchEnded)
       return Promise.reject(firstError);
     if (!this.#isOpen) return undefined;
-    // This run only reproduces the error of the first run, which failed before it called any action. So this run must
-    // not make the call either.
+    // This attempt of the transaction exists only to reproduce the error of the first attempt. That attempt failed
+    // before it called any action, so this one must not make the call either.
     if (attempt.onlyDeliversError)
       return attempt.send().then(
         () => Promise.reject(attempt.abort(attempt.mode.failedBefore?.cause)),
@@ -117,8 +118,9 @@ export class Run {
   }
 
   /**
-   * Counts a write, and checks it against the locks that the function holds.
-   * @throws LockSharedError if parallel branches of the function have bypassed a lock. This also aborts the transaction
+   * Counts a write, and checks it against the `tx.lock` keys that the transaction's callback holds.
+   * @throws LockSharedError if concurrent parts of the callback, as in a `Promise.all`, have interfered with each other
+   * under the same key. This also aborts the transaction
    */
   noteWrite(namespace: string, listIds?: () => DocumentIds): void {
     const error = this.locks.noteWrite(namespace, listIds);
@@ -154,8 +156,8 @@ export class Run {
   }
 
   /**
-   * Buffers an insert that the function awaits, and returns its expected result. Documents without an `_id` get one, as
-   * with the driver.
+   * Buffers an insert that the transaction's callback awaits, and returns the result that the insert will have if it
+   * succeeds. Documents without an `_id` get one, as with the driver.
    * @returns undefined if the insert can't be buffered, and must be sent immediately
    */
   defer<T>(
@@ -173,8 +175,9 @@ export class Run {
       this.add(collection, { name: "insertOne", document: copy, method }, hasGeneratedId);
     }
     const result = toResult();
-    // The result is delayed by two ticks, while `end` waits for one. So `end` still sees the insert as pending if the
-    // function has returned while other code awaits the insert.
+    // The result is delayed by two ticks, whereas the method `end` waits only one tick after the transaction's callback
+    // has returned. So `end` still sees the insert as pending, and can detect code that outlives the callback, as with
+    // `forEach(async …)`.
     const pause = (): Promise<T> =>
       flushMicrotasks()
         .then(flushMicrotasks)
@@ -213,16 +216,16 @@ export class Run {
   }
 
   /**
-   * Tracks asynchronous work that belongs to the transaction, such as a Mongoose `save`. If the function returns before
-   * the work has ended, nothing is committed.
+   * Tracks asynchronous work that belongs to the transaction, such as a Mongoose `save`. If the transaction's callback
+   * returns before the work has ended, nothing is committed.
    */
   track<T>(work: Promise<T>): Promise<T> {
     return this.attempt.state === "committing" ? work : this.attempt.queue.track(work);
   }
 
   /**
-   * Runs a nested transaction as part of this transaction, which waits for it even if the outer function does not.
-   * MongoDB has no savepoints, so the whole transaction fails if the nested function aborts, or throws after a write.
+   * Runs a nested transaction as part of this transaction. The commit waits for it even if the outer callback does not.
+   * MongoDB has no savepoints, so the whole transaction fails if the nested callback aborts, or throws after a write.
    */
   nest<T>(work: () => Promise<T>): Promise<T> {
     const { queue } = this.attempt;

@@ -7,24 +7,24 @@ import type { Context } from "moleculer";
 import type { MongoClient } from "mongodb";
 import { createHiddenField } from "../util/values/hidden-field.ts";
 import type { Batch } from "./batching/batch.ts";
-import type { Run } from "./run.ts";
+import type { CallbackRun } from "./run.ts";
 
 export interface Scope {
   readonly ctx?: Context | null | undefined;
-  readonly run?: Run | undefined;
-  /** The `tx` that was passed to the transaction's function. It is undefined in the library's internal transactions. */
+  readonly run?: CallbackRun | undefined;
+  /** The `tx` that was passed to the transaction's callback. It is undefined in the library's internal transactions. */
   readonly tx?: object | undefined;
   /**
-   * The run of the transaction's function that has called the current action. The action is never part of that
-   * transaction, because an action on another node could not be.
+   * Set if the current action was called from inside a transaction. It is the execution of that transaction's callback.
+   * The action itself is never part of the transaction, so that local actions behave like remote ones.
    */
-  readonly caller?: Run | undefined;
+  readonly caller?: CallbackRun | undefined;
 }
 
 const EMPTY_SCOPE: Scope = {};
 const storage = new AsyncLocalStorage<Scope>();
 const callContexts = new WeakSet<Context>();
-const runs = createHiddenField<object, Run>();
+const runs = createHiddenField<object, CallbackRun>();
 
 export const getScope = (): Scope => storage.getStore() ?? EMPTY_SCOPE;
 
@@ -51,16 +51,17 @@ export function enterCall<R>(ctx: Context, next: (ctx: Context) => R): R {
  */
 export const isCallContext = (ctx: Context): boolean => callContexts.has(ctx);
 
-/** Links a session or a `tx` object to its run, so that `findRun` can find the run. */
-export const registerRun = (handle: object, run: Run): void => runs.set(handle, run);
+/** Links a session or a `tx` object to the execution of a transaction's callback (`run`) that uses it, for `findRun`. */
+export const registerRun = (handle: object, run: CallbackRun): void =>
+  runs.set(handle, run);
 
 /**
- * Returns the run of the transaction's function that a session or a `tx` belongs to. That run may have ended. Returns
- * undefined for a session that the library has not created.
+ * Returns the execution of a transaction's callback that a session or a `tx` belongs to. That execution may have ended.
+ * Returns undefined for a session that the library has not created.
  */
-export function findRun(handle: unknown): Run | undefined {
+export function findRun(handle: unknown): CallbackRun | undefined {
   const { run } = getScope();
-  // The current run is preferred, because several runs may share one session.
+  // The callback that is executing now is preferred, because several callbacks may share one session.
   return run && run.attempt.session === handle ? run : runs.get(handle);
 }
 
@@ -80,10 +81,10 @@ export function findBatch(): Batch | undefined {
 export const mongooseEnabledClients = new WeakSet<MongoClient>();
 
 /**
- * Returns the transaction run that a Mongoose operation belongs to. That is the run of `session` if a session is given,
- * and otherwise the run inside which the operation is called.
+ * Returns the execution of a transaction's callback that a Mongoose operation belongs to, if any. It is found through
+ * `session` if one is given, and otherwise through the async context.
  */
-export function findMongooseRun(session?: unknown): Run | undefined {
+export function findMongooseRun(session?: unknown): CallbackRun | undefined {
   const run = session ? findRun(session) : getScope().run;
   return run && mongooseEnabledClients.has(run.attempt.client) ? run : undefined;
 }

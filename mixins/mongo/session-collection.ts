@@ -32,7 +32,7 @@ import type {
 import { listMatchedIds } from "./batching/batch.ts";
 import { Later } from "./batching/later.ts";
 import { guardCollection, RUN } from "./guard-collection.ts";
-import type { Run } from "./run.ts";
+import type { CallbackRun } from "./run.ts";
 import { findRun } from "./scope.ts";
 
 /** A document whose `_id` is a string, usually a UUIDv7. */
@@ -49,12 +49,13 @@ const RETURN_NEW_DOCUMENT = { returnDocument: "after" } as const;
 export class SessionCollection<T extends Document> {
   readonly #collection: Collection<T>;
   readonly #isShared: boolean;
-  readonly #run: Run | undefined;
+  readonly #run: CallbackRun | undefined;
   /** Returns an operation's options with the transaction's session added. */
   readonly #withSession: <O extends object>(options?: O) => O;
   /**
    * Binds a collection to a transaction's session.
-   * @param isShared whether several functions share the transaction. If it fails, they are retried separately
+   * @param isShared whether the callbacks of several callers share the transaction. If it fails, they are retried
+   * separately
    */
   constructor(
     collection: Collection<T>,
@@ -103,10 +104,8 @@ export class SessionCollection<T extends Document> {
   }
   /**
    * Inserts the documents whose `_id` does not exist yet, and leaves existing documents unchanged.
-   *
-   * If several functions share the transaction, plain inserts are used, because they cost MongoDB half as much as
-   * upserts. If a document exists, that transaction fails with a duplicate key, and its functions are retried
-   * separately.
+   * If several callers share the transaction, plain inserts are used, because they cost MongoDB half as much as
+   * upserts. If a document exists, that transaction fails with a duplicate key, and each caller is retried separately.
    * @returns the documents that were inserted
    */
   async insertMissing(documents: readonly T[]): Promise<T[]> {

@@ -19,7 +19,9 @@ import {
 import type { InsertedIds } from "./inserted-ids.ts";
 import { OperationQueue } from "./operation-queue.ts";
 
-/** Thrown to roll back an attempt that must not commit, so that its function runs again. */
+/**
+ * Thrown to roll back an attempt of a transaction that must not commit, so that the transaction's callback runs again.
+ */
 export class RunRepeated extends Error {
   constructor() {
     super("This run is given up, and repeated by itself.");
@@ -31,18 +33,18 @@ export interface AttemptMode {
   /** Whether awaited inserts may be buffered, instead of being sent immediately. */
   readonly mayDefer: boolean;
   /**
-   * Whether nested transactions that take any lock wait in a single queue, and so run one after the other. It is set
-   * after a deadlock, and for a function that can't be retried.
+   * Whether nested transactions that call `tx.lock` run one after the other, even if their keys differ. This prevents
+   * deadlocks. It is set after a deadlock, and for a transaction that can't be retried.
    */
   readonly hasOneLine: boolean;
   /**
-   * Set if an earlier attempt with buffered inserts has failed. This attempt then runs only so that the function gets
-   * that error (the `cause`) at the right `await`.
+   * Set if an earlier attempt of the transaction has failed while inserts were buffered. The current attempt then runs
+   * without buffering, only so that the callback gets that error (the `cause`) at the right `await`.
    */
   readonly failedBefore?: DeferralFailed | undefined;
   /**
-   * Set if a buffered insert of an earlier attempt has caused a duplicate key. This attempt may then commit only if it
-   * loses none of that attempt's rows.
+   * Set if a buffered insert has caused a duplicate key in an earlier attempt of the transaction. The current attempt
+   * may then commit only if all rows that the earlier attempt tried to write exist afterwards.
    */
   readonly duplicate?: DuplicateKeyFailure | undefined;
 }
@@ -59,34 +61,34 @@ export class TransactionAttempt {
    */
   readonly rollbackHooks: (() => void)[] = [];
   /**
-   * The inserts and buffered writes of this attempt, for the check after a duplicate key. It stays empty if
-   * `mode.mayDefer` is false.
+   * The inserts and buffered writes of this attempt. If it fails with a duplicate key, they are used to check that the
+   * retry loses no rows. The list stays empty if inserts are not buffered (`mode.mayDefer`).
    */
   readonly attemptedWrites: AttemptedWrite[] = [];
   state: "open" | "aborted" | "committing" = "open";
   /** Whether nothing has been read from or sent to MongoDB yet, so that the attempt consists only of buffered writes. */
   isWriteOnly = true;
   /**
-   * Whether the functions of several callers share this attempt. If it fails, they are retried in smaller groups or
-   * alone.
+   * Whether the callbacks of several callers share this attempt of the transaction. If it fails, they are retried in
+   * smaller groups or alone.
    */
   isShared = false;
-  /** Whether this is the first of the two runs under the option `strict`, which is always rolled back. */
+  /** Whether this is the first of the two executions that the test option `strict` causes. It is always rolled back. */
   isRehearsal = false;
   /**
-   * Whether the attempt must be retried instead of committed, because a function has started with a wrong input, or a
-   * deadlock has occurred.
+   * Whether the transaction must be retried instead of committed. It is set after a deadlock, or if a callback has
+   * started with input that an earlier attempt had changed.
    */
   mustRepeat = false;
   /** Whether nested transactions have waited for each other's locks. */
   hasDeadlock = false;
-  /** Whether the function has called an action that has committed a separate transaction. */
+  /** Whether the transaction's callback has called an action, and that action has committed a transaction of its own. */
   hasCalleeCommit = false;
   /** Detects overlapping reads and writes. It is set while several event handlers share this attempt. */
   batch: Batch | undefined;
   /**
-   * The documents that were read in advance. It is set if several functions that share this attempt have the option
-   * `preload`.
+   * The documents that were read in advance with one query for each collection. It is set if several callers that share
+   * this transaction have used the option `preload`.
    */
   preloaded: PreloadCache | undefined;
   /**
@@ -103,8 +105,9 @@ export class TransactionAttempt {
   }
 
   /**
-   * Whether this attempt runs only to pass an earlier attempt's error to the function. It must not commit, because a
-   * function that reads from an iterator would continue after the bad row, and succeed without the earlier rows.
+   * Whether this attempt of the transaction runs only so that the callback gets an earlier attempt's error at the right
+   * `await`. It must not commit: a callback that imports from an iterator would continue after the bad row, and succeed
+   * without the rows before it.
    */
   get onlyDeliversError(): boolean {
     return this.mode.failedBefore !== undefined && !this.queue.hasHarmlessError;

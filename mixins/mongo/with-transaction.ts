@@ -16,7 +16,7 @@ import { TRANSACTION_OPTIONS } from "./client.ts";
 import { commit, isTransientTransactionError } from "./commit.ts";
 import { RolledBack } from "./guard-session.ts";
 import { abortOrphanedTransactions } from "./orphans.ts";
-import { Run } from "./run.ts";
+import { CallbackRun } from "./run.ts";
 import { getScope, registerRun, runInScope } from "./scope.ts";
 import { createMissingCollections } from "./sharding.ts";
 import {
@@ -32,7 +32,7 @@ export const RETRY_DEADLINE_MS = 5_000;
  */
 const ORPHAN_CHECK_AFTER_MS = 100;
 
-type Work<R> = (session: ClientSession, run: Run) => Promise<R>;
+type Work<R> = (session: ClientSession, run: CallbackRun) => Promise<R>;
 
 export interface RunOptions {
   /** How long the transaction is retried, in milliseconds. No new attempt starts afterwards. Default: 5,000. */
@@ -51,7 +51,7 @@ export interface RunOptions {
   /** If true, awaited inserts are sent immediately instead of being buffered. */
   isPlain?: boolean | undefined;
   /**
-   * If true, `work` runs twice, and the first run is rolled back. Tests use this to find code that is not safe to
+   * If true, `work` runs twice, and its first execution is rolled back. Tests use this to find code that is not safe to
    * retry.
    */
   isStrict?: boolean | undefined;
@@ -61,8 +61,8 @@ export interface RunOptions {
    */
   runsOnce?: boolean | undefined;
   /**
-   * The name of the point just before the commit, after all writes are sent. Fault tests can crash the process at that
-   * point.
+   * The name of the crash point just before the commit, after all writes are sent. Fault-injection tests can make the
+   * process crash there.
    */
   beforeCommit?: CrashPoint;
 }
@@ -81,8 +81,8 @@ export async function withTransaction<R>(
   if (isStrict) return runTwice(client, work, { ...options, isStrict: false });
   const startedAt = performance.now();
   let lastOperationTime: Timestamp | undefined;
-  // With `runsOnce`, nested transactions that take locks run one after the other from the start (`hasOneLine`), because
-  // a deadlock could only be resolved by a retry.
+  // With `runsOnce`, the transaction can't be retried after a deadlock. So deadlocks are prevented from the start, by
+  // running nested transactions that take locks one after the other.
   let mode: AttemptMode = { mayDefer: !options.isPlain, hasOneLine: runsOnce };
   let mayCreateCollections = true;
   for (let tries = 1; ; tries++) {
@@ -91,13 +91,13 @@ export async function withTransaction<R>(
     const attempt = new TransactionAttempt(client, session, mode);
     try {
       return await runAttempt(attempt, work, options);
-    } catch (thrown) {
-      const nextMode = planImmediateRetry(attempt, thrown, mode);
+    } catch (attemptError) {
+      const nextMode = planImmediateRetry(attempt, attemptError, mode);
       if (nextMode) {
         mode = nextMode;
         continue;
       }
-      const error = chooseError(attempt, thrown);
+      const error = chooseError(attempt, attemptError);
       if (
         mayCreateCollections &&
         (await createMissingCollections(client, session, error)) &&
@@ -122,7 +122,10 @@ function runTwice<R>(
   work: Work<R>,
   options: RunOptions,
 ): Promise<R> {
-  const withoutCommit = async (session: ClientSession, run: Run): Promise<never> => {
+  const withoutCommit = async (
+    session: ClientSession,
+    run: CallbackRun,
+  ): Promise<never> => {
     run.attempt.isRehearsal = true;
     await run.end(await work(session, run));
     throw new RunRepeated();
@@ -135,12 +138,12 @@ function runTwice<R>(
 }
 
 /**
- * Returns the settings for the next attempt if the function must run again immediately, such as after a failed buffered
- * insert. Otherwise it returns undefined.
+ * Returns the settings for the next attempt if the transaction's callback must run again immediately, such as after a
+ * failed buffered insert. Otherwise it returns undefined.
  */
 function planImmediateRetry(
   attempt: TransactionAttempt,
-  thrown: unknown,
+  attemptError: unknown,
   mode: AttemptMode,
 ): AttemptMode | undefined {
   const nextMode = {
@@ -149,9 +152,9 @@ function planImmediateRetry(
     hasOneLine: mode.hasOneLine || attempt.hasDeadlock,
   };
   if (attempt.mustRepeat) return nextMode;
-  if (!(thrown instanceof DeferralFailed && mode.mayDefer)) return undefined;
-  if ("cause" in thrown) return { ...nextMode, failedBefore: thrown };
-  const error = thrown.duplicate;
+  if (!(attemptError instanceof DeferralFailed && mode.mayDefer)) return undefined;
+  if ("cause" in attemptError) return { ...nextMode, failedBefore: attemptError };
+  const error = attemptError.duplicate;
   return {
     ...nextMode,
     duplicate: error && { error, attemptedWrites: attempt.attemptedWrites },
@@ -159,28 +162,32 @@ function planImmediateRetry(
 }
 
 /**
- * Returns the error for the caller. If this attempt was only meant to reproduce an earlier attempt's error, but the
- * function has not thrown, that earlier error is returned.
+ * Returns the error for the caller. That is normally the error of this attempt. But if the attempt was only meant to
+ * reproduce an earlier attempt's error, and the transaction's callback has not thrown, the earlier error is returned.
  */
-const chooseError = (attempt: TransactionAttempt, thrown: unknown): unknown =>
+const chooseError = (attempt: TransactionAttempt, attemptError: unknown): unknown =>
   attempt.onlyDeliversError &&
-  (thrown instanceof RunRepeated || thrown instanceof RolledBack)
+  (attemptError instanceof RunRepeated || attemptError instanceof RolledBack)
     ? attempt.mode.failedBefore?.cause
-    : thrown;
+    : attemptError;
 
 const mayRetry = (
   error: unknown,
   elapsedMs: number,
-  { deadlineMs = RETRY_DEADLINE_MS, conflictMs = deadlineMs, runsOnce }: RunOptions,
+  {
+    deadlineMs = RETRY_DEADLINE_MS,
+    conflictMs: conflictRetryMs = deadlineMs,
+    runsOnce,
+  }: RunOptions,
 ): boolean =>
   !runsOnce &&
   isTransientTransactionError(error) &&
-  elapsedMs < (isWriteConflict(error) ? conflictMs : deadlineMs);
+  elapsedMs < (isWriteConflict(error) ? conflictRetryMs : deadlineMs);
 
 /**
- * Replaces a write conflict with a SelfConflictError if the function has called an action that has committed. The
- * transaction probably conflicts with that action, and would do so in every attempt. Handlers and jobs count this error
- * as a failure, whereas they would retry a normal conflict for a day.
+ * Replaces a write conflict with a SelfConflictError if the transaction's callback has called an action that has
+ * committed. The transaction probably conflicts with that action's writes, and would do so in every retry. Event
+ * handlers and jobs count a SelfConflictError as a failure, whereas they would retry a normal conflict for a day.
  */
 const detectSelfConflict = (error: unknown, attempt: TransactionAttempt): unknown =>
   isWriteConflict(error) && attempt.hasCalleeCommit
@@ -218,14 +225,14 @@ async function runAttempt<R>(
   { signal, writeOnlyCommits, beforeCommit }: RunOptions,
 ): Promise<R> {
   const { session } = attempt;
-  const run = new Run(attempt);
+  const run = new CallbackRun(attempt);
   registerRun(session, run);
   session.startTransaction(TRANSACTION_OPTIONS);
   try {
     const workResult = runInScope({ ...getScope(), run }, () => work(session, run)).catch(
       async (error: unknown) => {
-        // The buffered inserts are sent even though the function has thrown. If one of them fails, its error would have
-        // come first without buffering.
+        // The buffered inserts are sent even though the transaction's callback has thrown. If one of them fails, that
+        // error is reported instead, because without buffering it would have been thrown first.
         const isFunctionError = !(error instanceof RunRepeated) && !attempt.queue.failure;
         if (isFunctionError && attempt.writes.hasDeferred) await attempt.send();
         throw error;
@@ -238,13 +245,13 @@ async function runAttempt<R>(
     if (beforeCommit && !commitWriteOnly) crashPoint(beforeCommit);
     attempt.beginCommit();
     if (commitWriteOnly) await commitWriteOnly();
-    // The function may already have committed or aborted through the session, as the driver's `withTransaction` allows
-    // too.
+    // The transaction's callback may already have committed or aborted through the session, which the driver's
+    // `withTransaction` allows too. No commit is sent in that case.
     else if (session.inTransaction()) await commit(session, signal);
     await session.endSession();
     return result;
-  } catch (thrown) {
-    const error = attempt.abort(thrown);
+  } catch (attemptError) {
+    const error = attempt.abort(attemptError);
     // The session is ended only after the queued operations, because the abort must not overtake the command that
     // starts the transaction.
     const sessionEnded = attempt.queue.idle

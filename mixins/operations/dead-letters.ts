@@ -27,10 +27,10 @@ export class ClusterLetters<A extends ActionResults = ActionResults> {
 
   /** @param ask calls the action `deadLetters.{action}` of one service */
   constructor(
-    owners: readonly string[],
+    serviceNames: readonly string[],
     ask: (service: string, action: DeadLetterAction, params: object) => Promise<unknown>,
   ) {
-    this.names = owners;
+    this.names = serviceNames;
     this.#ask = ask;
   }
 
@@ -57,18 +57,18 @@ export class ClusterLetters<A extends ActionResults = ActionResults> {
   }
 
   /**
-   * Runs `askOne` for every service that stores dead letters, or only for `onlyService` if that is given.
+   * Runs `callService` for every service that stores dead letters, or only for `onlyService` if that is given.
    * @throws NotFoundError if `onlyService` is not such a service
    */
   async gather<T>(
     onlyService: string | undefined,
-    askOne: (service: string) => Promise<T>,
+    callService: (service: string) => Promise<T>,
   ): Promise<Gathered<T>> {
     if (onlyService !== undefined && !this.names.includes(onlyService))
       throw new NotFoundError(`A consumer named ${onlyService}`);
     return gatherFrom(
       onlyService === undefined ? [...this.names] : [onlyService],
-      askOne,
+      callService,
     );
   }
 
@@ -82,11 +82,12 @@ export class ClusterLetters<A extends ActionResults = ActionResults> {
   async groups(
     params: DeadLetterParams<"groups">,
   ): Promise<DeadLetterResult<"groups"> & UnavailableServices> {
-    const { answers, unavailable } = await this.gather(params.consumer, (service) =>
-      this.ask(service, "groups", params),
+    const { answers: responses, unavailable } = await this.gather(
+      params.consumer,
+      (service) => this.ask(service, "groups", params),
     );
-    const items = answers
-      .flatMap((answer) => answer.items)
+    const items = responses
+      .flatMap((response) => response.items)
       .sort((a, b) => b.count - a.count || (a.fingerprint < b.fingerprint ? -1 : 1));
     return { items, unavailable };
   }
@@ -126,13 +127,13 @@ type UnavailableServices = Pick<Gathered<never>, "unavailable">;
  * order.
  */
 function mergePages<I>(
-  { answers, unavailable }: Gathered<Page<I>>,
+  { answers: responses, unavailable }: Gathered<Page<I>>,
   toKey: (item: I) => string,
   limit = DEFAULT_LIMIT,
 ) {
-  const sorted = answers
+  const sorted = responses
     .flatMap(({ items }) => items)
     .sort((a, b) => (toKey(a) < toKey(b) ? 1 : -1));
-  const hasMore = answers.some(({ nextCursor }) => nextCursor !== null);
+  const hasMore = responses.some(({ nextCursor }) => nextCursor !== null);
   return { ...buildPage(sorted, limit, toKey, hasMore), unavailable };
 }

@@ -12,11 +12,11 @@ export interface Gathered<T> {
 
 export async function gatherFrom<T>(
   services: string[],
-  askOne: (service: string) => Promise<T>,
+  callService: (service: string) => Promise<T>,
 ): Promise<Gathered<T>> {
   const ask = async (service: string): Promise<T[]> => {
     try {
-      return [await askOne(service)];
+      return [await callService(service)];
     } catch (error) {
       if (isInfrastructureFailure(error)) return [];
       throw error;

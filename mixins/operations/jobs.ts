@@ -24,28 +24,31 @@ export class ClusterJobs {
   }
 
   async states() {
-    const { answers, unavailable } = await gatherFrom(this.#services, async (service) =>
-      (await this.#callService<JobsOfKind[]>(service, "jobsState", {})).map(
-        // Nodes of earlier releases don't keep failed jobs, and so don't report `failed`.
-        ({ nextAt, lastError, failed = 0, ...counts }) => ({
-          service,
-          ...counts,
-          failed,
-          nextAt: toIsoTime(nextAt),
-          lastError: lastError && { ...lastError, at: toIsoTime(lastError.at) ?? "" },
-        }),
-      ),
+    const { answers: responses, unavailable } = await gatherFrom(
+      this.#services,
+      async (service) =>
+        (await this.#callService<JobsOfKind[]>(service, "jobsState", {})).map(
+          // `failed` defaults to 0, because nodes of earlier releases don't keep failed jobs, and so don't report their
+          // number.
+          ({ nextAt, lastError, failed = 0, ...counts }) => ({
+            service,
+            ...counts,
+            failed,
+            nextAt: toIsoTime(nextAt),
+            lastError: lastError && { ...lastError, at: toIsoTime(lastError.at) ?? "" },
+          }),
+        ),
     );
-    return { items: answers.flat(), unavailable };
+    return { items: responses.flat(), unavailable };
   }
 
   async listFailed({ service, ...params }: ListJobs & { service?: string }) {
-    const { answers, unavailable } = await gatherFrom(
+    const { answers: responses, unavailable } = await gatherFrom(
       service === undefined ? this.#services : [service],
       (serviceName) =>
         this.#callService<{ items: FailedJob[] }>(serviceName, "failedJobs.list", params),
     );
-    return { items: answers.flatMap(({ items }) => items), unavailable };
+    return { items: responses.flatMap(({ items }) => items), unavailable };
   }
 
   runNow({

@@ -66,16 +66,16 @@ export class ClusterOutboxes {
     now: Date,
   ) {
     const { service, to = now.toISOString(), ...rest } = params;
-    const { answers, unavailable } = await this.#gather<Republished>(
+    const { answers: responses, unavailable } = await this.#gather<Republished>(
       service,
       "republishOutbox",
       { ...rest, to },
     );
     const sum = (field: keyof Omit<Republished, "service">): number =>
-      answers.reduce((total, result) => total + result[field], 0);
+      responses.reduce((total, result) => total + result[field], 0);
     if (sum("republished") > 0) await this.#requestSweep();
     return {
-      items: answers,
+      items: responses,
       to,
       remaining: rest.dryRun ? 0 : sum("found") - sum("republished"),
       unavailable,
@@ -83,12 +83,10 @@ export class ClusterOutboxes {
   }
 
   async listFailed({ service, ...rest }: ListFailedRequest & { service?: string }) {
-    const { answers, unavailable } = await this.#gather<{ items: FailedRow[] }>(
-      service,
-      "failedRows.list",
-      rest,
-    );
-    return { items: answers.flatMap(({ items }) => items), unavailable };
+    const { answers: responses, unavailable } = await this.#gather<{
+      items: FailedRow[];
+    }>(service, "failedRows.list", rest);
+    return { items: responses.flatMap(({ items }) => items), unavailable };
   }
 
   async retryFailed({
@@ -118,10 +116,11 @@ export class ClusterOutboxes {
    * outbox, whose rows must be counted only once.
    */
   async #findOutboxes() {
-    const { answers, unavailable } = await gatherFrom([...this.#services], (service) =>
-      this.#callService<OutboxState>(service, "outboxState", {}),
+    const { answers: responses, unavailable } = await gatherFrom(
+      [...this.#services],
+      (service) => this.#callService<OutboxState>(service, "outboxState", {}),
     );
-    const groups = groupBy(answers, ({ database, service }) => database ?? service);
+    const groups = groupBy(responses, ({ database, service }) => database ?? service);
     return {
       outboxes: [...groups.values()] as [OutboxState, ...OutboxState[]][],
       unavailable,
@@ -135,12 +134,15 @@ export class ClusterOutboxes {
   ): Promise<Gathered<R>> {
     const ask = (service: string) => this.#callService<R>(service, action, params);
     if (onlyService !== undefined) return gatherFrom([onlyService], ask);
-    const found = await this.#findOutboxes();
-    const { answers, unavailable } = await gatherFrom(
-      found.outboxes.map(([first]) => first.service),
+    const outboxList = await this.#findOutboxes();
+    const { answers: responses, unavailable } = await gatherFrom(
+      outboxList.outboxes.map(([first]) => first.service),
       ask,
     );
-    return { answers, unavailable: [...found.unavailable, ...unavailable] };
+    return {
+      answers: responses,
+      unavailable: [...outboxList.unavailable, ...unavailable],
+    };
   }
 
   /**

@@ -11,15 +11,15 @@ export async function findStaleBindings(
   remove: boolean,
 ): Promise<readonly BindingSpec[]> {
   const { record, settings } = backbone;
-  const existing = await readBindings(backbone.management(), settings.exchange);
-  if (!existing) return [];
+  const existingBindings = await readBindings(backbone.management(), settings.exchange);
+  if (!existingBindings) return [];
   await record.refresh();
   const contracts = [...backbone.services(), ...record.subscribers];
   const expectedTopology = buildTopology({ contracts }, settings.ordered, settings);
   const { bindings } = findStaleTopology(
-    { queues: [], bindings: existing.bindings },
+    { queues: [], bindings: existingBindings.bindings },
     expectedTopology,
   );
-  if (remove) for (const binding of bindings) await existing.remove(binding);
+  if (remove) for (const binding of bindings) await existingBindings.remove(binding);
   return bindings;
 }

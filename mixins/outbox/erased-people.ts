@@ -12,8 +12,8 @@ export interface ErasedDoc {
   /** When the entry was written. A TTL index on this field deletes old entries. */
   at: Date;
   /**
-   * Set while stored responses of idempotent calls may still mention the person. It is removed once those responses are
-   * erased.
+   * Set while the stored responses ("answers") of idempotent calls may still mention the person. It is removed once
+   * those responses are erased.
    */
   answersWait?: true;
   /**
@@ -22,8 +22,8 @@ export interface ErasedDoc {
    */
   naming?: string[];
   /**
-   * A write counter, which only the documents of `conflictDocFilter` have. It makes every update change the document,
-   * and so cause a write conflict.
+   * A counter that only the helper documents selected by `conflictDocFilter` have. Increasing it makes every update
+   * change the document, so that two simultaneous transactions get a write conflict.
    */
   met?: number;
 }

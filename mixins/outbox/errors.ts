@@ -24,7 +24,7 @@ export const OutboxRowStateError = conflict(
   (message: string) => message,
 );
 /**
- * Thrown if a transaction must be retried, but its function's change to `ctx.params`, `ctx.meta` or `ctx.locals` can't
+ * Thrown if a transaction must be retried, but its callback's change to `ctx.params`, `ctx.meta` or `ctx.locals` can't
  * be undone. Nothing was committed.
  */
 export const InputChangedError = errorsOf(500)(

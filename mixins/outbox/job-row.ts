@@ -21,53 +21,53 @@ export interface JobDoc<D extends object = object> extends Doc {
   data: D;
   /** The earliest time at which the job may start. */
   dueAt: Date;
-  /** The number of runs that have been started. */
+  /** How often the job has been started. */
   attempts: number;
   /**
-   * The number of failures that the job itself has caused. Runs whose process has crashed don't count. It is absent in
-   * jobs of earlier releases.
+   * The number of failures that the job itself has caused. Crashes of the process don't count. It is absent in jobs of
+   * earlier releases.
    */
   failures?: number;
   /**
-   * The number of runs whose lease has expired, because their process crashed or hung. It is absent in jobs of earlier
-   * releases.
+   * How often the job's lease has expired, because the process that ran the job crashed or hung. It is absent in jobs
+   * of earlier releases.
    */
   lapses?: number;
   /** The end of the job's lease, by MongoDB's clock. No other node may claim the job before this time. */
   leasedUntil: Date;
   /**
-   * The fencing token of the run that has claimed the job. A run can store its result only while this is still its
-   * token.
+   * The fencing token, a random value that is set whenever a node claims the job. That node can store the job's result
+   * only while the token is unchanged.
    */
   token: string | null;
   /**
-   * The token of the run that was in progress when the job was last rescheduled. That run keeps the job's lease until
-   * it ends.
+   * If the job was rescheduled while it was running, the fencing token of that execution. That execution keeps the
+   * job's lease until it ends, so that the new job can't overlap with it.
    */
   replacedToken?: string | null;
   /**
-   * Whether the job was scheduled for a later time. If so, its runs start a new trace. It is absent in jobs of earlier
-   * releases.
+   * Whether the job was scheduled for a later time. If so, it starts a new trace instead of continuing the trace that
+   * scheduled it. It is absent in jobs of earlier releases.
    */
   isTimer?: boolean;
   /** The request id, user and trace of the transaction that scheduled the job. The job's events carry them too. */
   cause: EventMeta;
   lastError: { code: string; message: string; place?: string; at: Date } | null;
   /**
-   * The time since which every run has failed because a server or service was unavailable. It is absent if the last run
-   * met no outage.
+   * The start of the outage that keeps this job from succeeding: since this time, the job has been retried because a
+   * server or service was unavailable. It is removed when the job fails for another reason.
    */
   awaySince?: Date;
   /** Counts how often a job with this key was scheduled while this document existed. */
   asked?: number;
   /**
-   * Set if an operator has started this run of a recurring job manually. Such a run does not replace the next regular
-   * run.
+   * Set if an operator has manually started this job of a recurring schedule. Such a job does not replace the
+   * schedule's next regular job.
    */
   isRequested?: true;
   /**
-   * Whether this run of a recurring job has failed, and the next run is already due. This run is then not retried, but
-   * fails permanently.
+   * Whether this job of a recurring schedule has failed, and the schedule's next time has already come. The job is then
+   * not retried, but fails permanently.
    */
   isOvertaken?: boolean;
 }
@@ -154,8 +154,8 @@ export function insertJobs(tx: JobWriter, jobs: readonly NewJob[]): void {
 }
 
 /**
- * Inserts the job, or replaces the job with the same key. A run in progress loses its token, so it can't store its
- * result. The lease is kept, so that no node can claim the new job before that run has ended.
+ * Inserts the job, or replaces the job with the same key. If the old job is running, it loses its fencing token, so it
+ * can't store its result. The lease is kept, so that no node can start the new job before the old one has ended.
  */
 export function replaceJob(tx: JobWriter, job: NewJob): void {
   const { _id, ...fields } = buildJobDoc(tx, job);

@@ -6,9 +6,9 @@
 
 import type { Context } from "moleculer";
 import type { Db } from "mongodb";
-import type { RunFunction } from "../compat/restore-input/input-restorer.ts";
+import type { CallbackRunner } from "../compat/restore-input/input-restorer.ts";
 import { RolledBack } from "../mongo/guard-session.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import {
   findRun,
   getScope,
@@ -31,8 +31,9 @@ type Work<R> = (tx: Tx) => Promise<R>;
  */
 export function findOuterTx(db: Db, ctx?: Context | null): Tx | undefined {
   const { tx, ctx: currentCtx } = getScope() as Scope & { tx?: Tx };
-  // Code that is still running after its attempt has failed joins that attempt, and fails with it. With its own
-  // transaction, it would commit writes that the retry makes again.
+  // `tx` is skipped only if its callback has succeeded. Code that is still running after its transaction has failed
+  // therefore joins the failed transaction, and fails too. In a new transaction, it would commit writes that the retry
+  // makes a second time.
   if (!tx || findRun(tx)?.hasSucceeded) return undefined;
   // The contexts are compared, because an application's queue or mutex may run one call's code in the async context of
   // another call.
@@ -69,10 +70,10 @@ async function runInNewTransaction<R>(
 ): Promise<R> {
   const { ctx: currentCtx, caller } = getScope();
   const callCtx = ctx ?? currentCtx;
-  let lastRun: Run | undefined;
-  const transact = (runFunction: RunFunction<R>): Promise<R> =>
+  let lastRun: CallbackRun | undefined;
+  const transact = (runFunction: CallbackRunner<R>): Promise<R> =>
     begin((tx) => {
-      const run = findRun(tx) as Run;
+      const run = findRun(tx) as CallbackRun;
       const runWork = () => runInScope({ ctx: callCtx, tx, run }, () => work(tx));
       lastRun = run;
       return runFunction(run.attempt, runWork).catch(rethrowFromApplication);
@@ -92,7 +93,7 @@ function runNested<R>(
   options: TransactionOptions,
   work: Work<R>,
 ): Promise<R> {
-  const run = findRun(outerTx) as Run;
+  const run = findRun(outerTx) as CallbackRun;
   const runWork = (tx: Tx): Promise<R> =>
     runInScope({ ...getScope(), tx, run }, () => work(tx));
   return run.nest(async () => {
@@ -116,8 +117,8 @@ export interface KeyedMeta {
    */
   $idempotencyOf?: { action: string; key: string };
   /**
-   * Set to the key after any commit during the call. It tells the action with the key that running again would repeat a
-   * change.
+   * Set to the idempotency key after any commit during the call, also in a called action. It tells the action that owns
+   * the key that running again would repeat a change.
    */
   $idempotencyCommitted?: string;
 }
@@ -161,7 +162,7 @@ export interface CommitResult extends Pick<OpenTx<string>, "runCommitHooks"> {
 
 /**
  * Waits for the commit, and then runs the `afterCommit` hooks in the caller's async context.
- * @returns the result of the transaction's function, even if the function has aborted the transaction
+ * @returns the result of the transaction's callback, even if the callback has aborted the transaction
  */
 export function finishCommit<R>(commitResult: Promise<CommitResult>): Promise<R> {
   return commitResult.then(

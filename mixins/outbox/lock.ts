@@ -6,10 +6,10 @@
 import { createHash } from "node:crypto";
 import type { Db } from "mongodb";
 import { toIdKey } from "../mongo/batching/batch.ts";
-import { type Hold, LOCKS } from "../mongo/held-locks.ts";
+import { LOCKS, type LockCall } from "../mongo/held-locks.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { rejectNameCollisions, withoutField } from "../mongo/name-collisions.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { isWriteConflict } from "../util/errors/failure.ts";
 
@@ -19,7 +19,7 @@ import { isWriteConflict } from "../util/errors/failure.ts";
  */
 const preparedDatabases = new WeakSet<Db>();
 
-export function lock(run: Run, db: Db, key: unknown): Promise<unknown> {
+export function lock(run: CallbackRun, db: Db, key: unknown): Promise<unknown> {
   const name = toIdKey(key);
   if (!name)
     return run.track(
@@ -27,14 +27,19 @@ export function lock(run: Run, db: Db, key: unknown): Promise<unknown> {
         new TypeError("tx.lock needs a text, a number or an ObjectId as its key."),
       ),
     );
-  const hold = run.locks.hold(`"${name}" in ${db.databaseName}`);
-  const turn = run.locks.takeTurn(hold.key);
-  return turn
-    ? run.track(turn.then(() => writeLockDocument(run, db, name, hold)))
-    : writeLockDocument(run, db, name, hold);
+  const lockCall = run.locks.hold(`"${name}" in ${db.databaseName}`);
+  const keyWait = run.locks.takeTurn(lockCall.key);
+  return keyWait
+    ? run.track(keyWait.then(() => writeLockDocument(run, db, name, lockCall)))
+    : writeLockDocument(run, db, name, lockCall);
 }
 
-function writeLockDocument(run: Run, db: Db, name: string, hold: Hold): Promise<unknown> {
+function writeLockDocument(
+  run: CallbackRun,
+  db: Db,
+  name: string,
+  lockCall: LockCall,
+): Promise<unknown> {
   const { queue, session } = run.attempt;
   if (!preparedDatabases.has(db)) void run.enqueue([], () => prepareLockCollection(db));
   const earlierFailure = queue.idle.then(() => queue.failure);
@@ -46,14 +51,14 @@ function writeLockDocument(run: Run, db: Db, name: string, hold: Hold): Promise<
     { $inc: { taken: 1 }, $currentDate: { lockedAt: true } },
     { upsert: true },
   );
-  // The native `then` is called, because the promise's own `then` would record that the transaction's function has
+  // The native `then` is called, because the promise's own `then` would record that the transaction's callback has
   // awaited the lock.
   void Promise.prototype.then.call(
     lockWrite,
-    () => Object.assign(hold, { isGranted: true }),
+    () => Object.assign(lockCall, { isGranted: true }),
     async (error: Error) => {
       if (isWriteConflict(error) && !(await earlierFailure))
-        error.message += ` Another transaction holds the lock ${hold.key}; remedy: shorten the functions that lock it, or let them share a group.`;
+        error.message += ` Another transaction holds the lock ${lockCall.key}; remedy: shorten the functions that lock it, or let them share a group.`;
     },
   );
   return lockWrite;

@@ -8,7 +8,10 @@ import { libraryCollection } from "../mongo/library-collection.ts";
 
 export const RECEIPTS = "outbox_receipts";
 
-/** The events of one receipt that a service should receive, because its queue was bound to their types. */
+/**
+ * The published events that one service should receive, because its queue was bound to their types. It is part of a
+ * receipt, the relay's record of one published batch.
+ */
 export interface ExpectedDelivery {
   service: string;
   eventIds: string[];
@@ -16,7 +19,10 @@ export interface ExpectedDelivery {
 
 export interface Receipt {
   _id: string;
-  /** When the relay wrote the receipt, by MongoDB's clock. */
+  /**
+   * When the relay wrote this receipt, its record of a published batch of outbox rows. The time comes from MongoDB's
+   * clock.
+   */
   at: Date;
   /** The epoch of the relay that wrote the receipt. The epoch increases whenever a relay takes over as the active one. */
   epoch: number;
@@ -32,7 +38,8 @@ export interface Receipt {
 }
 
 /**
- * Returns a map from each row's id to the time of its latest publication. Rows that have no receipt are not in the map.
+ * Returns a map from each outbox row's id to the time of its latest publication. The times come from receipts, the
+ * relay's records of published batches. Rows that no receipt lists are not in the map.
  */
 export async function readPublicationTimes(
   db: Db,

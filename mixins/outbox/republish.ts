@@ -22,9 +22,9 @@ const MAX_ROWS_PER_CALL = 10_000;
 const CLOCK_SKEW_MS = 10_000;
 
 /**
- * Validates the period whose events are to be published again.
- * @throws InvalidInputError if the period is empty, ends in the future, or begins before the oldest time that the
- * inboxes remember
+ * Validates the period whose events are to be published again. Consumers remember the ids of handled events for only
+ * `inboxRetentionDays`, so they would handle older events a second time.
+ * @throws InvalidInputError if the period is empty, ends in the future, or begins more than that many days ago
  */
 export function checkInterval(
   { from, to }: RepublishRequest,
@@ -64,22 +64,23 @@ export async function republish(
   const outbox = libraryCollection<OutboxRow>(db, OUTBOX);
   const receipts = libraryCollection<Receipt>(db, RECEIPTS);
   const periodFilter = { at: { $gte: new Date(from), $lt: new Date(to) } };
-  let found = 0;
-  let republished = 0;
+  let foundCount = 0;
+  let republishedCount = 0;
   for await (const { _id, rows } of receipts.find(periodFilter).sort({ at: 1 })) {
     const ids =
       eventType === undefined
         ? rows
         : await outbox.distinct("_id", { _id: { $in: rows }, eventType });
-    found += ids.length;
-    if (found >= MAX_COUNT) break;
-    if (dryRun || republished >= MAX_ROWS_PER_CALL || ids.length === 0) continue;
+    foundCount += ids.length;
+    if (foundCount >= MAX_COUNT) break;
+    if (dryRun || republishedCount >= MAX_ROWS_PER_CALL || ids.length === 0) continue;
     const update = { $set: { waits: now, republish: { at: now, by: operatorId } } };
     const { modifiedCount } = await outbox.updateMany({ _id: { $in: ids } }, update);
-    // The rows are marked (`waits`) before they are removed from the receipt. In the other order, a crash could leave
-    // rows with neither a mark nor a receipt, which the relay might never send.
+    // The rows are first marked as waiting to be sent (`waits`), and only then removed from the receipt, the record of
+    // their publication. In the other order, a crash could leave rows with neither a mark nor a receipt, which the
+    // relay might never send.
     await receipts.updateOne({ _id }, { $pull: { rows: { $in: ids } } });
-    republished += modifiedCount;
+    republishedCount += modifiedCount;
   }
-  return { found: Math.min(found, MAX_COUNT), republished };
+  return { found: Math.min(foundCount, MAX_COUNT), republished: republishedCount };
 }

@@ -7,12 +7,15 @@ import { libraryCollection } from "../mongo/library-collection.ts";
 import { RECEIPTS, type Receipt } from "./receipts.ts";
 import { OUTBOX, type OutboxRow } from "./row.ts";
 
-/** The number of receipts that are processed at a time. Each receipt lists up to 1,000 published rows. */
+/**
+ * How many receipts are deleted at a time. A receipt is the relay's record of a published batch, and lists up to 1,000
+ * outbox rows.
+ */
 const RECEIPTS_PER_BATCH = 20;
 
 /**
- * Deletes the rows that were published before `cutoff`, and then their receipts. In the other order, a crash could
- * leave rows without a receipt, which would look unpublished.
+ * Deletes the outbox rows that were published before `cutoff`, and then their receipts, the records of their
+ * publication. In the other order, a crash could leave rows without a receipt, which would look unpublished.
  */
 export async function deleteExpiredRows(
   db: Db,
@@ -42,7 +45,10 @@ export interface PublishedRowStats {
   oldestAt: Date | null;
 }
 
-/** Counts the rows that `deleteExpiredRows` would delete for this cutoff, and returns the time of the oldest receipt. */
+/**
+ * Counts the outbox rows that `deleteExpiredRows` would delete for this cutoff. It also returns the earliest
+ * publication time that is still on record.
+ */
 export async function countPublishedBefore(
   db: Db,
   cutoff: Date,

@@ -45,7 +45,10 @@ export interface OutboxRow extends SendableRow {
    * person's data can be erased.
    */
   person?: string;
-  /** The time of publication. Only earlier releases set it, because they marked each row instead of writing receipts. */
+  /**
+   * The time of publication. Only earlier releases set it. The current relay leaves the row unchanged, and records the
+   * publication in a separate document, a receipt.
+   */
   publishedAt?: Date | null;
 }
 
@@ -53,8 +56,9 @@ export interface OutboxRow extends SendableRow {
 export const SET_BY_SERVER = new Timestamp({ t: 0, i: 0 });
 
 /**
- * Matches the rows that reach the relay through the change stream, which excludes failed rows and rows that wait for a
- * retry. It also matches published rows, because only their receipts show that they are published.
+ * Matches the outbox rows that reach the relay through the change stream, which excludes failed rows and rows that wait
+ * for a retry. It also matches published rows, because a publication is recorded in a separate document, and not in the
+ * row.
  */
 export const STREAMED_ROWS: Filter<OutboxRow> = {
   waits: { $exists: false },

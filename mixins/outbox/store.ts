@@ -22,13 +22,13 @@ export interface GroupOptions {
    */
   lingerMs?: number;
   /**
-   * The ids of the documents that the function will read, by collection. Transactions that share a commit read all
-   * these documents at once.
+   * The ids of the documents that the transaction's callback will read, by collection. Transactions that share a commit
+   * read all these documents at once.
    */
   preload?: Preload;
   /**
-   * With `false`, the function runs at most once, and a write conflict is thrown. Such a transaction can't be nested,
-   * or have a `group`.
+   * With `false`, the transaction's callback runs at most once, and a write conflict is thrown. Such a transaction
+   * can't be nested, or have a `group`.
    */
   retry?: boolean;
 }
@@ -56,8 +56,8 @@ export interface BackgroundStore<O extends string> extends Store<O> {
 }
 
 /**
- * The options for `retry: false`. They turn off everything that can run a function again, so the call's input needs no
- * restoring either.
+ * The transaction options for `retry: false`. They turn off every feature that can run the callback a second time. The
+ * call's input then never needs to be restored for a retry either.
  */
 const NO_RETRY_OPTIONS = {
   runsOnce: true,

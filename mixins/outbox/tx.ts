@@ -1,5 +1,5 @@
 /**
- * Defines `tx`, the object that a transaction's function gets. `tx.publish` adds an outbox row to the transaction's
+ * Defines `tx`, the object that a transaction's callback gets. `tx.publish` adds an outbox row to the transaction's
  * writes.
  */
 
@@ -10,7 +10,7 @@ import type { OwnEvent, PayloadOf } from "../contracts/contract.ts";
 import type { Registry } from "../contracts/registry.ts";
 import type { SendWrites } from "../mongo/batching/write-buffer.ts";
 import { deepCopy } from "../mongo/deep-copy.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { leaveScope, registerRun } from "../mongo/scope.ts";
 import { type Doc, SessionCollection } from "../mongo/session-collection.ts";
 import { messageOfError } from "../util/errors/failure.ts";
@@ -31,11 +31,11 @@ import type { OutboxRow, PublishOptions } from "./row.ts";
 import { type TransactionContext, writeEvent, writeRow } from "./write-event.ts";
 
 /**
- * A helper type that gives the job methods two parameter types. A normal caller gets the default of the type parameter,
- * and may pass any `JobRequest`. Code that wraps or mocks the method gets the constraint, and may read `job.key` as a
- * string.
+ * A helper type that lets `schedule`, `reschedule` and `unschedule` accept two types of job. A direct call uses the
+ * default of the method's type parameter, and so may pass any `JobRequest`. Code that wraps or mocks the method sees
+ * the constraint, `NewJob`, and so may read `job.key` as a string.
  */
-type JobConsumer<Job> = (job: Job) => void;
+type JobCallback<Job> = (job: Job) => void;
 
 /**
  * An open transaction, through which you read, write, publish events and schedule jobs. `O` is the name of the service.
@@ -76,15 +76,15 @@ export interface Tx<O extends string = string> {
    * `dueAt`. If a job with the same kind and key exists, it is left unchanged.
    * @throws Error if a job names a lane that none of the service's pools has
    */
-  schedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
+  schedule<F extends JobCallback<NewJob> = JobCallback<JobRequest>>(
     ...jobs: readonly (NewJob | Parameters<F>[0])[]
   ): Promise<void>;
   /** Schedules a background job, and replaces any existing job with the same kind and key. */
-  reschedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
+  reschedule<F extends JobCallback<NewJob> = JobCallback<JobRequest>>(
     job: NewJob | (Parameters<F>[0] & KeyedJobRequest),
   ): Promise<void>;
   /** Cancels the job with this kind and key, if it exists. */
-  unschedule<F extends JobConsumer<NewJob> = JobConsumer<JobRequest>>(
+  unschedule<F extends JobCallback<NewJob> = JobCallback<JobRequest>>(
     job: JobKey | { kind: string; key: NonNullable<Parameters<F>[0]["key"]> },
   ): Promise<void>;
   /** Inserts a complete row into the outbox. The library uses it for replays of failed events, and for delayed events. */
@@ -104,7 +104,10 @@ export interface TransactionOptions {
   now: Date;
   /** The correlation id, causation id, user and trace of the current work. They are copied to every event. */
   cause: EventMeta;
-  /** Returns the function that wakes this node's job runner for a lane, so that a new job starts without polling. */
+  /**
+   * Returns the function that wakes this node's job runner for a lane (job queue), so that a new job starts without
+   * polling.
+   */
   wakerOf?: WakerFinder;
   /**
    * Commits transactions that only write, possibly several in one commit. If it is absent, every transaction commits
@@ -113,9 +116,12 @@ export interface TransactionOptions {
   writeOnlyCommits?: SendWrites;
   /** The option `plain`. If it is true, transactions share no commit, and awaited inserts are sent immediately. */
   isPlain?: boolean | undefined;
-  /** The option `strict`. If it is true, the function runs twice, and only the second run is committed. */
+  /**
+   * The option `strict`. If it is true, the transaction's callback runs twice, and only its second execution is
+   * committed.
+   */
   isStrict?: boolean | undefined;
-  /** True if the transaction has the option `retry: false`, so that its function runs at most once. */
+  /** True if the transaction has the option `retry: false`, so that its callback runs at most once. */
   runsOnce?: boolean | undefined;
   inputRestorer?: InputRestorer | undefined;
   /** Called for each outbox row after the commit. */
@@ -123,8 +129,8 @@ export interface TransactionOptions {
 }
 
 /**
- * Returns a function that tells this node's job runner of a new job in the lane. Returns undefined if the runner has no
- * such lane.
+ * Returns a function that tells this node's job runner of a new job in the given lane (job queue). Returns undefined if
+ * the runner doesn't serve that lane.
  */
 export type WakerFinder = (
   lane: string,
@@ -138,8 +144,8 @@ export interface OpenTx<O extends string> {
 }
 
 /**
- * Creates the `tx` object for one run of a transaction's function. Applications may spread or destructure `tx`, so all
- * its members are own properties, and no method uses `this`.
+ * Creates the `tx` object for one execution of a transaction's callback. Applications may spread or destructure `tx`,
+ * so all its members are own properties, and no method uses `this`.
  */
 export function openTx<O extends string>(
   {
@@ -151,7 +157,7 @@ export function openTx<O extends string>(
     wakerOf: findWaker,
     onCommitted,
   }: TransactionOptions,
-  run: Run,
+  run: CallbackRun,
 ): OpenTx<O> {
   const { session, isShared } = run.attempt;
   const hooks: (() => void)[] = [];
@@ -184,8 +190,8 @@ export function openTx<O extends string>(
   };
   const tx = addSession<O>(run, {
     db,
-    // The function gets copies of `now` and `cause`, because it might change them, while retries and other transactions
-    // use the originals.
+    // The transaction's callback gets copies of `now` and `cause`, because it might change them, while retries and
+    // other transactions use the originals.
     now: new Date(now.getTime()),
     cause: deepCopy(cause) as EventMeta,
     collection,
@@ -216,7 +222,7 @@ export function openTx<O extends string>(
 
 const RUN = Symbol("run");
 const SESSION_PROPERTY: PropertyDescriptor = {
-  get(this: { [RUN]: Run }): ClientSession {
+  get(this: { [RUN]: CallbackRun }): ClientSession {
     return this[RUN].lendSession();
   },
   enumerable: true,
@@ -227,7 +233,10 @@ const SESSION_PROPERTY: PropertyDescriptor = {
  * Adds the getter `session` to a `tx` object. All `tx` objects share one getter function. V8 would keep a per-object
  * getter, and with it the whole transaction, in memory until a full garbage collection.
  */
-function addSession<O extends string>(run: Run, members: Omit<Tx<O>, "session">): Tx<O> {
+function addSession<O extends string>(
+  run: CallbackRun,
+  members: Omit<Tx<O>, "session">,
+): Tx<O> {
   Object.defineProperty(members, RUN, { value: run, configurable: true });
   return Object.defineProperty(members, "session", SESSION_PROPERTY) as Tx<O>;
 }

@@ -7,7 +7,7 @@ import type { Db } from "mongodb";
 import type { EventMeta } from "../amqp/envelope.ts";
 import type { Registry } from "../contracts/registry.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
-import type { Run } from "../mongo/run.ts";
+import type { CallbackRun } from "../mongo/run.ts";
 import { rejectLossyValues } from "../util/values/lossy-values.ts";
 import { DELAYED_EVENTS, delayedEventListeners, toDelayedRow } from "./delayed-events.ts";
 import { buildOutboxRow, type NewEvent, OUTBOX, type OutboxRow } from "./row.ts";
@@ -47,7 +47,7 @@ function writeDelayed(
 }
 
 export interface TransactionContext {
-  run: Run;
+  run: CallbackRun;
   db: Db;
   service: string;
   registry: Registry;

@@ -23,10 +23,11 @@ const APPLICATION_DOCUMENTS = {
 };
 
 /**
- * Checks that the service's library collections are not sharded, and don't collide with the application's collections.
- *
- * This runs before the node marks any queue with the installation's name, because the fix, a `collectionPrefix`,
- * changes that name. For a service that is created later, it runs when the service starts.
+ * Checks that the library's collections in the service's database are not sharded, and that the application doesn't use
+ * their names.
+ * This runs before the node labels any RabbitMQ queue with the installation's name, because the fix for a collision, a
+ * `collectionPrefix`, changes that name. For a service that is created after the broker's start, it runs when the
+ * service starts.
  * @throws SetupError if a check fails
  */
 export async function checkCollections(service: Service): Promise<void> {

@@ -10,7 +10,10 @@ import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.
 
 /** The count of pending outbox rows stops at this number, to limit the cost of the query. */
 const MAX_COUNT = 100_000;
-/** While the node is idle and its queue was empty, only one in this many samples queries RabbitMQ. */
+/**
+ * While the node is idle and the service's queue was last seen empty, only every sixth metrics sample asks RabbitMQ for
+ * the queue's length.
+ */
 const IDLE_SAMPLE_RATIO = 6;
 
 /**

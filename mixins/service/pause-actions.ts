@@ -175,7 +175,8 @@ async function findNodesIgnoringPause(
     ...oldNodeReports.map(({ node }) => node),
     ...listUnreportingNodes(broker, nodeReports, service),
   ];
-  // The queue's consumers are not counted for an ordered service, because it stays subscribed while it holds messages.
+  // After a pause, the queue should have no consumers left. That is not checked for a job type, nor for a service that
+  // handles its events in order, because that service stays subscribed while it holds messages.
   const [queue] =
     kind || settings.ordered.includes(service)
       ? []

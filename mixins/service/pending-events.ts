@@ -23,8 +23,8 @@ const PAGE_SIZE = 100;
 export function createPendingCheck(backbone: Backbone, consumer: string): IsEventPending {
   const searches = new Map<string, (dueAt: Date) => Promise<unknown[]>>();
   return async ({ eventType, where }, dueAt) => {
-    // `where` is required, because a busy service always has some pending event of the type, so the job would never
-    // run.
+    // The job must give a `where` filter. Without one it would wait for every event of the type, and on a busy service
+    // it would never run.
     if (typeof where !== "function")
       throw new SetupError(
         `A job of ${consumer} does not say which event it waits for`,
@@ -122,8 +122,8 @@ async function* listStageFilters(
   const { verified } = await readPosition(publisherDb);
   yield { ...STREAMED_ROWS, arrived: { $gt: new Timestamp(verified) } };
   yield WAITING_ROWS;
-  // Stage 2: the events that may be in the queue. The relay's receipt lists the consumer under `expected` until the
-  // relay has verified the delivery.
+  // Stage 2: the events that may be in the queue. The relay records each published batch in a receipt, which lists the
+  // consumer under `expected` until the relay has verified the delivery.
   const receipts = libraryCollection<Receipt>(publisherDb, RECEIPTS).find(
     { "expected.service": consumer },
     { projection: { expected: { $elemMatch: { service: consumer } } } },
@@ -140,8 +140,8 @@ async function* listStageFilters(
 }
 
 /**
- * Returns the rows without the events that were handled, or whose dead letter was resolved, discarded, or compensated
- * by `onDeadLetter`.
+ * Returns the outbox rows whose events the consumer has not finished. An event is finished if it was handled, or if its
+ * dead letter was resolved or discarded, or if the handler's `onDeadLetter` hook has dealt with it (`compensatedAt`).
  */
 async function filterUnfinished(
   db: Db,

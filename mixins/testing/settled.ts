@@ -74,9 +74,9 @@ const countActivity = (nodes: readonly ServiceBroker[]): number =>
   nodes.reduce((sum, { backbone }) => sum + backbone.activity.steps, 0);
 
 /**
- * Returns how many of a service's messages are waiting in retry queues. With several nodes, a retry may return to
- * another node than its sender, so such returns (`fromElsewhere`) are subtracted. With one node they are not, because
- * they then come from an earlier process.
+ * Returns how many of a service's messages are waiting in retry queues, from each node's count of the retries that it
+ * has sent and not got back. A retry that returns to another node is counted there as `fromElsewhere`, and is
+ * subtracted. With a single node nothing is subtracted, because such retries were sent by an earlier process.
  */
 function countRetries(counts: readonly RetryCount[]): number {
   const hasSeveralNodes = counts.length > 1;

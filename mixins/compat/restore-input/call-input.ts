@@ -25,8 +25,8 @@ import {
 import type { WatchedRun } from "./watched-run.ts";
 
 /**
- * The number of values that one call may compare before it switches to fewer comparisons. That is about 100,000
- * objects.
+ * How many values of its input one call may compare in total, which is enough for about 100,000 objects. Once this
+ * budget is used up, the input is compared less often, so that large imports stay fast.
  */
 const COMPARISON_BUDGET = 400_000;
 /** Comparing an input with at most this many values is so cheap that it does not count against `COMPARISON_BUDGET`. */
@@ -34,9 +34,15 @@ const SMALL_INPUT_SIZE = 200;
 
 interface ChangeEntry {
   readonly change: Change;
-  /** The run of a transaction's function that has made the change. It is undefined if other code has made the change. */
+  /**
+   * The execution of a transaction's callback that has made the change. It is undefined if code outside the callback
+   * has made the change.
+   */
   readonly author?: WatchedRun;
-  /** Whether the change was made by an action that the function has called, and not by the function itself. */
+  /**
+   * Whether the change was made by an action that the transaction's callback has called, and not by the callback
+   * itself.
+   */
   readonly isFromCallee?: boolean;
 }
 
@@ -48,18 +54,24 @@ export class CallInput {
    */
   readonly #root: Pick<Context, "params" | "meta" | "locals">;
   readonly #finder: ChangeFinder;
-  /** The recorded changes, oldest first. The list begins with the first change of a run that may still be retried. */
+  /**
+   * The recorded changes to the call's input, oldest first. When a transaction ends, the entries before the first
+   * change of a still unfinished transaction are dropped, because no retry can need them.
+   */
   #entries: ChangeEntry[] = [];
   #undoneAttempts: WeakSet<TransactionAttempt> | undefined;
   #isCopyable: boolean | undefined;
   /** The number of values that may still be compared. When it is used up, the input is compared less often. */
   #budget = COMPARISON_BUDGET;
   #openTransactions = 0;
-  /** The run of a transaction's function that is executing. No other code has executed since the last comparison. */
+  /**
+   * The execution of a transaction's callback that is running right now. While this is set, no other code has run since
+   * the input was last compared, so all new changes are that callback's.
+   */
   #currentRun: WatchedRun | undefined;
   /**
-   * The runs that have executed since the last comparison, interleaved with other code. Their changes can't be told
-   * apart.
+   * The executions of transaction callbacks that have run since the input was last compared, interleaved with other
+   * code. It is unknown which of them has made which change.
    */
   readonly #unwatchedRuns = new Set<WatchedRun>();
   /** Whether several transactions were open at the same time since the last comparison. */
@@ -76,8 +88,9 @@ export class CallInput {
   }
 
   /**
-   * Whether the call's inserts may be deferred, which means sent later. A deferred insert that fails causes a retry. So
-   * this is false if `params` contains a class instance, whose contents can't be restored for the retry.
+   * Whether this call's inserts may be buffered and sent later. If a buffered insert fails, the transaction is retried,
+   * and the input must be restored first. That is impossible if `params` contains a class instance, so the result is
+   * then false, unless input changes are forbidden anyway.
    */
   get mayDefer(): boolean {
     this.#isCopyable ??= isCopyable(this.#ctx.params);
@@ -104,7 +117,10 @@ export class CallInput {
       this.#finder.forgetReplaced("meta");
   }
 
-  /** Call it when the code of `run` starts or resumes, or with undefined when other code does. */
+  /**
+   * Records which code is about to execute, so that input changes are attributed to it. Pass the callback execution
+   * (`run`) that starts or resumes, or undefined for any other code.
+   */
   switchTo(run: WatchedRun | undefined): void {
     const isWatched = run && (this.#budget > 0 || run.suspectedChanges.length > 0);
     if (this.#currentRun || isWatched) this.#compare();
@@ -113,8 +129,8 @@ export class CallInput {
   }
 
   /**
-   * Undoes the input changes of all functions that have run in this attempt. Several functions can share one attempt of
-   * a transaction, and are then rolled back together.
+   * Undoes the input changes that transaction callbacks have made during this attempt of a transaction. Several
+   * callbacks can share one attempt, and are then rolled back together.
    */
   undoAttempt(attempt: TransactionAttempt): void {
     this.#compare();
@@ -130,8 +146,8 @@ export class CallInput {
   }
 
   /**
-   * Checks whether the transaction may commit. Call it when the transaction's function has returned.
-   * @throws if the function has made a forbidden change, or a change of other code was undone by mistake
+   * Checks whether the transaction may commit. Call it when the transaction's callback has returned.
+   * @throws if the callback has made a forbidden change, or a change of other code was undone by mistake
    */
   checkRun({ error, attributedChanges, attempt }: WatchedRun): void {
     if (error) throw error;
@@ -143,19 +159,20 @@ export class CallInput {
           change,
     );
     if (!wronglyUndoneChange) return;
-    // The retry has not repeated a change that was undone, so other code must have made that change. The undone changes
-    // are therefore applied again, and the transaction fails.
+    // A change was undone before the retry, on the assumption that the transaction's callback had made it. The retry
+    // has not repeated that change, so other code must have made it. The undone changes are therefore applied again,
+    // and the transaction fails.
     this.undoAttempt(attempt);
     this.#undoChanges(attributedChanges.map(invert));
     throw new InputChangedError(formatFieldPath(wronglyUndoneChange));
   }
 
   /**
-   * Removes ids of rolled-back documents from the input. Call it when a retry of the function has ended.
-   *
+   * Removes the ids of rolled-back documents from the call's input. Call it when a retry of the transaction's callback
+   * has ended.
    * For example, after `row.customerId ??= await insertCustomer(tx)` and a rollback, `row.customerId` refers to no
-   * customer. That change is undone, and the function runs again. If the caller may have chosen the id, the id stays,
-   * and a warning is printed.
+   * customer. That assignment is undone, and the callback runs again. If the caller may have chosen the id, the id
+   * stays, and a warning is printed.
    */
   async undoRolledBackIds(run: WatchedRun): Promise<void> {
     const { attempt } = run;
@@ -177,45 +194,47 @@ export class CallInput {
   /** Finds the changes since the last comparison, and records who has made them. */
   #compare(): void {
     const changes = this.#findChanges();
-    const unwatchedRuns = [...this.#unwatchedRuns].filter((run) => !run.hasEnded);
+    const candidateRuns = [...this.#unwatchedRuns].filter((run) => !run.hasEnded);
     const hasSingleCandidate =
-      !this.#hadParallelTransactions && unwatchedRuns.length === 1;
+      !this.#hadParallelTransactions && candidateRuns.length === 1;
     const author =
-      this.#currentRun ?? (hasSingleCandidate ? unwatchedRuns[0] : undefined);
+      this.#currentRun ?? (hasSingleCandidate ? candidateRuns[0] : undefined);
     this.#unwatchedRuns.clear();
     this.#hadParallelTransactions = this.#openTransactions > 1;
     if (changes.length === 0) return;
-    for (const run of author ? [author] : unwatchedRuns)
+    for (const run of author ? [author] : candidateRuns)
       run.possibleChanges.push({ changes, isCertain: run === this.#currentRun });
     if (author) this.#recordRunChanges(author, changes);
-    else this.#recordUnattributedChanges(unwatchedRuns, changes);
+    else this.#recordUnattributedChanges(candidateRuns, changes);
   }
 
   /**
-   * Records changes that can't be attributed to one run of a transaction's function.
-   * @param unwatchedRuns the runs that may have made some of the changes
+   * Records input changes whose author is unknown, because several pieces of code have run since the input was last
+   * compared.
+   * @param candidateRuns the executions of transaction callbacks that may have made some of the changes
    */
   #recordUnattributedChanges(
-    unwatchedRuns: readonly WatchedRun[],
+    candidateRuns: readonly WatchedRun[],
     changes: readonly Change[],
   ): void {
     const changesByObject = new Map<WatchedObject, Change[]>();
     for (const change of changes) {
       if (this.#entries.length > 0) this.#entries.push({ change });
-      if (unwatchedRuns.length === 0 || isInsertedId(change) || isSharedAddition(change))
+      if (candidateRuns.length === 0 || isInsertedId(change) || isSharedAddition(change))
         continue;
       if (!changesByObject.has(change.owner)) changesByObject.set(change.owner, []);
       changesByObject.get(change.owner)?.push(change);
     }
     if (changesByObject.size > 0)
-      for (const run of unwatchedRuns) run.unattributedChanges.push(changesByObject);
+      for (const run of candidateRuns) run.unattributedChanges.push(changesByObject);
   }
 
   #recordRunChanges(author: WatchedRun, changes: readonly Change[]): void {
     const entries = changes.map((change) => ({
       change,
       author,
-      // If the run's code was not watched step by step, any change of `meta` is assumed to come from a called action.
+      // Without `#currentRun`, it is unknown when exactly the change happened. Any change of `meta` is then assumed to
+      // come from an action that the callback has called.
       isFromCallee: this.#currentRun
         ? author.isFromCallee(change)
         : listPath(change)[0] === "meta",
@@ -235,7 +254,8 @@ export class CallInput {
     if (isSharedAddition(change)) return;
     if (this.#rejectsChanges)
       author.error ??= new SetupError(describeChange(this.#ctx, change), REMEDY);
-    // This call's functions do change the input, so the limit on comparisons is lifted for the rest of the call.
+    // The limit on comparisons is lifted for the rest of the call. Its transaction callbacks evidently change the
+    // input, so each change must be attributed exactly.
     this.#budget = Number.POSITIVE_INFINITY;
     for (const earlierChange of author.attributeEarlierChanges(change))
       this.#entries.push({ change: earlierChange, author });
@@ -265,7 +285,7 @@ export class CallInput {
    */
   #undo(entries: readonly ChangeEntry[]): ChangeEntry[] {
     if (entries.length === 0) return [];
-    const additionsChangedSince = new Set(
+    const laterModifiedAdditions = new Set(
       this.#entries.map(({ change }) => change.owner.addedBy),
     );
     const failedEntries = (
@@ -273,7 +293,7 @@ export class CallInput {
     )
       .toReversed()
       .filter(
-        ({ change }) => additionsChangedSince.has(change) || !this.#finder.undo(change),
+        ({ change }) => laterModifiedAdditions.has(change) || !this.#finder.undo(change),
       );
     Object.assign(this.#ctx, this.#root);
     this.#findChanges();
@@ -293,8 +313,8 @@ const isSharedAddition = (change: Change): boolean =>
   isAddition(change) && listPath(change)[0] !== "params";
 
 /**
- * Returns the entries without the changes that another open transaction may rely on. These are additions to `meta` and
- * `locals`, and the changes of called actions.
+ * Returns the entries without the changes that another open transaction of the same call may rely on. Left out are
+ * values that were added to `meta` or `locals`, and changes that were made by called actions.
  */
 function omitSharedEntries(entries: readonly ChangeEntry[]): ChangeEntry[] {
   const sharedAdditions = entries.map(({ change }) => change).filter(isSharedAddition);
@@ -302,8 +322,8 @@ function omitSharedEntries(entries: readonly ChangeEntry[]): ChangeEntry[] {
     ({ change }) => !sharedAdditions.some((addition) => isSameField(addition, change)),
   );
   const functionEntries = otherEntries.filter(({ isFromCallee }) => !isFromCallee);
-  // A called action's change is still undone if the function has changed the same field, because the two changes can
-  // only be undone together.
+  // A change by a called action stays in the list, and so is undone, if the transaction's callback has changed the same
+  // field. The two changes can only be undone together.
   return otherEntries.filter(
     ({ change, isFromCallee }) =>
       !isFromCallee || functionEntries.some((entry) => isSameField(entry.change, change)),

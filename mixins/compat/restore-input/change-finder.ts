@@ -16,7 +16,7 @@ const ABSENT = Symbol("absent");
 export interface WatchedObject {
   /** The application's object itself, which may have changed since the last scan. */
   readonly live: object;
-  /** The object that held this object under `key` when it was found. It is undefined for the root. */
+  /** The object that contained this object under `key` when a scan found it. It is undefined for the root. */
   readonly parent: WatchedObject | undefined;
   readonly key: string;
   /** The change that has added this object to the watched data. It is undefined if no change has added the object. */
@@ -47,10 +47,10 @@ export class ChangeFinder {
   size = 0;
   readonly #watched = new Map<object, WatchedObject>();
   /** Returns whether the objects inside the given object are watched too. */
-  readonly #watchesChildren: (live: object) => boolean;
+  readonly #watchesChildren: (target: object) => boolean;
   #scanCount = 0;
 
-  constructor(root: object, watchesChildren: (live: object) => boolean) {
+  constructor(root: object, watchesChildren: (target: object) => boolean) {
     this.#watchesChildren = watchesChildren;
     this.#add(root, undefined, "", undefined);
   }
@@ -108,7 +108,7 @@ export class ChangeFinder {
         ? [currentObject]
         : [];
     return [owner, ...copies].every((watched) =>
-      callSafely((live) => undoChange(live, change), watched.live),
+      callSafely((target) => undoChange(target, change), watched.live),
     );
   }
 
@@ -140,15 +140,15 @@ export class ChangeFinder {
     const foundInScan = this.#scanCount;
     const addedObjects: WatchedObject[] = [];
     const watch = (
-      live: object,
+      target: object,
       parent: WatchedObject | undefined,
       key: string,
     ): void => {
-      if (this.#watched.has(live)) return;
-      const content = callSafely(isWatchable, live) && callSafely(readContent, live);
+      if (this.#watched.has(target)) return;
+      const content = callSafely(isWatchable, target) && callSafely(readContent, target);
       if (!content) return;
       const watched = {
-        live,
+        live: target,
         parent,
         key,
         addedBy,
@@ -156,7 +156,7 @@ export class ChangeFinder {
         keys: content.keys,
         values: content.values,
       };
-      this.#watched.set(live, watched);
+      this.#watched.set(target, watched);
       addedObjects.push(watched);
     };
     watch(value, parent, key);
@@ -195,8 +195,8 @@ export const invert = (change: Change): Change => ({
 });
 
 /**
- * Whether a retry has repeated a change that was undone. Dates and newly added ids differ in every run, so for these
- * values any change of the field counts as a repetition.
+ * Whether the retry of a transaction has made the same change again, after the change was undone. Dates and generated
+ * ids differ on every retry, so for those any value other than the old one counts as a repetition.
  */
 export function wasRepeated(change: Change): boolean {
   const { owner, key, before, after } = change;
@@ -242,37 +242,37 @@ const isWatchable = (value: object): boolean =>
   isSet(value) ||
   isMap(value);
 
-const isGetter = (live: object, key: string): boolean =>
-  Object.getOwnPropertyDescriptor(live, key)?.get !== undefined;
+const isGetter = (target: object, key: string): boolean =>
+  Object.getOwnPropertyDescriptor(target, key)?.get !== undefined;
 
-function readContent(live: object): Pick<WatchedObject, "keys" | "values"> {
-  if (!isPlainObject(live) || Array.isArray(live))
-    return { keys: undefined, values: listContent(live) };
-  const keys = Object.keys(live);
-  const readMember = (key: string): unknown => (live as Members)[key];
+function readContent(target: object): Pick<WatchedObject, "keys" | "values"> {
+  if (!isPlainObject(target) || Array.isArray(target))
+    return { keys: undefined, values: listContent(target) };
+  const keys = Object.keys(target);
+  const readMember = (key: string): unknown => (target as Members)[key];
   return { keys, values: keys.map((key) => callSafely(readMember, key)) };
 }
 
-function listContent(live: object): unknown[] {
-  if (isDate(live)) return [live.getTime()];
-  if (!isMap(live)) return Array.from(live as Iterable<unknown>);
+function listContent(target: object): unknown[] {
+  if (isDate(target)) return [target.getTime()];
+  if (!isMap(target)) return Array.from(target as Iterable<unknown>);
   // Map's own `entries` is used, because a subclass may override it with a method that has side effects.
-  return [...Map.prototype.entries.call(live)].flat();
+  return [...Map.prototype.entries.call(target)].flat();
 }
 
 /**
  * Whether the object still has the keys and values of the last scan. This runs for every object in every scan, so it
  * makes no copies of plain objects and arrays.
  */
-function isUnchanged({ live, keys, values }: WatchedObject): boolean {
+function isUnchanged({ live: target, keys, values }: WatchedObject): boolean {
   let index = 0;
   if (keys) {
-    for (const key in live)
-      if (key !== keys[index] || !Object.is((live as Members)[key], values[index++]))
+    for (const key in target)
+      if (key !== keys[index] || !Object.is((target as Members)[key], values[index++]))
         return false;
     return index === keys.length;
   }
-  const content = Array.isArray(live) ? live : listContent(live);
+  const content = Array.isArray(target) ? target : listContent(target);
   if (content.length !== values.length) return false;
   while (index < values.length && Object.is(content[index], values[index])) index++;
   return index === values.length;
@@ -309,32 +309,32 @@ function listChanges(
   });
 }
 
-function hasValue(live: object, key: string | undefined, value: unknown): boolean {
+function hasValue(target: object, key: string | undefined, value: unknown): boolean {
   if (key !== undefined)
-    return isEqual(Object.hasOwn(live, key) ? (live as Members)[key] : ABSENT, value);
-  const [currentItems, items] = [readContent(live).values, value as unknown[]];
+    return isEqual(Object.hasOwn(target, key) ? (target as Members)[key] : ABSENT, value);
+  const [currentItems, items] = [readContent(target).values, value as unknown[]];
   return (
     currentItems.length === items.length &&
     currentItems.every((item, index) => isEqual(item, items[index]))
   );
 }
 
-function undoChange(live: object, { key, before, after }: Change): boolean {
-  if (!hasValue(live, key, after)) return hasValue(live, key, before);
-  if (key === undefined) writeContent(live, before as unknown[]);
-  else if (before === ABSENT) Reflect.deleteProperty(live, key);
-  else Reflect.set(live, key, before);
+function undoChange(target: object, { key, before, after }: Change): boolean {
+  if (!hasValue(target, key, after)) return hasValue(target, key, before);
+  if (key === undefined) writeContent(target, before as unknown[]);
+  else if (before === ABSENT) Reflect.deleteProperty(target, key);
+  else Reflect.set(target, key, before);
   return true;
 }
 
-function writeContent(live: object, content: unknown[]): void {
-  if (isDate(live)) live.setTime(content[0] as number);
-  else if (isSet(live)) {
-    live.clear();
-    for (const item of content) live.add(item);
-  } else if (isMap(live)) {
-    Map.prototype.clear.call(live);
+function writeContent(target: object, content: unknown[]): void {
+  if (isDate(target)) target.setTime(content[0] as number);
+  else if (isSet(target)) {
+    target.clear();
+    for (const item of content) target.add(item);
+  } else if (isMap(target)) {
+    Map.prototype.clear.call(target);
     for (let index = 0; index < content.length; index += 2)
-      Map.prototype.set.call(live, content[index], content[index + 1]);
-  } else Object.assign(live, content, { length: content.length });
+      Map.prototype.set.call(target, content[index], content[index + 1]);
+  } else Object.assign(target, content, { length: content.length });
 }

@@ -1,5 +1,5 @@
 /**
- * Implements the option `restoreInput`. Before a transaction's function is retried, its changes to the call's input
+ * Implements the option `restoreInput`. Before a transaction's callback is retried, its changes to the call's input
  * (`ctx.params`, `ctx.meta` and `ctx.locals`) are undone. The rest of the library uses this feature only through this
  * file.
  */
@@ -18,8 +18,8 @@ import {
 import { WatchedRun } from "./watched-run.ts";
 
 type Handler = (ctx: Context) => Promise<unknown>;
-/** Runs a transaction's function once, either for the first time or as a retry. */
-export type RunFunction<R> = (
+/** Runs a transaction's callback once, either for the first time or as a retry. */
+export type CallbackRunner<R> = (
   attempt: TransactionAttempt,
   work: () => Promise<R>,
 ) => Promise<R>;
@@ -58,8 +58,8 @@ export class InputRestorer {
   }
 
   /**
-   * Wraps a call of an action, so that the action's changes to `meta` are not attributed to the transaction's function
-   * that has called it.
+   * Wraps the calling of an action. If a transaction's callback makes the call, the action's changes to `meta` are then
+   * recorded as the action's, and not as the callback's.
    */
   wrapCall<A extends unknown[], R>(next: (...args: A) => R): (...args: A) => R {
     return (...args) => {
@@ -82,7 +82,7 @@ export class InputRestorer {
 
   async watchTransaction<R>(
     ctx: Context,
-    transact: (run: RunFunction<R>) => Promise<R>,
+    transact: (run: CallbackRunner<R>) => Promise<R>,
   ): Promise<R> {
     const input = inputs.get(ctx) ?? new CallInput(ctx, this.#rejectsChanges);
     inputs.set(ctx, input);

@@ -1,5 +1,5 @@
 /**
- * Represents one run of a transaction's function. It records which changes to the call's input this run and the earlier
+ * Represents one run of a transaction's callback. It records which changes to the call's input this run and the earlier
  * runs may have made.
  */
 import type { Context } from "moleculer";
@@ -16,8 +16,8 @@ import {
 import type { Task } from "./run-as-task.ts";
 
 /**
- * Changes whose author is unknown, because several functions had run before the input was compared. They are grouped by
- * object.
+ * Changes to the call's input whose author is unknown, because several transaction callbacks had run before the input
+ * was compared. They are grouped by the changed object.
  */
 type UnattributedChanges = Map<WatchedObject, Change[]>;
 
@@ -29,7 +29,7 @@ interface Input {
 interface RetainedId {
   readonly change: Change;
   readonly id: unknown;
-  /** Whether it is certain that the transaction's function has made the change. */
+  /** Whether it is certain that the transaction's callback has made the change. */
   readonly isCertain: boolean;
   exists(): Promise<boolean>;
 }
@@ -38,22 +38,25 @@ export class WatchedRun implements Task {
   readonly attempt: TransactionAttempt;
   readonly previous: WatchedRun | undefined;
   /**
-   * The contexts of the actions that this run has called. When such a call returns, Moleculer copies its `meta` into
-   * the caller's `meta`.
+   * The contexts of the actions that the transaction's callback has called in this execution. When such a call returns,
+   * Moleculer copies its `meta` into the caller's `meta`.
    */
   readonly callees: Context[] = [];
-  /** The changes of unknown origin that this run may have made. */
+  /** Input changes of unknown origin that this execution of the callback may have made. */
   readonly unattributedChanges: UnattributedChanges[] = [];
-  /** The changes of unknown origin that the earlier runs of the same function may have made. */
+  /** Input changes of unknown origin that the callback may have made in earlier attempts of the transaction. */
   readonly suspectedChanges: readonly UnattributedChanges[];
   /**
-   * The changes of unknown origin that are now attributed to this function, because a retry has changed the same
-   * fields. Oldest first.
+   * Input changes whose origin was unknown at first. They are now attributed to the transaction's callback, because its
+   * retry has changed the same fields. Oldest first.
    */
   readonly attributedChanges: Change[];
-  /** All changes that this run has made or may have made, with one entry for each comparison of the input. */
+  /**
+   * All input changes that this execution of the callback has made or may have made. There is one entry for each
+   * comparison of the input that has found changes.
+   */
   readonly possibleChanges: { changes: readonly Change[]; isCertain: boolean }[] = [];
-  /** Whether the executing code belongs to an action that the function has called. */
+  /** Whether the code that is executing belongs to an action that the transaction's callback has called. */
   isInCallee = false;
   hasEnded = false;
   /** If this is set, the transaction must fail with this error. */
@@ -72,8 +75,8 @@ export class WatchedRun implements Task {
   }
 
   /**
-   * Whether the function can still be retried. It is false once the function has committed or aborted through
-   * `tx.session`.
+   * Whether the transaction's callback can still be retried. It is false once the callback has committed or aborted
+   * through `tx.session`.
    */
   get mayRepeat(): boolean {
     return this.attempt.state !== "committing" && this.attempt.session.inTransaction();
@@ -98,8 +101,9 @@ export class WatchedRun implements Task {
   }
 
   /**
-   * Checks whether an earlier run may have changed the same field as `change`. If so, this run has started with a wrong
-   * value, and is marked for another retry. For example, `amount *= 100` would otherwise be applied twice.
+   * Checks whether an earlier attempt of the transaction may have changed the same input field as `change`. If so, the
+   * current attempt has started with a wrong value, and is marked to be retried. For example, `amount *= 100` would
+   * otherwise be applied twice.
    * @returns the earlier changes of that field
    */
   attributeEarlierChanges(change: Change): Change[] {
@@ -111,8 +115,8 @@ export class WatchedRun implements Task {
   }
 
   /**
-   * Finds the input fields that hold the id of a document that an earlier run has inserted, but that does not exist
-   * after the rollback. Each field is returned only once. A change is doubtful if the caller may have chosen the id
+   * Finds the input fields that hold the id of a rolled-back document, which an earlier attempt of the transaction had
+   * inserted. Each field is returned only once. A field is in `doubtfulChanges` if the caller may have chosen the id
    * before the transaction.
    */
   async takeRolledBackIds(): Promise<{
@@ -129,7 +133,9 @@ export class WatchedRun implements Task {
     return { certainChanges: [...certainChanges], doubtfulChanges: [...doubtfulChanges] };
   }
 
-  /** Yields the input fields that still hold the id of a document that this run has inserted. */
+  /**
+   * Yields the input fields that still hold the id of a document that was inserted in this attempt of the transaction.
+   */
   *#takeRetainedIds(): Generator<RetainedId> {
     for (const { changes, isCertain } of this.possibleChanges.splice(0))
       for (const change of changes) {

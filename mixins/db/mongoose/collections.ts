@@ -5,7 +5,7 @@
  */
 import { AbstractCursor, type Db, type Document, type MongoClient } from "mongodb";
 import { guardCollection, METHOD_ARGUMENTS } from "../../mongo/guard-collection.ts";
-import type { Run } from "../../mongo/run.ts";
+import type { CallbackRun } from "../../mongo/run.ts";
 import { findMongooseRun } from "../../mongo/scope.ts";
 import { readClusterMembers } from "../../mongo/sharding.ts";
 import { SetupError } from "../../util/errors/setup-error.ts";
@@ -37,7 +37,7 @@ export function redirectCollections(
 }
 
 function send(
-  run: Run,
+  run: CallbackRun,
   { conn, name }: ModelCollection,
   method: string,
   args: readonly unknown[],
@@ -71,7 +71,7 @@ const verifiedClients = new WeakMap<MongoClient, MongoClient>();
  * Returns the database of a Mongoose connection. At the first use, it also queues a check that the connection leads to
  * the library's MongoDB cluster. If that check fails, the transaction fails.
  */
-function checkConnection(run: Run, connection: Connection): Db {
+function checkConnection(run: CallbackRun, connection: Connection): Db {
   const { client } = run.attempt;
   const { db } = connection;
   if (!db)

@@ -38,8 +38,9 @@ export function restoreDocuments({ Document: { prototype } }: Mongoose): void {
   runBefore("$__buildDoc", (attempt, entity) =>
     getDocumentStates(attempt).set(entity, "new"),
   );
-  // The state is saved at the first read, because an array or a nested object tells its document of a change only after
-  // the change. Code must read the array before it can change it.
+  // The document's state is saved when a field is first read. Waiting for a change would be too late, because an array
+  // or a nested object notifies its document only after it has changed. Code must read the array before it can change
+  // it.
   runBefore("get", (attempt, entity) => remember(attempt, entity, false));
   for (const method of ["set", "$set", "markModified"])
     runBefore(method, (attempt, entity) => remember(attempt, entity, true));

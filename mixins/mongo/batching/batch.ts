@@ -33,8 +33,9 @@ export class BatchEnded extends Error {
 }
 
 /**
- * For one collection, the positions of the first handlers in the batch that have written to it: to any document, with a
- * filter that has no ids, and to each id.
+ * Records which event handler of a batch was the first to write to one collection. Each value is a handler's position
+ * in the batch. `firstOverall` covers all writes, `firstWithoutIds` the writes whose filter names no ids, and `byId`
+ * the writes to each document.
  */
 interface FirstWriters {
   readonly ofAnyDocument: number;
@@ -76,8 +77,9 @@ export class Batch {
   }
 
   /**
-   * Call it after each handler of the batch has run.
-   * @throws BatchEnded if the handler is not `pure`, and has touched what an earlier handler has written
+   * Call it after each event handler of the batch has run.
+   * @throws BatchEnded if the handler has read or written what an earlier handler of the batch has written. That is
+   * allowed only for a `pure` handler, which accesses data only through `tx`
    */
   endMember(): void {
     if (this.#hasOverlap && this.#handler && !this.#handler.pure)

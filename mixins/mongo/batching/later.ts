@@ -7,7 +7,7 @@ import { TransactionEndedError } from "../../util/errors/errors.ts";
 import { rejectPromises } from "../../util/values/promises.ts";
 import { deepCopy } from "../deep-copy.ts";
 import { normalizeWrite } from "../filters.ts";
-import type { Run } from "../run.ts";
+import type { CallbackRun } from "../run.ts";
 import type { Write } from "./write.ts";
 
 type Update<T> = UpdateFilter<T> | UpdateFilter<T>[];
@@ -19,8 +19,8 @@ type Options = Pick<UpdateOptions, "upsert" | "arrayFilters">;
  */
 export class Later<T extends Document> {
   readonly #collection: Collection;
-  readonly #run: Run | undefined;
-  constructor(collection: Collection<T>, run: Run | undefined) {
+  readonly #run: CallbackRun | undefined;
+  constructor(collection: Collection<T>, run: CallbackRun | undefined) {
     this.#collection = collection as unknown as Collection;
     this.#run = run;
   }

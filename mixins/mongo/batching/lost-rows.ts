@@ -26,16 +26,19 @@ export interface AttemptedWrite {
   readonly hasGeneratedId: boolean;
 }
 
-/** A duplicate-key error, together with the inserts and buffered writes that the failed run has attempted. */
+/**
+ * A duplicate-key error, together with all inserts and buffered writes of the transaction attempt that failed with it.
+ */
 export type DuplicateKeyFailure = {
   error: Error;
   attemptedWrites: readonly AttemptedWrite[];
 };
 
 /**
- * Checks that a retry after a duplicate key has lost none of the rows that the first run tried to write.
+ * Checks that a transaction that is retried after a duplicate key has lost none of the rows that its first attempt
+ * tried to write. Rows get lost if, for example, the first attempt has consumed them from an iterator.
  * @param sendWrites sends the retry's buffered writes and returns its session, so that a query can see those writes
- * @throws the duplicate-key error if a key that the first run tried to write to the violated index does not exist
+ * @throws the duplicate-key error if a key that the first attempt tried to write to the violated index does not exist
  */
 export async function rejectLostRows(
   { error, attemptedWrites }: DuplicateKeyFailure,
@@ -47,8 +50,8 @@ export async function rejectLostRows(
   );
   if (!rejectedWrite) throw error;
   const { db, collectionName, namespace } = rejectedWrite.collection;
-  // A new collection object is needed, because the original one belongs to the first run, and rejects queries after
-  // that run's end.
+  // A new collection object is needed. The original one belongs to the transaction's first attempt, and rejects queries
+  // now that this attempt has ended.
   const collection = db.client.db(db.databaseName).collection(collectionName);
   const index = await findViolatedIndex(error, collection);
   const keys = listKeys(attemptedWrites, rejectedWrite, index ?? { key: { _id: 1 } });
@@ -74,8 +77,8 @@ export async function rejectLostRows(
     )
       throw error;
   }
-  // A warning is printed even though the check has passed, because an import that failed at its first row looks exactly
-  // like a harmless find-or-create.
+  // A warning is printed even though no missing row was found. The retry may have been a harmless find-or-create, but
+  // an import that failed at its first row, and has skipped it, looks exactly the same.
   warnOnce(
     "BACKBONE_FUNCTION_REPEATED",
     `After a duplicate key in ${namespace}, the function of a transaction has run again and succeeded; remedy: if it reads from an iterator or a stream, pass { retry: false } to this.transaction.`,
@@ -83,15 +86,14 @@ export async function rejectLostRows(
 }
 
 /**
- * Returns a filter for each unique key that the first run tried to write, and that must therefore exist after the
- * retry.
- * - The rejected write gets no filter, because its key already existed, or an earlier write of the same run has that
- *   key.
- * - Updates count only if the rejected write was an update of the same kind.
- * - Ids of documents that the first run has inserted are left out of the filters, because the retry generates other
- *   ids. An example is a new parent's id in the key of its child.
- * - Those ids stay in if the rejected write has such an id in the same field. The ids then come from the input, or
- *   the run has collided with itself.
+ * Returns a filter for each unique key that the transaction's first attempt tried to write, and that must therefore
+ * exist after the retry.
+ * - The rejected write gets no filter, because its key already existed, or an earlier write of that attempt has it.
+ * - Updates get filters only if the rejected write used the same update method.
+ * - The ids of documents that the first attempt inserted are left out of the filters, because the retry generates
+ *   other ids. An example is a new order's id in the key of an order line.
+ * - Such an id stays in if the rejected write has one in the same field. The ids were then given by the caller, or
+ *   two writes of the first attempt have collided.
  */
 function listKeys(
   attemptedWrites: readonly AttemptedWrite[],
@@ -127,12 +129,12 @@ function listKeys(
       candidate.collection.namespace === rejectedWrite.collection.namespace;
     const $and = isSameKind && isSameCollection ? toConditions(candidate, key) : [];
     if (candidate === rejectedWrite || $and.length === 0) return [];
-    // With a partial index, a document matches if it is in the index, or if it has the first run's values in the fields
-    // of the index's filter. So an unindexed document counts only if the first run's document was unindexed too.
-    const firstRunValues = partialFilter && {
+    // A partial index covers only some documents. An existing document therefore matches in two cases: the index covers
+    // it, or it has the same values as the attempted write in the fields of the index's filter.
+    const firstAttemptValues = partialFilter && {
       $and: [{}, ...toConditions(candidate, partialFilter)],
     };
-    return partialFilter ? { $and, $or: [partialFilter, firstRunValues] } : { $and };
+    return partialFilter ? { $and, $or: [partialFilter, firstAttemptValues] } : { $and };
   });
 }
 

@@ -6,7 +6,7 @@
 import type { ClientSession, Db, Document } from "mongodb";
 import { isPlainObject } from "../../util/values/checkpoint.ts";
 import { groupBy } from "../../util/values/records.ts";
-import { isOrdinary } from "../catalog.ts";
+import { isPlainCollection } from "../catalog.ts";
 import { type DocumentIds, toIdKey } from "./batch.ts";
 
 /** A document's id. The type accepts any ObjectId, including those from another copy of the MongoDB driver. */
@@ -43,7 +43,7 @@ export class PreloadCache {
       const ids = entries
         .flatMap(([, id]) => id)
         .filter((id) => toIdKey(id) !== undefined);
-      if (ids.length < 2 || !isOrdinary(collection)) continue;
+      if (ids.length < 2 || !isPlainCollection(collection)) continue;
       // The batch size is one more than the number of ids, so MongoDB closes the cursor with its first reply, which
       // saves a `getMore`.
       const options = { session, batchSize: ids.length + 1 };

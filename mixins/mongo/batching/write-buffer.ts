@@ -10,7 +10,7 @@ import type { Collection, Db, Document } from "mongodb";
 import { affectsAllOperations, isDuplicateKey } from "../../util/errors/failure.ts";
 import { rethrowFromBackbone } from "../../util/errors/origin.ts";
 import { warnOnce } from "../../util/process/warnings.ts";
-import { isOrdinary } from "../catalog.ts";
+import { isPlainCollection } from "../catalog.ts";
 import { isTransientTransactionError } from "../commit.ts";
 import { isCopyable } from "../deep-copy.ts";
 import { type DocumentIds, listInsertedIds, listMatchedIds } from "./batch.ts";
@@ -21,14 +21,14 @@ import type { Write } from "./write.ts";
 const MAX_DEFERRED_DOCUMENTS = 100;
 
 /**
- * Thrown to run the transaction's function again without buffering its inserts, so that each `await` gets the real
- * result. If it has a `cause`, the first run has failed with that error. The second run then can't commit, and only
- * lets the function catch the error at the right `await`.
+ * Thrown to retry the transaction's callback without buffering its inserts, so that each `await` gets the real result.
+ * If this error has a `cause`, the first attempt has failed with that cause. The retry then can't commit, and only lets
+ * the callback catch the error at the right `await`.
  */
 export class DeferralFailed extends Error {
   /**
-   * The duplicate-key error, if that is why the insert has failed. The second run may then commit, unless it lacks rows
-   * of the first run.
+   * The duplicate-key error, if that is why a buffered insert has failed. The retry may then commit, provided that it
+   * loses none of the rows that the first attempt tried to write.
    */
   duplicate?: Error;
   constructor(options?: { cause: unknown }) {
@@ -37,17 +37,20 @@ export class DeferralFailed extends Error {
 }
 
 /**
- * The databases whose inserts are always sent immediately. A database is added when a function has used `tx.session`
- * while an insert was buffered. That forces a second run, so the service's function would otherwise run twice every
- * time.
+ * The databases whose inserts are always sent immediately. A database is added when a transaction's callback uses
+ * `tx.session` while an insert is buffered, which forces a retry of the callback. Without this set, that callback would
+ * run twice on every call.
  */
-const nonDeferringDatabases = new WeakSet<Db>();
+const immediateInsertDatabases = new WeakSet<Db>();
 
-/** Turns off the buffering of awaited inserts for a service whose functions use `tx.session` after their inserts. */
+/**
+ * Turns off the buffering of awaited inserts for a database. Use it for a service whose transaction callbacks use
+ * `tx.session` after their inserts.
+ */
 export const disableDeferredInserts = (db: Db): void =>
-  void nonDeferringDatabases.add(db);
+  void immediateInsertDatabases.add(db);
 
-/** Whether the error was caused by what the transaction's function has done, and not by a write conflict or an outage. */
+/** Whether the error was caused by what the transaction's callback has done, and not by a write conflict or an outage. */
 export const isCausedByFunction = (error: unknown): boolean =>
   !isTransientTransactionError(error) && !affectsAllOperations(error);
 
@@ -62,7 +65,10 @@ export class WriteBuffer {
   readonly #byNamespace = new Map<string, CollectionWrites>();
   /** The database of the awaited inserts that are in the buffer. It is undefined if the buffer has no awaited inserts. */
   #deferredInsertDb: Db | undefined;
-  /** The number of batches with awaited inserts that have left the buffer, but that MongoDB has not accepted. */
+  /**
+   * How many groups of writes with awaited inserts were taken from the buffer for sending, but have not been confirmed
+   * by MongoDB.
+   */
   #unconfirmedSends = 0;
 
   get isEmpty(): boolean {
@@ -73,7 +79,10 @@ export class WriteBuffer {
     return this.#deferredInsertDb !== undefined;
   }
 
-  /** Whether an insert has been reported to the function as successful, although MongoDB has not accepted it yet. */
+  /**
+   * Whether the transaction's callback was told that an insert has succeeded, although MongoDB has not accepted that
+   * insert yet.
+   */
   get isSpeculative(): boolean {
     return this.hasDeferred || this.#unconfirmedSends > 0;
   }
@@ -105,7 +114,7 @@ export class WriteBuffer {
   admitDeferred({ db }: Collection, documents: readonly Document[]): boolean {
     const canDefer =
       this.mayDefer &&
-      !nonDeferringDatabases.has(db) &&
+      !immediateInsertDatabases.has(db) &&
       documents?.length > 0 &&
       documents.length <= MAX_DEFERRED_DOCUMENTS &&
       documents.every(
@@ -122,12 +131,12 @@ export class WriteBuffer {
   /**
    * Stops buffering awaited inserts. Call it before handing out `tx.session`, because commands on the raw session would
    * overtake buffered inserts.
-   * @returns false if such inserts are already in the buffer, so that the function must run again
+   * @returns false if such inserts are already in the buffer, so that the transaction's callback must run again
    */
   stopDeferring(): boolean {
     this.mayDefer = false;
     if (!this.#deferredInsertDb) return true;
-    nonDeferringDatabases.add(this.#deferredInsertDb);
+    immediateInsertDatabases.add(this.#deferredInsertDb);
     warnOnce(
       "BACKBONE_FUNCTION_REPEATED",
       `The function of a transaction on ${this.#deferredInsertDb.databaseName} runs again, because it uses tx.session after an insert; remedy: take tx.session before the first insert, or pass { retry: false } to this.transaction.`,
@@ -148,8 +157,9 @@ export class WriteBuffer {
           if (hasDeferred) this.#unconfirmedSends--;
         },
         (error: unknown) => {
-          // A duplicate key may mean that another call was faster. The retry can then find that call's document, so it
-          // is allowed to commit.
+          // A duplicate key may mean that a concurrent call has inserted the same document first. The transaction's
+          // retry can then find that document and succeed. So the error is stored as `duplicate`, which lets the retry
+          // commit, and not as `cause`, which would forbid that.
           if (hasDeferred && isCausedByFunction(error))
             throw isDuplicateKey(error)
               ? Object.assign(new DeferralFailed(), { duplicate: error })
@@ -166,7 +176,7 @@ export function listWrittenIds(
   assumeOrdinary = false,
 ): DocumentIds {
   if (write.name === "insertOne") return listInsertedIds([write.document]);
-  return isOrdinary(collection, assumeOrdinary)
+  return isPlainCollection(collection, assumeOrdinary)
     ? listMatchedIds(write.filter)
     : undefined;
 }

@@ -15,7 +15,10 @@ export type Write =
   | {
       name: "insertOne";
       document: Document;
-      /** Set if the transaction's function has awaited this insert. It is the method that the function has called. */
+      /**
+       * Set if the transaction's callback has awaited this insert. It names the collection method that the callback has
+       * called.
+       */
       method?: "insertOne" | "insertMany";
     }
   | {

@@ -15,8 +15,8 @@ export interface CautiousReplay {
   /** The operation pauses when this many replayed dead letters have failed again. */
   stopAfterFailures: number | null;
   /**
-   * The number of failures at the time when the operation was last resumed. They are subtracted, so that counting
-   * restarts at 0.
+   * How many replays had failed when an operator last resumed the operation. This number is subtracted from the current
+   * failures, so that `stopAfterFailures` counts from 0 again.
    */
   forgiven: number;
   /** The earliest time at which `rate` allows sending the next dead letters. */
@@ -33,8 +33,9 @@ export const SEND_FULL_STEP: SendDecision = { kind: "go", maxCount: MAX_STEP_SIZ
 
 const POLL_INTERVAL_MS = 500;
 /**
- * With `stopAfterFailures`, at most this many replays may be without a result. A replayed event needs about 15 seconds
- * of retries before it counts as failed, so this limits how many more are sent in that time.
+ * With the option `stopAfterFailures`, at most this many replayed events may be waiting for their result. A replayed
+ * event is retried for about 15 seconds before it counts as failed. Without this limit, too many more would be sent
+ * before the first failures show.
  */
 const MAX_IN_FLIGHT = 500;
 /** If the operation has waited this long for the results of its replays, it pauses so that an operator investigates. */
@@ -94,7 +95,9 @@ const freeCapacity = (
   { replaying }: StatusCounts,
 ): number => (stopAfterFailures === null ? MAX_STEP_SIZE : MAX_IN_FLIGHT - replaying);
 
-/** Returns how many dead letters one step may send: as many as `rate` allows in one second, but at least one. */
+/**
+ * Returns how many dead letters may be replayed in one batch: as many as `rate` allows in one second, but at least one.
+ */
 const maxPerStep = ({ rate }: CautiousReplay): number =>
   rate === null ? MAX_STEP_SIZE : Math.max(1, Math.floor(rate));
 

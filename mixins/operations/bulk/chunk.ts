@@ -48,7 +48,8 @@ export async function finishChunk(
 }
 
 /**
- * Moves the dead letters that a dry run has refused into a finished chunk of their own. The others keep waiting.
+ * Moves the dead letters that a dry run has refused into a separate chunk, which is marked as done. The others stay in
+ * this chunk, and `isSifted` records that it needs no further dry run.
  * @param deadLetters the chunk's dead letters, each with its outcome in the dry run
  */
 export async function splitOffRefused(

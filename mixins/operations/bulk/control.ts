@@ -7,7 +7,7 @@ import { checkPause, checkResume, checkStop, statusAfterResume } from "./model.t
 import { buildStepJob, updateOperation } from "./progress.ts";
 import { type BulkDoc, findBulk, OPERATIONS } from "./repository.ts";
 import { type BulkView, ById } from "./schemas.ts";
-import { fetchTally } from "./tally.ts";
+import { fetchStatusCounts } from "./tally.ts";
 import { toBulkView } from "./views.ts";
 
 /**
@@ -25,19 +25,28 @@ function changeOperation(
     if (!operation) throw new BulkNotFoundError(id);
     checkVersion(operation, ifMatch);
     const updatedOperation = await updateOperation(tx, operation, decide(operation));
-    // A paused operation has no scheduled step that would notice the new status, so schedule one.
+    // A bulk operation advances through a chain of background jobs, and that chain ends at a pause. A new job is
+    // therefore scheduled, which acts on the new status.
     if (operation.status === "paused")
       await tx.schedule(buildStepJob(id, 1, updatedOperation.run));
     return toBulkView(updatedOperation);
   });
 }
 
-/** Asks a bulk operation to stop. The step that is running still finishes, and the next step ends the operation. */
+/**
+ * Asks a bulk operation to stop. The background job that is processing a chunk of dead letters still finishes, and the
+ * next job ends the operation.
+ */
 export const stopBulk = defineCommand(ById, (context) =>
   changeOperation(context, (operation) => {
     checkStop(operation);
-    const run = (operation.run ?? 0) + (operation.status === "paused" ? 1 : 0);
-    return { status: "stopping", stoppedBy: context.actorId, pausedBy: null, run };
+    const runNumber = (operation.run ?? 0) + (operation.status === "paused" ? 1 : 0);
+    return {
+      status: "stopping",
+      stoppedBy: context.actorId,
+      pausedBy: null,
+      run: runNumber,
+    };
   }),
 );
 
@@ -49,20 +58,26 @@ export const pauseBulk = defineCommand(ById, (context) =>
 );
 
 export const resumeBulk = defineCommand(ById, async (context) => {
-  const { _id: operationId, shares } = await findBulk(
+  const { _id: operationId, shares: serviceShares } = await findBulk(
     context.store.db,
     context.params.id,
   );
-  const { open: failedCount } = await fetchTally(context.owners, { operationId }, shares);
+  const { open: failedCount } = await fetchStatusCounts(
+    context.owners,
+    { operationId },
+    serviceShares,
+  );
   return changeOperation(context, (operation) => {
     checkResume(operation);
-    const { stage, run = 0 } = operation;
+    const { stage: cautiousReplay, run: runNumber = 0 } = operation;
     const update = {
       status: statusAfterResume(operation),
       pausedBy: null,
       note: null,
-      run: run + 1,
+      run: runNumber + 1,
     };
-    return stage ? { ...update, stage: { ...stage, forgiven: failedCount } } : update;
+    return cautiousReplay
+      ? { ...update, stage: { ...cautiousReplay, forgiven: failedCount } }
+      : update;
   });
 });

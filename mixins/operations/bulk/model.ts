@@ -4,7 +4,7 @@ import type { DeadLetterResult } from "../../dead-letters/action-schemas.ts";
 import { later } from "../../util/time/clock.ts";
 import type { CautiousReplay } from "./cautious-replay.ts";
 import { BulkStateError, SelectionError } from "./errors.ts";
-import type { BulkDoc, Refusal, ServiceShare } from "./repository.ts";
+import type { BulkDoc, Refusal, ServiceProgress } from "./repository.ts";
 import type { CautiousOptions, Selection, Verb } from "./schemas.ts";
 import { BULK_STATES } from "./states.ts";
 
@@ -18,7 +18,7 @@ const MAX_EXAMPLES = 3;
 const MAX_REASONS = 50;
 const OTHER_REASONS_CODE = "OTHERS";
 
-/** Returns the status of the dead letters that a verb selects if the filter names no status. */
+/** Returns the status of the dead letters that a replay, discard or restore selects if its filter names no status. */
 export const defaultStatus = (verb: Verb): "open" | "discarded" =>
   verb === "restore" ? "discarded" : "open";
 
@@ -50,7 +50,7 @@ export function checkSelection(
  * set.
  * @throws SelectionError if one of them is set for a dry run, which sends nothing
  */
-export function createStage(
+export function createCautiousReplay(
   options: { [K in keyof CautiousOptions]: CautiousOptions[K] | undefined },
   dryRun: boolean,
 ): CautiousReplay | undefined {
@@ -66,7 +66,7 @@ export function createStage(
     : undefined;
 }
 
-/** Returns whether the operation needs further steps, which is the case unless it is paused or has ended. */
+/** Returns whether the bulk operation still has work to do, which is the case unless it is paused or has ended. */
 export const isActive = ({ status }: Pick<BulkDoc, "status">): boolean =>
   status !== "paused" && BULK_STATES.steps[status].length > 0;
 
@@ -131,8 +131,8 @@ export function checkStop({ status, stoppedBy, endedAt }: EndFields): void {
 type Outcomes = DeadLetterResult<"bulk">["outcomes"];
 
 /**
- * Returns the operation's refusals, which are grouped by error code, after adding the refused outcomes of one step. The
- * most frequent code comes first.
+ * Adds the dead letters that a service has just refused to the bulk operation's counts of refusals, and returns the new
+ * list. The list has one entry for each error code, with the most frequent code first.
  */
 export function addRefusals(refusals: readonly Refusal[], outcomes: Outcomes): Refusal[] {
   const groups = refusals.map((refusal) => ({
@@ -170,13 +170,14 @@ export const countOutcomes = (outcomes: Outcomes): { done: number; refused: numb
 };
 
 /**
- * Records in a service's part of the operation (its share) that the service did not respond, and when to call it again.
+ * Returns a copy of a service's progress in a bulk operation (`share`), marked as unavailable. The field `away` says
+ * since when the service has not responded, and when to call it again.
  */
 export const markUnavailable = (
-  share: ServiceShare,
+  share: ServiceProgress,
   message: string,
   now: Date,
-): ServiceShare => ({
+): ServiceProgress => ({
   ...share,
   away: {
     since: share.away?.since ?? now,
@@ -185,11 +186,11 @@ export const markUnavailable = (
   },
 });
 
-const isDueForCall = ({ away }: ServiceShare, now: Date): boolean =>
-  away === null || away.askAt <= now;
+const isDueForCall = ({ away: outage }: ServiceProgress, now: Date): boolean =>
+  outage === null || outage.askAt <= now;
 
 export type NextAction =
-  | { kind: "select"; share: ServiceShare }
+  | { kind: "select"; share: ServiceProgress }
   /**
    * Process a chunk of dead letters of one of these services. While the operation is stopping, only chunks that were
    * already begun are processed.
@@ -208,7 +209,8 @@ export function decideNextAction(
 ): NextAction {
   const { status, shares } = operation;
   const timedOutShare = shares.find(
-    ({ away }) => away && now.getTime() - away.since.getTime() > MAX_UNAVAILABLE_MS,
+    ({ away: outage }) =>
+      outage && now.getTime() - outage.since.getTime() > MAX_UNAVAILABLE_MS,
   );
   if (timedOutShare)
     return {
@@ -246,8 +248,10 @@ export function decideWaitOrEnd(
   return { kind: "end", status: status === "stopping" ? "stopped" : "done", note: null };
 }
 
-function waitForServices(shares: readonly ServiceShare[], now: Date): NextAction {
-  const retryTimes = shares.flatMap(({ away }) => (away ? [away.askAt.getTime()] : []));
+function waitForServices(shares: readonly ServiceProgress[], now: Date): NextAction {
+  const retryTimes = shares.flatMap(({ away: outage }) =>
+    outage ? [outage.askAt.getTime()] : [],
+  );
   return {
     kind: "wait",
     until: new Date(

@@ -15,8 +15,8 @@ export interface StepData {
   operationId: string;
   step: number;
   /**
-   * The operation's `run` number when this step was scheduled (0 if absent). Resuming or stopping a paused operation
-   * increases its number, which invalidates the steps that were scheduled before.
+   * A fencing number: the value of the operation's `run` when this job was scheduled (0 if absent). Resuming or
+   * stopping a paused operation increases that value, which invalidates the jobs that were scheduled before.
    */
   run?: number;
 }
@@ -25,19 +25,19 @@ export type StepResult = Settle<string>;
 export const buildStepJob = (
   operationId: string,
   step: number,
-  run = 0,
+  runNumber = 0,
   dueAt?: Date,
 ): NewJob<StepData> => ({
   kind: BULK_STEP,
-  key: `${operationId}/${run}/${step}`,
-  data: { operationId, step, run },
+  key: `${operationId}/${runNumber}/${step}`,
+  data: { operationId, step, run: runNumber },
   ...(dueAt && { dueAt }),
 });
 
 export const isCurrentRun = (
   operation: Pick<BulkDoc, "run">,
-  { run = 0 }: StepData,
-): boolean => (operation.run ?? 0) === run;
+  { run: runNumber = 0 }: StepData,
+): boolean => (operation.run ?? 0) === runNumber;
 
 type OperationUpdate = Partial<BulkDoc>;
 
@@ -55,8 +55,8 @@ export async function updateOperation(
 }
 
 /**
- * Loads the operation that a step belongs to. Returns null if the operation doesn't exist, or if the step is outdated
- * because the operation has a newer `run` number.
+ * Loads the bulk operation that a background job belongs to. Returns null if the operation doesn't exist, or if the job
+ * is outdated because the operation was paused and then resumed or stopped.
  */
 async function findOperationForStep(tx: Tx, data: StepData): Promise<BulkDoc | null> {
   const operation = await libraryCollection<BulkDoc>(tx, OPERATIONS).findOne({
@@ -93,8 +93,9 @@ export function endOrWait(data: StepData, next: NextAction): StepResult {
 }
 
 /**
- * Returns a function that applies `change` to the operation, and schedules the next step unless the operation is paused
- * or has ended. The function does nothing if the step is outdated because the operation has a newer `run` number.
+ * Returns a function that applies `change` to the bulk operation, and schedules the job for its next step unless the
+ * operation is paused or has ended. The function does nothing if the current job is outdated, because the operation was
+ * paused and then resumed or stopped.
  */
 export const saveAndContinue =
   (

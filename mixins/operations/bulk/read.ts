@@ -24,7 +24,7 @@ import {
   CountParams,
   ListBulkParams,
 } from "./schemas.ts";
-import { countMatching, sumTallies } from "./tally.ts";
+import { countMatching, sumStatusCounts } from "./tally.ts";
 import { toBulkView } from "./views.ts";
 
 const CURSOR_PATTERN = /^.+#\d{5}$/;
@@ -40,7 +40,7 @@ interface Row extends ChunkItem {
  */
 export const listBulkLetters = defineCommand(
   BulkLettersParams,
-  async ({ params, store, owners }) => {
+  async ({ params, store, owners: deadLetterClient }) => {
     const { id, outcome, cursor, limit = DEFAULT_LIMIT } = params;
     await findBulk(store.db, id);
     const after = cursor === undefined ? null : decodeCursor(cursor, CURSOR_PATTERN);
@@ -73,13 +73,15 @@ export const listBulkLetters = defineCommand(
       rows.slice(0, limit),
       (row) => parseConsumer(row.id) ?? "",
     );
-    const { answers } = await gatherFrom([...rowsByService.keys()], (service) =>
-      owners.ask(service, "statuses", {
-        ids: (rowsByService.get(service) ?? []).map((row) => row.id),
-      }),
+    const { answers: responses } = await gatherFrom(
+      [...rowsByService.keys()],
+      (service) =>
+        deadLetterClient.ask(service, "statuses", {
+          ids: (rowsByService.get(service) ?? []).map((row) => row.id),
+        }),
     );
     const statuses = new Map(
-      answers.flatMap(({ items }) => items.map((item) => [item.id, item.status])),
+      responses.flatMap(({ items }) => items.map((item) => [item.id, item.status])),
     );
     return toPage(
       rows,
@@ -115,15 +117,19 @@ export const listBulk = defineCommand(
  */
 export const showBulk = defineCommand(
   ById,
-  async ({ params: { id }, store, owners }): Promise<Static<typeof BulkDetail>> => {
+  async ({
+    params: { id },
+    store,
+    owners: deadLetterClient,
+  }): Promise<Static<typeof BulkDetail>> => {
     const operation = await findBulk(store.db, id);
     const view = toBulkView(operation);
     if (operation.dryRun) return { ...view, became: null };
     const services = operation.shares.map(({ service }) => service);
-    const { answers, unavailable } = await gatherFrom(services, (service) =>
-      owners.ask(service, "tally", { operationId: id }),
+    const { answers: responses, unavailable } = await gatherFrom(services, (service) =>
+      deadLetterClient.ask(service, "tally", { operationId: id }),
     );
-    const statusCounts = sumTallies(answers);
+    const statusCounts = sumStatusCounts(responses);
     return {
       ...view,
       became: statusCounts,
@@ -138,10 +144,13 @@ export const showBulk = defineCommand(
  */
 export const countDeadLetters = defineCommand(
   CountParams,
-  async ({ params, now, owners }) => {
+  async ({ params, now, owners: deadLetterClient }) => {
     const { until = now.toISOString(), status = "open", ...rest } = params;
     const filter = { ...rest, status };
-    const { services, unavailable } = await countMatching(owners, { filter, until });
+    const { services, unavailable } = await countMatching(deadLetterClient, {
+      filter,
+      until,
+    });
     return {
       count: services.reduce((sum, { count }) => sum + count, 0),
       until,

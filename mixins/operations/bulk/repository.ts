@@ -20,7 +20,7 @@ export const CHUNKS = "bulk_chunks";
 const RETENTION_DAYS = 180;
 
 /** The progress of a bulk operation in one of the services whose dead letters it changes. */
-export interface ServiceShare {
+export interface ServiceProgress {
   service: string;
   /** The ids of this service's dead letters if the operator has listed ids, or null if they have given a filter. */
   ids: string[] | null;
@@ -59,14 +59,18 @@ export interface BulkDoc {
   dryRun: boolean;
   newEventId: boolean;
   force: boolean;
-  /** The options and the state of a cautious replay, which has a trial, a rate limit or a limit of failures. */
+  /**
+   * The options and the state of a cautious replay, which tries a few dead letters first, limits its rate, or pauses
+   * after failures. It is absent for other operations.
+   */
   stage?: CautiousReplay;
   /**
-   * A fencing number (0 if absent). Resuming or stopping a paused operation increases it, and steps that were scheduled
-   * with a lower number can't write any more.
+   * A fencing number (0 if absent). Resuming or stopping a paused operation increases it. The operation's background
+   * jobs that were scheduled with a lower number then can't write any more.
    */
   run?: number;
-  shares: ServiceShare[];
+  /** The operation's progress in each service whose dead letters it changes. */
+  shares: ServiceProgress[];
   /** The services that did not respond when the operation started. None of their dead letters are selected. */
   unavailable: string[];
   refusals: Refusal[];
@@ -82,6 +86,7 @@ export interface BulkDoc {
 
 export interface ChunkItem {
   id: string;
+  /** The dead letter's retry cycle at the time of its selection. A new cycle begins with each replay. */
   episode: number | null;
   outcome: "waiting" | "done" | "refused";
   code: string | null;
@@ -99,8 +104,8 @@ export interface ChunkDoc {
    */
   state: "waiting" | "begun" | "done";
   /**
-   * Set in a cautious replay after a dry run has removed the dead letters that would be refused. This ensures that the
-   * trial (`canary`) uses dead letters that can really be sent.
+   * Set in a cautious replay after a dry run has removed from this chunk the dead letters that would be refused. The
+   * few dead letters that are replayed first as a trial (`canary`) can then really be sent.
    */
   isSifted?: true;
   letters: ChunkItem[];

@@ -11,9 +11,9 @@ import { groupBy } from "../../util/values/records.ts";
 import type { ClusterLetters } from "../dead-letters.ts";
 import { type BulkContext, defineCommand } from "./command.ts";
 import { NothingSelectedError, OwnersUnavailableError } from "./errors.ts";
-import { checkSelection, createStage, defaultStatus } from "./model.ts";
+import { checkSelection, createCautiousReplay, defaultStatus } from "./model.ts";
 import { buildStepJob } from "./progress.ts";
-import { type BulkDoc, OPERATIONS, type ServiceShare } from "./repository.ts";
+import { type BulkDoc, OPERATIONS, type ServiceProgress } from "./repository.ts";
 import {
   type Selection,
   StartDiscardParams,
@@ -29,8 +29,8 @@ type Options = Pick<BulkDoc, "reason" | "newEventId" | "force" | "stage">;
 
 export const startReplay = defineCommand(StartReplayParams, (context) => {
   const { newEventId = false, force = false, dryRun = false } = context.params;
-  const stage = createStage(context.params, dryRun);
-  const options = { newEventId, force, ...(stage && { stage }) };
+  const cautiousReplay = createCautiousReplay(context.params, dryRun);
+  const options = { newEventId, force, ...(cautiousReplay && { stage: cautiousReplay }) };
   return startBulk("replay", context, options);
 });
 
@@ -49,7 +49,13 @@ export const startRestore = defineCommand(StartRestoreParams, (context) =>
  */
 async function startBulk(
   verb: Verb,
-  { params: selection, actorId, now, store, owners }: BulkContext<Selection>,
+  {
+    params: selection,
+    actorId,
+    now,
+    store,
+    owners: deadLetterClient,
+  }: BulkContext<Selection>,
   options: Partial<Options>,
 ): Promise<StartedView> {
   checkSelection(selection, now);
@@ -59,8 +65,8 @@ async function startBulk(
     ? { ...selection.filter, status: selection.filter.status ?? defaultStatus(verb) }
     : null;
   const { shares, unavailable } = ids
-    ? { shares: groupIdsIntoShares(ids, owners.names), unavailable: [] }
-    : await loadSharesForFilter(owners, filter ?? {}, until);
+    ? { shares: groupIdsIntoShares(ids, deadLetterClient.names), unavailable: [] }
+    : await loadSharesForFilter(deadLetterClient, filter ?? {}, until);
   if (shares.length === 0) throw createNoMatchError(filter ?? {}, unavailable);
   return store.inTransaction(async (tx) => {
     const operation: BulkDoc = {
@@ -107,11 +113,11 @@ const createNoMatchError = (
     ? new NothingSelectedError(String(status), filter)
     : new OwnersUnavailableError(unavailable);
 
-const createShare = (
+const createServiceProgress = (
   service: string,
   expected: number,
   ids: string[] | null,
-): ServiceShare => ({
+): ServiceProgress => ({
   service,
   ids,
   expected,
@@ -124,33 +130,36 @@ const createShare = (
 });
 
 async function loadSharesForFilter(
-  owners: ClusterLetters,
+  deadLetterClient: ClusterLetters,
   filter: NonNullable<Selection["filter"]>,
   until: Date,
-): Promise<{ shares: ServiceShare[]; unavailable: string[] }> {
+): Promise<{ shares: ServiceProgress[]; unavailable: string[] }> {
   const countParams = { filter, until: until.toISOString() };
-  const { services, unavailable } = await countMatching(owners, countParams);
-  const shares = services.map(({ service, count }) => createShare(service, count, null));
+  const { services, unavailable } = await countMatching(deadLetterClient, countParams);
+  const shares = services.map(({ service, count }) =>
+    createServiceProgress(service, count, null),
+  );
   return { shares, unavailable };
 }
 
 /**
- * Groups the ids of dead letters by the service that they name, and returns each service's part of the operation.
- * @throws DeadLetterNotFoundError if an id names none of the services in `owners`
+ * Groups the ids of dead letters by the service that they name, and returns the initial progress record of a bulk
+ * operation for each service.
+ * @throws DeadLetterNotFoundError if an id names none of the services in `serviceNames`
  */
 export function groupIdsIntoShares(
   ids: string[],
-  owners: readonly string[],
-): ServiceShare[] {
-  const unknownId = ids.find((id) => !owners.includes(parseConsumer(id) ?? ""));
+  serviceNames: readonly string[],
+): ServiceProgress[] {
+  const unknownId = ids.find((id) => !serviceNames.includes(parseConsumer(id) ?? ""));
   if (unknownId) throw new DeadLetterNotFoundError(unknownId);
-  const byOwner = groupBy(ids, (id) => parseConsumer(id) as string);
-  return [...byOwner].map(([service, serviceIds]) =>
-    createShare(service, serviceIds.length, serviceIds),
+  const idsByService = groupBy(ids, (id) => parseConsumer(id) as string);
+  return [...idsByService].map(([service, serviceIds]) =>
+    createServiceProgress(service, serviceIds.length, serviceIds),
   );
 }
 
-function applyLimit(shares: ServiceShare[], limit: number): ServiceShare[] {
+function applyLimit(shares: ServiceProgress[], limit: number): ServiceProgress[] {
   let remaining = limit;
   return shares.map((share) => {
     const expected = Math.min(share.expected, remaining);

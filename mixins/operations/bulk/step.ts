@@ -49,11 +49,14 @@ import {
   type ChunkDoc,
   type ChunkItem,
   OPERATIONS,
-  type ServiceShare,
+  type ServiceProgress,
 } from "./repository.ts";
-import { fetchTally } from "./tally.ts";
+import { fetchStatusCounts } from "./tally.ts";
 
-/** If a step fails this many times with an unexpected error, the operation stops, and its `note` names the error. */
+/**
+ * If one of the bulk operation's background jobs fails this many times with an unexpected error, the operation stops,
+ * and its `note` names the error.
+ */
 const MAX_FAILURES = 8;
 
 interface StepDeps {
@@ -107,7 +110,7 @@ async function callService<T>(
   } catch (error) {
     if (!isInfrastructureFailure(error)) throw error;
     return saveAndContinue(data, (operation, tx) => ({
-      shares: updateShare(operation, service, (share) =>
+      shares: updateServiceProgress(operation, service, (share) =>
         markUnavailable(share, messageOfError(error), tx.now),
       ),
     }));
@@ -115,23 +118,24 @@ async function callService<T>(
 }
 
 /**
- * Fetches the next page of a service's selected dead letters, and stores their ids and retry cycles as chunks for later
- * steps.
+ * Fetches the next page of the dead letters that the bulk operation selects in one service. Their ids and retry cycles
+ * are stored in chunk documents, which later jobs process.
  */
 function selectPage(
   deps: StepDeps,
   operation: BulkDoc,
   data: StepData,
-  share: ServiceShare,
+  share: ServiceProgress,
 ): Promise<StepResult> {
   const { service, ids, after } = share;
-  const { owners } = deps;
+  const { owners: deadLetterClient } = deps;
   const { filter, until, limit } = operation;
   const remainingLimit =
     (limit ?? Number.POSITIVE_INFINITY) -
     operation.shares.reduce((sum, otherShare) => sum + otherShare.selected, 0);
   const fetchPage = async (): Promise<DeadLetterResult<"select">> => {
-    if (ids) return { ...(await owners.ask(service, "freeze", { ids })), after: null };
+    if (ids)
+      return { ...(await deadLetterClient.ask(service, "freeze", { ids })), after: null };
     if (remainingLimit <= 0) return { letters: [], after: null };
     const page = {
       filter: filter ?? {},
@@ -139,25 +143,29 @@ function selectPage(
       after,
       limit: Math.min(MAX_SELECTION_PAGE, remainingLimit),
     };
-    return owners.ask(service, "select", page);
+    return deadLetterClient.ask(service, "select", page);
   };
   return callService(data, service, fetchPage, (page) => {
     const isComplete = page.after === null || page.letters.length >= remainingLimit;
-    return saveAndContinue(data, async (current, tx) => {
-      const chunks = buildChunks(current, service, page.letters, tx.now);
+    return saveAndContinue(data, async (currentOperation, tx) => {
+      const chunks = buildChunks(currentOperation, service, page.letters, tx.now);
       if (chunks.length > 0)
         await libraryCollection<ChunkDoc>(tx, CHUNKS).insertMany(chunks);
-      const shares = updateShare(current, service, (oldShare) => ({
+      const shares = updateServiceProgress(currentOperation, service, (oldShare) => ({
         ...oldShare,
         selected: oldShare.selected + page.letters.length,
         after: page.after,
         selecting: !isComplete,
         away: null,
       }));
-      const isSelecting = shares.some(({ selecting, away }) => selecting && !away);
+      const isSelecting = shares.some(
+        ({ selecting, away: outage }) => selecting && !outage,
+      );
       const status =
-        current.status === "selecting" && !isSelecting ? "running" : current.status;
-      return { shares, status, chunks: current.chunks + chunks.length };
+        currentOperation.status === "selecting" && !isSelecting
+          ? "running"
+          : currentOperation.status;
+      return { shares, status, chunks: currentOperation.chunks + chunks.length };
     });
   });
 }
@@ -168,7 +176,15 @@ async function processChunk(
   data: StepData,
   { services, onlyBegunChunks }: Extract<NextAction, { kind: "step" }>,
 ): Promise<StepResult> {
-  const { _id: operationId, verb, reason, dryRun, newEventId, force, stage } = operation;
+  const {
+    _id: operationId,
+    verb,
+    reason,
+    dryRun,
+    newEventId,
+    force,
+    stage: cautiousReplay,
+  } = operation;
   const decision = onlyBegunChunks
     ? SEND_FULL_STEP
     : await loadSendDecision(deps, operation);
@@ -196,11 +212,12 @@ async function processChunk(
     const count = await chunks.countDocuments(unfinishedFilter as never);
     return endOrWait(data, decideWaitOrEnd(operation, count, deps.clock()));
   }
-  // A cautious replay (`stage`) first tries each chunk as a dry run, to remove the dead letters that would be refused.
+  // A cautious replay first tries each chunk as a dry run, to remove the dead letters that would be refused. `isSifted`
+  // means that the chunk has already had its dry run.
   const needsDryRun =
-    stage !== undefined && nextChunk.state === "waiting" && !nextChunk.isSifted;
-  // Mark the chunk as begun before calling the service. An operation that is stopped then still completes this chunk,
-  // and counts its outcomes.
+    cautiousReplay !== undefined && nextChunk.state === "waiting" && !nextChunk.isSifted;
+  // The chunk is marked as begun before the service is called. If an operator stops the operation meanwhile, a begun
+  // chunk is still completed, so that its changed dead letters are counted.
   const chunk = needsDryRun
     ? nextChunk
     : await deps.store.inTransaction((tx) =>
@@ -220,25 +237,25 @@ async function processChunk(
       ...options,
     });
   return callService(data, chunk.service, sendChunk, ({ outcomes }) =>
-    saveAndContinue(data, async (current, tx) => {
+    saveAndContinue(data, async (currentOperation, tx) => {
       const results = chunk.letters.map(
         (item, index): ChunkItem => ({ ...item, ...outcomes[index] }),
       );
       await (needsDryRun ? splitOffRefused : finishChunk)(tx, chunk, results);
       const { done, refused } = countOutcomes(outcomes);
       const changedCount = needsDryRun ? 0 : done;
-      const shares = updateShare(current, chunk.service, (share) => ({
+      const shares = updateServiceProgress(currentOperation, chunk.service, (share) => ({
         ...share,
         done: share.done + changedCount,
         refused: share.refused + refused,
         away: null,
       }));
-      const refusals = addRefusals(current.refusals, outcomes);
+      const refusals = addRefusals(currentOperation.refusals, outcomes);
       return {
         shares,
         refusals,
-        ...(current.stage && {
-          stage: applyRateLimit(current.stage, changedCount, tx.now),
+        ...(currentOperation.stage && {
+          stage: applyRateLimit(currentOperation.stage, changedCount, tx.now),
         }),
       };
     }),
@@ -254,18 +271,18 @@ async function loadSendDecision(
   deps: StepDeps,
   operation: BulkDoc,
 ): Promise<SendDecision> {
-  const { _id, stage, shares, updatedAt } = operation;
-  if (!stage) return SEND_FULL_STEP;
-  // Count the resolved dead letters only up to the size of the trial (`canary`). Counting all of them before each step
-  // would take quadratic time.
-  const tallyParams = { operationId: _id, resolvedUpTo: stage.canary ?? 1 };
-  const counts = await fetchTally(deps.owners, tallyParams, shares);
-  return decideSending(stage, counts, updatedAt, deps.clock());
+  const { _id, stage: cautiousReplay, shares, updatedAt } = operation;
+  if (!cautiousReplay) return SEND_FULL_STEP;
+  // Successfully replayed dead letters are counted only up to the size of the initial trial (`canary`), which is all
+  // that the decision needs. Counting all of them before each chunk would take quadratic time.
+  const tallyParams = { operationId: _id, resolvedUpTo: cautiousReplay.canary ?? 1 };
+  const counts = await fetchStatusCounts(deps.owners, tallyParams, shares);
+  return decideSending(cautiousReplay, counts, updatedAt, deps.clock());
 }
 
-const updateShare = (
+const updateServiceProgress = (
   { shares }: BulkDoc,
   service: string,
-  change: (share: ServiceShare) => ServiceShare,
-): ServiceShare[] =>
+  change: (share: ServiceProgress) => ServiceProgress,
+): ServiceProgress[] =>
   shares.map((share) => (share.service === service ? change(share) : share));

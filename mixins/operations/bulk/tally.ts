@@ -8,11 +8,11 @@ import type {
   DeadLetterResult,
 } from "../../dead-letters/action-schemas.ts";
 import type { ClusterLetters } from "../dead-letters.ts";
-import type { ServiceShare } from "./repository.ts";
+import type { ServiceProgress } from "./repository.ts";
 
-type Tally = DeadLetterResult<"tally">;
+type StatusCounts = DeadLetterResult<"tally">;
 
-export const sumTallies = (tallies: readonly Tally[]): Tally =>
+export const sumStatusCounts = (tallies: readonly StatusCounts[]): StatusCounts =>
   tallies.reduce(
     (sum, tally) => ({
       open: sum.open + tally.open,
@@ -27,13 +27,15 @@ export const sumTallies = (tallies: readonly Tally[]): Tally =>
  * Counts the dead letters that a bulk operation has changed by their current status, summed over all its services.
  * @throws if one of the services is unavailable
  */
-export const fetchTally = async (
-  owners: ClusterLetters,
+export const fetchStatusCounts = async (
+  deadLetterClient: ClusterLetters,
   params: DeadLetterParams<"tally">,
-  shares: readonly ServiceShare[],
-): Promise<Tally> =>
-  sumTallies(
-    await Promise.all(shares.map(({ service }) => owners.ask(service, "tally", params))),
+  shares: readonly ServiceProgress[],
+): Promise<StatusCounts> =>
+  sumStatusCounts(
+    await Promise.all(
+      shares.map(({ service }) => deadLetterClient.ask(service, "tally", params)),
+    ),
   );
 
 /**
@@ -41,15 +43,15 @@ export const fetchTally = async (
  * not respond.
  */
 export async function countMatching(
-  owners: ClusterLetters,
+  deadLetterClient: ClusterLetters,
   params: DeadLetterParams<"count">,
 ) {
-  const { answers, unavailable } = await owners.gather(
+  const { answers: responses, unavailable } = await deadLetterClient.gather(
     params.filter.consumer,
     async (service) => ({
       service,
-      count: (await owners.ask(service, "count", params)).count,
+      count: (await deadLetterClient.ask(service, "count", params)).count,
     }),
   );
-  return { services: answers.filter(({ count }) => count > 0), unavailable };
+  return { services: responses.filter(({ count }) => count > 0), unavailable };
 }

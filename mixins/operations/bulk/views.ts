@@ -1,6 +1,6 @@
 /** Converts a stored bulk operation to the response that operators get. */
 
-import type { BulkDoc, ServiceShare } from "./repository.ts";
+import type { BulkDoc, ServiceProgress } from "./repository.ts";
 import type { BulkView } from "./schemas.ts";
 
 export function toBulkView(doc: BulkDoc): BulkView {
@@ -48,7 +48,7 @@ const toShareView = ({
   done,
   refused,
   away,
-}: ServiceShare) => ({
+}: ServiceProgress) => ({
   service,
   expected,
   selected,

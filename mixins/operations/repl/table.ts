@@ -26,9 +26,9 @@ export const truncate = (text: string, width: number): string =>
 export function formatTable<T>(
   rows: readonly T[],
   columns: readonly Column<T>[],
-  empty = "Nothing.",
+  emptyText = "Nothing.",
 ): string {
-  if (rows.length === 0) return empty;
+  if (rows.length === 0) return emptyText;
   const cells = rows.map((row) => columns.map((column) => formatCell(column.value(row))));
   const widths = columns.map((column, index) =>
     Math.max(column.title.length, ...cells.map((row) => row[index]?.length ?? 0)),

@@ -11,11 +11,11 @@ import type { BackgroundSlots } from "../../util/process/background-slots.ts";
 export interface CommitQueueOptions<T, R> {
   readonly client: MongoClient;
   /**
-   * Commits the items in one transaction, which is retried after write conflicts for `conflictMs` milliseconds.
+   * Commits the items in one transaction, which is retried after write conflicts for `conflictRetryMs` milliseconds.
    * @returns the results of the committed items. It may commit only the first few items, but at least one. The others
    * wait for the next transaction
    */
-  commit(items: readonly T[], conflictMs: number): Promise<readonly R[]>;
+  commit(items: readonly T[], conflictRetryMs: number): Promise<readonly R[]>;
   /** Returns how long the oldest item must have waited before the next transaction starts. */
   waitMs(waitingItems: readonly T[], runningGroups: readonly (readonly T[])[]): number;
   /** The maximum number of items in one transaction. */
@@ -84,37 +84,36 @@ export class CommitQueue<T extends object, R> {
 
   async #start(): Promise<void> {
     const { slots, maxItems } = this.#options;
-    const members: (T & Caller<R>)[] = [];
-    this.#runningGroups = [...this.#runningGroups, members];
+    const items: (T & Caller<R>)[] = [];
+    this.#runningGroups = [...this.#runningGroups, items];
     const releaseSlot = slots && (await slots.take());
-    members.push(...this.#waitingItems.splice(0, maxItems));
-    this.#waitingItems.unshift(...(await commitTogether(members, this.#options)));
+    items.push(...this.#waitingItems.splice(0, maxItems));
+    this.#waitingItems.unshift(...(await commitTogether(items, this.#options)));
     releaseSlot?.();
-    this.#runningGroups = this.#runningGroups.filter((group) => group !== members);
+    this.#runningGroups = this.#runningGroups.filter((group) => group !== items);
     this.#startIfDue();
   }
 }
 
 /**
- * Commits the members in one transaction, and resolves or rejects each member's promise. It never rejects itself.
- *
- * After a failure, the members are split into halves. These are tried one after the other, because in parallel they
- * would conflict over shared documents. A single member that conflicts with an outside transaction is moved to the end.
- * @returns the members that `commit` has left for the next transaction
+ * Commits the items in one transaction, and resolves or rejects each item's promise. It never rejects itself.
+ * After a failure, the items are split into halves. These are tried one after the other, because in parallel they would
+ * conflict over shared documents. A single item that conflicts with an outside transaction is moved to the end.
+ * @returns the items that `commit` has left for the next transaction
  */
 async function commitTogether<T, R, M extends T & Caller<R>>(
-  members: readonly M[],
+  items: readonly M[],
   { client, commit, splitAfterMs, deadlineMs }: CommitQueueOptions<T, R>,
 ): Promise<M[]> {
   const deadline = performance.now() + deadlineMs;
   const leftovers: M[] = [];
-  let groups: Groups<M> = [members];
+  let groups: Groups<M> = [items];
   for (let [group, ...laterGroups] = groups; group; [group, ...laterGroups] = groups) {
     const remainingMs = Math.max(0, deadline - performance.now());
-    const conflictMs =
+    const conflictRetryMs =
       group.length === 1 ? remainingMs : Math.min(splitAfterMs, remainingMs);
     try {
-      const results = await commit(group, laterGroups.length === 0 ? conflictMs : 0);
+      const results = await commit(group, laterGroups.length === 0 ? conflictRetryMs : 0);
       for (const [index, result] of results.entries()) group[index]?.resolve(result);
       leftovers.push(...group.slice(results.length));
       groups = laterGroups;
@@ -130,15 +129,15 @@ function planAfterFailure<M extends Caller<never>>(
   error: unknown,
   group: readonly M[],
   laterGroups: Groups<M>,
-  hasTime: boolean,
+  hasTimeLeft: boolean,
 ): Groups<M> {
-  // The group is not split after an outage or an unknown commit outcome. Such an error affects all members, and a
-  // commit that may have succeeded must not be repeated.
+  // The group is not split and retried after an outage or an unknown commit outcome. Such an error affects all its
+  // items, and a commit that may have succeeded must not be repeated.
   if (group.length > 1 && !affectsAllOperations(error)) {
     const half = Math.ceil(group.length / 2);
     return [group.slice(0, half), group.slice(half), ...laterGroups];
   }
-  if (isWriteConflict(error) && laterGroups.length > 0 && hasTime)
+  if (isWriteConflict(error) && laterGroups.length > 0 && hasTimeLeft)
     return [[...laterGroups.flat(), ...group]];
   for (const { reject } of group) reject(error);
   return laterGroups;

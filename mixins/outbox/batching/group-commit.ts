@@ -5,7 +5,7 @@
  */
 
 import { type Preload, PreloadCache } from "../../mongo/batching/preloaded.ts";
-import { Run } from "../../mongo/run.ts";
+import { CallbackRun } from "../../mongo/run.ts";
 import { withTransaction } from "../../mongo/with-transaction.ts";
 import { captureContext } from "../../util/process/async-context.ts";
 import type { BackgroundSlots } from "../../util/process/background-slots.ts";
@@ -14,7 +14,7 @@ import { openTx, type TransactionOptions, type Tx } from "../tx.ts";
 import { CommitQueue } from "./commit-queue.ts";
 
 /**
- * The maximum number of functions that share one transaction. Each makes only a few writes, so this stays well below
+ * The maximum number of callbacks that share one transaction. Each makes only a few writes, so this stays well below
  * MongoDB's limits.
  */
 const MAX_TASKS = 25;
@@ -24,12 +24,14 @@ const MAX_TASKS = 25;
  */
 const MAX_ITEMS = 200;
 /**
- * Once a shared transaction has run this long, it starts no more functions, so that it can commit before its deadline.
+ * Once a shared transaction has run this long, it starts no more callbacks, so that it can commit before its deadline.
+ * The remaining callbacks go into the next transaction.
  */
 const MAX_GROUP_DURATION_MS = 1_000;
 /**
- * How long a group is retried after write conflicts. It is longer than the usual 5 s, because other processes block the
- * document for a whole group too. It stays below the 10 s deadline of a request.
+ * How long a shared transaction is retried after write conflicts. It is longer than the usual 5 s, because other
+ * processes also keep the contested document locked for many callbacks at a time. It stays below the 10 s deadline of a
+ * request.
  */
 const DEADLINE_MS = 9_000;
 
@@ -98,7 +100,10 @@ export class GroupCommit {
   }
 }
 
-function commit(tasks: readonly Task[], conflictMs: number): Promise<CommitResult[]> {
+function commit(
+  tasks: readonly Task[],
+  conflictRetryMs: number,
+): Promise<CommitResult[]> {
   const [{ options, writeAll }] = tasks as [Task];
   const { client, isPlain, isStrict } = options;
   return withTransaction(
@@ -115,7 +120,7 @@ function commit(tasks: readonly Task[], conflictMs: number): Promise<CommitResul
     },
     {
       deadlineMs: DEADLINE_MS,
-      conflictMs,
+      conflictMs: conflictRetryMs,
       isPlain,
       isStrict,
       beforeCommit: "service.in-transaction",
@@ -125,7 +130,7 @@ function commit(tasks: readonly Task[], conflictMs: number): Promise<CommitResul
 
 async function runSequentially(
   tasks: readonly Task[],
-  { attempt }: Run,
+  { attempt }: CallbackRun,
 ): Promise<CommitResult[]> {
   const preloads = tasks.flatMap(({ preload }) => (preload ? [preload] : []));
   if (preloads.length > 1) {
@@ -139,7 +144,7 @@ async function runSequentially(
   const startedAt = performance.now();
   const results: CommitResult[] = [];
   for (const { options, work } of tasks) {
-    const run = new Run(attempt);
+    const run = new CallbackRun(attempt);
     const { tx, runCommitHooks } = openTx<never>(options, run);
     results.push({ runCommitHooks, result: await run.end(await work?.(tx)) });
     if (performance.now() - startedAt > MAX_GROUP_DURATION_MS) break;

@@ -42,11 +42,11 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
     maxItems: Number.POSITIVE_INFINITY,
     splitAfterMs: 100,
     deadlineMs: RETRY_DEADLINE_MS,
-    async commit(members, conflictMs) {
+    async commit(members, conflictRetryMs) {
       await withTransaction(
         client,
         (session) => sendWrites(client, session, mergeWrites(members)),
-        { conflictMs, beforeCommit: "service.in-transaction" },
+        { conflictMs: conflictRetryMs, beforeCommit: "service.in-transaction" },
       );
       return members.map(() => undefined);
     },
@@ -60,18 +60,26 @@ export function createWriteOnlyCommits(client: MongoClient): SendWrites {
 }
 
 function computeWaitMs(
-  waiting: readonly WriteOnlyTransaction[],
-  running: readonly (readonly WriteOnlyTransaction[])[],
+  waitingTransactions: readonly WriteOnlyTransaction[],
+  runningCommits: readonly (readonly WriteOnlyTransaction[])[],
 ): number {
-  const size = waiting.reduce((sum, transaction) => sum + transaction.size, 0);
-  const waitingTargets = new Set(waiting.flatMap(({ targets }) => targets));
+  const size = waitingTransactions.reduce(
+    (sum, transaction) => sum + transaction.size,
+    0,
+  );
+  const waitingTargets = new Set(waitingTransactions.flatMap(({ targets }) => targets));
   const hasSameTarget = ({ targets }: WriteOnlyTransaction): boolean =>
     targets.some((target) => waitingTargets.has(target));
-  // Inserts have no targets, so the search is skipped if only inserts are waiting. Otherwise an import would scan all
-  // running writes for each new row.
-  if (waitingTargets.size > 0 && running.some((members) => members.some(hasSameTarget)))
+  // The search for running writes to the same documents is skipped if only inserts are waiting, because inserts have no
+  // `targets`. Otherwise an import would scan all running writes for each new row.
+  if (
+    waitingTargets.size > 0 &&
+    runningCommits.some((members) => members.some(hasSameTarget))
+  )
     return size < 10 * FULL_BATCH_SIZE ? CONTENDED_WAIT_MS : 0;
-  return running.length < TARGET_CONCURRENCY || size >= FULL_BATCH_SIZE ? 0 : MAX_WAIT_MS;
+  return runningCommits.length < TARGET_CONCURRENCY || size >= FULL_BATCH_SIZE
+    ? 0
+    : MAX_WAIT_MS;
 }
 
 /**

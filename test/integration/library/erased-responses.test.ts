@@ -3,10 +3,13 @@ import { expect, it, jest } from "@jest/globals";
 import { idempotencyMixin, outboxMixin } from "#backbone";
 import { isolate } from "#backbone/testing";
 import { testServers } from "#harness/servers";
-import { answerCollection, ERASED_ANSWER } from "../../../mixins/idempotency/answer.ts";
+import {
+  ERASED_RESPONSE,
+  responseCollection,
+} from "../../../mixins/idempotency/answer.ts";
 import {
   blankAnswersWith,
-  eraseAnswers,
+  eraseResponses,
 } from "../../../mixins/idempotency/blank-answers.ts";
 import { deferPerTest } from "../../support/fixtures/set-up.ts";
 
@@ -31,11 +34,11 @@ it.each([[[]], [["ada@example.com"]]])(
         );
     await erase(earlier);
     jest
-      .spyOn(answerCollection(db), "updateMany")
+      .spyOn(responseCollection(db), "updateMany")
       .mockImplementationOnce(() => erase(["ada@example.org"]));
-    await eraseAnswers(db);
-    await eraseAnswers(db);
-    expect(await answerCollection(db).distinct("answer")).toEqual([ERASED_ANSWER]);
+    await eraseResponses(db);
+    await eraseResponses(db);
+    expect(await responseCollection(db).distinct("answer")).toEqual([ERASED_RESPONSE]);
     expect(await db.collection("erased_people").findOne()).toEqual({
       _id: "person-1",
       at: expect.any(Date),

@@ -1,13 +1,13 @@
 /** Tests the weighted scheduling between the lanes (priority queues) of a job pool. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { Lanes } from "../../../mixins/jobs/lanes.ts";
+import { LaneScheduler } from "../../../mixins/jobs/lanes.ts";
 
 /**
  * Returns the lanes that get the next `count` turns. Each lane is reopened after its turn, as if it always had more
  * jobs.
  */
-const takeTurns = (lanes: Lanes, count: number): string[] =>
+const takeTurns = (lanes: LaneScheduler, count: number): string[] =>
   Array.from({ length: count }, () => {
     const lane = lanes.take() as string;
     lanes.open(lane);
@@ -16,7 +16,7 @@ const takeTurns = (lanes: Lanes, count: number): string[] =>
 
 describe("job lanes", () => {
   it("distributes turns by weight, and serves every lane in each round", () => {
-    const lanes = new Lanes({ a: 4, b: 2, c: 1 });
+    const lanes = new LaneScheduler({ a: 4, b: 2, c: 1 });
     for (const lane of lanes.names) lanes.open(lane);
     const round = takeTurns(lanes, 7);
     expect([...round].sort()).toEqual(["a", "a", "a", "a", "b", "b", "c"]);
@@ -24,7 +24,7 @@ describe("job lanes", () => {
   });
 
   it("a lane that was empty does not accumulate extra turns", () => {
-    const lanes = new Lanes({ bulk: 1, urgent: 1 });
+    const lanes = new LaneScheduler({ bulk: 1, urgent: 1 });
     lanes.open("bulk");
     takeTurns(lanes, 50);
     lanes.open("urgent");
@@ -37,7 +37,7 @@ describe("job lanes", () => {
   });
 
   it("announced jobs get one turn each, without an extra search for more", () => {
-    const lanes = new Lanes({ a: 1, b: 1 });
+    const lanes = new LaneScheduler({ a: 1, b: 1 });
     lanes.add("a");
     lanes.add("a");
     const taken = [lanes.take(), lanes.take()];
@@ -51,7 +51,7 @@ describe("job lanes", () => {
   });
 
   it("a lane stays open after a search finds a job, and a job announced during a search is not lost", () => {
-    const lanes = new Lanes({ a: 1 });
+    const lanes = new LaneScheduler({ a: 1 });
     for (const lane of lanes.names) lanes.open(lane);
     lanes.take();
     lanes.found("a");
@@ -62,7 +62,7 @@ describe("job lanes", () => {
   });
 
   it("ignores unknown lanes", () => {
-    const lanes = new Lanes({ a: 1 });
+    const lanes = new LaneScheduler({ a: 1 });
     lanes.open("b");
     lanes.add("b");
     expect(lanes.take()).toBeUndefined();
@@ -73,7 +73,7 @@ describe("job lanes", () => {
       fc.property(
         fc.array(fc.integer({ min: 1, max: 9 }), { minLength: 1, maxLength: 5 }),
         (weights) => {
-          const lanes = new Lanes(
+          const lanes = new LaneScheduler(
             Object.fromEntries(weights.map((weight, index) => [`l${index}`, weight])),
           );
           for (const lane of lanes.names) lanes.open(lane);

@@ -1,13 +1,13 @@
 /** Tests the cached time of the next due job, which spares MongoDB needless polls without missing a job. */
 import { expect, it } from "@jest/globals";
-import { MAX_CACHE_AGE_MS, NextDue } from "../../../mixins/jobs/next-due.ts";
+import { MAX_CACHE_AGE_MS, NextDueCache } from "../../../mixins/jobs/next-due.ts";
 import { deferred } from "../../../mixins/util/values/deferred.ts";
 
 const at = (ms: number): Date => new Date(1_000_000 + ms);
 
 function createNextDue(read: () => Promise<Date | undefined>) {
   const state = { reads: 0, ms: 0 };
-  const next = new NextDue(
+  const next = new NextDueCache(
     () => {
       state.reads++;
       return read();

@@ -12,12 +12,15 @@ import {
 } from "../../../mixins/operations/bulk/model.ts";
 import {
   buildChunks,
-  type ServiceShare,
+  type ServiceProgress,
 } from "../../../mixins/operations/bulk/repository.ts";
 
 const now = new Date("2026-12-01T12:00:00.000Z");
 const later = (ms: number) => new Date(now.getTime() + ms);
-const share = (service: string, fields: Partial<ServiceShare> = {}): ServiceShare => ({
+const share = (
+  service: string,
+  fields: Partial<ServiceProgress> = {},
+): ServiceProgress => ({
   service,
   ids: null,
   expected: 1,

@@ -45,7 +45,7 @@ export const drawQueueTable = (queues) =>
  * Draws the lines between the exchange and a column of boxes, with one line for each box.
  * @param {string[]} states the CSS class of each line
  */
-const drawWires = (states, toRows = false) =>
+const drawConnectingLines = (states, toRows = false) =>
   html`<svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">${states.map(
     (state, index) => {
       const row = (index + 0.5) / states.length;
@@ -94,7 +94,7 @@ class FlowPicture extends HTMLElement {
     render(
       html`<div class="picture tile">
         <ul class="publishers" aria-label="Publishers">${senders.map((publisher, index) => html`<li class=${publisherStates[index]}><span class="box">${publisher.service} <small>${formatRate(publisher.perMinute)}</small></span></li>`)}</ul>
-        ${drawWires(publisherStates)}
+        ${drawConnectingLines(publisherStates)}
         <div class="box exchange">
           <strong>${exchange}</strong> ${formatRate(event?.perMinute ?? total)}
           ${flow.waitingInOutboxes ? html`<small class="notice">${compactNumber.format(flow.waitingInOutboxes)} waiting in outboxes</small>` : nothing}
@@ -104,7 +104,7 @@ class FlowPicture extends HTMLElement {
           </select>
           <small role="status">${event && `Goes to ${event.consumers.join(", ") || "no queue"}.`}</small>
         </div>
-        ${drawWires(queueStates, true)}
+        ${drawConnectingLines(queueStates, true)}
         <ul aria-label="Queues">${queueStates.map((state, index) => drawQueue(queues[index], state))}</ul>
       </div>
       <details><summary>The queues as a table. Rates and processing times are those of the last minute.</summary>${drawQueueTable(queues)}</details>`,

@@ -59,20 +59,23 @@ const isLoggedIn = () => site.login?.isDone() ?? true;
  * @param {string} hash
  */
 function parseHash(hash) {
-  const places = [...site.menu.flatMap((group) => group.places), ...site.inner];
+  const pages = [...site.menu.flatMap((group) => group.places), ...site.inner];
   const [path = "/", search = ""] = (hash.slice(1) || "/").split("?");
   const slash = path.lastIndexOf("/");
-  const place =
-    places.find((candidate) => candidate.path === path) ??
-    places.find((candidate) => candidate.path === path.slice(0, slash + 1)) ??
-    /** @type {Place} */ (places[0]);
-  return { path, place, id: decodeURIComponent(path.slice(slash + 1)), search };
+  const page =
+    pages.find((candidate) => candidate.path === path) ??
+    pages.find((candidate) => candidate.path === path.slice(0, slash + 1)) ??
+    /** @type {Place} */ (pages[0]);
+  return { path, place: page, id: decodeURIComponent(path.slice(slash + 1)), search };
 }
 
 const root = /** @type {HTMLElement} */ (document.getElementById("app"));
 /** @type {import("lit-html").TemplateResult | typeof nothing} */
 let content = nothing;
-/** The error messages to show: `page` from loading the page, and `step` from the user's last action. */
+/**
+ * The error messages to show. `page` is an error from loading the page, and `step` is an error from the user's last
+ * action, such as a click on a button.
+ */
 const errorMessages = { page: "", step: "" };
 /** Aborted when the user opens another page, so that a slow response for the old page can't replace the new one. */
 let currentVisit = new AbortController();
@@ -102,19 +105,19 @@ const waitUntilVisible = () =>
 export async function visit() {
   currentVisit.abort();
   currentVisit = new AbortController();
-  const left = currentVisit.signal;
-  const { place, id, search } = parseHash(location.hash);
+  const leaveSignal = currentVisit.signal;
+  const { place: page, id, search } = parseHash(location.hash);
   if (!isLoggedIn()) return draw();
   Object.assign(errorMessages, { page: "", step: "" });
   /** @type {Visit} */
   const context = {
     id,
     query: Object.fromEntries(new URLSearchParams(search)),
-    left,
+    left: leaveSignal,
     reload: visit,
     fail,
     show(newContent) {
-      if (left.aborted) return;
+      if (leaveSignal.aborted) return;
       content = newContent;
       errorMessages.page = "";
       draw();
@@ -122,12 +125,12 @@ export async function visit() {
     async pause(ms) {
       await new Promise((resolve) => setTimeout(resolve, ms));
       await waitUntilVisible();
-      return !left.aborted && isLoggedIn();
+      return !leaveSignal.aborted && isLoggedIn();
     },
   };
   /** @type {number | undefined} */
   let delayMs;
-  do delayMs = await loadView(context, place);
+  do delayMs = await loadView(context, page);
   while (delayMs !== undefined && (await context.pause(delayMs)));
 }
 
@@ -154,7 +157,7 @@ async function loadView(context, { view, everyMs }) {
 }
 
 /** @param {string} path @returns {(place: Place) => boolean} */
-const matchesPath = (path) => (place) => `${path}/`.startsWith(`${place.path}/`);
+const matchesPath = (path) => (page) => `${path}/`.startsWith(`${page.path}/`);
 /** @param {Place} place */
 const isAllowed = ({ changes }) => !changes || mayChange();
 /** @param {Place} place @param {boolean} isCurrent */
@@ -164,19 +167,19 @@ const drawLink = ({ path, search = "", title }, isCurrent) =>
 /** @param {string} path */
 const drawMenu = (path) => html`<details class="menu" ?open=${wideScreen.matches}>
   <summary>Menu</summary>
-  <nav aria-label="Menu">${site.menu.map(({ title, places }) => {
-    const first = places.find(isAllowed);
-    return first && drawLink({ ...first, title }, places.some(matchesPath(path)));
+  <nav aria-label="Menu">${site.menu.map(({ title, places: pages }) => {
+    const firstPage = pages.find(isAllowed);
+    return firstPage && drawLink({ ...firstPage, title }, pages.some(matchesPath(path)));
   })}</nav>
   ${site.references}
 </details>`;
 
 /** @param {string} path */
 function drawTabs(path) {
-  const entry = site.menu.find(({ places }) => places.some(matchesPath(path)));
-  const places = entry?.places.filter(isAllowed) ?? [];
-  if (places.length < 2) return nothing;
-  return html`<nav aria-label=${entry?.title}>${places.map((tab) => drawLink(tab, matchesPath(path)(tab)))}</nav>`;
+  const entry = site.menu.find(({ places: pages }) => pages.some(matchesPath(path)));
+  const pages = entry?.places.filter(isAllowed) ?? [];
+  if (pages.length < 2) return nothing;
+  return html`<nav aria-label=${entry?.title}>${pages.map((tab) => drawLink(tab, matchesPath(path)(tab)))}</nav>`;
 }
 
 const drawConnectionState = () =>
@@ -185,8 +188,8 @@ const drawConnectionState = () =>
     : html`<span class="live lost" role="alert">No connection since ${formatClock(connection.lostAt)}. Reconnecting …</span>`;
 
 function draw() {
-  const { path, place } = parseHash(location.hash);
-  document.title = isLoggedIn() ? `${place.title} · Operations` : "Operations";
+  const { path, place: page } = parseHash(location.hash);
+  document.title = isLoggedIn() ? `${page.title} · Operations` : "Operations";
   const messages = [errorMessages.page, errorMessages.step].filter((text) => text !== "");
   const alerts = messages.map(
     (text) => html`<p class="trouble" role="alert">${text}</p>`,

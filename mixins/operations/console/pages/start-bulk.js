@@ -19,8 +19,8 @@ export const VERBS = {
 };
 
 /**
- * The console replays one dead letter first as a trial, and pauses after 10 failures. For other settings, operators use
- * the API or the REPL.
+ * The options for bulk replays from the console: one dead letter is replayed first as a trial (`canary`), and the
+ * operation pauses after 10 failures. For other settings, operators use the API or the REPL.
  */
 const CAUTIOUS_OPTIONS = { canary: 1, stopAfterFailures: 10 };
 const CAUTIOUS_NOTICE = `\n\nOne is replayed first, the others after it was handled. The operation pauses after ${CAUTIOUS_OPTIONS.stopAfterFailures} failures.`;

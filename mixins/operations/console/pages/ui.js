@@ -109,8 +109,8 @@ export const badge = (status) =>
  * @param {[title: string, cell: (row: T) => Content, className?: string][]} columns
  * @param {string} [empty]
  */
-export function table(rows, columns, empty = "Nothing.") {
-  if (rows.length === 0) return html`<p class="empty">${empty}</p>`;
+export function table(rows, columns, emptyText = "Nothing.") {
+  if (rows.length === 0) return html`<p class="empty">${emptyText}</p>`;
   return html`<table>
     <thead>
       <tr>
@@ -123,9 +123,9 @@ export function table(rows, columns, empty = "Nothing.") {
   </table>`;
 }
 
-/** @param {[string, Content][]} facts */
-export const drawFields = (facts) =>
-  html`<dl class=${facts.length > 8 ? "long" : ""}>${facts.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value ?? "–"}</dd></div>`)}</dl>`;
+/** @param {[string, Content][]} fields */
+export const drawFields = (fields) =>
+  html`<dl class=${fields.length > 8 ? "long" : ""}>${fields.map(([name, value]) => html`<div><dt>${name}</dt><dd>${value ?? "–"}</dd></div>`)}</dl>`;
 
 /**
  * Converts a name such as `oldestWaitingAt` to `oldest waiting at`.

@@ -38,17 +38,17 @@ function computeRefreshDelay(operation) {
 }
 
 /** @param {any} operation @returns {[string, import("../ui.js").Content][]} */
-function listProgressFacts({
+function listProgressFields({
   verb,
   dryRun,
   done,
   refused,
-  left,
+  left: remainingCount,
   selected,
   became: statusCounts,
 }) {
   const doneLabel = VERBS[/** @type {import("../start-bulk.js").Verb} */ (verb)].done;
-  const summary = `${done} ${dryRun ? "would be " : ""}${doneLabel}, ${refused} refused, ${left} left, of ${selected}`;
+  const summary = `${done} ${dryRun ? "would be " : ""}${doneLabel}, ${refused} refused, ${remainingCount} left, of ${selected}`;
   const bar = html`<progress max=${selected || 1} .value=${done + refused}></progress> ${summary}`;
   if (!statusCounts || verb !== "replay") return [["So far", bar]];
   return [
@@ -64,12 +64,12 @@ function listProgressFacts({
 function drawOperation(operation) {
   const { reason, createdAt, startedBy, endedAt, stoppedBy, note, refusals } = operation;
   const unavailableServices = operation.services.filter(
-    (/** @type {any} */ share) => share.away,
+    (/** @type {any} */ serviceProgress) => serviceProgress.away,
   );
   return html`${drawFields([
     ["Of", describeSelection(operation)],
     ...(reason ? [/** @type {[string, string]} */ (["Because", reason])] : []),
-    ...listProgressFacts(operation),
+    ...listProgressFields(operation),
     ["Begun", html`${drawTime(createdAt)} by ${drawName(startedBy)}`],
     ...(endedAt
       ? [
@@ -81,7 +81,7 @@ function drawOperation(operation) {
       : []),
   ])}
   ${note ? html`<p class="trouble" role="alert">${note}</p>` : nothing}
-  ${unavailableServices.map((/** @type {any} */ share) => html`<p class="notice">${share.service} has not responded since ${formatAgo(share.away.since)}; it will be asked again.</p>`)}
+  ${unavailableServices.map((/** @type {any} */ serviceProgress) => html`<p class="notice">${serviceProgress.service} has not responded since ${formatAgo(serviceProgress.away.since)}; it will be asked again.</p>`)}
   ${drawUnavailable(operation.unavailable)}
   ${
     refusals.length === 0

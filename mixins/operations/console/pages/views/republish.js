@@ -13,15 +13,15 @@ const PATH = "/outbox/republish";
  * @returns {Promise<number>} the number of events that the relay will send again
  */
 async function sendAll(interval) {
-  let sent = 0;
+  let sentCount = 0;
   for (;;) {
     const { items, remaining } = await api("POST", PATH, interval);
     const batchCount = items.reduce(
       (/** @type {number} */ sum, /** @type {any} */ item) => sum + item.republished,
       0,
     );
-    sent += batchCount;
-    if (remaining === 0 || batchCount === 0) return sent;
+    sentCount += batchCount;
+    if (remaining === 0 || batchCount === 0) return sentCount;
   }
 }
 
@@ -37,7 +37,7 @@ const drawShortcut = (hours) => {
 
 /** @param {{ query: Record<string, string>, fail: (error: unknown) => void }} visit */
 export async function republishPage({ query, fail }) {
-  const { sent, ...filters } = query;
+  const { sent: sentCount, ...filters } = query;
   const countResult = filters.from
     ? await api("POST", PATH, { ...filters, dryRun: true })
     : undefined;
@@ -67,7 +67,7 @@ export async function republishPage({ query, fail }) {
       ["service", "By service"],
       ["eventType", "Event"],
     ])}
-    ${sent === undefined ? nothing : html`<p class="notice" role="status">${sent} events will be sent again.</p>`}
+    ${sentCount === undefined ? nothing : html`<p class="notice" role="status">${sentCount} events will be sent again.</p>`}
     ${
       countResult
         ? html`${table(
