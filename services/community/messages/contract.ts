@@ -18,7 +18,7 @@ export const messageActions = {
         minItems: 1,
         maxItems: 20,
         uniqueItems: true,
-        description: "Without oneself.",
+        description: "The user ids of the other participants, without the caller.",
       }),
       title: Type.Optional(line(80)),
     },
