@@ -11,14 +11,14 @@ import { onSaga } from "./handlers/on-saga.ts";
 import { onUserDeleted } from "./handlers/on-user-deleted.ts";
 import { BOOKINGS, ensureIndexes } from "./repository.ts";
 import { cancelAffectedJob } from "./resources/cancel-affected.ts";
-import { zoneJob } from "./resources/time-zone.ts";
+import { timeZoneChangeJob } from "./resources/time-zone.ts";
 import { expireEntryJob, offerJob } from "./waiting/offers.ts";
 
 export default domain(booking, {
   reads: BOOKINGS,
   indexes: ensureIndexes,
   deps: createDeps,
-  jobs: [bookingTimerJob, cancelAffectedJob, offerJob, expireEntryJob, zoneJob],
+  jobs: [bookingTimerJob, cancelAffectedJob, offerJob, expireEntryJob, timeZoneChangeJob],
   actions,
   handlers: {
     ...onPayment,

@@ -1,7 +1,7 @@
 import type { Static } from "typebox";
 import { at, conflict, forbidden, invalid } from "#backbone/basics";
 import { legalText, type StateOf } from "#shared/states";
-import type { BookableDoc } from "./resources/bookable.ts";
+import type { BookableResourceDoc } from "./resources/bookable.ts";
 import type { SeriesConflictSchema } from "./series/contract.ts";
 import { bookingStates, type waitingStates } from "./states.ts";
 
@@ -44,7 +44,10 @@ export const LengthRangeError = invalid(
 );
 
 type Field = "from" | "to";
-type LengthRules = Pick<BookableDoc, "unit" | "slotMinutes" | "minSlots" | "maxSlots">;
+type LengthRules = Pick<
+  BookableResourceDoc,
+  "unit" | "slotMinutes" | "minSlots" | "maxSlots"
+>;
 /** Formats a number of slots for an error message, such as "180 minutes" or "3 days". */
 const formatLength = ({ unit, slotMinutes }: LengthRules, slots: number): string =>
   unit === "hour"
@@ -143,7 +146,7 @@ export const BookingContestedError = conflict(
 );
 export const QuotaReachedError = conflict(
   "QUOTA_REACHED",
-  (quota: number, week: string, quotaPer: BookableDoc["quotaPer"]) =>
+  (quota: number, week: string, quotaPer: BookableResourceDoc["quotaPer"]) =>
     `The weekly quota of ${quota} per ${quotaPer ?? "resident"} is used up for ${week}.`,
 );
 export const ResourceInactiveError = conflict(
@@ -152,9 +155,9 @@ export const ResourceInactiveError = conflict(
 );
 export const IllegalBookingStepError = conflict(
   "ILLEGAL_BOOKING_STEP",
-  (from: BookingStatus, to: BookingStatus, legal: readonly BookingStatus[]) =>
-    `The booking is ${from} and can't become ${to}; ${legalText(bookingStates, from, legal)}.`,
-  (_from, _to, legal) => ({ legal: [...legal] }),
+  (from: BookingStatus, to: BookingStatus, allowedStatuses: readonly BookingStatus[]) =>
+    `The booking is ${from} and can't become ${to}; ${legalText(bookingStates, from, allowedStatuses)}.`,
+  (_from, _to, allowedStatuses) => ({ legal: [...allowedStatuses] }),
 );
 export const NotWaitingError = conflict(
   "NOT_WAITING_FOR_APPROVAL",
@@ -220,9 +223,9 @@ export const SeriesOverError = conflict(
 );
 export const BookingsAffectedError = conflict(
   "BOOKINGS_AFFECTED",
-  (_listed: readonly AffectedBooking[], total: number) =>
+  (_listedBookings: readonly AffectedBooking[], total: number) =>
     `${total} bookings are affected. Repeat the request with affected: keep, or with affected: cancel and a reason for the residents.`,
-  (listed) => ({ conflicts: [...listed] }),
+  (listedBookings) => ({ conflicts: [...listedBookings] }),
 );
 export const SlotFreeError = conflict("SLOT_FREE", "This time is free. Book it.");
 export const AlreadyWaitingError = conflict(

@@ -4,10 +4,10 @@ import type { Tx } from "#backbone";
 import { aggregateOf } from "#shared/fields";
 import { REASONS } from "#shared/reasons";
 import { type BookingDoc, RELEASED_STATUSES } from "./model.ts";
-import type { BookableDoc } from "./resources/resource.ts";
-import type { WaitingDoc } from "./waiting/waitlist-entry.ts";
+import type { BookableResourceDoc } from "./resources/resource.ts";
+import type { WaitlistEntryDoc } from "./waiting/waitlist-entry.ts";
 
-export function publishResource(tx: Tx<"booking">, resource: BookableDoc): void {
+export function publishResource(tx: Tx<"booking">, resource: BookableResourceDoc): void {
   const { buildingId, name, kind, description, status, unit, price, currency, version } =
     resource;
   const hourlyPrice = unit === "hour" ? price : null;
@@ -104,7 +104,7 @@ export function publishSeries(
 
 export function publishOffer(
   tx: Tx<"booking">,
-  entry: WaitingDoc,
+  entry: WaitlistEntryDoc,
   offeredUntil: Date,
 ): void {
   const { _id, resourceId, resourceName, buildingId, userId, from, to, version } = entry;

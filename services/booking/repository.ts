@@ -8,13 +8,13 @@ import type { ClaimDoc } from "./bookings/claims.ts";
 import { CurrencyDiffersError, ResourceInactiveError } from "./errors.ts";
 import type { FeedDoc } from "./feeds/feed.ts";
 import { type BookingDoc, canSee, RELEASED_STATUSES } from "./model.ts";
-import type { BookableDoc } from "./resources/resource.ts";
-import { offerFreedTime, waiting } from "./waiting/freed.ts";
+import type { BookableResourceDoc } from "./resources/resource.ts";
+import { offerFreedTime, waitlist } from "./waiting/freed.ts";
 
 export const RESOURCES = "resources";
 export const BOOKINGS = "bookings";
 export const FEEDS = "feeds";
-export const resources = declareCollection<BookableDoc>(RESOURCES);
+export const resources = declareCollection<BookableResourceDoc>(RESOURCES);
 export const bookings = declareCollection<BookingDoc>(BOOKINGS);
 export const claims = declareCollection<ClaimDoc>("claims");
 export const feeds = declareCollection<FeedDoc>(FEEDS);
@@ -39,7 +39,7 @@ export async function ensureIndexes(db: Db): Promise<void> {
       },
       { key: { bookedBy: 1 }, sparse: true },
     ]),
-    waiting(db).createIndexes([
+    waitlist(db).createIndexes([
       { key: { open: 1 }, unique: true, sparse: true },
       { key: { resourceId: 1, status: 1, _id: 1 } },
       { key: { userId: 1, _id: -1 } },
@@ -49,11 +49,11 @@ export async function ensureIndexes(db: Db): Promise<void> {
       { key: { userId: 1, _id: -1 } },
     ]),
     makeIndexes(claims(db), [
-      // This index prevents double bookings. Each number in `slots` stands for one place of the resource during five
-      // minutes.
+      // This unique index prevents double bookings. Each number in `slots` encodes a five-minute interval and one unit
+      // of the resource's capacity, so no two bookings can reserve the same unit at the same time.
       { key: { resourceId: 1, slots: 1 }, unique: true },
       { key: { resourceId: 1, to: 1 } },
-      // This TTL index deletes a booking's claims a day after the reserved time has ended.
+      // This TTL index deletes the record of a reserved time one day after that time has ended.
       { key: { to: 1 }, expireAfterSeconds: DAY_S },
     ]),
   ]);
@@ -71,7 +71,7 @@ export async function findResource(
   db: Db,
   id: string,
   actor: Actor,
-): Promise<BookableDoc> {
+): Promise<BookableResourceDoc> {
   const resource = await resources(db).findOne({ _id: id });
   if (!resource || !canSeeResources(actor, resource.buildingId))
     throw new NotFoundError("The resource");
@@ -83,11 +83,11 @@ export async function findResource(
  * @throws NotFoundError if the resource doesn't exist, or the actor may not see it
  * @throws ResourceInactiveError if the resource is inactive
  */
-export async function findBookable(
+export async function findActiveResource(
   db: Db,
   id: string,
   actor: Actor,
-): Promise<BookableDoc> {
+): Promise<BookableResourceDoc> {
   const resource = await findResource(db, id, actor);
   if (resource.status !== "active") throw new ResourceInactiveError();
   return resource;
@@ -110,7 +110,7 @@ export async function findBooking(db: Db, id: string, actor: Actor): Promise<Boo
  */
 export async function checkCurrency(
   tx: Tx<"booking">,
-  { _id, buildingId, price, currency }: BookableDoc,
+  { _id, buildingId, price, currency }: BookableResourceDoc,
 ): Promise<void> {
   if (price === 0) return;
   const otherCurrencyFilter = {
@@ -137,8 +137,8 @@ export const buildOverlapFilter = (
 });
 
 /**
- * Saves a booking. If it was cancelled, rejected, has expired or is a no-show, its time is freed and offered to the
- * waiting list.
+ * Saves a booking. If it is now cancelled, rejected, expired or a no-show, its reserved time is freed and offered to
+ * the waiting list.
  */
 export async function saveBooking(
   tx: Tx<"booking">,

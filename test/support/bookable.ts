@@ -1,7 +1,7 @@
 /** Builds a bookable resource as a manager would create it, for unit tests of the booking rules. */
 import {
-  type BookableDoc,
-  newBookable,
+  type BookableResourceDoc,
+  newResource,
   type RulesParams,
 } from "../../services/booking/resources/resource.ts";
 
@@ -15,7 +15,7 @@ export const ALWAYS_OPEN = [{ days: EVERY_DAY, from: "00:00", to: "24:00" }];
 export function bookable(
   rules: Partial<RulesParams> = {},
   timeZone = "Europe/Berlin",
-): BookableDoc {
+): BookableResourceDoc {
   const fullRules: RulesParams = {
     name: "Sauna",
     kind: "room",
@@ -24,7 +24,7 @@ export function bookable(
     daysAhead: 400,
     ...rules,
   };
-  return newBookable(
+  return newResource(
     "sauna",
     fullRules,
     { buildingId: "house", timeZone },

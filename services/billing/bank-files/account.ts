@@ -62,15 +62,17 @@ export function matchesIban(accountText: string, iban: string): boolean {
   const layout = BBAN_LAYOUTS[country];
   if (!layout) return stripCurrency(parts.join("")) === bban;
 
-  const letters = bban.slice(0, layout[0]);
-  const code = bban.slice(layout[0], layout[0] + layout[1]);
-  const number = bban.slice(layout[0] + layout[1]);
+  const bicLetters = bban.slice(0, layout[0]);
+  const bankCode = bban.slice(layout[0], layout[0] + layout[1]);
+  const accountNumber = bban.slice(layout[0] + layout[1]);
   const matchesBank = (bank: string): boolean => {
     if (/^[A-Z]{6}/.test(bank))
-      return letters === "" ? bank.startsWith(country, 4) : bank.startsWith(letters);
+      return bicLetters === ""
+        ? bank.startsWith(country, 4)
+        : bank.startsWith(bicLetters);
     return (
       stripLeadingZeros(bank.startsWith(country) ? bank.slice(2) : bank) ===
-      stripLeadingZeros(code)
+      stripLeadingZeros(bankCode)
     );
   };
   const lastPart = stripCurrency(parts.pop() ?? "");
@@ -78,7 +80,7 @@ export function matchesIban(accountText: string, iban: string): boolean {
     country === "DE" ? lastPart.replace(DRESDNER_SUFFIX, "") : lastPart;
   return (
     parts.every(matchesBank) &&
-    (stripLeadingZeros(statedNumber) === stripLeadingZeros(number) ||
-      statedNumber === code + number)
+    (stripLeadingZeros(statedNumber) === stripLeadingZeros(accountNumber) ||
+      statedNumber === bankCode + accountNumber)
   );
 }

@@ -5,7 +5,7 @@
 import { excerpt } from "#backbone/basics";
 import {
   type Entry,
-  type Identity,
+  type IdentityFields,
   type PaymentDetails,
   parseBankDay,
   parseBankReference,
@@ -94,9 +94,12 @@ export function parseCamtEntry(
   const reference =
     findText(entry, ...BANK_REFERENCE_PATHS) ??
     (isBatch ? null : findText(firstPayment, ...BANK_REFERENCE_PATHS));
-  const booking = { total: sign * minorUnits, reference: parseBankReference(reference) };
+  const statementLine = {
+    total: sign * minorUnits,
+    reference: parseBankReference(reference),
+  };
   // These values are read only once, because every payment of a batch inherits them from the entry.
-  const inherited = {
+  const entryDefaults = {
     reference: findText(entry, ...BANK_REFERENCE_PATHS),
     reversal: isReversal(entry),
     note: findText(entry, "AddtlNtryInf") ?? "",
@@ -105,38 +108,43 @@ export function parseCamtEntry(
   const buildEntry = (payment: XmlElement, amount: number): Entry => {
     if (day === null && amount > 0 && !pending)
       fail("An entry does not say on which day it was booked.");
-    const reversal = inherited.reversal || isReversal(payment);
+    const reversal = entryDefaults.reversal || isReversal(payment);
     const statedAmount = (isBatch && findValue(payment, ...AMOUNT_PATHS)) || {
       text,
       currency,
     };
     const payer = readParty(payment, "Dbtr");
-    const identity: Identity = [
+    const identity: IdentityFields = [
       bookedOn || (day ?? ""),
       parseMinorUnits(statedAmount.text, statedAmount.currency) ?? Math.abs(amount),
       statedAmount.currency,
-      findText(payment, ...BANK_REFERENCE_PATHS) ?? inherited.reference ?? null,
+      findText(payment, ...BANK_REFERENCE_PATHS) ?? entryDefaults.reference ?? null,
       payer.name,
       payer.iban,
       readRemittance(payment).join(" "),
     ];
     return {
       ...readCounterparty(payment, { isCredit: amount > 0, reversal, ownIban }),
-      text: buildPaymentText(payment, inherited.note),
+      text: buildPaymentText(payment, entryDefaults.note),
       day,
       amount,
       currency,
       pending,
       reversal,
       unsplit: false,
-      booking,
+      booking: statementLine,
       identity,
     };
   };
 
-  if (!isBatch) return [buildEntry(firstPayment, booking.total)];
+  if (!isBatch) return [buildEntry(firstPayment, statementLine.total)];
   const charges = findAmount(entry, currency, ...CHARGES_PATHS) ?? 0;
-  const parts = splitBatch(payments, { sign, total: booking.total, currency, charges });
+  const parts = splitBatch(payments, {
+    sign,
+    total: statementLine.total,
+    currency,
+    charges,
+  });
   if (parts) return parts.map(({ payment, amount }) => buildEntry(payment, amount));
   const texts = excerpt(
     payments.flatMap(readRemittance).join(" "),
@@ -144,7 +152,7 @@ export function parseCamtEntry(
   );
   return [
     {
-      ...buildEntry(firstPayment, booking.total),
+      ...buildEntry(firstPayment, statementLine.total),
       name: null,
       iban: null,
       text: texts,
@@ -170,8 +178,8 @@ function splitBatch(
       return { payment, amount: getSign(payment) * (minorUnits ?? Number.NaN) };
     });
   const withStatedSigns = applySigns((payment) => readSign(payment) ?? sign);
-  // Return the first reading that adds up. The second reading gives every payment the batch's sign, because in a batch
-  // of returns some banks keep each payment's original direction.
+  // Return the first of three interpretations whose amounts add up to the total. The second gives every payment the
+  // batch's sign, because in a batch of returned payments some banks keep each payment's original direction.
   return [
     withStatedSigns,
     applySigns(() => sign),

@@ -17,7 +17,8 @@ const STATEMENT_TAGS = new Set(["Rpt", "Stmt", "Ntfctn"]);
 const MAX_DEPTH = 40;
 
 /**
- * An XML element that the parser is inside of, and whose values are being collected. `depth` is the length of its path.
+ * An XML element that the parser has entered but not left yet, and whose values are being collected. `depth` is its
+ * nesting level.
  */
 interface OpenElement {
   values: XmlElement;
@@ -37,7 +38,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
   const statements: Statement[] = [];
   const path: string[] = [];
   const openElements: OpenElement[] = [];
-  let message: MessageType = "camt.053";
+  let messageType: MessageType = "camt.053";
   let text = "";
   let currency = "";
   let header: XmlElement = [];
@@ -58,7 +59,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
       payments = [];
     } else {
       statements.push({
-        message,
+        message: messageType,
         account:
           readAccount(values) ?? fail("A statement does not name its account.", line),
         entries,
@@ -75,7 +76,7 @@ export function parseCamt(xml: string, file?: string): Statement[] {
   parser.ondoctype = () => fail("A document type (DOCTYPE) is not allowed.");
   parser.onopentag = (tag) => {
     const { local, uri, attributes } = tag as QualifiedTag;
-    if (path.length === 0) message = parseMessageType(local, uri, fail);
+    if (path.length === 0) messageType = parseMessageType(local, uri, fail);
     if (path.length === MAX_DEPTH) fail("The elements are nested too deeply.");
     path.push(local);
     text = "";
@@ -111,10 +112,10 @@ function parseMessageType(
   uri: string,
   fail: (fault: string) => never,
 ): MessageType {
-  const [message] = (local === "Document" && CAMT_MESSAGE.exec(uri)) || [];
+  const [messageType] = (local === "Document" && CAMT_MESSAGE.exec(uri)) || [];
   const root = uri === "" ? local : `${local} of ${uri}`;
   return (
-    (message as MessageType | undefined) ??
+    (messageType as MessageType | undefined) ??
     fail(`This is no CAMT.052, .053 or .054: it begins with ${root}.`)
   );
 }

@@ -57,8 +57,8 @@ function computeBankDays(
     });
   const [first, last] = [days[0], days.at(-1)];
   if (!first || !last || balance === closing) return days;
-  // The entries don't lead to the closing balance, so some are missing on an unknown day. Return only the first and the
-  // last day, whose outer balances the file gives.
+  // The entries don't add up to the closing balance, so some are missing on an unknown day. Return only the first and
+  // the last day, because the file states the first day's opening balance and the last day's closing balance.
   if (first === last) return [{ ...last, closing }];
   return [first, { ...last, opening: last.opening + closing - balance, closing }];
 }
@@ -85,18 +85,19 @@ export function listBankDays({ balances, closing, entries }: Statement): BankDay
 }
 
 /**
- * Merges what several files or pages say about the same day. The part with the most entries is the base, because of two
- * overlapping files it was created later. Parts whose balances continue the base in either direction are added to it.
+ * Merges the balances that several files or pages give for one day. The part with the most entries is the base, because
+ * an export made later in the day has more entries. A part that opens with the base's closing balance, or closes with
+ * its opening balance, extends the base.
  */
 function mergeDayParts(parts: readonly BankDay[]): BankDay {
-  const sorted = parts.toSorted((a, b) => a.entries - b.entries);
-  const mergedDay = { ...(sorted.pop() as BankDay) };
+  const partsByEntryCount = parts.toSorted((a, b) => a.entries - b.entries);
+  const mergedDay = { ...(partsByEntryCount.pop() as BankDay) };
   for (const [startField, endField] of [
     ["opening", "closing"],
     ["closing", "opening"],
   ] as const) {
     const pages = new Map(
-      sorted
+      partsByEntryCount
         .filter(
           (part) =>
             part.opening !== mergedDay.opening && part.closing !== mergedDay.closing,
@@ -123,11 +124,12 @@ export const mergeBankDays = (bankDays: readonly BankDay[]): BankDay[] =>
     .sort(compareByDay);
 
 /**
- * Returns the days on which the bank's balance changes by a different amount than the imported transfers. The amounts
- * of the results add up to the total difference on the last day.
+ * Returns the differences between the bank's balances and the imported transfers. For example, if the balance rises by
+ * €500 on a day whose transfers add up to €300, that day has a difference of €200. All differences together add up to
+ * the total difference on the last day.
  * @param bankDays the bank's balances, with one element for each day, in date order
  */
-export function findChainBreaks(
+export function findBalanceMismatches(
   bankDays: readonly BankDay[],
   transfers: readonly DaySum[],
   opening: DaySum | undefined,
@@ -141,18 +143,18 @@ export function findChainBreaks(
     );
   return bankDays
     .flatMap((bankDay, index): Difference[] => {
-      const [to, previous] = [bankDay.day, bankDays[index - 1]];
+      const [to, previousDay] = [bankDay.day, bankDays[index - 1]];
       const expected =
-        (previous?.closing ?? opening?.amount ?? 0) + consumeSums((day) => day < to);
+        (previousDay?.closing ?? opening?.amount ?? 0) + consumeSums((day) => day < to);
       const gap: Difference = {
-        kind: previous ? "gap" : "opening",
-        from: (previous ?? opening)?.day ?? null,
+        kind: previousDay ? "gap" : "opening",
+        from: (previousDay ?? opening)?.day ?? null,
         to,
         amount: bankDay.opening - expected,
       };
       const amount = bankDay.closing - bankDay.opening - consumeSums((day) => day === to);
-      // The two differences cancel out if the earlier part of this day was imported from a file without balances, so
-      // neither is reported.
+      // Report neither difference if the gap before this day and the day's own difference cancel out. That happens if
+      // the day's first transfers were imported from a file without balances.
       if (gap.amount + amount === 0) return [];
       return [gap, { kind: "entries", from: to, to, amount }];
     })
@@ -163,15 +165,17 @@ export function findChainBreaks(
  * Drops the differences that cancel each other out. For example, a receipt that the bank books two days later than the
  * ledger causes a difference of -€310 and then one of €310.
  */
-export function dropOffsetting(differences: readonly Difference[]): Difference[] {
-  let remaining: Difference[] = [];
+export function dropCancellingDifferences(
+  differences: readonly Difference[],
+): Difference[] {
+  let keptDifferences: Difference[] = [];
   for (const difference of differences) {
-    const oppositeIndex = remaining.findLastIndex(
+    const oppositeIndex = keptDifferences.findLastIndex(
       ({ amount }) => amount === -difference.amount,
     );
-    if (oppositeIndex >= 0) remaining.splice(oppositeIndex, 1);
-    else if (difference.amount !== 0) remaining.push(difference);
-    if (sumAmounts(remaining) === 0) remaining = [];
+    if (oppositeIndex >= 0) keptDifferences.splice(oppositeIndex, 1);
+    else if (difference.amount !== 0) keptDifferences.push(difference);
+    if (sumAmounts(keptDifferences) === 0) keptDifferences = [];
   }
-  return remaining;
+  return keptDifferences;
 }

@@ -1,6 +1,6 @@
 /**
- * Finds the days that two overlapping bank files can be fully compared on. A file may begin or end in the middle of a
- * day, so two files need not have the same entries for a day that they share.
+ * Finds the days on which two overlapping bank files can be compared entry by entry. A file may begin or end in the
+ * middle of a day, and then has only some of that day's entries.
  */
 import type { Tx } from "#backbone";
 import type { BankDay } from "./chain.ts";
@@ -11,8 +11,9 @@ const dropFirstAndLast = (days: readonly string[]): string[] =>
   [...new Set(days)].sort().slice(1, -1);
 
 /**
- * Returns the days on which one of two overlapping files must contain all entries of the other. That is the case if one
- * file also has entries before and after the day, or if both files begin the day with the same balance.
+ * Returns the days on which the new file's entries must include all stored entries, or the other way round. That is so
+ * if either file covers the whole day (it also has earlier and later days), or if both files begin the day with the
+ * same balance.
  * @param fileTransfers the transfers of the new file
  * @param storedTransfers the stored transfers on the days of the new file
  */
@@ -38,7 +39,7 @@ export async function findCompleteDays(
   const storedStatements = await statements(tx)
     .find({ _id: statementIds }, { projection: { bankDays: 1 } })
     .toArray();
-  const openings = new Map(bankDays.map(({ day, opening }) => [day, opening]));
+  const openingBalanceByDay = new Map(bankDays.map(({ day, opening }) => [day, opening]));
   return new Set([
     ...dropFirstAndLast(fileTransfers.map(({ day }) => day)),
     ...daysByStatement.flatMap(({ days }) => dropFirstAndLast(days)),
@@ -46,7 +47,7 @@ export async function findCompleteDays(
       .flatMap((statement) => statement.bankDays ?? [])
       .filter(
         ({ day, opening, closing }) =>
-          opening === openings.get(day) && opening !== closing,
+          opening === openingBalanceByDay.get(day) && opening !== closing,
       )
       .map(({ day }) => day),
   ]);

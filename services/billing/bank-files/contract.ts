@@ -24,7 +24,7 @@ export const statementStateMachines = { "a transfer": transferStates };
 
 const StatusSchema = oneOf("new", "matched", "open", "ignored", "outgoing", "returned");
 
-export const ReadingSchema = Type.Object(
+export const ParseReportSchema = Type.Object(
   {
     pending: Type.Integer({
       description:
@@ -151,7 +151,7 @@ export const StatementSchema = Type.Object({
   closingBalance: Type.Optional(
     described(Amount, "The bank's balance after the last entry, if the file gives it."),
   ),
-  reading: Type.Optional(ReadingSchema),
+  reading: Type.Optional(ParseReportSchema),
   beforeFirstDay: Type.Optional(
     described(
       Type.Integer(),
@@ -272,7 +272,7 @@ export const TransferSchema = Type.Object({
   ),
 });
 
-export const ExpectedSchema = Type.Object({
+export const RecordedPaymentSchema = Type.Object({
   id: Type.String(),
   kind: oneOf("receipt", "repayment", "payout", "refund"),
   accountId: nullable(Id),
@@ -299,7 +299,7 @@ export const SuggestionsSchema = Type.Object({
         "The payer accounts that the transfer may belong to, the most likely first. Use them with `assign` or `match`.",
     },
   ),
-  recorded: Type.Array(ExpectedSchema, {
+  recorded: Type.Array(RecordedPaymentSchema, {
     description:
       "Payments that the ledger has on the bank account, but that no statement has shown yet. Use them with `confirm`.",
   }),
@@ -312,7 +312,7 @@ export const SuggestionsSchema = Type.Object({
   ),
 });
 
-const PartSchema = Type.Object(
+const TransferPartSchema = Type.Object(
   {
     accountId: Id,
     amount: Type.Optional(
@@ -411,7 +411,7 @@ export const statementActions = {
     result: StatementSchema,
     rest: creation("/buildings/{id}/statements", "/statements/{id}", {
       query: ["name", ...Object.keys(importOptions)],
-      // A firm previews and books the files of all its buildings in one go.
+      // The rate limit is high because a management firm previews and imports the files of all its buildings in one go.
       perMinute: 120,
       upload: { maxBytes: MAX_FILE_BYTES },
     }),
@@ -468,7 +468,10 @@ export const statementActions = {
     summary:
       "Book a transfer on one or more payer accounts: a credit as a receipt, a debit as a repayment",
     access: "manager",
-    params: { id: Id, parts: Type.Array(PartSchema, { minItems: 1, maxItems: 200 }) },
+    params: {
+      id: Id,
+      parts: Type.Array(TransferPartSchema, { minItems: 1, maxItems: 200 }),
+    },
     result: TransferSchema,
     rest: command("/transfers/{id}/assign"),
   }),

@@ -11,8 +11,8 @@ import { statements, transfers } from "./repository.ts";
 type DayPart = BankDay & { statementId: string };
 
 /**
- * Returns the ids of the statements whose part of the day comes before or after `bankDay`. Two parts adjoin if the
- * closing balance of one is the opening balance of the other. Indirect neighbours are included.
+ * Returns the ids of the statements that cover an earlier or later part of the same day as `bankDay`. They are found by
+ * following the balances: a file that closes at €500 is followed by the file that opens at €500, and so on.
  */
 function findAdjoiningStatements(bankDay: BankDay, parts: readonly DayPart[]): string[] {
   const otherParts = parts.filter(
@@ -57,8 +57,9 @@ async function loadDayParts(
 }
 
 /**
- * Returns the keys of the stored transfers from statements that adjoin a new file on its first or last day. These
- * statements cover the rest of that day, so their transfers are not duplicates of the new file's transfers.
+ * Returns the keys of the stored transfers from adjoining statements, which cover the hours before the new file begins
+ * or after it ends on the same day. These transfers are not duplicates of the new file's transfers, even if they look
+ * identical.
  */
 export async function findAdjoiningKeys(
   tx: Tx<"billing">,
@@ -97,10 +98,10 @@ export async function renumberKeys(
   for await (const chunk of inChunks(fileTransfers))
     for (const transfer of chunk) {
       const [fingerprint = "", count] = transfer.key.split("/");
-      let next = Number(count) + (offsets.get(fingerprint) ?? 0);
-      while (takenKeys.has(`${fingerprint}/${next}`)) next++;
-      offsets.set(fingerprint, next - Number(count));
-      const [key, { booking }] = [`${fingerprint}/${next}`, transfer];
+      let nextCount = Number(count) + (offsets.get(fingerprint) ?? 0);
+      while (takenKeys.has(`${fingerprint}/${nextCount}`)) nextCount++;
+      offsets.set(fingerprint, nextCount - Number(count));
+      const [key, { booking }] = [`${fingerprint}/${nextCount}`, transfer];
       newKeys.set(transfer.key, key);
       renumbered.push({
         ...transfer,
@@ -114,12 +115,12 @@ export async function renumberKeys(
 }
 
 /**
- * Corrects payments that were wrongly counted as duplicates. For example, identical payments in a morning file and an
- * evening file count as one, until a midday file proves that the two files don't overlap. The statement whose payment
- * was skipped is then marked `uploadAgain`.
+ * Corrects payments that were wrongly skipped as duplicates. For example, identical payments in a morning file and an
+ * evening file count as one payment, until the balances of a midday file show that the two files don't overlap. The
+ * statement whose payment was skipped is then marked `uploadAgain`, so that a manager imports it again.
  * @param statement the new statement, which must already be stored
  */
-export async function unlinkFalseOverlaps(
+export async function undoFalseDuplicates(
   tx: Tx<"billing">,
   { buildingId, bankDays = [] }: StatementDoc,
 ): Promise<void> {

@@ -5,7 +5,7 @@
  */
 import { inChunks } from "#backbone/basics";
 import { fold } from "#shared/text/fold";
-import type { Booking, MessageType } from "./parsed-statement.ts";
+import type { MessageType, StatementLine } from "./parsed-statement.ts";
 
 /**
  * The fields of a payment that are compared to find duplicates. Transfers from earlier releases have no `message` and
@@ -21,7 +21,7 @@ export interface ComparedPayment {
   text: string;
   message?: MessageType;
   /** The statement line that contains this payment. All payments of a batch have the same `id`. */
-  booking?: Booking & { id: string };
+  booking?: StatementLine & { id: string };
 }
 
 /** Maps the key of each paired payment to a key of its duplicate. Every pair is entered in both directions. */
@@ -44,14 +44,17 @@ interface PaymentGroup {
   iban: string | null;
   text: string | null;
   /**
-   * True if the group comes from a camt.053 statement. Such a statement lists every entry of its days, so it must
-   * contain every payment that another message reports as booked.
+   * True if the group comes from a camt.053 file, the bank's final daily statement. That file lists every entry of its
+   * days, so it must also contain every booked payment from an intraday report or a notification.
    */
   isComplete: boolean;
 }
 
-/** The details by which duplicates are looked up, from the most reliable to the least reliable. */
-const MATCH_KEYS: readonly ((group: PaymentGroup) => string | null)[] = [
+/**
+ * Functions that return a detail by which duplicates are looked up, from the most reliable detail to the least
+ * reliable.
+ */
+const MATCH_KEY_GETTERS: readonly ((group: PaymentGroup) => string | null)[] = [
   ({ reference }) => reference,
   ({ iban, text }) => iban && text && iban + text,
   ({ text }) => text,
@@ -63,18 +66,18 @@ const MATCH_KEYS: readonly ((group: PaymentGroup) => string | null)[] = [
  */
 const MAX_CANDIDATES = 200;
 
-const differ = (a: string | null, b: string | null): boolean =>
+const areKnownToDiffer = (a: string | null, b: string | null): boolean =>
   a !== null && b !== null && a !== b;
 
 /**
- * Returns true if neither the IBANs nor the bank references rule out that two groups are duplicates. Some banks give an
- * entry a new reference in the daily statement (`isComplete`), so there a different reference counts only if the texts
- * differ too.
+ * Returns true if two groups could be duplicates, judging by their IBANs and bank references. Different IBANs rule that
+ * out. Different references do too, unless one group is from the daily statement and the texts don't differ, because
+ * some banks assign new references in the daily statement.
  */
 const areCompatible = (a: PaymentGroup, b: PaymentGroup): boolean =>
-  !differ(a.iban, b.iban) &&
-  (!differ(a.reference, b.reference) ||
-    ((a.isComplete || b.isComplete) && !differ(a.text, b.text)));
+  !areKnownToDiffer(a.iban, b.iban) &&
+  (!areKnownToDiffer(a.reference, b.reference) ||
+    ((a.isComplete || b.isComplete) && !areKnownToDiffer(a.text, b.text)));
 
 /**
  * Splits a text into words, ignoring the differences that banks introduce: upper and lower case, punctuation, and ü
@@ -142,14 +145,14 @@ function recordPair(pairs: KeyPairs, a: PaymentGroup, b: PaymentGroup): void {
 }
 
 /**
- * Pairs new groups with known groups one to one, and adds their keys to `pairs`. Two groups are paired if they have the
- * same day, amount, currency and match key, and if `fits` accepts them.
+ * Pairs new payment groups with known groups one to one, and adds their keys to `pairs`. Two groups are paired if they
+ * have the same day, amount, currency and match key, and if `isDuplicate` accepts them.
  */
 async function pairGroups(
   [newGroups, knownGroups]: readonly [readonly PaymentGroup[], readonly PaymentGroup[]],
   pairs: KeyPairs,
   getMatchKey: (group: PaymentGroup) => string | null,
-  fits: (a: PaymentGroup, b: PaymentGroup) => boolean,
+  isDuplicate: (a: PaymentGroup, b: PaymentGroup) => boolean,
 ): Promise<void> {
   const getBucketKey = (group: PaymentGroup): string | null => {
     const matchKey = pairs.has(group.keys[0] ?? "") ? null : getMatchKey(group);
@@ -161,7 +164,7 @@ async function pairGroups(
       const candidates = buckets.get(getBucketKey(group) ?? "") ?? [];
       const duplicate = candidates
         .slice(-MAX_CANDIDATES)
-        .findLast((candidate) => fits(group, candidate));
+        .findLast((candidate) => isDuplicate(group, candidate));
       if (!duplicate) continue;
       candidates.splice(candidates.lastIndexOf(duplicate), 1);
       recordPair(pairs, group, duplicate);
@@ -192,7 +195,7 @@ export async function findDuplicates(
     (a.isComplete || b.isComplete) && areCompatible(a, b);
   for (const groupBy of ["booking", "payment"] as const) {
     const groups = await groupUnpaired(groupBy);
-    for (const getMatchKey of MATCH_KEYS)
+    for (const getMatchKey of MATCH_KEY_GETTERS)
       await pairGroups(groups, pairs, getMatchKey, areCompatible);
   }
   for (const groupBy of ["booking", "payment"] as const)
@@ -206,7 +209,7 @@ export async function findDuplicates(
  */
 const MIN_EXCERPT_LENGTH = 12;
 
-const isExcerpt = ({ text: part }: PaymentGroup, { text }: PaymentGroup): boolean =>
+const isTextExcerpt = ({ text: part }: PaymentGroup, { text }: PaymentGroup): boolean =>
   part !== null &&
   text !== null &&
   part.length >= MIN_EXCERPT_LENGTH &&
@@ -216,7 +219,7 @@ const isExcerpt = ({ text: part }: PaymentGroup, { text }: PaymentGroup): boolea
  * Returns true if name `a` can be a short form of name `b`. For example, `I. Test`, `TEST IDA` and an empty name all
  * fit `Ida Test`. Words with digits must match exactly.
  */
-const isNameWithin = (a: PaymentGroup, b: PaymentGroup): boolean =>
+const isShortFormOfName = (a: PaymentGroup, b: PaymentGroup): boolean =>
   a.name.every((word) =>
     b.name.some((otherWord) =>
       /\d/.test(otherWord) ? otherWord === word : otherWord.startsWith(word),
@@ -224,13 +227,15 @@ const isNameWithin = (a: PaymentGroup, b: PaymentGroup): boolean =>
   );
 
 const isSamePayer = (a: PaymentGroup, b: PaymentGroup): boolean =>
-  a.iban && b.iban ? a.iban === b.iban : isNameWithin(a, b) || isNameWithin(b, a);
+  a.iban && b.iban
+    ? a.iban === b.iban
+    : isShortFormOfName(a, b) || isShortFormOfName(b, a);
 
 /**
  * Finds the payments that are duplicates of known payments from the same type of bank message, but are spelled
  * differently. Returns the paired keys of both lists.
- * @param completeDays the days on which one file must contain all payments of the other file. On these days, duplicates
- * may have completely different texts.
+ * @param completeDays the days on which one file is known to contain all payments of the other file. On these days,
+ * payments with the same payer and amount can be paired even if their texts differ completely.
  */
 export async function findSameTypeDuplicates(
   payments: readonly ComparedPayment[],
@@ -244,30 +249,32 @@ export async function findSameTypeDuplicates(
     await groupPayments(knownPayments, "payment"),
   ] as const;
   const isSimilar = (a: PaymentGroup, b: PaymentGroup): boolean =>
-    !differ(a.reference, b.reference) &&
+    !areKnownToDiffer(a.reference, b.reference) &&
     (a.text === b.text ||
-      isExcerpt(a, b) ||
-      isExcerpt(b, a) ||
+      isTextExcerpt(a, b) ||
+      isTextExcerpt(b, a) ||
       (a.hasOwnReference && b.hasOwnReference));
   const isOnCompleteDay = (a: PaymentGroup, b: PaymentGroup): boolean =>
-    completeDays.has(a.day) && (!differ(a.reference, b.reference) || a.text === b.text);
-  for (const fits of [isSimilar, isOnCompleteDay])
+    completeDays.has(a.day) &&
+    (!areKnownToDiffer(a.reference, b.reference) || a.text === b.text);
+  for (const isDuplicate of [isSimilar, isOnCompleteDay])
     for (const getMatchKey of [
-      ...MATCH_KEYS,
+      ...MATCH_KEY_GETTERS,
       ({ name }: PaymentGroup) => name.join() || null,
     ])
       await pairGroups(
         groups,
         pairs,
         getMatchKey,
-        (a, b) => isSamePayer(a, b) && fits(a, b),
+        (a, b) => isSamePayer(a, b) && isDuplicate(a, b),
       );
   return pairs;
 }
 
 /**
- * Finds the payments that are duplicates of known payments whose payer and text were read from the wrong columns. If no
- * better detail matches, the same day, amount and currency are enough. Returns the paired keys of both lists.
+ * Finds the payments that are duplicates of stored payments which an earlier release misread, by taking the payer and
+ * the text from the wrong columns. Those details are unreliable, so as a last resort the same day, amount and currency
+ * are enough. Returns the paired keys of both lists.
  */
 export async function findDuplicatesByAmount(
   payments: readonly ComparedPayment[],
@@ -279,7 +286,7 @@ export async function findDuplicatesByAmount(
     await groupPayments(payments, "payment"),
     await groupPayments(knownPayments, "payment"),
   ] as const;
-  for (const getMatchKey of [...MATCH_KEYS, () => ""])
+  for (const getMatchKey of [...MATCH_KEY_GETTERS, () => ""])
     await pairGroups(groups, pairs, getMatchKey, areCompatible);
   return pairs;
 }

@@ -44,8 +44,8 @@ export const StatementTooLargeError = tooLarge(
 );
 export const OtherAccountError = invalid(
   "STATEMENT_OTHER_ACCOUNT",
-  (found: string, expected: string) =>
-    `The statement is one of the account ${found}; the building's is ${expected}. Nothing was imported.`,
+  (statementAccount: string, expected: string) =>
+    `The statement is one of the account ${statementAccount}; the building's is ${expected}. Nothing was imported.`,
 );
 /**
  * Thrown if a day of the file was already imported from a file of another format. The formats describe a payment
@@ -66,8 +66,8 @@ export const WithdrawalRunningError = conflict(
 );
 export const OtherCurrencyError = invalid(
   "CURRENCY_MISMATCH",
-  (found: string, expected: string) =>
-    `The money has come in ${found}; the invoice is in ${expected}. Nothing was changed.`,
+  (transferCurrency: string, expected: string) =>
+    `The money has come in ${transferCurrency}; the invoice is in ${expected}. Nothing was changed.`,
 );
 export const IbanMissingError = conflict(
   "BILLING_IBAN_MISSING",

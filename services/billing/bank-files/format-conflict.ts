@@ -15,10 +15,10 @@ const formatHeadings = ({ table }: Pick<StatementDoc, "table">): string =>
     .join();
 
 /**
- * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) with a
- * different column layout counts as another format. The exception is a table with the same headings whose columns an
- * earlier release has read differently.
- * @returns the ids of the statements to which that exception applies
+ * Checks that no day of the new transfers was already imported in another file format. A table (CSV or .xlsx) whose
+ * columns are assigned differently counts as another format. One exception is allowed: a stored table with the same
+ * headings, whose columns an earlier release misread.
+ * @returns the ids of those misread statements
  * @throws OtherFormError
  */
 export async function checkSameFormat(
@@ -30,8 +30,8 @@ export async function checkSameFormat(
   const misreadStatementIds = new Set<string>();
   const form = newTransfers[0]?.form;
   if (!form) return misreadStatementIds;
-  // Transfers from earlier releases have no `form` and were CAMT, so a missing `form` must not conflict with a CAMT
-  // file.
+  // Match the stored transfers whose file format (`form`) differs from the new file's. Transfers from earlier releases
+  // have no `form` but came from CAMT, so they must not conflict with a new CAMT file.
   const conflictFilters: Filter<TransferDoc>[] = [
     { form: form === "camt" ? { $in: ["mt940", "csv"] } : { $ne: form } },
   ];

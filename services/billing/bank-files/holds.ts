@@ -29,16 +29,17 @@ export function markHeldCredits<T extends Entry>(
   credits: readonly T[],
   reversals: readonly Entry[],
 ): (T & { held?: HoldReason })[] {
-  const reversedOn = new Map<string, string>();
+  const lastReversalDayByKey = new Map<string, string>();
   for (const reversal of reversals)
     for (const key of buildMatchKeys(reversal)) {
       const day = reversal.day ?? "9999";
-      if (day > (reversedOn.get(key) ?? "")) reversedOn.set(key, day);
+      if (day > (lastReversalDayByKey.get(key) ?? "")) lastReversalDayByKey.set(key, day);
     }
   const findHoldReason = (credit: T): HoldReason | undefined => {
     if (credit.reversal) return "reversal";
     if (credit.unsplit) return "batch";
-    const isReversed = (key: string) => (reversedOn.get(key) ?? "") >= (credit.day ?? "");
+    const isReversed = (key: string) =>
+      (lastReversalDayByKey.get(key) ?? "") >= (credit.day ?? "");
     return buildMatchKeys(credit).some(isReversed) ? "reversed" : undefined;
   };
   return credits.map((credit) => {
@@ -48,8 +49,8 @@ export function markHeldCredits<T extends Entry>(
 }
 
 /**
- * Marks the debits that are reversals as held. Such a debit must not be booked as money spent, but waits until the
- * credit that it reverses is found.
+ * Sets `held` on the debits that are reversals, which keeps them from being booked as money spent. Such a debit stays
+ * undecided until it is paired with the credit that it reverses.
  */
 export const markHeldDebits = <T extends Entry>(
   debits: readonly T[],

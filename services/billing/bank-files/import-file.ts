@@ -25,11 +25,14 @@ import { readStatements } from "./read.ts";
 import type { ExportSettings, TableImportInfo } from "./table/read-export.ts";
 
 /**
- * The maximum number of incoming payments in a file, and also of outgoing payments. It is more than fit into the
- * largest accepted CAMT.053 file.
+ * The maximum number of incoming payments in a file. The same limit applies separately to outgoing payments. A CAMT.053
+ * file reaches the upload size limit before it reaches this number.
  */
 export const MAX_TRANSFERS = 100_000;
-/** The maximum number of characters in a payment's text. Banks pass on only 140 characters of a text or a name. */
+/**
+ * The maximum number of characters in a payment's text. The limit is generous, because banks normally pass on only 140
+ * characters.
+ */
 export const MAX_PAYMENT_TEXT_LENGTH = 10_000;
 export const MAX_PAYER_LENGTH = 500;
 /**
@@ -119,7 +122,7 @@ export async function transfersInFile(
   if (ownStatements.length === 0)
     throw new OtherAccountError(otherAccounts.join(", "), ownIban);
   const {
-    pending = [],
+    pending: pendingEntries = [],
     credits = [],
     debits = [],
   } = Object.groupBy(await collectEntries(ownStatements), (entry) =>
@@ -127,14 +130,14 @@ export async function transfersInFile(
   );
   checkSizes(credits, "incoming");
   checkSizes(debits, "outgoing");
-  const obsoleteEntry = [...credits, ...debits].find(({ currency }) =>
+  const entryInObsoleteCurrency = [...credits, ...debits].find(({ currency }) =>
     findCurrencyProblem(currency),
   );
-  if (obsoleteEntry)
+  if (entryInObsoleteCurrency)
     throwInvalidFile(
       undefined,
       1,
-      `The account is in ${obsoleteEntry.currency}, which is no currency in use.`,
+      `The account is in ${entryInObsoleteCurrency.currency}, which is no currency in use.`,
     );
   const misdatedEntry = [...credits, ...debits].find(
     ({ day }) => day && !isPlausibleDay(day, statementInfo.createdAt),
@@ -167,7 +170,7 @@ export async function transfersInFile(
     ...(from && to && { from, to }),
     outgoing: await pack(buildTransfers(markHeldDebits(debits), form, statementInfo)),
     reading: {
-      pending: pending.length,
+      pending: pendingEntries.length,
       reversedCredits: reversals.length,
       otherAccounts,
       otherFiles: shortenNameList(otherFiles),

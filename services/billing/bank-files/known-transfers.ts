@@ -99,7 +99,7 @@ export async function separateKnownTransfers(
       filterUnpaired(storedTransfers),
       (transfer) => (getMessageType(transfer) === message ? "sameType" : "otherType"),
     );
-    const wholeDays = await findCompleteDays(
+    const completeDays = await findCompleteDays(
       tx,
       fileTransfers,
       bankDays,
@@ -108,7 +108,7 @@ export async function separateKnownTransfers(
     for (const [key] of await findSameTypeDuplicates(
       messageTransfers,
       sameType,
-      wholeDays,
+      completeDays,
     ))
       pairedKeys.add(key);
     for (const [key] of await findDuplicates(filterUnpaired(messageTransfers), otherType))

@@ -11,10 +11,10 @@ import { viewOf } from "#shared/view";
 import { normalizeIban } from "../basics/iban.ts";
 import { extractReferences } from "../basics/reference.ts";
 import type { BankDay } from "./chain.ts";
-import { type ReadingSchema, StatementSchema, TransferSchema } from "./contract.ts";
+import { type ParseReportSchema, StatementSchema, TransferSchema } from "./contract.ts";
 import type { HoldReason } from "./holds.ts";
 import type { KeyedEntry } from "./overlap.ts";
-import type { Booking, MessageType } from "./parsed-statement.ts";
+import type { MessageType, StatementLine } from "./parsed-statement.ts";
 import type { FileFormat } from "./read.ts";
 import type { transferStates } from "./states.ts";
 import type { TableImportInfo } from "./table/read-export.ts";
@@ -32,15 +32,16 @@ export interface StatementDoc extends ResourceDoc, Partial<TableImportInfo> {
   /** The number of incoming payments that were not imported before. */
   fresh: number;
   debits: number;
-  /**
-   * The number of outgoing payments that were not imported before. This field and `reading` are absent in statements
-   * from earlier releases.
-   */
+  /** The number of outgoing payments that were not imported before. Absent in statements from earlier releases. */
   freshDebits?: number;
-  reading?: Static<typeof ReadingSchema>;
   /**
-   * Set if the import has added this statement's id to `alsoIn` of the transfers that were already stored from earlier
-   * files. Absent in statements from earlier releases.
+   * Details of how the file was parsed, such as the number of pending entries. Absent in statements from earlier
+   * releases.
+   */
+  reading?: Static<typeof ParseReportSchema>;
+  /**
+   * Set if this statement's overlaps with earlier files are recorded: each transfer that was already stored has this
+   * statement's id in its `alsoIn` list. Absent in statements from earlier releases.
    */
   marksOverlaps?: true;
   /**
@@ -51,7 +52,9 @@ export interface StatementDoc extends ResourceDoc, Partial<TableImportInfo> {
   /** `from` and `to` are the first and the last day of the file. Both are absent in statements from earlier releases. */
   from?: string;
   to?: string;
+  /** The number of entries that were skipped because they are older than the bank account's first day in the books. */
   beforeFirstDay?: number;
+  /** Set if some of the file's entries may not be booked, so that a manager should import the file again. */
   uploadAgain?: true;
   withdrawal?: { at: Date; reason: string; isDone: boolean };
 }
@@ -80,7 +83,7 @@ export interface TransferDoc extends ResourceDoc {
    */
   message?: MessageType;
   /** The line of the bank's statement that contains this payment. All payments of a batch have the same `id`. */
-  booking?: Booking & { id: string };
+  booking?: StatementLine & { id: string };
   /** The reason why the transfer was not matched to a payer automatically. */
   held?: HoldReason | "recorded" | "elsewhere" | "conflict";
   status: StateOf<typeof transferStates>;
@@ -94,11 +97,11 @@ export interface TransferDoc extends ResourceDoc {
   references: string[];
   invoiceId: string | null;
   /**
-   * The payer accounts that the transfer is booked on. Absent until the transfer is matched, and in transfers that
-   * earlier releases have matched.
+   * The payer accounts that the transfer is booked on, each with its share of the amount. Absent until the transfer is
+   * matched, and in transfers that earlier releases have matched.
    */
   parts?: { accountId: string; amount: number }[];
-  /** The ids of the payments that were recorded by hand and are the same money as this transfer. */
+  /** The ids of the payments that were recorded before the statement arrived, and that this transfer turned out to be. */
   confirms?: string[];
   /**
    * Links a returned credit and the debit that reverses it, each by the other's id. It is null after a manager has
@@ -113,8 +116,8 @@ export interface TransferDoc extends ResourceDoc {
   reopened?: string[];
   isCash?: boolean;
   /**
-   * Set by a migration if the transfer may be booked in the wrong one of several buildings that share a bank account.
-   * It is null once the doubt has been resolved.
+   * A warning that the transfer may be booked in the wrong building, if several buildings share a bank account. A
+   * migration sets it, and it is null once the case has been resolved.
    */
   doubt?: NonNullable<Static<typeof TransferSchema>["doubt"]> | null;
 }

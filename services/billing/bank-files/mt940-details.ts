@@ -9,13 +9,14 @@ import { type PaymentDetails, parseBankReference } from "./parsed-statement.ts";
 const SEPA_KEYWORD =
   /(?<!\S)(EREF|KREF|MREF|CRED|DEBT|COAM|OAMT|SVWZ|ABWA|ABWE|IBAN|BIC|PURP)\+/;
 /**
- * The number of characters in a full subfield. A full subfield is joined to the next without a space, because its last
- * word continues there.
+ * The maximum number of characters in an MT940 subfield. A subfield of this length is joined to the next without a
+ * space, because the bank has probably cut it in the middle of a word.
  */
 const SUBFIELD_LENGTH = 27;
 /**
- * The length from which a line counts as full: 65 characters, minus 4 for the tag that it may begin with. A full line
- * is joined to the next without a space, because its last word continues there.
+ * The length from which an MT940 line counts as full: the maximum of 65 characters, minus 4 for a leading tag such as
+ * `:86:`. A full line is joined to the next without a space, because the bank has probably wrapped it in the middle of
+ * a word.
  */
 const FULL_ROW_LENGTH = 61;
 /**
@@ -37,8 +38,8 @@ const NAME_LABELS = [
 ];
 
 /**
- * Parses the details that go into an entry's identity, from which the transfer's stored key is computed. This parsing
- * must never change, or transfers that were imported earlier would get different keys.
+ * Parses the name, IBAN and text that are hashed into a transfer's stored key, by which later imports detect
+ * duplicates. This parsing must never change, or a payment that is imported again would get a different key.
  */
 export function parseIdentityDetails(rows: readonly string[]): PaymentDetails {
   const joinedRows = rows.join("");
@@ -124,11 +125,15 @@ function parseSwiftCodes(text: string): PaymentDetails {
       .replace(/^\/|\/$/g, "")
       .trim();
   // The bank ING writes the counterparty (CNTP) as `account/BIC/name/town`.
-  const [account, , party] = readCode("CNTP").split("/");
+  const [account, , counterpartyName] = readCode("CNTP").split("/");
   const remittance = readCode("REMI").replace(/^(?:USTD\/|STRD\/[A-Z]*)\/?/, "");
   return {
     name:
-      readCode("NAME") || party?.trim() || readCode("ORDP") || readCode("BENM") || null,
+      readCode("NAME") ||
+      counterpartyName?.trim() ||
+      readCode("ORDP") ||
+      readCode("BENM") ||
+      null,
     iban: findIban([readCode("IBAN"), account]),
     text: [remittance, readCode("CDTRREF"), readCode("EREF")]
       .filter(parseBankReference)
@@ -165,8 +170,8 @@ function parseNonSwiftField(supplementRows: readonly string[]): PaymentDetails {
   const start = supplementRows.findIndex((row) => row.startsWith(":NS:"));
   const rows =
     start < 0 ? [] : supplementRows.slice(start).map((row) => row.replace(":NS:", ""));
-  const getLines = (number: RegExp): string[] =>
-    rows.filter((row) => number.test(row)).map((row) => row.slice(2));
+  const getLines = (lineNumberPattern: RegExp): string[] =>
+    rows.filter((row) => lineNumberPattern.test(row)).map((row) => row.slice(2));
   return {
     name: getLines(/^1[56]/).join("") || null,
     iban: null,
@@ -175,8 +180,9 @@ function parseNonSwiftField(supplementRows: readonly string[]): PaymentDetails {
 }
 
 /**
- * Joins the text subfields, and keeps only the payer's own text (SVWZ) and end-to-end reference (EREF), and any text
- * before the first keyword. The other SEPA fields are for the banks.
+ * Joins the text subfields of a SEPA payment into its purpose. It keeps the payer's own text (keyword SVWZ), the
+ * end-to-end reference (EREF), and any text before the first keyword. The other SEPA fields are dropped, because only
+ * banks need them.
  */
 function extractPurpose(parts: readonly string[]): string {
   const joinedText = parts.reduce((text, part, index) => {

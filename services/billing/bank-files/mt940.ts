@@ -40,8 +40,8 @@ const TAG = /^:(\d\d)[A-Z]?:(.*)$/;
 const END_OF_MESSAGE = /^-\}?\s*$/;
 
 /**
- * Returns true if a line with this tag begins a new field. Within an entry's details, a tag below 60 is not accepted,
- * because it is wrapped text, such as the end of the time 12:30:15.
+ * Returns true if a line with this tag begins a new field. Inside an entry's free text (:86:), a tag below 60 doesn't
+ * count, because it is only wrapped text. For example, the time 12:30:15 may wrap so that a line begins with `:30:`.
  */
 const beginsField = (tag: string, currentField: Field | undefined): boolean =>
   currentField?.details ? Number(tag) >= 60 : tag !== "";
@@ -89,7 +89,7 @@ export function parseMt940(text: string, file?: string): Statement[] {
   const fail = (fault: string): never => throwInvalidFile(file, line, fault);
   let account = "";
   let page: Page | undefined;
-  const readers: Record<string, (firstRow: string, field: Field) => void> = {
+  const handlersByTag: Record<string, (firstRow: string, field: Field) => void> = {
     25: (firstRow) => {
       account = firstRow;
     },
@@ -131,7 +131,7 @@ export function parseMt940(text: string, file?: string): Statement[] {
   };
   for (const field of splitFields(text)) {
     line = field.line;
-    readers[field.tag]?.(field.rows[0]?.trim() ?? "", field);
+    handlersByTag[field.tag]?.(field.rows[0]?.trim() ?? "", field);
   }
   if (page) fail(NO_CLOSING_MESSAGE);
   if (statements.length === 0) fail(NO_BALANCES_MESSAGE);
@@ -166,7 +166,7 @@ function parseEntry(
   currency: string,
   fail: (fault: string) => never,
 ): Entry {
-  const [firstRow = "", ...supplement] = rows.map((row) => row.trim());
+  const [firstRow = "", ...supplementRows] = rows.map((row) => row.trim());
   const [
     ,
     year,
@@ -179,8 +179,8 @@ function parseEntry(
   const [reversalMark, direction, amountText = "", rest = ""] = remainingGroups;
   const minorUnits =
     parseAmount(amountText, currency) ?? fail(`${firstRow} is no entry.`);
-  // The booking date has no year, so it is derived from the value date. The two dates may fall on different sides of
-  // New Year.
+  // The booking date has no year, so the year is taken from the value date. It is adjusted if New Year lies between the
+  // two dates, as with a value date of 31 December and a booking date of 2 January.
   const monthDifference = Number(bookedMonth) - Number(month);
   const bookedYear =
     2_000 + Number(year) + (monthDifference > 6 ? -1 : monthDifference < -6 ? 1 : 0);
@@ -188,10 +188,10 @@ function parseEntry(
   const [, bankReference = null] = /\/\/(\S+)/.exec(rest) ?? [];
   const amount = (direction === "C") === (reversalMark === "") ? minorUnits : -minorUnits;
   const detailRows = details.flat();
-  const { name, iban, text } = parseDetails(detailRows, supplement);
+  const { name, iban, text } = parseDetails(detailRows, supplementRows);
   // British banks put the payer's reference after the entry's type code, which has four characters.
   const [reference = ""] = rest.slice(4).split("//");
-  const extraTexts = [reference.trim(), ...supplement].filter(parseBankReference);
+  const extraTexts = [reference.trim(), ...supplementRows].filter(parseBankReference);
   const identityDetails = parseIdentityDetails(takeUntilTag(details[0] ?? []));
   return {
     day:
@@ -223,8 +223,8 @@ function parseEntry(
 }
 
 /**
- * Returns the rows before the first later row that looks like a tag or the end of a message. Only these rows go into an
- * entry's identity, from which the transfer's stored key is computed.
+ * Returns the rows up to the first one that looks like a tag or the end of a message. The first row is always kept.
+ * Only these rows are hashed into the transfer's stored key, by which duplicates are detected.
  */
 function takeUntilTag(rows: readonly string[]): readonly string[] {
   const end = rows.findIndex(

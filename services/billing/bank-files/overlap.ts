@@ -5,7 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { findSameTypeDuplicates } from "./duplicates.ts";
-import type { Booking, Entry, MessageType, Statement } from "./parsed-statement.ts";
+import type { Entry, MessageType, Statement, StatementLine } from "./parsed-statement.ts";
 
 export interface KeyedEntry extends Entry {
   /**
@@ -18,92 +18,97 @@ export interface KeyedEntry extends Entry {
    * The statement line that contains this payment. All payments of a batch have the same `id`, which is the key of the
    * first payment.
    */
-  booking: Booking & { id: string };
+  booking: StatementLine & { id: string };
 }
 
 const fingerprint = (parts: readonly unknown[]): string =>
   createHash("sha256").update(JSON.stringify(parts)).digest("base64url");
 
 /**
- * A sequence of statements in which each continues the previous one. They don't overlap, so identical entries in two of
- * them are two payments.
+ * A sequence of statements in which each continues the previous one. The statements don't overlap, so two identical
+ * entries in the sequence are two separate payments.
  */
-interface StatementRun {
+interface StatementSequence {
   lastDay: string;
   counts: Map<string, number>;
   keyedEntries: KeyedEntry[];
 }
 
 /**
- * Returns the prefix for the key of a pending entry or a debit. The fingerprint contains neither the status nor the
- * sign, so without the prefix such an entry could get the key of a booked credit.
+ * Returns a prefix that keeps the keys of pending entries and of debits apart from the keys of booked credits. The
+ * prefix is needed because an entry's fingerprint contains neither its status nor its sign.
  */
 const buildKeyPrefix = ({ amount, pending }: Entry): string =>
   (pending ? "pending " : "") + (amount < 0 ? "debit " : "");
 
 /**
- * Creates a function that assigns each statement to a run, which is a sequence of consecutive statements. Call the
- * function with the statements in file order.
+ * Creates a function that assigns each statement to a sequence of consecutive statements, or starts a new sequence.
+ * Call the function with the statements in file order.
  */
-function createRunFinder(): (statement: Statement) => StatementRun {
-  /** The runs so far, by message type and closing balance. A statement that continues a run opens with that balance. */
-  const runsByClosing = new Map<string, StatementRun>();
+function createSequenceFinder(): (statement: Statement) => StatementSequence {
+  /**
+   * The sequences so far, by message type and closing balance. The next statement of a sequence opens with that
+   * balance.
+   */
+  const sequencesByClosingBalance = new Map<string, StatementSequence>();
   return ({ message, entries, balances, continues }) => {
     const days = entries
       .flatMap(({ day, pending }) => (day && !pending ? [day] : []))
       .sort();
     const openingKey = `${message} ${balances?.opening}`;
-    const previousRun = balances || continues ? runsByClosing.get(openingKey) : undefined;
-    const continuesRun =
-      previousRun && (days[0] ?? previousRun.lastDay) >= previousRun.lastDay;
-    const run: StatementRun = continuesRun
-      ? previousRun
+    const previousSequence =
+      balances || continues ? sequencesByClosingBalance.get(openingKey) : undefined;
+    const continuesSequence =
+      previousSequence &&
+      (days[0] ?? previousSequence.lastDay) >= previousSequence.lastDay;
+    const sequence: StatementSequence = continuesSequence
+      ? previousSequence
       : { lastDay: "", counts: new Map(), keyedEntries: [] };
-    run.lastDay = days.at(-1) ?? run.lastDay;
-    if (continuesRun) runsByClosing.delete(openingKey);
-    runsByClosing.set(`${message} ${balances?.closing}`, run);
-    return run;
+    sequence.lastDay = days.at(-1) ?? sequence.lastDay;
+    if (continuesSequence) sequencesByClosingBalance.delete(openingKey);
+    sequencesByClosingBalance.set(`${message} ${balances?.closing}`, sequence);
+    return sequence;
   };
 }
 
 /**
- * Groups statements into runs of consecutive statements, and gives each entry its key.
+ * Groups statements into sequences of consecutive statements, and gives each entry its key.
  * @param statements the statements of one account, in file order
- * @returns the entries of each run
+ * @returns the entries of each sequence
  */
-function groupIntoRuns(statements: readonly Statement[]): KeyedEntry[][] {
-  const runs = new Set<KeyedEntry[]>();
-  const seen = new Set<string>();
-  const findRun = createRunFinder();
+function groupIntoSequences(statements: readonly Statement[]): KeyedEntry[][] {
+  const sequences = new Set<KeyedEntry[]>();
+  const seenStatements = new Set<string>();
+  const findSequence = createSequenceFinder();
   for (const statement of statements) {
     const { message, entries, balances } = statement;
     const fingerprints = entries.map(
       (entry) => buildKeyPrefix(entry) + fingerprint(entry.identity),
     );
-    // Skip exact copies of a statement. If its closing balance equals its opening balance, the copy would seem to
-    // continue the original.
+    // Skip exact copies of a statement. Otherwise, if a statement opens and closes with the same balance, its copy
+    // would look like the next statement, and its payments would count twice.
     const statementFingerprint = fingerprint([message, balances, fingerprints]);
-    if (balances && seen.has(statementFingerprint)) continue;
-    seen.add(statementFingerprint);
-    const { counts, keyedEntries } = findRun(statement);
-    runs.add(keyedEntries);
-    const bookingIds = new Map<Booking, string>();
+    if (balances && seenStatements.has(statementFingerprint)) continue;
+    seenStatements.add(statementFingerprint);
+    const { counts: countByFingerprint, keyedEntries } = findSequence(statement);
+    sequences.add(keyedEntries);
+    const bookingIds = new Map<StatementLine, string>();
     entries.forEach((entry, index) => {
       const entryFingerprint = fingerprints[index] ?? "";
-      const count = (counts.get(entryFingerprint) ?? 0) + 1;
-      counts.set(entryFingerprint, count);
+      const count = (countByFingerprint.get(entryFingerprint) ?? 0) + 1;
+      countByFingerprint.set(entryFingerprint, count);
       const key = `${entryFingerprint}/${count}`;
       const id = bookingIds.get(entry.booking) ?? key;
       bookingIds.set(entry.booking, id);
       keyedEntries.push({ ...entry, key, message, booking: { ...entry.booking, id } });
     });
   }
-  return [...runs];
+  return [...sequences];
 }
 
 /**
- * An entry is compared with at most as many earlier entries as its run has, plus this number. This limits the work for
- * thousands of statements with the same day and amount.
+ * Limits the search for duplicates. In a sequence of n entries, each entry is compared with at most n + 20 earlier
+ * entries. This bounds the work if thousands of statements have the same day and amount.
  */
 const EXTRA_CANDIDATES = 20;
 
@@ -111,23 +116,24 @@ const buildAmountKey = ({ message, day, amount }: KeyedEntry): string =>
   `${message} ${day} ${amount}`;
 
 /**
- * Returns the entries of all statements without duplicates. An entry is a duplicate if an earlier run (a sequence of
- * consecutive statements) contains it, even with a different spelling.
+ * Returns the entries of all statements without duplicates. An entry is a duplicate if an earlier sequence of
+ * consecutive statements contains it, even with a different spelling.
  */
 export async function deduplicateEntries(
   statements: readonly Statement[],
 ): Promise<KeyedEntry[]> {
   const uniqueEntries = new Map<string, KeyedEntry>();
   const entriesByAmount = new Map<string, KeyedEntry[]>();
-  for (const run of groupIntoRuns(statements)) {
-    const runKeys = new Set(run.map(({ key }) => key));
-    const newEntries = run.filter(({ key }) => !uniqueEntries.has(key));
+  for (const sequence of groupIntoSequences(statements)) {
+    const sequenceKeys = new Set(sequence.map(({ key }) => key));
+    const newEntries = sequence.filter(({ key }) => !uniqueEntries.has(key));
     const candidates = [...Map.groupBy(newEntries, buildAmountKey).keys()]
       .flatMap(
         (amountKey) =>
-          entriesByAmount.get(amountKey)?.slice(-run.length - EXTRA_CANDIDATES) ?? [],
+          entriesByAmount.get(amountKey)?.slice(-sequence.length - EXTRA_CANDIDATES) ??
+          [],
       )
-      .filter(({ key }) => !runKeys.has(key));
+      .filter(({ key }) => !sequenceKeys.has(key));
     const duplicates = await findSameTypeDuplicates(
       newEntries.filter(({ pending }) => !pending),
       candidates,

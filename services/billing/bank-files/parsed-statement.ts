@@ -16,10 +16,10 @@ export interface PaymentDetails {
 }
 
 /**
- * One line of the bank's statement, which may be a batch of several payments. The payments of a batch share the same
- * object.
+ * One line of the bank's statement, which may be a batch of several payments. All payments of a batch point to the same
+ * `StatementLine` object.
  */
-export interface Booking {
+export interface StatementLine {
   /** The line's total in minor units. It is negative for a debit. */
   total: number;
   /** The bank's reference, or null if it gives none. */
@@ -39,16 +39,16 @@ export interface Entry extends PaymentDetails {
   reversal: boolean;
   /** True if this entry is a batch of several payments whose individual amounts the file does not give. */
   unsplit: boolean;
-  booking: Booking;
+  booking: StatementLine;
   /**
    * The values that are hashed into the transfer's key, by which later imports recognise the payment. Keys are stored,
    * so the way in which these values are parsed must never change. Put improvements of the parsing into the other
    * fields.
    */
-  identity: Identity;
+  identity: IdentityFields;
 }
 
-export type Identity = readonly [
+export type IdentityFields = readonly [
   day: string,
   amount: number,
   currency: string,
@@ -106,8 +106,8 @@ export function parseBankDay(text: string): string | undefined {
 }
 
 /**
- * The English names of currencies. They include withdrawn currencies such as DEM, so they tell whether a code has ever
- * been a currency.
+ * Looks up the English names of currencies. It also knows withdrawn currencies such as DEM, so it is used to check
+ * whether a code has ever been a currency.
  */
 const currencyNames = lazy(
   () => new Intl.DisplayNames("en", { type: "currency", fallback: "none" }),
@@ -127,9 +127,9 @@ function countDecimals(currency: string): number | undefined {
  * @returns undefined if the text is not a valid amount in that currency
  */
 export function parseMinorUnits(value: string, currency: string): number | undefined {
-  const unpadded = value.replace(/^0+(?=\d)/, "");
+  const withoutLeadingZeros = value.replace(/^0+(?=\d)/, "");
   const [, integerPart = "", fraction = ""] =
-    /^(\d{1,13})(?:\.(\d+))?$/.exec(unpadded) ?? [];
+    /^(\d{1,13})(?:\.(\d+))?$/.exec(withoutLeadingZeros) ?? [];
   const digits = countDecimals(currency);
   if (integerPart === "" || digits === undefined) return undefined;
   const minorDigits = fraction.slice(0, digits).padEnd(digits, "0");

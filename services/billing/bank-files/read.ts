@@ -26,8 +26,8 @@ export interface ParsedFile {
 
 const FORMAT_ADVICE = "Ask the bank for CAMT or MT940, or send a CSV file unpacked.";
 /**
- * The number of bytes that are examined to detect a file's format. An envelope or a comment may come before the
- * statement.
+ * The number of bytes at the start of a file that are examined to detect its format. It is large because a SWIFT
+ * envelope or an XML comment may come before the statement.
  */
 const HEAD_BYTES = 4_000;
 
@@ -39,7 +39,7 @@ function detectFormat(bytes: Buffer): FileFormat | undefined {
   return /^(?:\xEF\xBB\xBF)?:(?:20|25|60F|61):/m.test(head) ? "mt940" : undefined;
 }
 
-const parse = (form: FileFormat, bytes: Buffer, file?: string): Statement[] =>
+const parseStatements = (form: FileFormat, bytes: Buffer, file?: string): Statement[] =>
   form === "mt940"
     ? parseMt940(decodeText(bytes), file)
     : parseCamt(decodeXml(bytes, file), file);
@@ -55,31 +55,32 @@ export async function readStatements(
 ): Promise<ParsedFile> {
   if (isArchive(bytes) && !(await isWorkbook(bytes))) return readArchive(bytes);
   const form = isArchive(bytes) ? undefined : detectFormat(bytes);
-  if (form) return { form, statements: parse(form, bytes), otherFiles: [] };
+  if (form) return { form, statements: parseStatements(form, bytes), otherFiles: [] };
   return { form: "csv", otherFiles: [], ...(await readExport(bytes, settings)) };
 }
 
 async function readArchive(archive: Buffer): Promise<ParsedFile> {
   const statements: Statement[] = [];
   const otherFiles: string[] = [];
-  let firstForm: FileFormat | undefined;
+  let firstFormat: FileFormat | undefined;
   for (const { name, bytes } of await unpackFiles(archive)) {
     const form = detectFormat(bytes);
     if (!form || (form === "camt" && !CAMT_MESSAGE.test(readHead(bytes)))) {
       otherFiles.push(name);
       continue;
     }
-    firstForm ??= form;
-    if (form !== firstForm)
+    firstFormat ??= form;
+    if (form !== firstFormat)
       throwInvalidFile(
         name,
         1,
         "The archive has both CAMT and MT940, and a payment in both would be booked twice. Send one form.",
       );
-    for (const statement of parse(form, bytes, name)) statements.push(statement);
+    for (const statement of parseStatements(form, bytes, name))
+      statements.push(statement);
   }
   const form =
-    firstForm ??
+    firstFormat ??
     throwInvalidFile(
       undefined,
       1,

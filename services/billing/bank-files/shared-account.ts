@@ -14,13 +14,13 @@ import { sumAmounts } from "./parsed-statement.ts";
 import { bankAccounts, transfers } from "./repository.ts";
 
 /** A building that has the same bank account as the building being processed. */
-export type Neighbour = Pick<SettingsDoc, "_id" | "house">;
+export type NeighbourBuilding = Pick<SettingsDoc, "_id" | "house">;
 
 /** Loads the other buildings that have the same IBAN as this building. */
-export async function loadNeighbours(
+export async function loadBuildingsWithSameIban(
   tx: Tx<"billing">,
   { _id, iban }: SettingsDoc,
-): Promise<Neighbour[]> {
+): Promise<NeighbourBuilding[]> {
   if (iban === null) return [];
   return billingSettings(tx)
     .find({ iban, _id: { $ne: _id } }, { projection: { house: 1 } })
@@ -28,8 +28,8 @@ export async function loadNeighbours(
 }
 
 /**
- * Locks a bank account that several buildings share. All of them write the document of the building with the lowest id,
- * so one of two concurrent transactions gets a write conflict and is retried.
+ * Locks a bank account that several buildings share. Every caller increments a counter (`turns`) in the same document,
+ * that of the building with the lowest id. So one of two concurrent transactions gets a write conflict and is retried.
  */
 export async function lockSharedAccount(
   tx: Pick<Tx, "collection">,
@@ -42,30 +42,34 @@ export async function lockSharedAccount(
 export const getEntryKey = ({ entryKey, key }: TransferDoc): string => entryKey ?? key;
 
 /**
- * Returns how much of the transfer's amount its building has booked, without a sign. A transfer that is ignored or
- * merely outgoing has booked nothing, unless it is a payout from the payment provider.
+ * Returns how much of the transfer's amount its building has accounted for, without a sign. It is 0 for a transfer with
+ * the status `ignored` or `outgoing`, unless the transfer is a payout from the payment provider.
  */
 export function getBookedAmount(transfer: TransferDoc): number {
   const { status, amount, parts, invoiceId, pairId, confirms = [] } = transfer;
   if (transfer.payoutId) return amount;
-  // A debit that reverses a credit counts as 0, because every building that has the credit must book that debit too.
+  // A debit that reverses a credit (`pairId`) counts as 0. It must not be used up by one building, because every
+  // building that has booked the credit must book the reversal too.
   if (!["matched", "returned"].includes(status) || (pairId && amount < 0)) return 0;
   const isFullyBooked = transfer.isCash || confirms.length > 0 || (invoiceId && !parts);
   return isFullyBooked ? Math.abs(amount) : sumAmounts(parts ?? []);
 }
 
-/** Loads the transfers of the given buildings whose day and whose amount each occur among `examples`. */
+/**
+ * Loads the transfers of the given buildings that have the day of any sample transfer and the amount of any sample
+ * transfer.
+ */
 const loadSimilarTransfers = (
   tx: Tx<"billing">,
   buildingIds: readonly string[],
-  examples: readonly TransferDoc[],
+  sampleTransfers: readonly TransferDoc[],
 ): Promise<TransferDoc[]> =>
   transfers(tx)
     .find(
       {
         buildingId: { $in: buildingIds },
-        day: { $in: [...new Set(examples.map(({ day }) => day))] },
-        amount: { $in: [...new Set(examples.map(({ amount }) => amount))] },
+        day: { $in: [...new Set(sampleTransfers.map(({ day }) => day))] },
+        amount: { $in: [...new Set(sampleTransfers.map(({ amount }) => amount))] },
       },
       { batchSize: CHUNK_SIZE },
     )
@@ -77,12 +81,12 @@ const loadSimilarTransfers = (
  */
 export async function linkSharedCopies(
   tx: Tx<"billing">,
-  neighbours: readonly Neighbour[],
+  otherBuildings: readonly NeighbourBuilding[],
   newTransfers: readonly TransferDoc[],
 ): Promise<readonly TransferDoc[]> {
-  const [first] = newTransfers;
-  if (!first || neighbours.length === 0) return newTransfers;
-  const buildingIds = [first.buildingId, ...neighbours.map(({ _id }) => _id)];
+  const [firstTransfer] = newTransfers;
+  if (!firstTransfer || otherBuildings.length === 0) return newTransfers;
+  const buildingIds = [firstTransfer.buildingId, ...otherBuildings.map(({ _id }) => _id)];
   await lockSharedAccount(tx, buildingIds);
   return assignEntryKeys(
     newTransfers,
@@ -91,8 +95,9 @@ export async function linkSharedCopies(
 }
 
 /**
- * Sets `entryKey`, which links the copies of a transfer in several buildings, on each new transfer whose own `key`
- * would not link it correctly.
+ * Links each new transfer to its copies in the other buildings that share the bank account. Copies normally have the
+ * same `key`. If a copy has another key, or if the key already links another transfer, the new transfer gets an
+ * explicit `entryKey`.
  * @param newTransfers transfers of one building
  * @param storedTransfers the other transfers of that building, and the transfers of the buildings that share its bank
  * account
@@ -101,11 +106,11 @@ export async function assignEntryKeys(
   newTransfers: readonly TransferDoc[],
   storedTransfers: readonly TransferDoc[],
 ): Promise<readonly TransferDoc[]> {
-  const [first] = newTransfers;
-  if (!first) return newTransfers;
+  const [firstTransfer] = newTransfers;
+  if (!firstTransfer) return newTransfers;
   const usedKeys = new Set(
     storedTransfers
-      .filter((transfer) => transfer.buildingId === first.buildingId)
+      .filter((transfer) => transfer.buildingId === firstTransfer.buildingId)
       .map(getEntryKey),
   );
   const unlinkedCopies = new Map(
@@ -117,11 +122,12 @@ export async function assignEntryKeys(
   );
   const pairs = await findSameTypeDuplicates(
     unmatchedTransfers.map((transfer) => ({ ...transfer, key: transfer._id })),
-    // Bank references are compared only within one file format, because each format has its own references.
+    // Keep a copy's bank reference (in `booking`) only if the copy has the same file format (`form`), because
+    // references from different formats can't be compared.
     [...unlinkedCopies].map(([key, { booking, ...fields }]) => ({
       ...fields,
       key,
-      ...(booking && fields.form === first.form && { booking }),
+      ...(booking && fields.form === firstTransfer.form && { booking }),
     })),
     new Set(),
   );
@@ -138,25 +144,25 @@ export async function assignEntryKeys(
  */
 async function loadCopies(
   tx: Tx<"billing">,
-  neighbours: readonly Neighbour[],
+  otherBuildings: readonly NeighbourBuilding[],
   transfers: readonly TransferDoc[],
 ): Promise<(transfer: TransferDoc) => TransferDoc[]> {
-  const ids = neighbours.map(({ _id }) => _id);
+  const ids = otherBuildings.map(({ _id }) => _id);
   const similarTransfers =
     ids.length > 0 ? await loadSimilarTransfers(tx, ids, transfers) : [];
-  const byEntry = Map.groupBy(similarTransfers, getEntryKey);
-  return (transfer) => byEntry.get(getEntryKey(transfer)) ?? [];
+  const copiesByEntryKey = Map.groupBy(similarTransfers, getEntryKey);
+  return (transfer) => copiesByEntryKey.get(getEntryKey(transfer)) ?? [];
 }
 
 export const sumBookedAmounts = (copies: readonly TransferDoc[]): number =>
   copies.reduce((sum, copy) => sum + getBookedAmount(copy), 0);
 
 function throwBookedElsewhere(
-  neighbours: readonly Neighbour[],
+  otherBuildings: readonly NeighbourBuilding[],
   copies: readonly TransferDoc[],
 ): never {
   const buildingIds = copies.filter(getBookedAmount).map(({ buildingId }) => buildingId);
-  const names = neighbours.flatMap(({ _id, house }) =>
+  const names = otherBuildings.flatMap(({ _id, house }) =>
     buildingIds.includes(_id) ? house.name : [],
   );
   throw new BookedElsewhereError(names.join(", "));
@@ -170,13 +176,15 @@ export async function loadAvailableAmount(
   tx: Tx<"billing">,
   transfer: TransferDoc,
 ): Promise<number> {
-  const neighbours = await loadNeighbours(
+  const otherBuildings = await loadBuildingsWithSameIban(
     tx,
     await findSettings(tx, transfer.buildingId),
   );
-  const copies = (await loadCopies(tx, neighbours, [transfer]))(transfer);
+  const copies = (await loadCopies(tx, otherBuildings, [transfer]))(transfer);
   const unbookedAmount = Math.abs(transfer.amount) - sumBookedAmounts(copies);
-  return unbookedAmount > 0 ? unbookedAmount : throwBookedElsewhere(neighbours, copies);
+  return unbookedAmount > 0
+    ? unbookedAmount
+    : throwBookedElsewhere(otherBuildings, copies);
 }
 
 /**
@@ -185,38 +193,39 @@ export async function loadAvailableAmount(
  */
 export async function loadUnbookedAmounts(
   tx: Tx<"billing">,
-  neighbours: readonly Neighbour[],
+  otherBuildings: readonly NeighbourBuilding[],
   transfers: readonly TransferDoc[],
 ): Promise<(transfer: TransferDoc) => number> {
-  const listCopies = await loadCopies(tx, neighbours, transfers);
+  const listCopies = await loadCopies(tx, otherBuildings, transfers);
   return (transfer) =>
     Math.max(0, Math.abs(transfer.amount) - sumBookedAmounts(listCopies(transfer)));
 }
 
 /**
- * Updates the copies of changed transfers in the other buildings that share the bank account. When a credit is fully
- * booked, its open copies become `ignored`. When the booking is undone, they become `open` again.
+ * Updates the copies of changed transfers in the other buildings that share the bank account. When one building has
+ * booked all of a credit, the undecided (`open`) copies become `ignored`. When that is undone, they become `open`
+ * again.
  * @param changes the transfers of one building whose booked amount has changed, each with the previous amount
  * @throws BookedElsewhereError if the buildings together would book more than a transfer's amount
  */
 export async function updateSharedCopies(
   tx: Tx<"billing">,
-  neighbours: readonly Neighbour[],
+  otherBuildings: readonly NeighbourBuilding[],
   changes: readonly { transfer: TransferDoc; before: number }[],
 ): Promise<void> {
   const changedTransfers = changes.map(({ transfer }) => transfer);
-  if (!changedTransfers[0] || neighbours.length === 0) return;
+  if (!changedTransfers[0] || otherBuildings.length === 0) return;
   await lockSharedAccount(tx, [
     changedTransfers[0].buildingId,
-    ...neighbours.map(({ _id }) => _id),
+    ...otherBuildings.map(({ _id }) => _id),
   ]);
-  const listCopies = await loadCopies(tx, neighbours, changedTransfers);
-  const updates = changes.flatMap(({ transfer, before }) => {
+  const listCopies = await loadCopies(tx, otherBuildings, changedTransfers);
+  const updates = changes.flatMap(({ transfer, before: previousAmount }) => {
     const copies = listCopies(transfer);
     const unbookedAmount =
       Math.abs(transfer.amount) - sumBookedAmounts([transfer, ...copies]);
-    const hasBookedMore = getBookedAmount(transfer) > before;
-    if (hasBookedMore && unbookedAmount < 0) throwBookedElsewhere(neighbours, copies);
+    const hasBookedMore = getBookedAmount(transfer) > previousAmount;
+    if (hasBookedMore && unbookedAmount < 0) throwBookedElsewhere(otherBuildings, copies);
     const needsNewStatus = ({ status, held, amount, payoutId }: TransferDoc): boolean =>
       amount > 0 &&
       (hasBookedMore

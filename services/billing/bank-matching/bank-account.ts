@@ -29,17 +29,17 @@ export async function loadBankAccount(
     opening: storedOpening,
     bankDays,
     transfers,
-    breaks,
+    breaks: mismatches,
   } = await loadStatementChain(tx, buildingId);
   const [firstDay] = [bankDays[0], transfers[0]]
     .flatMap((daySum) => daySum?.day ?? [])
     .sort();
-  const missingAmount = breaks.find(({ kind }) => kind === "opening")?.amount ?? 0;
+  const missingAmount = mismatches.find(({ kind }) => kind === "opening")?.amount ?? 0;
   return {
     buildingId,
     firstDay: storedOpening?.day ?? null,
     openingBalance: storedOpening?.amount ?? null,
-    differences: breaks.slice(-MAX_DIFFERENCES),
+    differences: mismatches.slice(-MAX_DIFFERENCES),
     suggestion:
       firstDay && bankDays.length > 0
         ? { firstDay, openingBalance: (storedOpening?.amount ?? 0) + missingAmount }
@@ -74,7 +74,7 @@ export async function openBankAccount(
   const { currency } = settings;
   if (currency === null) throw new CurrencyMissingError();
   checkDay(day, settings, tx.now, "/firstDay");
-  const { opening: previousOpening, turns = 0 } =
+  const { opening: previousOpening, turns: lockCount = 0 } =
     (await lockBankAccount(tx, buildingId)) ?? {};
   if (
     previousOpening?.day === day &&
@@ -92,7 +92,7 @@ export async function openBankAccount(
     { _id: buildingId },
     { $set: { opening: newOpening } },
   );
-  const key = `${buildingId}/${turns}`;
+  const key = `${buildingId}/${lockCount}`;
   await postEntries(tx, [
     ...(previousOpening
       ? [

@@ -6,10 +6,10 @@ import { formatDecisionCause } from "../ledger/cause.ts";
 import { credit, debit, type Entry } from "../ledger/postings.ts";
 
 /**
- * Builds the entry that posts a new transfer to the ledger's bank account. The contra account is `outgoing` for money
- * spent, and otherwise `unallocated`.
+ * Builds the ledger entry that posts a new transfer to the building's bank account. The other side of the entry is the
+ * account `outgoing` for money spent, and otherwise `unallocated` (money that belongs to no payer yet).
  */
-export function buildArrivalEntry(transfer: TransferDoc): Entry {
+export function buildNewTransferEntry(transfer: TransferDoc): Entry {
   const { _id, buildingId, currency, amount, status, day } = transfer;
   const isSpent = status === "outgoing";
   const contraAccount = (isSpent ? outgoing : unallocated)(buildingId);
@@ -36,8 +36,8 @@ export interface DecisionPosting {
     | "released"
     | "withdrawn";
   /**
-   * The ledger account to which the money moves from `unallocated`. With a negative amount, the money moves in the
-   * opposite direction.
+   * The ledger account that receives the money from `unallocated`, the account for money that belongs to no payer yet.
+   * With a negative amount, the money moves in the opposite direction.
    */
   account: Account;
   amount: number;
@@ -61,7 +61,7 @@ export function buildDecisionEntry(
 ): Entry {
   const { _id, version, buildingId, currency, day } = transfer;
   const {
-    what,
+    what: kind,
     account,
     amount,
     part,
@@ -69,7 +69,7 @@ export function buildDecisionEntry(
   } = posting;
   return {
     cause: formatDecisionCause({
-      step: `transfer.${what}`,
+      step: `transfer.${kind}`,
       id: _id,
       version,
       part: part ?? 0,

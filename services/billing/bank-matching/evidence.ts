@@ -38,70 +38,86 @@ export interface Match {
 }
 
 /**
- * The result of weighing the evidence. `conflict` means that the clues point to different payers, and `unknown` means
- * that they don't identify a single payer.
+ * The result of identifying a transfer's payer. `conflict` means that the transfer's details point to different payers,
+ * and `unknown` means that they don't identify a single payer.
  */
-export type Verdict = Match | "conflict" | "unknown";
+export type MatchResult = Match | "conflict" | "unknown";
 
 const supports = (clue: AccountIds, payers: AccountIds): boolean =>
   payers.some((id) => clue.includes(id));
-const opposes = (clue: AccountIds, payers: AccountIds): boolean =>
+const contradicts = (clue: AccountIds, payers: AccountIds): boolean =>
   clue.length > 0 && !supports(clue, payers);
 
 /**
- * Decides a transfer that has a payment reference. The reference is trusted whoever the sender is, because anybody may
- * pay somebody else's invoice. But if the text names another payer and the amount points to that payer too, the result
- * is a conflict: the sender has probably reused an old transfer without changing its reference.
+ * Identifies the payer of a transfer that has a payment reference. The reference is trusted whoever the sender is,
+ * because anybody may pay somebody else's invoice. But if both a name in the text and the amount point to another
+ * payer, the result is a conflict: the sender has probably reused an old transfer without changing its reference.
  */
-function weighReference({ reference, number, sender, text, amount }: Evidence): Verdict {
-  const accountIds = [...reference, ...number];
-  const namedPayers = text.filter((name) => !supports(name, sender)).flat();
+function decideByReference({
+  reference: byReference,
+  number: byInvoiceNumber,
+  sender: bySenderName,
+  text: byNameInText,
+  amount: byAmount,
+}: Evidence): MatchResult {
+  const accountIds = [...byReference, ...byInvoiceNumber];
+  const namedPayers = byNameInText.filter((name) => !supports(name, bySenderName)).flat();
   if (
-    opposes(namedPayers, accountIds) &&
-    opposes(amount, accountIds) &&
-    supports(amount, namedPayers)
+    contradicts(namedPayers, accountIds) &&
+    contradicts(byAmount, accountIds) &&
+    supports(byAmount, namedPayers)
   )
     return "conflict";
-  return { accountIds, isSure: !opposes(sender, accountIds) };
+  return { accountIds, isSure: !contradicts(bySenderName, accountIds) };
 }
 
-function weighNumber({
-  number,
-  joinedNumber,
-  iban,
-  sender,
-  text,
-  amount,
-}: Evidence): Verdict {
-  const isKnownIban = supports(iban, number);
-  const isNamed = [sender, ...text].some((clue) => supports(clue, number));
-  // Collect the clues that can contradict the invoice number. The sender's name is ignored if the IBAN is the payer's.
-  // An amount may equal another payer's debt by chance, so it is ignored if the IBAN or a name supports the number.
+function decideByInvoiceNumber({
+  number: byInvoiceNumber,
+  joinedNumber: byNumberWithoutSpace,
+  iban: byIban,
+  sender: bySenderName,
+  text: byNameInText,
+  amount: byAmount,
+}: Evidence): MatchResult {
+  const isKnownIban = supports(byIban, byInvoiceNumber);
+  const isPayerNamed = [bySenderName, ...byNameInText].some((clue) =>
+    supports(clue, byInvoiceNumber),
+  );
+  // Collect the clues that could point to another payer than the invoice number does. The sender's name is ignored if
+  // the IBAN belongs to the invoice's payer. The amount may equal another payer's debt by chance, so it is ignored if
+  // the IBAN or a name confirms the invoice's payer.
   const clues = [
-    iban,
-    ...text,
-    ...(isKnownIban ? [] : [sender]),
-    ...(isKnownIban || isNamed ? [] : [amount, joinedNumber]),
+    byIban,
+    ...byNameInText,
+    ...(isKnownIban ? [] : [bySenderName]),
+    ...(isKnownIban || isPayerNamed ? [] : [byAmount, byNumberWithoutSpace]),
   ];
-  if (clues.some((clue) => opposes(clue, number))) return "conflict";
-  const isOwnAmount = amount.length > 0 && amount.every((id) => number.includes(id));
-  return { accountIds: number, isSure: isNamed || isOwnAmount };
+  if (clues.some((clue) => contradicts(clue, byInvoiceNumber))) return "conflict";
+  const amountFitsPayer =
+    byAmount.length > 0 && byAmount.every((id) => byInvoiceNumber.includes(id));
+  return { accountIds: byInvoiceNumber, isSure: isPayerNamed || amountFitsPayer };
 }
 
 /**
- * Decides a transfer for which only the IBAN is known. Several payers may have the same IBAN, as when a father pays for
- * two children. The names in the text and the amount must then rule out all but one of them.
+ * Identifies the payer by the sender's IBAN, for a transfer without a reference or an invoice number. Several payer
+ * accounts may have the same IBAN, as when a father pays for two children. The names in the text and the amount must
+ * then rule out all but one account.
  */
-function weighIban({ iban, sender, text, amount }: Evidence): Verdict {
-  const accountIds = iban.filter(
-    (id) => ![...text, amount].some((clue) => opposes(clue, [id])),
+function decideByIban({
+  iban: byIban,
+  sender: bySenderName,
+  text: byNameInText,
+  amount: byAmount,
+}: Evidence): MatchResult {
+  const accountIds = byIban.filter(
+    (id) => ![...byNameInText, byAmount].some((clue) => contradicts(clue, [id])),
   );
-  if (accountIds.length === 0 || opposes(sender, iban)) return "conflict";
+  if (accountIds.length === 0 || contradicts(bySenderName, byIban)) return "conflict";
   return accountIds.length === 1 ? { accountIds, isSure: false } : "unknown";
 }
 
-export function weighEvidence(evidence: Evidence): Verdict {
-  if (evidence.reference.length > 0) return weighReference(evidence);
-  if (evidence.number.length > 0) return weighNumber(evidence);
-  return evidence.iban.length > 0 ? weighIban(evidence) : "unknown";
+export function identifyPayer(evidence: Evidence): MatchResult {
+  if (evidence.reference.length > 0) return decideByReference(evidence);
+  if (evidence.number.length > 0) return decideByInvoiceNumber(evidence);
+  return evidence.iban.length > 0 ? decideByIban(evidence) : "unknown";
 }

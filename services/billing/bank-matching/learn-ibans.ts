@@ -9,8 +9,9 @@ import type { ItemDoc } from "../payers/item.ts";
 import { type AccountsTx, items } from "../payers/repository.ts";
 
 /**
- * Adds the IBAN of a receipt or repayment to its payer account if the match is sure, and records in the item's
- * `ibanProof` what the match has proved. The item and its account must already be loaded.
+ * Adds the IBAN of a receipt or repayment (the item) to its payer account, if the match is reliable. The item's
+ * `ibanProof` records the outcome: `first` if this match added the IBAN, `further` if the account had it already, and
+ * `none` if the match is unreliable. The item and its account must already be loaded.
  */
 export function learnIban(
   { items, accounts, now }: AccountBook,
@@ -20,17 +21,18 @@ export function learnIban(
   const item = items.get(itemId);
   if (!item.iban) return;
   const account = accounts.get(item.accountId);
-  const isNew = isSure && !account.ibans.includes(item.iban);
-  items.put({ ...item, ibanProof: isNew ? "first" : isSure ? "further" : "none" });
-  if (isNew)
+  const isNewIban = isSure && !account.ibans.includes(item.iban);
+  items.put({ ...item, ibanProof: isNewIban ? "first" : isSure ? "further" : "none" });
+  if (isNewIban)
     accounts.put(
       withAccountChanges(account, { ibans: [...account.ibans, item.iban] }, now),
     );
 }
 
 /**
- * Guesses whether an account has its IBAN from a source other than this match, which release 1.0.0 did not record. That
- * is assumed if the account has not changed since before the match, or if the sender has the payer's name.
+ * Guesses whether a payer account would have its IBAN even without this matched transfer. Release 1.0.0 did not record
+ * where an IBAN came from. Returns true if the account was last changed before the match, or if the sender has the
+ * payer's name.
  */
 const hasOtherIbanSource = (
   account: AccountDoc,
@@ -40,8 +42,8 @@ const hasOtherIbanSource = (
   account.updatedAt < item.createdAt || nameKey(sender ?? "") === nameKey(account.name);
 
 /**
- * Removes an IBAN from the payer account when the match that added it is undone. The IBAN stays if another sure match
- * has it too.
+ * Removes an IBAN from the payer account when the match that added it is undone. The IBAN stays if another reliably
+ * matched transfer came from it too.
  * @param item the receipt or repayment as it was before the match was undone, so that it still has its IBAN
  */
 export async function forgetIban(
@@ -54,18 +56,18 @@ export async function forgetIban(
   if (!iban || ibanProof !== "first") return;
   const account = accounts.get(accountId);
   if (!item.ibanProof && hasOtherIbanSource(account, item, sender)) return;
-  const releasedIds = loadedItems.changed.flatMap((changedItem) =>
+  const unmatchedItemIds = loadedItems.changed.flatMap((changedItem) =>
     changedItem.iban ? [] : changedItem._id,
   );
-  const nextProof = await items(tx).findOne({
+  const otherMatchingItem = await items(tx).findOne({
     accountId,
     iban,
     ibanProof: { $ne: "none" },
-    _id: { $nin: releasedIds },
+    _id: { $nin: unmatchedItemIds },
   });
-  if (nextProof) {
+  if (otherMatchingItem) {
     loadedItems.put({
-      ...(loadedItems.find(nextProof._id) ?? nextProof),
+      ...(loadedItems.find(otherMatchingItem._id) ?? otherMatchingItem),
       ibanProof: "first",
     });
     return;

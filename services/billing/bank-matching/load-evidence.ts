@@ -4,7 +4,7 @@
  */
 
 import type { TransferDoc } from "../bank-files/model.ts";
-import type { Neighbour } from "../bank-files/shared-account.ts";
+import type { NeighbourBuilding } from "../bank-files/shared-account.ts";
 import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { invoices } from "../invoices/repository.ts";
 import type { AccountDoc } from "../payers/account.ts";
@@ -13,7 +13,7 @@ import type { AccountBook } from "../payers/book.ts";
 import { isSameName } from "../payers/name-words.ts";
 import { type AccountsTx, accounts, UNPAID_FILTER } from "../payers/repository.ts";
 import type { Evidence } from "./evidence.ts";
-import { sumOpen } from "./matching.ts";
+import { sumUnpaidAmounts } from "./matching.ts";
 import type { Mentions } from "./mentions.ts";
 import { PayerNames } from "./payer-names.ts";
 
@@ -29,9 +29,9 @@ const listAccountIds = (
 ): string[] => invoiceList.flatMap(({ accountId }) => accountId ?? []);
 
 /**
- * Returns true if a credit quotes an invoice's reference, pays exactly its unpaid amount, and has the buyer or nobody
- * as its sender. Most credits are like that. No data about other payers could change their match, so none is loaded for
- * them.
+ * Returns true if a credit quotes an invoice's reference, pays exactly its unpaid amount, and either has no sender's
+ * name or the buyer's name. Most credits are like that. Their match is certain, so the caller doesn't load data about
+ * other payers for them.
  */
 const isClearMatch = (
   { name, amount }: TransferDoc,
@@ -82,14 +82,15 @@ function loadInvoicesByAmount(
 }
 
 /**
- * Loads the data for weighing whose money the credits are, and returns a function that builds the evidence for one
- * credit. `book` must already hold the mentioned invoices, and the building's payer accounts with the senders' IBANs.
+ * Loads the data that is needed to identify the payers of incoming transfers (credits), and returns a function that
+ * builds the evidence for one credit. `accountBook` must already hold the mentioned invoices, and the building's payer
+ * accounts with the senders' IBANs.
  * @param buildings all buildings that share the bank account, beginning with the credits' own building
  */
 export async function loadEvidence(
   tx: AccountsTx & ReadContext,
-  book: AccountBook,
-  buildings: readonly Neighbour[],
+  accountBook: AccountBook,
+  buildings: readonly NeighbourBuilding[],
   credits: readonly TransferDoc[],
   mentionsById: ReadonlyMap<string, Mentions>,
 ): Promise<(credit: TransferDoc, mentions: Mentions) => Evidence> {
@@ -98,7 +99,7 @@ export async function loadEvidence(
     .map(({ amount }) => amount);
   const buildingIds = buildings.map(({ _id }) => _id);
   const accountIds = new Set([
-    ...book.accounts.all.map(({ _id }) => _id),
+    ...accountBook.accounts.all.map(({ _id }) => _id),
     ...[...mentionsById.values()].flatMap((mentions) => mentions.accountIds),
   ]);
   const [payers, matchingInvoices] =
@@ -109,13 +110,13 @@ export async function loadEvidence(
         ]
       : [[], []];
   const buildingTexts = buildings.map(({ house }) => `${house.name} ${house.address}`);
-  const names = new PayerNames(payers, buildingTexts.join(" "));
+  const payerNames = new PayerNames(payers, buildingTexts.join(" "));
   const neighbourPayerIds = new Set(
     payers.flatMap(({ _id, buildingId }) => (buildingId === buildingIds[0] ? [] : _id)),
   );
-  const byRest = Map.groupBy(matchingInvoices, ({ rest }) => rest);
-  const byAccount = Map.groupBy(matchingInvoices, ({ accountId }) => accountId);
-  const debts = Map.groupBy(book.listOpenDebts(), ({ accountId }) => accountId);
+  const invoicesByUnpaidAmount = Map.groupBy(matchingInvoices, ({ rest }) => rest);
+  const invoicesByAccount = Map.groupBy(matchingInvoices, ({ accountId }) => accountId);
+  const debts = Map.groupBy(accountBook.listOpenDebts(), ({ accountId }) => accountId);
   return (
     credit,
     {
@@ -127,21 +128,24 @@ export async function loadEvidence(
     },
   ) => {
     const { name, text, amount } = credit;
-    const sender = names.findSender(name ?? "");
+    const senderAccountIds = payerNames.findSender(name ?? "");
     // Somebody who pays in two buildings has a payer account in each, and only one of them may have the IBAN. So
     // accounts in other buildings with the sender's name count as having the IBAN too.
-    const namesakes =
-      ibanAccountIds.length > 0 ? sender.filter((id) => neighbourPayerIds.has(id)) : [];
+    const sameNameAccountIds =
+      ibanAccountIds.length > 0
+        ? senderAccountIds.filter((id) => neighbourPayerIds.has(id))
+        : [];
     const iban =
       ownInvoices.length > 0
-        ? ibanAccountIds.filter((id) => book.accounts.find(id))
-        : [...new Set([...ibanAccountIds, ...namesakes])];
+        ? ibanAccountIds.filter((id) => accountBook.accounts.find(id))
+        : [...new Set([...ibanAccountIds, ...sameNameAccountIds])];
     // The amount fits a payer if it equals their total debt, or the total of any of their invoices. Paid invoices count
     // too, because a standing order may arrive before the month's invoice is issued.
     const isUsualAmount = (id: string): boolean =>
-      sumOpen(debts.get(id) ?? []) === amount ||
-      (byAccount.get(id) ?? []).some(({ total }) => total === amount);
-    const paysAll = sumOpen(ownInvoices.map(({ _id }) => book.getDebt(_id))) === amount;
+      sumUnpaidAmounts(debts.get(id) ?? []) === amount ||
+      (invoicesByAccount.get(id) ?? []).some(({ total }) => total === amount);
+    const paysAllMentioned =
+      sumUnpaidAmounts(ownInvoices.map(({ _id }) => accountBook.getDebt(_id))) === amount;
     return {
       reference: [...listAccountIds(referencedInvoices), ...quotedAccountIds],
       number: listAccountIds(
@@ -149,14 +153,17 @@ export async function loadEvidence(
       ),
       joinedNumber: listAccountIds(joinedInvoices),
       iban,
-      sender,
+      sender: senderAccountIds,
       isSenderElsewhere:
-        sender.length > 0 && sender.every((id) => neighbourPayerIds.has(id)),
-      text: names.findInText(text),
+        senderAccountIds.length > 0 &&
+        senderAccountIds.every((id) => neighbourPayerIds.has(id)),
+      text: payerNames.findInText(text),
       amount: [
-        ...listAccountIds(byRest.get(amount) ?? []),
+        ...listAccountIds(invoicesByUnpaidAmount.get(amount) ?? []),
         ...[...iban, ...quotedAccountIds].filter(isUsualAmount),
-        ...listAccountIds(ownInvoices).filter((id) => paysAll || isUsualAmount(id)),
+        ...listAccountIds(ownInvoices).filter(
+          (id) => paysAllMentioned || isUsualAmount(id),
+        ),
       ],
     };
   };

@@ -21,13 +21,13 @@ import { loadQuotedAccounts } from "./quoted-accounts.ts";
 
 /**
  * Finds the invoices and payer accounts that each credit refers to by a payment reference, an invoice number or the
- * sender's IBAN. The building's own invoices and accounts are loaded into `book`, the in-memory copy of the payer
- * accounts.
+ * sender's IBAN. The building's own invoices and accounts are loaded into `accountBook`, the in-memory copy of the
+ * payer accounts.
  * @returns the mentions of each credit, by the credit's id
  */
 export async function loadMentions(
   tx: AccountsTx,
-  book: AccountBook,
+  accountBook: AccountBook,
   [buildingId, ...neighbourIds]: readonly [buildingId: string, ...neighbourIds: string[]],
   credits: readonly TransferDoc[],
 ): Promise<Map<string, Mentions>> {
@@ -47,13 +47,13 @@ export async function loadMentions(
     (invoice) => (invoice.buildingId === buildingId ? "ownInvoices" : "otherInvoices"),
   );
   const currentInvoices = await ensureMigrated(tx, ownInvoices);
-  book.invoices.load(currentInvoices);
+  accountBook.invoices.load(currentInvoices);
   const byReference = new Map<string, InvoiceDoc[]>();
   for (const invoice of [...currentInvoices, ...otherInvoices])
     for (const key of [invoice.reference ?? "", invoice.number ?? ""])
       byReference.set(key, [...(byReference.get(key) ?? []), invoice]);
   const ibans = { $in: credits.flatMap(({ iban }) => iban ?? []) };
-  await loadInto(tx, accounts, book.accounts, { buildingId, ibans });
+  await loadInto(tx, accounts, accountBook.accounts, { buildingId, ibans });
   const listQuotedAccounts = await loadQuotedAccounts(
     tx,
     [buildingId, ...neighbourIds],
@@ -63,12 +63,12 @@ export async function loadMentions(
     listQuotedAccounts(credit).flatMap((account) =>
       account.buildingId === buildingId ? account._id : [],
     );
-  await loadAccounts(tx, book, [
+  await loadAccounts(tx, accountBook, [
     ...currentInvoices.flatMap(({ accountId }) => accountId ?? []),
     ...credits.flatMap(listOwnQuotedIds),
   ]);
   const neighbourAccounts = await loadNeighbourAccounts(tx, neighbourIds, ibans);
-  const candidates = [...book.accounts.all, ...neighbourAccounts];
+  const candidates = [...accountBook.accounts.all, ...neighbourAccounts];
   return new Map(
     credits.map((credit) => {
       const accountIds = candidates.flatMap((account) =>
@@ -80,14 +80,14 @@ export async function loadMentions(
         accountIds,
       });
       const quotedAccountIds = listOwnQuotedIds(credit);
-      const isElsewhere =
+      const mentionsOtherBuilding =
         mentions.isElsewhere ||
         listQuotedAccounts(credit).length > quotedAccountIds.length;
       return [
         credit._id,
         {
           ...mentions,
-          isElsewhere,
+          isElsewhere: mentionsOtherBuilding,
           ...(mentions.ownInvoices.length === 0 && { quotedAccountIds }),
         },
       ];
@@ -96,8 +96,8 @@ export async function loadMentions(
 }
 
 /**
- * Loads the payer accounts with these IBANs in the other buildings that share the bank account. They are not added to
- * the in-memory `AccountBook`, because it may change whatever it holds.
+ * Loads the payer accounts with these IBANs in the other buildings that share the bank account. They must stay
+ * unchanged, so they are not added to the `AccountBook`, which may modify and save any account that it holds.
  */
 const loadNeighbourAccounts = async (
   tx: AccountsTx,

@@ -4,13 +4,16 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { statements, transfers } from "../bank-files/repository.ts";
-import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
+import {
+  loadBuildingsWithSameIban,
+  loadUnbookedAmounts,
+} from "../bank-files/shared-account.ts";
 import { bookPayoutsOnStatement } from "../connected-accounts/on-statement.ts";
 import { findSettings } from "../invoices/repository.ts";
 import type { SettingsDoc } from "../invoices/settings.ts";
 import type { Debt } from "../payers/book.ts";
 import { loadDebts } from "../payers/load.ts";
-import { type Evidence, weighEvidence } from "./evidence.ts";
+import { type Evidence, identifyPayer } from "./evidence.ts";
 import { loadEvidence } from "./load-evidence.ts";
 import { loadMentions } from "./load-mentions.ts";
 import {
@@ -21,8 +24,8 @@ import {
 } from "./matching.ts";
 import type { Mentions } from "./mentions.ts";
 import {
+  isSameRecordedMoney,
   loadRecordedPayments,
-  overlaps,
   type RecordedPayment,
 } from "./recorded-payments.ts";
 import { findReturnableCredits, pickReturnedCredit } from "./returns.ts";
@@ -35,35 +38,37 @@ interface MatchJobData {
   statementId: string;
   part: number;
   /**
-   * Set in the job's second phase, which looks for the credits that reversals belong to. It is the id of the last
-   * reversal that was processed.
+   * The id of the last reversal that was processed. It is set only in the job's second phase, which pairs each reversal
+   * with the credit that it reverses.
    */
   after?: string;
 }
 
-export const matchJob = (statementId: string, part = 0, afterId?: string) => ({
+export const buildMatchJob = (statementId: string, part = 0, afterId?: string) => ({
   kind: JOB_KIND,
   key: `${statementId}/${part}`,
   data: { statementId, part, ...(afterId !== undefined && { after: afterId }) },
 });
 
-interface Batch {
+interface MatchBatch {
   booker: TransferBooker;
   settings: SettingsDoc;
   /** The debts by payer account id, as they were loaded before the batch. */
   debts: ReadonlyMap<string | undefined, readonly Debt[]>;
-  /** The payments that were recorded earlier and that no transfer has confirmed yet. */
+  /**
+   * The payments that were recorded before the statement arrived, and that have not been linked to a bank transfer yet.
+   */
   recordedPayments: RecordedPayment[];
   collectEvidence(credit: TransferDoc, mentions: Mentions): Evidence;
 }
 
 /**
- * Handles a transfer that may be the same money as a recorded payment. A certain duplicate confirms that payment, and
- * an uncertain one is left open for a manager.
+ * Handles a transfer that may duplicate a payment which was recorded earlier. If that is certain, the transfer is
+ * linked to the payment (`confirm`). If it is uncertain, the transfer is left open for a manager.
  * @returns false if the transfer is no duplicate, and so still has to be booked
  */
 async function handleDuplicate(
-  batch: Batch,
+  batch: MatchBatch,
   id: string,
   duplicate: DuplicateCheck,
 ): Promise<boolean> {
@@ -72,37 +77,39 @@ async function handleDuplicate(
   else {
     await batch.booker.confirm(id, [duplicate.samePayment]);
     batch.recordedPayments = batch.recordedPayments.filter(
-      (payment) => !overlaps(payment.id, duplicate.samePayment.id),
+      (payment) => !isSameRecordedMoney(payment.id, duplicate.samePayment.id),
     );
   }
   return true;
 }
 
 async function bookCredit(
-  batch: Batch,
+  batch: MatchBatch,
   credit: TransferDoc,
   mentions: Mentions,
 ): Promise<void> {
   const { booker, settings } = batch;
-  const { book } = booker;
+  const { book: accountBook } = booker;
   const { _id, amount, currency, held } = credit;
   if (held || mentions.isElsewhere) return booker.leaveOpen(_id, held ?? "elsewhere");
-  const namedInvoices = mentions.ownInvoices.map((invoice) => book.getDebt(invoice._id));
+  const namedInvoices = mentions.ownInvoices.map((invoice) =>
+    accountBook.getDebt(invoice._id),
+  );
   const currencySources = namedInvoices.length > 0 ? namedInvoices : [settings];
   if (currencySources.some((source) => source.currency !== currency))
     return booker.leaveOpen(_id);
   const evidence = batch.collectEvidence(credit, mentions);
-  const verdict = weighEvidence(evidence);
-  if (verdict === "conflict") return booker.leaveOpen(_id, verdict);
-  const candidateIds = verdict === "unknown" ? evidence.iban : verdict.accountIds;
-  if (candidateIds.some((id) => !book.accounts.find(id)))
+  const matchResult = identifyPayer(evidence);
+  if (matchResult === "conflict") return booker.leaveOpen(_id, matchResult);
+  const candidateIds = matchResult === "unknown" ? evidence.iban : matchResult.accountIds;
+  if (candidateIds.some((id) => !accountBook.accounts.find(id)))
     return booker.leaveOpen(_id, "elsewhere");
-  if (verdict === "unknown")
+  if (matchResult === "unknown")
     return booker.leaveOpen(_id, evidence.isSenderElsewhere ? "elsewhere" : undefined);
-  const { accountIds, isSure } = verdict;
+  const { accountIds, isSure } = matchResult;
   const debts = (batch.debts.get(accountIds[0]) ?? [])
     .filter((debt) => debt.currency === currency)
-    .map(({ target }) => book.getDebt(target.id));
+    .map(({ target }) => accountBook.getDebt(target.id));
   const parts = splitTransfer(amount, { namedInvoices, accountIds, debts });
   if (!parts) return booker.leaveOpen(_id);
   if (
@@ -116,10 +123,10 @@ async function bookCredit(
 }
 
 /**
- * Books a debit as money spent, unless it is the same money as a recorded payment. A reversal (`held`) is left open,
- * and is paired with its credit after all credits are booked.
+ * Books a debit as money spent, unless it duplicates a payment that was recorded earlier. A debit with `held` set is a
+ * reversal. It is left undecided here, and is paired with the credit that it reverses after all credits are booked.
  */
-async function bookDebit(batch: Batch, debit: TransferDoc): Promise<void> {
+async function bookDebit(batch: MatchBatch, debit: TransferDoc): Promise<void> {
   if (debit.held) return batch.booker.leaveOpen(debit._id);
   if (
     !(await handleDuplicate(
@@ -158,24 +165,24 @@ export async function matchBatch(
   if (!newTransfers[0]) return false;
   const settings = await findSettings(tx, newTransfers[0].buildingId);
   const booker = new TransferBooker(tx);
-  const { book } = booker;
+  const { book: accountBook } = booker;
   booker.transfers.load(newTransfers);
-  const neighbours = await loadNeighbours(tx, settings);
-  const getUnbooked = await loadUnbookedAmounts(tx, neighbours, newTransfers);
+  const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
+  const getUnbookedAmount = await loadUnbookedAmounts(tx, otherBuildings, newTransfers);
   const { unbookedTransfers = [], bookedElsewhere = [] } = Object.groupBy(
     newTransfers,
     (transfer) =>
-      getUnbooked(transfer) === Math.abs(transfer.amount)
+      getUnbookedAmount(transfer) === Math.abs(transfer.amount)
         ? "unbookedTransfers"
         : "bookedElsewhere",
   );
   for (const transfer of bookedElsewhere)
-    handleBookedElsewhere(booker, transfer, getUnbooked(transfer));
+    handleBookedElsewhere(booker, transfer, getUnbookedAmount(transfer));
   const credits = unbookedTransfers.filter(({ amount }) => amount > 0);
-  const neighbourIds = neighbours.map(({ _id }) => _id);
+  const neighbourIds = otherBuildings.map(({ _id }) => _id);
   const mentionsById = await loadMentions(
     tx,
-    book,
+    accountBook,
     [settings._id, ...neighbourIds],
     credits,
   );
@@ -184,28 +191,28 @@ export async function matchBatch(
   );
   await loadDebts(
     tx,
-    book,
+    accountBook,
     creditsWithoutInvoice
       .flatMap(({ _id }) => mentionsById.get(_id) ?? [])
       .flatMap(({ accountIds, quotedAccountIds = [] }) => [
         ...accountIds,
         ...quotedAccountIds,
       ])
-      .filter((id) => book.accounts.find(id)),
+      .filter((id) => accountBook.accounts.find(id)),
   );
-  const accountIds = book.accounts.all.map(({ _id }) => _id);
+  const accountIds = accountBook.accounts.all.map(({ _id }) => _id);
   const recordedPayments = await loadRecordedPayments(
     tx,
-    book,
+    accountBook,
     settings,
     newTransfers,
     accountIds,
   );
-  const debts = Map.groupBy(book.listOpenDebts(), ({ accountId }) => accountId);
+  const debts = Map.groupBy(accountBook.listOpenDebts(), ({ accountId }) => accountId);
   const collectEvidence = await loadEvidence(
     tx,
-    book,
-    [settings, ...neighbours],
+    accountBook,
+    [settings, ...otherBuildings],
     credits,
     mentionsById,
   );
@@ -241,14 +248,19 @@ export async function matchReversalBatch(
   buildingId: string,
   afterId: string,
 ): Promise<string | undefined> {
-  const waitingReversals = {
+  const unpairedReversalFilter = {
     status: "open",
     held: "reversal",
     pairId: { $exists: false },
   } as const;
   const debits = await transfers(tx)
     .find(
-      { buildingId, ...waitingReversals, amount: { $lt: 0 }, _id: { $gt: afterId } },
+      {
+        buildingId,
+        ...unpairedReversalFilter,
+        amount: { $lt: 0 },
+        _id: { $gt: afterId },
+      },
       { sort: { _id: 1 }, limit: BATCH_SIZE },
     )
     .toArray();
@@ -275,10 +287,10 @@ export const matchStatement: JobKind<"billing", MatchJobData> = {
       const statement = await statements(tx).findOne({ _id: statementId });
       if (statement?.withdrawal) return;
       if (afterId === undefined && (await matchBatch(tx, statementId)))
-        return tx.schedule(matchJob(statementId, part + 1));
+        return tx.schedule(buildMatchJob(statementId, part + 1));
       const lastId =
         statement && (await matchReversalBatch(tx, statement.buildingId, afterId ?? ""));
-      if (lastId) await tx.schedule(matchJob(statementId, part + 1, lastId));
+      if (lastId) await tx.schedule(buildMatchJob(statementId, part + 1, lastId));
     },
   ...untilDone,
 };

@@ -7,7 +7,7 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { countDaysBetween } from "../basics/days.ts";
 import type { Debt } from "../payers/book.ts";
 import {
-  filterNearby,
+  filterNearbyPayments,
   type RecordedPayment,
   SAME_PAYMENT_DAYS,
 } from "./recorded-payments.ts";
@@ -33,15 +33,15 @@ export interface SplitInput {
   debts: readonly Debt[];
 }
 
-export const sumOpen = (debts: readonly Debt[]): number =>
+export const sumUnpaidAmounts = (debts: readonly Debt[]): number =>
   debts.reduce((sum, { open }) => sum + Math.max(0, open), 0);
 const listDebtIds = (debts: readonly Debt[]): string[] =>
   debts.map(({ target }) => target.id);
 
 /**
- * Divides a transfer among payer accounts: by the invoices that its text names, or else to the only account that it
- * points to. If exactly one invoice has the transfer's amount left to pay, that invoice is paid first. A transfer that
- * names invoices of several payers is divided only if its amount is exactly their sum.
+ * Divides a transfer among payer accounts. If its text names invoices, it goes to their payers, but to several payers
+ * only if the amount is exactly the invoices' unpaid total. If it names none, it goes to the single account in
+ * `accountIds`. An invoice is paid first if it alone has exactly the transfer's amount left to pay.
  * @returns undefined if a manager has to decide
  */
 export function splitTransfer(
@@ -65,11 +65,11 @@ export function splitTransfer(
     ),
   ].map(([accountId = "", accountDebts]) => ({
     accountId,
-    amount: sumOpen(accountDebts),
+    amount: sumUnpaidAmounts(accountDebts),
     invoiceIds: listDebtIds(accountDebts),
   }));
   if (parts.length === 1) return parts.map((part) => ({ ...part, amount }));
-  return sumOpen(namedInvoices) === amount
+  return sumUnpaidAmounts(namedInvoices) === amount
     ? parts.filter((part) => part.amount > 0)
     : undefined;
 }
@@ -88,8 +88,8 @@ export function findRecordedCredit(
   recordedPayments: readonly RecordedPayment[],
 ): DuplicateCheck {
   const { amount } = transfer;
-  const nearbyPayments = filterNearby(transfer, recordedPayments).filter((payment) =>
-    parts.some(({ accountId }) => accountId === payment.accountId),
+  const nearbyPayments = filterNearbyPayments(transfer, recordedPayments).filter(
+    (payment) => parts.some(({ accountId }) => accountId === payment.accountId),
   );
   const closestPayments = nearbyPayments.filter(
     ({ day }) => Math.abs(countDaysBetween(day, transfer.day)) <= SAME_PAYMENT_DAYS,
@@ -99,7 +99,7 @@ export function findRecordedCredit(
   );
   // If the named invoices still have at least this amount left to pay, the transfer may be a second payment, so it does
   // not count as a certain duplicate.
-  if (samePayment && parts.length === 1 && sumOpen(namedInvoices) < amount)
+  if (samePayment && parts.length === 1 && sumUnpaidAmounts(namedInvoices) < amount)
     return { samePayment };
   const candidateAmounts = [
     nearbyPayments.reduce((sum, payment) => sum + payment.amount, 0),
@@ -111,23 +111,24 @@ export function findRecordedCredit(
 }
 
 /**
- * Checks whether a debit is the same money as a recorded repayment, payout or refund. Both the amount and the IBAN must
- * match. Only for the total of a payout run, which has no single IBAN, is the amount enough.
+ * Checks whether a debit duplicates a recorded repayment, payout or refund. Both the amount and the IBAN must match.
+ * The exception is the total of a payout run (one batch of payouts to service providers): it has no single IBAN, so the
+ * amount is enough.
  */
 export function findRecordedDebit(
   transfer: TransferDoc,
   recordedPayments: readonly RecordedPayment[],
 ): DuplicateCheck {
   const { amount, iban } = transfer;
-  const equalPayments = filterNearby(transfer, recordedPayments).filter(
+  const equalPayments = filterNearbyPayments(transfer, recordedPayments).filter(
     (payment) => payment.amount === amount,
   );
   const samePayment = equalPayments.find(({ kind, ibans }) =>
     iban === null ? kind === "payout" && ibans.length === 0 : ibans.includes(iban),
   );
   if (samePayment) return { samePayment };
-  // A different IBAN rules out a payout, because a payout always goes to the IBAN in its run. It doesn't rule out other
-  // payments, because a payer may have a second bank account.
+  // The amount matches but the IBAN doesn't. That rules out a payout to a service provider, because the payout's IBAN
+  // is known exactly. For other payments the result is "unsure", because a payer may have a second bank account.
   return equalPayments.some(({ kind }) => iban === null || kind !== "payout")
     ? "unsure"
     : undefined;

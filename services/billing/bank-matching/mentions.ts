@@ -7,8 +7,8 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 
 /**
- * The maximum number of references or invoice numbers that are read from one transfer. It is more than fit into the
- * text that banks pass on.
+ * The maximum number of references or invoice numbers that are read from one transfer. A real transfer never reaches
+ * it, because banks limit the length of the text.
  */
 const MAX_MENTIONS = 50;
 
@@ -40,7 +40,7 @@ export const listReferences = ({ references }: TransferDoc): string[] =>
   references.slice(0, MAX_MENTIONS);
 
 /**
- * Resolves the case that one valid payment reference is the beginning of another. The shorter reference is kept if the
+ * Keeps only one of two valid payment references if one is a prefix of the other. The shorter reference is kept if the
  * text has it as a whole word. Otherwise the longer reference is kept.
  */
 function dropOverlappingReferences(
@@ -106,14 +106,17 @@ function narrowCandidates(
     (invoice) => computeOutstanding(invoice) === amount || invoice.total === amount,
   ];
   return criteria.reduce(
-    (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),
+    (remainingInvoices, matchesCriterion) =>
+      remainingInvoices.some(matchesCriterion)
+        ? remainingInvoices.filter(matchesCriterion)
+        : remainingInvoices,
     candidates,
   );
 }
 
 export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Mentions {
   const { buildingId, text } = transfer;
-  const { invoices, neighbours, accountIds } = lookup;
+  const { invoices, neighbours: otherBuildingIds, accountIds } = lookup;
   const references = dropOverlappingReferences(
     listReferences(transfer).filter((reference) => invoices.has(reference)),
     text,
@@ -125,16 +128,18 @@ export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Ment
       !references.some((reference) => reference.includes(number.replaceAll("-", ""))),
   );
   const ownInvoices = new Set<InvoiceDoc>();
-  let isElsewhere = false;
+  let mentionsOtherBuilding = false;
   for (const key of [...references, ...numbers]) {
     const matches = invoices.get(key) ?? [];
     const sameAccountMatches = matches.filter((invoice) =>
-      [buildingId, ...neighbours].includes(invoice.buildingId),
+      [buildingId, ...otherBuildingIds].includes(invoice.buildingId),
     );
-    const remaining = narrowCandidates(sameAccountMatches, transfer, accountIds);
-    const ownMatch = remaining.find((invoice) => invoice.buildingId === buildingId);
-    isElsewhere ||= !ownMatch && matches.length > 0;
-    if (ownMatch && remaining.length === 1) ownInvoices.add(ownMatch);
+    const remainingInvoices = narrowCandidates(sameAccountMatches, transfer, accountIds);
+    const ownMatch = remainingInvoices.find(
+      (invoice) => invoice.buildingId === buildingId,
+    );
+    mentionsOtherBuilding ||= !ownMatch && matches.length > 0;
+    if (ownMatch && remainingInvoices.length === 1) ownInvoices.add(ownMatch);
   }
   const referencedInvoices = [...ownInvoices].filter(({ reference }) =>
     references.includes(reference ?? ""),
@@ -146,7 +151,7 @@ export function findMentions(transfer: TransferDoc, lookup: MentionLookup): Ment
     ownInvoices: [...ownInvoices],
     referencedInvoices,
     joinedInvoices,
-    isElsewhere,
+    isElsewhere: mentionsOtherBuilding,
     accountIds,
   };
 }

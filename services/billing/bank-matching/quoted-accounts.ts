@@ -27,7 +27,8 @@ export async function loadQuotedAccounts(
       { projection: { buildingId: 1, ledgers: 1 } },
     )
     .toArray();
-  // Search `ledgers` too, because it keeps the ids of the accounts that were merged into this account.
+  // Also compare the ids in `ledgers`, which lists the accounts that were merged into this one, so that their old
+  // references still work.
   return (credit) =>
     listIdSuffixes(credit).flatMap((suffix) =>
       payerAccounts.filter(({ _id, ledgers }) =>

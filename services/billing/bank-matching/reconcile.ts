@@ -6,8 +6,8 @@ import {
   type BankDay,
   type DaySum,
   type Difference,
-  dropOffsetting,
-  findChainBreaks,
+  dropCancellingDifferences,
+  findBalanceMismatches,
   mergeBankDays,
   sumByDay,
 } from "../bank-files/chain.ts";
@@ -24,8 +24,8 @@ export type Reconciliation = Static<typeof ReconciliationSchema>;
 export const MAX_DIFFERENCES = 100;
 
 /**
- * Sums the amounts of a collection's documents by day. A posting that was moved out of a closed period counts on the
- * day on which the money really moved (`movedOn`), as it does at the bank.
+ * Sums the amounts of a collection's documents by day. A posting for a closed accounting period is stored under a later
+ * `day`, but keeps its real date in `movedOn`. That date is used, because the bank uses it too.
  */
 const loadDailySums = (
   { db, session }: Tx<"billing">,
@@ -47,8 +47,8 @@ const loadDailySums = (
     .toArray();
 
 /**
- * The daily balances and transfers of all of a building's statements, and the places (`breaks`) where they don't fit
- * together.
+ * The daily balances and transfers of all of a building's statements. Each statement should open with the previous
+ * statement's closing balance, and `mismatches` lists where the balances and transfers don't add up.
  */
 export interface StatementChain {
   /** The building's currency. Transfers in any other currency are left out. */
@@ -60,15 +60,15 @@ export interface StatementChain {
 }
 
 /**
- * Loads the daily balances and transfers of all of a building's statements, and finds the places where they don't fit
- * together.
- * @param unsaved the balances and new transfers of a file that is being imported, which are treated as if they were
- * stored
+ * Loads the daily balances and transfers of all of a building's statements, and finds the days on which they don't add
+ * up.
+ * @param unsavedFile the balances and new transfers (`fresh`) of a file that is being imported, which are treated as if
+ * they were stored
  */
 export async function loadStatementChain(
   tx: Tx<"billing">,
   buildingId: string,
-  unsaved: { bankDays: readonly BankDay[]; fresh: readonly TransferDoc[] } = {
+  unsavedFile: { bankDays: readonly BankDay[]; fresh: readonly TransferDoc[] } = {
     bankDays: [],
     fresh: [],
   },
@@ -82,93 +82,99 @@ export async function loadStatementChain(
     )
     .toArray();
   const bankDays = mergeBankDays(
-    [...storedStatements, unsaved]
+    [...storedStatements, unsavedFile]
       .flatMap((statement) => statement.bankDays ?? [])
       .filter(({ day }) => currency !== null && day >= (opening?.day ?? "")),
   );
   const transfers = sumByDay([
     ...(await loadDailySums(tx, TRANSFERS, { buildingId, currency })),
-    ...unsaved.fresh.filter((transfer) => transfer.currency === currency),
+    ...unsavedFile.fresh.filter((transfer) => transfer.currency === currency),
   ]);
   return {
     currency,
     opening,
     bankDays,
     transfers,
-    breaks: findChainBreaks(bankDays, transfers, opening),
+    breaks: findBalanceMismatches(bankDays, transfers, opening),
   };
 }
 
 /** Returns the gaps and differences between a new file, which is not stored yet, and the building's other statements. */
-export async function checkChain(
+export async function checkBalanceContinuity(
   tx: Tx<"billing">,
   { buildingId, bankDays = [] }: StatementDoc,
   newTransfers: readonly TransferDoc[],
 ): Promise<Difference[]> {
   const [first, last] = [bankDays[0], bankDays.at(-1)];
   if (!first || !last) return [];
-  const { breaks } = await loadStatementChain(tx, buildingId, {
+  const { breaks: mismatches } = await loadStatementChain(tx, buildingId, {
     bankDays,
     fresh: newTransfers,
   });
-  return breaks
+  return mismatches
     .filter(({ from, to }) => to >= first.day && (from ?? "") <= last.day)
     .slice(0, MAX_DIFFERENCES);
 }
 
 /**
- * Returns the bank's balance at the end of the day `until`. If the statements don't cover that day, it returns the last
- * known balance before it, with that balance's day.
+ * Returns the bank's balance at the end of `endDay`. If the statements don't cover that day, it returns the last known
+ * balance before it, with that balance's day.
  */
 function findBalance(
-  { bankDays, breaks, transfers, opening }: StatementChain,
-  until: string,
+  { bankDays, breaks: mismatches, transfers, opening }: StatementChain,
+  endDay: string,
 ): DaySum | undefined {
-  const previousDay = bankDays.findLast(({ day }) => day <= until);
-  const nextDay = bankDays.find(({ day }) => day > until);
+  const previousDay = bankDays.findLast(({ day }) => day <= endDay);
+  const nextDay = bankDays.find(({ day }) => day > endDay);
   const hasNoGap =
     nextDay &&
-    (previousDay || (opening && opening.day <= until)) &&
-    !breaks.some(({ kind, to }) => to === nextDay.day && kind !== "entries");
+    (previousDay || (opening && opening.day <= endDay)) &&
+    !mismatches.some(({ kind, to }) => to === nextDay.day && kind !== "entries");
   if (!hasNoGap)
     return previousDay && { day: previousDay.day, amount: previousDay.closing };
   const laterTransfers = transfers.filter(
-    ({ day }) => day > (previousDay?.day ?? "") && day <= until,
+    ({ day }) => day > (previousDay?.day ?? "") && day <= endDay,
   );
   return {
-    day: until,
+    day: endDay,
     amount: (previousDay?.closing ?? opening?.amount ?? 0) + sumAmounts(laterTransfers),
   };
 }
 
 /**
- * Compares the ledger's bank account with the bank's balance at the end of the day `until`, and lists the differences.
- * @param closedUntil the last closed day. Differences up to this day are left out if they cancel each other.
+ * Compares the ledger's bank account with the bank's balance at the end of `endDay`, and lists the differences.
+ * @param closedUntil the last day of the closed accounting periods. Differences up to this day are left out if they
+ * cancel each other.
  * @returns null if the building has no currency
  */
 export async function reconcile(
   tx: Tx<"billing">,
   buildingId: string,
-  until: string,
+  endDay: string,
   closedUntil: string,
 ): Promise<Reconciliation | null> {
   const chain = await loadStatementChain(tx, buildingId);
   const { currency, opening, transfers } = chain;
   if (currency === null) return null;
-  const bankBalance = findBalance(chain, until);
-  const day = bankBalance?.day ?? until;
+  const bankBalance = findBalance(chain, endDay);
+  const day = bankBalance?.day ?? endDay;
   const ledgerSums = [
     ...(await loadDailySums(tx, POSTINGS, { account: bank(buildingId), currency })),
     ...(await loadDailySums(tx, TRANSFERS, { buildingId, currency, status: "new" })),
   ].filter((daySum) => daySum.day <= day);
-  const unconfirmed = sumByDay([
+  const unconfirmedDifferences = sumByDay([
     ...transfers.concat(opening ?? []).filter((daySum) => daySum.day <= day),
     ...ledgerSums.map((daySum) => ({ ...daySum, amount: -daySum.amount })),
   ]).map(
     ({ day: to, amount }): Difference => ({ kind: "recorded", from: to, to, amount }),
   );
-  const { closedBreaks = [], openBreaks = [] } = Object.groupBy(
-    chain.breaks.filter(({ from, to }) => to <= until || (from !== null && from < until)),
+  const {
+    closedBreaks: closedPeriodMismatches = [],
+    openBreaks: openPeriodMismatches = [],
+  } = Object.groupBy(
+    chain.breaks.filter(
+      ({ from, to }) => to <= endDay || (from !== null && from < endDay),
+    ),
     ({ to }) => (to <= closedUntil ? "closedBreaks" : "openBreaks"),
   );
   const ledger = sumAmounts(ledgerSums);
@@ -179,9 +185,9 @@ export async function reconcile(
     balance: bankBalance?.amount ?? null,
     difference: bankBalance ? bankBalance.amount - ledger : null,
     differences: [
-      ...dropOffsetting(closedBreaks),
-      ...openBreaks,
-      ...(bankBalance ? dropOffsetting(unconfirmed) : []),
+      ...dropCancellingDifferences(closedPeriodMismatches),
+      ...openPeriodMismatches,
+      ...(bankBalance ? dropCancellingDifferences(unconfirmedDifferences) : []),
     ].slice(0, MAX_DIFFERENCES),
   };
 }

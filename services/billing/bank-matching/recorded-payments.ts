@@ -4,7 +4,7 @@
  */
 import type { Static } from "typebox";
 import { DAY_MS } from "#backbone/basics";
-import type { ExpectedSchema } from "../bank-files/contract.ts";
+import type { RecordedPaymentSchema } from "../bank-files/contract.ts";
 import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import { addDays, countDaysBetween, toLocalDay } from "../basics/days.ts";
@@ -15,11 +15,11 @@ import type { AccountBook } from "../payers/book.ts";
 import { toSignedAmount } from "../payers/item.ts";
 import { loadAccounts } from "../payers/load.ts";
 import { type AccountsTx, items } from "../payers/repository.ts";
-import { runs } from "../payouts/repository.ts";
+import { payoutRuns } from "../payouts/repository.ts";
 
 /**
- * The number of days by which a recorded payment and a bank transfer may differ and still count as the same money. It
- * allows for a weekend.
+ * The maximum number of days between a recorded payment and a bank transfer for the two to count as the same payment.
+ * Three days cover a weekend.
  */
 export const SAME_PAYMENT_DAYS = 3;
 /**
@@ -28,25 +28,29 @@ export const SAME_PAYMENT_DAYS = 3;
  */
 export const NEARBY_PAYMENT_DAYS = 14;
 
-export interface RecordedPayment extends Static<typeof ExpectedSchema> {
+export interface RecordedPayment extends Static<typeof RecordedPaymentSchema> {
   /** The known IBANs of the payment's other party. */
   ibans: string[];
-  /** True for a bank transfer, and false for a cheque. A receipt by cheque is never confirmed automatically. */
+  /**
+   * True for a bank transfer, and false for a cheque. A cheque receipt is never linked to a statement's entry
+   * automatically.
+   */
   isTransfer: boolean;
 }
 
 /**
- * Returns true if two ids of recorded payments refer to the same money. A payout run can appear on a statement as one
- * sum, with the id `{run}`, or as separate payouts, with the ids `{run}/{provider}`.
+ * Returns true if two ids of recorded payments refer to the same money. A payout run (one batch of payouts to service
+ * providers) can appear on a statement as one sum, with the id `{run}`, or as separate payouts, with the ids
+ * `{run}/{provider}`.
  */
-export const overlaps = (a: string, b: string): boolean =>
+export const isSameRecordedMoney = (a: string, b: string): boolean =>
   a === b || a.startsWith(`${b}/`) || b.startsWith(`${a}/`);
 
 /**
  * Returns the recorded payments that have the transfer's currency and direction and are at most 14 days away from it,
  * the nearest first.
  */
-export function filterNearby(
+export function filterNearbyPayments(
   transfer: TransferDoc,
   payments: readonly RecordedPayment[],
 ): RecordedPayment[] {
@@ -68,7 +72,7 @@ interface DayRange {
 
 async function loadManualPayments(
   tx: AccountsTx,
-  book: AccountBook,
+  accountBook: AccountBook,
   filter: { buildingId: string; day: DayRange },
   accountIds: readonly string[] | undefined,
 ): Promise<RecordedPayment[]> {
@@ -86,12 +90,12 @@ async function loadManualPayments(
     .toArray();
   await loadAccounts(
     tx,
-    book,
+    accountBook,
     manualItems.map(({ accountId }) => accountId),
   );
   return manualItems.map((item) => {
     const { _id: id, accountId, currency, day, side, way } = item;
-    const { name, ibans } = book.accounts.get(accountId);
+    const { name, ibans } = accountBook.accounts.get(accountId);
     const kind = side === "credit" ? "receipt" : "repayment";
     const amount = toSignedAmount(item);
     return {
@@ -110,7 +114,7 @@ async function loadManualPayments(
 
 /**
  * Loads the payouts to service providers, and the refunds that an operator has paid from the bank account. Payments
- * that a transfer has already confirmed are left out.
+ * that are already linked to a bank transfer are left out.
  */
 async function loadPayoutsAndRefunds(
   tx: AccountsTx,
@@ -118,20 +122,20 @@ async function loadPayoutsAndRefunds(
   days: DayRange,
 ): Promise<RecordedPayment[]> {
   const { _id: buildingId, house } = settings;
-  const since = new Date(Date.parse(days.$gte) - DAY_MS);
-  const foundRuns = await runs(tx)
-    .find({ buildingId, createdAt: { $gte: since } })
+  const earliestTime = new Date(Date.parse(days.$gte) - DAY_MS);
+  const recentPayoutRuns = await payoutRuns(tx)
+    .find({ buildingId, createdAt: { $gte: earliestTime } })
     .toArray();
   const refunds = await postings(tx)
     .find({
       cause: { $regex: "^refund\\.paid_otherwise/" },
       account: bank(buildingId),
-      at: { $gte: since },
+      at: { $gte: earliestTime },
     })
     .toArray();
   const defaults = { accountId: null, name: null, ibans: [], isTransfer: true };
   const payments: RecordedPayment[] = [
-    ...foundRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
+    ...recentPayoutRuns.flatMap(({ _id, payouts, amount, currency, createdAt }) => {
       const day = toLocalDay(createdAt, house.timeZone);
       const run = { ...defaults, kind: "payout" as const, currency, day };
       const parts = payouts.map(({ providerId, holder: name, iban, amount }) => ({
@@ -161,7 +165,7 @@ async function loadPayoutsAndRefunds(
     .toArray();
   const confirmedIds = confirmingTransfers.flatMap(({ confirms = [] }) => confirms);
   return payments.filter(
-    ({ id }) => !confirmedIds.some((confirmedId) => overlaps(id, confirmedId)),
+    ({ id }) => !confirmedIds.some((confirmedId) => isSameRecordedMoney(id, confirmedId)),
   );
 }
 
@@ -172,25 +176,25 @@ async function loadPayoutsAndRefunds(
  */
 export async function loadRecordedPayments(
   tx: AccountsTx,
-  book: AccountBook,
+  accountBook: AccountBook,
   settings: SettingsDoc,
   transfers: readonly TransferDoc[],
   accountIds?: readonly string[],
 ): Promise<RecordedPayment[]> {
   const days = transfers.map(({ day }) => day).sort();
-  const day = {
+  const dayRange = {
     $gte: addDays(days[0] ?? "", -NEARBY_PAYMENT_DAYS),
     $lte: addDays(days.at(-1) ?? "", NEARBY_PAYMENT_DAYS),
   };
   return [
     ...(await loadManualPayments(
       tx,
-      book,
-      { buildingId: settings._id, day },
+      accountBook,
+      { buildingId: settings._id, day: dayRange },
       accountIds,
     )),
     ...(transfers.some(({ amount }) => amount < 0)
-      ? await loadPayoutsAndRefunds(tx, settings, day)
+      ? await loadPayoutsAndRefunds(tx, settings, dayRange)
       : []),
   ];
 }

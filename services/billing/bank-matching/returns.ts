@@ -14,8 +14,9 @@ import type { AccountsTx } from "../payers/repository.ts";
 const MAX_CANDIDATES = 50;
 const RETURNABLE_STATUSES: TransferDoc["status"][] = ["open", "matched", "ignored"];
 /**
- * The bank fee that is accepted in any reversal, in minor units. A larger debit may include up to a tenth of its
- * amount. Fees are fixed sums, so they can be a large part of a small debit.
+ * The bank fee that a reversal may include however small the debit is, in minor units. For debits above €250 the limit
+ * is a tenth of the debit instead. The flat limit exists because banks charge fixed fees, which can be a large part of
+ * a small debit.
  */
 const MAX_FLAT_FEE = 2_500;
 
@@ -28,7 +29,7 @@ export const computeReturnFee = (debit: TransferDoc, credit: TransferDoc): numbe
   Math.abs(debit.amount) - credit.amount;
 
 /** Returns true if the debit could be the reversal of the credit. */
-export const canReturn = (debit: TransferDoc, credit: TransferDoc): boolean =>
+export const couldReverse = (debit: TransferDoc, credit: TransferDoc): boolean =>
   debit.amount < 0 &&
   credit.amount > 0 &&
   computeReturnFee(debit, credit) >= 0 &&
@@ -39,8 +40,9 @@ export const canReturn = (debit: TransferDoc, credit: TransferDoc): boolean =>
   RETURNABLE_STATUSES.includes(credit.status);
 
 /**
- * Scores how strongly a debit resembles a credit. The score is 0 if nothing shows that the two belong together. If the
- * debit includes a fee, the amounts are no evidence, so the same IBAN alone or the same text alone is not enough.
+ * Scores how likely it is that a debit reverses a credit, from their bank reference, payment reference, IBAN and text.
+ * The score is 0 if nothing connects them. If the debit is larger than the credit (it includes a fee), the IBAN alone
+ * or the text alone is not enough.
  */
 function scoreSimilarity(debit: TransferDoc, credit: TransferDoc): number {
   const { iban, text, references, booking } = credit;
@@ -64,7 +66,7 @@ export function pickReturnedCredit(
   credits: readonly TransferDoc[],
 ): TransferDoc | undefined {
   const candidates = credits.filter(
-    (credit) => canReturn(debit, credit) && credit.day <= debit.day,
+    (credit) => couldReverse(debit, credit) && credit.day <= debit.day,
   );
   const bestScore = Math.max(
     1,

@@ -12,7 +12,7 @@ import {
   getBookedAmount,
   getEntryKey,
   lockSharedAccount,
-  type Neighbour,
+  type NeighbourBuilding,
   sumBookedAmounts,
 } from "../bank-files/shared-account.ts";
 import { billingSettings, invoices } from "../invoices/repository.ts";
@@ -28,7 +28,7 @@ import {
 } from "../payers/repository.ts";
 
 interface SharedAccount {
-  buildings: readonly Neighbour[];
+  buildings: readonly NeighbourBuilding[];
   payers: readonly AccountDoc[];
 }
 
@@ -46,7 +46,7 @@ export async function settleSharedEntries(
     const payers = await accounts(db).find({ buildingId }).toArray();
     for (const day of await transfers(db).distinct("day", { buildingId }))
       changedCount += await inTransaction(db, (tx) =>
-        settleDay(tx, { buildings, payers }, day),
+        migrateDay(tx, { buildings, payers }, day),
       );
   }
   if (changedCount > 0)
@@ -57,7 +57,7 @@ export async function settleSharedEntries(
  * Migrates one day's transfers of a shared bank account.
  * @returns the number of changed transfers
  */
-async function settleDay(
+async function migrateDay(
   tx: AccountsTx,
   account: SharedAccount,
   day: string,
@@ -67,17 +67,17 @@ async function settleDay(
     .find({ buildingId: { $in }, day })
     .toArray();
   const linkedTransfers = await linkCopies(storedTransfers, $in);
-  const byEntry = Map.groupBy(linkedTransfers, getEntryKey);
+  const copiesByEntryKey = Map.groupBy(linkedTransfers, getEntryKey);
   const unchangedTransfers = new Set(storedTransfers);
   let changedCount = 0;
   for (const transfer of linkedTransfers) {
     const { _id, amount, status, held, entryKey, doubt } = transfer;
-    const copies = (byEntry.get(getEntryKey(transfer)) ?? []).filter(
+    const copies = (copiesByEntryKey.get(getEntryKey(transfer)) ?? []).filter(
       (copy) => copy !== transfer,
     );
     const bookedAmount = amount > 0 && status === "open" ? sumBookedAmounts(copies) : 0;
     const newDoubt =
-      doubt === undefined && (await findDoubt(tx, account, transfer, copies));
+      doubt === undefined && (await findMisbookingWarning(tx, account, transfer, copies));
     const changes: Partial<TransferDoc> = {
       ...(entryKey && !unchangedTransfers.has(transfer) && { entryKey }),
       ...(bookedAmount > 0 && held !== "elsewhere" && { held: "elsewhere" }),
@@ -101,13 +101,13 @@ async function linkCopies(
 ): Promise<readonly TransferDoc[]> {
   let dayTransfers = storedTransfers;
   for (const id of buildingIds) {
-    const byEntry = Map.groupBy(dayTransfers, getEntryKey);
+    const copiesByEntryKey = Map.groupBy(dayTransfers, getEntryKey);
     const { unlinkedTransfers = [], otherTransfers = [] } = Object.groupBy(
       dayTransfers,
       (transfer) =>
         transfer.buildingId === id &&
         !transfer.entryKey &&
-        byEntry.get(transfer.key)?.length === 1
+        copiesByEntryKey.get(transfer.key)?.length === 1
           ? "unlinkedTransfers"
           : "otherTransfers",
     );
@@ -119,7 +119,7 @@ async function linkCopies(
   return dayTransfers;
 }
 
-async function findDoubt(
+async function findMisbookingWarning(
   tx: AccountsTx,
   account: SharedAccount,
   transfer: TransferDoc,
@@ -129,8 +129,8 @@ async function findDoubt(
   const isBookedTwice =
     sumBookedAmounts([transfer, ...copies]) > Math.abs(transfer.amount);
   const bookingBuildingId = copies.find(getBookedAmount)?.buildingId;
-  // If the buildings have divided the transfer without exceeding its amount, somebody has decided that deliberately, so
-  // there is no doubt.
+  // If two buildings have each booked a part of the transfer without exceeding its amount, somebody has divided it
+  // deliberately, so no warning is needed.
   if (bookingBuildingId && !isBookedTwice) return undefined;
   const otherId =
     bookingBuildingId ?? (await findLikelierBuilding(tx, account, transfer));
@@ -144,10 +144,11 @@ async function findDoubt(
 }
 
 /**
- * Returns the id of another building that a matched credit probably belongs to. That is a building with an unpaid
- * invoice that the credit quotes, or that is addressed to the sender and has the credit's amount.
- * The credit is considered correctly booked if it quotes an invoice of its own building. A match by amount alone is
- * also ignored if the current payer has an invoice of that amount and no unused credit.
+ * Returns the id of another building that a matched credit probably belongs to, or undefined. A credit that quotes an
+ * invoice of its own building is taken as correct. Otherwise another building is likelier in two cases:
+ * - The credit quotes one of its unpaid invoices.
+ * - The sender has an unpaid invoice of the credit's amount there. This doesn't count if the currently matched payer
+ *   also has an invoice of that amount and has not overpaid.
  */
 async function findLikelierBuilding(
   tx: AccountsTx,
@@ -157,13 +158,16 @@ async function findLikelierBuilding(
   if (status !== "matched" || total < 0 || parts.length === 0) return undefined;
   const reference = { $in: references };
   if (await invoices(tx).findOne({ buildingId, reference })) return undefined;
-  const senders = payers.filter(
+  const senderAccounts = payers.filter(
     (payer) => payer.ibans.includes(iban ?? "") || (name && isSameName(name, payer.name)),
   );
   const matchingInvoice = await invoices(tx).findOne({
     buildingId: { $in: buildings.flatMap(({ _id }) => (_id === buildingId ? [] : _id)) },
     ...UNPAID_FILTER,
-    $or: [{ reference }, { accountId: { $in: senders.map(({ _id }) => _id) }, total }],
+    $or: [
+      { reference },
+      { accountId: { $in: senderAccounts.map(({ _id }) => _id) }, total },
+    ],
   });
   if (!matchingInvoice || references.includes(matchingInvoice.reference ?? ""))
     return matchingInvoice?.buildingId;

@@ -3,14 +3,17 @@ import type { Tx } from "#backbone";
 import { inChunks } from "#backbone/basics";
 import type { TableReport } from "#shared/tables/schemas";
 import type { Difference } from "../bank-files/chain.ts";
-import { unlinkFalseOverlaps } from "../bank-files/day-parts.ts";
+import { undoFalseDuplicates } from "../bank-files/day-parts.ts";
 import { separateKnownTransfers } from "../bank-files/known-transfers.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
-import { linkSharedCopies, loadNeighbours } from "../bank-files/shared-account.ts";
+import {
+  linkSharedCopies,
+  loadBuildingsWithSameIban,
+} from "../bank-files/shared-account.ts";
 import { findSettings } from "../invoices/repository.ts";
-import { matchJob } from "./match-job.ts";
-import { checkChain } from "./reconcile.ts";
+import { buildMatchJob } from "./match-job.ts";
+import { checkBalanceContinuity } from "./reconcile.ts";
 
 /**
  * Removes the sample cells from the description of a table's columns, so that they are not stored. They may come from
@@ -48,13 +51,13 @@ export async function storeStatement(
     knownKeys,
     misreadKeys,
   } = await separateKnownTransfers(tx, parsedStatement, includedTransfers);
-  const freshDebits = newTransfers.filter(({ amount }) => amount < 0).length;
+  const newDebitCount = newTransfers.filter(({ amount }) => amount < 0).length;
   const statementId = (existingStatement ?? parsedStatement)._id;
   const statement: StatementDoc = {
     ...parsedStatement,
     _id: statementId,
-    fresh: newTransfers.length - freshDebits,
-    freshDebits,
+    fresh: newTransfers.length - newDebitCount,
+    freshDebits: newDebitCount,
     ...(includedTransfers.length < fileTransfers.length && {
       beforeFirstDay: fileTransfers.length - includedTransfers.length,
     }),
@@ -62,14 +65,17 @@ export async function storeStatement(
     version: (existingStatement?.version ?? 0) + 1,
     updatedAt: tx.now,
   };
-  const warnings = await checkChain(tx, statement, newTransfers);
+  const warnings = await checkBalanceContinuity(tx, statement, newTransfers);
   if (dryRun) return { statement, fresh: newTransfers, warnings };
   if (statement.table) statement.table = withoutSamples(statement.table);
   if (existingStatement) await statements(tx).deleteOne({ _id: statementId });
   await statements(tx).insertOne(statement);
-  const neighbours = await loadNeighbours(tx, await findSettings(tx, buildingId));
+  const otherBuildings = await loadBuildingsWithSameIban(
+    tx,
+    await findSettings(tx, buildingId),
+  );
   for await (const chunk of inChunks(
-    await linkSharedCopies(tx, neighbours, newTransfers),
+    await linkSharedCopies(tx, otherBuildings, newTransfers),
   ))
     await transfers(tx).insertMany(
       chunk.map((transfer) => ({ ...transfer, statementId })),
@@ -83,7 +89,7 @@ export async function storeStatement(
         { buildingId, key: { $in: keys } },
         { $addToSet: { [field]: statementId } },
       );
-  await unlinkFalseOverlaps(tx, statement);
-  if (newTransfers.length > 0) await tx.reschedule(matchJob(statementId));
+  await undoFalseDuplicates(tx, statement);
+  if (newTransfers.length > 0) await tx.reschedule(buildMatchJob(statementId));
   return { statement, fresh: newTransfers, warnings };
 }

@@ -6,14 +6,17 @@ import type { Static } from "typebox";
 import type { Tx } from "#backbone";
 import type { SuggestionsSchema } from "../bank-files/contract.ts";
 import { type TransferDoc, viewTransfer } from "../bank-files/model.ts";
-import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
+import {
+  loadBuildingsWithSameIban,
+  loadUnbookedAmounts,
+} from "../bank-files/shared-account.ts";
 import { findSettings, invoices } from "../invoices/repository.ts";
 import { loadAccountTotals } from "../payers/balances.ts";
 import { AccountBook } from "../payers/book.ts";
 import { splitName } from "../payers/name-words.ts";
 import { accounts, UNPAID_FILTER } from "../payers/repository.ts";
 import { listPossibleNumbers, listReferences } from "./mentions.ts";
-import { filterNearby, loadRecordedPayments } from "./recorded-payments.ts";
+import { filterNearbyPayments, loadRecordedPayments } from "./recorded-payments.ts";
 import { suggestReturns } from "./returns.ts";
 
 type Suggestions = Static<typeof SuggestionsSchema>;
@@ -35,7 +38,7 @@ async function suggestAccounts(
   const payerAccounts = await accounts(tx)
     .find({ buildingId }, { projection: { name: 1, ibans: 1, unitIds: 1 } })
     .toArray();
-  const standings = await loadAccountTotals(tx, { buildingId });
+  const accountTotals = await loadAccountTotals(tx, { buildingId });
   // Sort the oldest invoice first, because monthly fees have equal amounts, and a payment is usually meant for the
   // oldest of them.
   const options = {
@@ -46,15 +49,20 @@ async function suggestAccounts(
     { reference: { $in: listReferences(transfer) } },
     { number: { $in: listPossibleNumbers(text) } },
   ];
-  const hasEqualRest = { $eq: ["$total", { $add: ["$paid", "$credited", amount] }] };
+  const unpaidEqualsAmount = {
+    $eq: ["$total", { $add: ["$paid", "$credited", amount] }],
+  };
   const [mentionedInvoices, sameAmountInvoices] = [
     await invoices(tx).find({ buildingId, $or: mentionFilters }, options).toArray(),
     await invoices(tx)
-      .find({ buildingId, currency, ...UNPAID_FILTER, $expr: hasEqualRest }, options)
+      .find(
+        { buildingId, currency, ...UNPAID_FILTER, $expr: unpaidEqualsAmount },
+        options,
+      )
       .toArray(),
   ].map((invoiceList) => Map.groupBy(invoiceList, ({ accountId }) => accountId));
   const balanceByAccount = new Map(
-    standings.flatMap((balance) =>
+    accountTotals.flatMap((balance) =>
       balance.currency === currency ? [[balance.accountId, balance]] : [],
     ),
   );
@@ -64,15 +72,15 @@ async function suggestAccounts(
     const commonWordCount = splitName(name).filter((word) =>
       transferWords.has(word),
     ).length;
-    const applies: Record<Reason, boolean | undefined> = {
+    const reasonApplies: Record<Reason, boolean | undefined> = {
       invoice: mentionedInvoices?.has(accountId),
       iban: iban !== null && ibans.includes(iban),
       name: commonWordCount > 0,
       amount:
         sameAmountInvoices?.has(accountId) || (amount > 0 ? open : -credit) === amount,
     };
-    const reasons = (Object.keys(applies) as Reason[]).filter(
-      (reason) => applies[reason],
+    const reasons = (Object.keys(reasonApplies) as Reason[]).filter(
+      (reason) => reasonApplies[reason],
     );
     const [invoice] =
       mentionedInvoices?.get(accountId) ?? sameAmountInvoices?.get(accountId) ?? [];
@@ -109,15 +117,15 @@ export async function loadSuggestions(
     [transfer],
   );
   const credits = amount < 0 ? await suggestReturns(tx, transfer) : [];
-  const neighbours = await loadNeighbours(tx, settings);
-  const unbookedAmount = (await loadUnbookedAmounts(tx, neighbours, [transfer]))(
+  const otherBuildings = await loadBuildingsWithSameIban(tx, settings);
+  const unbookedAmount = (await loadUnbookedAmounts(tx, otherBuildings, [transfer]))(
     transfer,
   );
   const remainingAmount = unbookedAmount * Math.sign(amount) || amount;
   return {
     rest: unbookedAmount,
     accounts: await suggestAccounts(tx, { ...transfer, amount: remainingAmount }),
-    recorded: filterNearby(transfer, recordedPayments)
+    recorded: filterNearbyPayments(transfer, recordedPayments)
       .sort((a, b) => Number(b.amount === amount) - Number(a.amount === amount))
       .slice(0, MAX_SUGGESTIONS),
     credits: credits.slice(0, MAX_SUGGESTIONS).map(viewTransfer),

@@ -5,7 +5,7 @@ import type { TransferDoc } from "../bank-files/model.ts";
 import { transfers } from "../bank-files/repository.ts";
 import {
   getBookedAmount,
-  loadNeighbours,
+  loadBuildingsWithSameIban,
   loadUnbookedAmounts,
   updateSharedCopies,
 } from "../bank-files/shared-account.ts";
@@ -28,8 +28,8 @@ import {
 import { ensureMigrated } from "../payers/migrate-invoices.ts";
 import { restoreReceipts, reverseReceipts } from "../payers/receipts.ts";
 import {
-  buildArrivalEntry,
   buildDecisionEntry,
+  buildNewTransferEntry,
   type DecisionPosting,
 } from "./entries.ts";
 import { forgetIban, learnIban } from "./learn-ibans.ts";
@@ -53,14 +53,14 @@ export class TransferBooker {
   readonly book: AccountBook;
   readonly transfers = new DocumentCache<TransferDoc>();
   readonly #tx: Tx<"billing">;
-  readonly #arrivalEntries: Entry[] = [];
+  readonly #newTransferEntries: Entry[] = [];
   /** For each changed transfer, by id, how much of its amount was booked before the first change. */
-  readonly #bookedBefore = new Map<string, number>();
+  readonly #previousBookedAmounts = new Map<string, number>();
   /**
-   * The postings that `save` turns into ledger entries. They are collected first, because the entry for a receipt
-   * (`itemId`) names the first invoice that the receipt pays, which is known only at the end.
+   * The postings that `save` turns into ledger entries. They wait until then because a receipt's ledger entry must name
+   * the first invoice that the receipt (`itemId`) pays, and that invoice is known only after all allocations.
    */
-  readonly #decisions: {
+  readonly #pendingPostings: {
     transfer: TransferDoc;
     posting: DecisionPosting;
     itemId?: string;
@@ -83,33 +83,39 @@ export class TransferBooker {
   }
 
   /**
-   * Marks a released transfer as ignored if another building with the same bank account has booked all of it, so that
-   * nobody is asked to decide it again.
+   * Marks a reopened transfer as ignored if another building with the same bank account has booked all of it, so that
+   * no manager is asked to decide about it again.
    */
   async #ignoreIfBookedElsewhere(id: string): Promise<void> {
     const transfer = this.transfers.get(id);
     const settings = await findSettings(this.#tx, transfer.buildingId);
-    const neighbours = await loadNeighbours(this.#tx, settings);
-    if ((await loadUnbookedAmounts(this.#tx, neighbours, [transfer]))(transfer) === 0)
+    const otherBuildings = await loadBuildingsWithSameIban(this.#tx, settings);
+    if ((await loadUnbookedAmounts(this.#tx, otherBuildings, [transfer]))(transfer) === 0)
       this.ignore(id, { held: "elsewhere" });
   }
 
   /**
-   * Changes a transfer in memory, and queues the ledger entry for a new transfer's arrival, or for a change to or from
-   * the status `outgoing`. Every decision calls this method, so each new transfer is posted exactly once.
+   * Changes a transfer in memory. If the transfer is new, this also queues the ledger entry that posts it to the bank
+   * account. If it enters or leaves the status `outgoing` (money spent), this queues the posting for that change. Every
+   * decision calls this method, so each new transfer is posted exactly once.
    */
   #updateTransfer(id: string, changes: Partial<TransferDoc>): TransferDoc {
-    const before = this.transfers.get(id);
-    if (!this.#bookedBefore.has(id)) this.#bookedBefore.set(id, getBookedAmount(before));
-    const revision = { version: before.version + 1, updatedAt: this.book.now };
+    const previousTransfer = this.transfers.get(id);
+    if (!this.#previousBookedAmounts.has(id))
+      this.#previousBookedAmounts.set(id, getBookedAmount(previousTransfer));
+    const revision = { version: previousTransfer.version + 1, updatedAt: this.book.now };
     const transfer = this.transfers.put({
-      ...before,
-      ...(before.doubt && { doubt: null }),
+      ...previousTransfer,
+      ...(previousTransfer.doubt && { doubt: null }),
       ...changes,
       ...revision,
     });
-    if (before.status === "new") this.#arrivalEntries.push(buildArrivalEntry(transfer));
-    else if ((before.status === "outgoing") !== (transfer.status === "outgoing")) {
+    if (previousTransfer.status === "new")
+      this.#newTransferEntries.push(buildNewTransferEntry(transfer));
+    else if (
+      (previousTransfer.status === "outgoing") !==
+      (transfer.status === "outgoing")
+    ) {
       if (transfer.status === "outgoing")
         this.#addPosting(transfer, "spent", outgoing, transfer.amount);
       else this.#addPosting(transfer, "released", outgoing, -transfer.amount);
@@ -135,10 +141,10 @@ export class TransferBooker {
 
   /**
    * Books a transfer on one or more payer accounts: a credit as receipts, and a debit as repayments. The accounts and
-   * invoices of the parts must already be loaded into `book`.
+   * invoices of the parts must already be loaded into `accountBook`.
    */
   assign(id: string, parts: readonly TransferPart[], isSure = true): void {
-    const { book } = this;
+    const { book: accountBook } = this;
     const transfer = this.#updateTransfer(id, {
       status: "matched",
       invoiceId: parts.flatMap(({ invoiceIds }) => invoiceIds)[0] ?? null,
@@ -163,38 +169,44 @@ export class TransferBooker {
           way: "transfer",
           transferId: id,
         },
-        book.now,
+        accountBook.now,
       );
-      book.add(item, invoiceIds);
-      const what = isCredit ? "matched" : "repaid";
+      accountBook.add(item, invoiceIds);
+      const kind = isCredit ? "matched" : "repaid";
       const posting = {
-        what,
+        what: kind,
         ...this.#describePayer(item),
         amount: toSignedAmount(item),
         part,
       } as const;
-      this.#decisions.push({ transfer, posting, itemId: item._id });
-      learnIban(book, item._id, isSure);
+      this.#pendingPostings.push({ transfer, posting, itemId: item._id });
+      learnIban(accountBook, item._id, isSure);
     }
   }
 
   /**
-   * Confirms that a transfer is the same money as payments that were recorded earlier. The ledger's bank account has
-   * that money already, so the transfer's own posting to the bank account is reversed.
+   * Links a transfer to payments that were recorded before the statement arrived. Those payments were already posted to
+   * the ledger's bank account, so the transfer's own posting is reversed to avoid counting the money twice.
    */
   async confirm(id: string, recordedPayments: readonly RecordedPayment[]): Promise<void> {
-    const { book } = this;
-    const confirms = recordedPayments.map((payment) => payment.id);
+    const { book: accountBook } = this;
+    const confirmedIds = recordedPayments.map((payment) => payment.id);
     const parts = recordedPayments.flatMap(({ accountId, amount }) =>
       accountId ? { accountId, amount: Math.abs(amount) } : [],
     );
-    const transfer = this.#updateTransfer(id, { status: "matched", confirms, parts });
+    const transfer = this.#updateTransfer(id, {
+      status: "matched",
+      confirms: confirmedIds,
+      parts,
+    });
     const { amount, iban } = transfer;
     this.#addPosting(transfer, "confirmed", bank, amount);
     if (parts.length === 0) return;
-    for (const item of await loadItems(this.#tx, book, { _id: { $in: confirms } })) {
-      book.items.put({ ...item, transferId: id, iban });
-      learnIban(book, item._id, true);
+    for (const item of await loadItems(this.#tx, accountBook, {
+      _id: { $in: confirmedIds },
+    })) {
+      accountBook.items.put({ ...item, transferId: id, iban });
+      learnIban(accountBook, item._id, true);
     }
   }
 
@@ -216,7 +228,7 @@ export class TransferBooker {
    * are open again. If the debit is larger than the credit, the difference is booked as a bank fee.
    */
   async bookReturn(debitId: string, creditId: string): Promise<void> {
-    const { book, transfers } = this;
+    const { book: accountBook, transfers } = this;
     const items = await this.#loadTransferItems(creditId);
     const fee = computeReturnFee(transfers.get(debitId), transfers.get(creditId));
     this.#updateTransfer(creditId, {
@@ -229,7 +241,7 @@ export class TransferBooker {
       pairId: creditId,
       parts: items.map(({ accountId, amount }) => ({ accountId, amount })),
       reopened: items.flatMap(({ _id }) =>
-        book
+        accountBook
           .listAllocations(_id)
           .toReversed()
           .map(({ target }) => target.id),
@@ -237,7 +249,7 @@ export class TransferBooker {
       ...(fee > 0 && { fee }),
     });
     for (const [index, item] of items.entries()) {
-      book.items.put({ ...item, returnedOn: debit.day });
+      accountBook.items.put({ ...item, returnedOn: debit.day });
       this.#undoItem(debit, "returned", item, index);
     }
     if (fee > 0) this.#addPosting(debit, "fee", outgoing, -fee);
@@ -250,7 +262,7 @@ export class TransferBooker {
    * it, both transfers become open.
    */
   async release(id: string): Promise<void> {
-    const { book } = this;
+    const { book: accountBook } = this;
     const { pairId, confirms = [], amount, isCash } = this.transfers.get(id);
     if (pairId) {
       await this.#undoReturn(id, pairId);
@@ -265,15 +277,16 @@ export class TransferBooker {
     if (isCash) this.#addPosting(transfer, "released", cash, -amount);
     for (const [index, item] of items.entries()) {
       if (!item.isManual) this.#undoItem(transfer, "released", item, index);
-      const matchedItem = book.items.get(item._id);
-      book.items.put({ ...matchedItem, transferId: null, iban: null });
-      await forgetIban(this.#tx, book, matchedItem, transfer.name);
+      const matchedItem = accountBook.items.get(item._id);
+      accountBook.items.put({ ...matchedItem, transferId: null, iban: null });
+      await forgetIban(this.#tx, accountBook, matchedItem, transfer.name);
     }
   }
 
   /**
-   * Undoes all ledger effects of a transfer whose statement is withdrawn, including its arrival on the bank account. If
-   * the transfer is paired in a return, the other transfer is restored to its state before the pairing.
+   * Undoes all ledger entries of a transfer because its statement is withdrawn (imported by mistake), including the
+   * posting to the bank account. If the transfer is a reversal or a reversed credit, its counterpart is restored to its
+   * state before the two were paired.
    */
   async withdraw(id: string): Promise<void> {
     const { status, pairId, amount, statementId } = this.transfers.get(id);
@@ -295,17 +308,17 @@ export class TransferBooker {
    * @throws BookedElsewhereError if another building with the same bank account has booked the same money
    */
   async save(): Promise<void> {
-    const { book, transfers: loadedTransfers } = this;
+    const { book: accountBook, transfers: loadedTransfers } = this;
     await this.#updateOtherBuildings();
-    await commitAccountBook(this.#tx, book);
+    await commitAccountBook(this.#tx, accountBook);
     const allocationsByItem = Map.groupBy(
-      book.allocations.all.filter(
+      accountBook.allocations.all.filter(
         ({ target, amount }) => amount > 0 && target.type === "invoice",
       ),
       ({ itemId }) => itemId,
     );
-    const entries = this.#decisions.map(({ transfer, posting, itemId = "" }) => {
-      const invoice = book.invoices.find(
+    const entries = this.#pendingPostings.map(({ transfer, posting, itemId = "" }) => {
+      const invoice = accountBook.invoices.find(
         allocationsByItem.get(itemId)?.[0]?.target.id ?? "",
       );
       if (invoice && !posting.part)
@@ -317,9 +330,9 @@ export class TransferBooker {
     });
     if (loadedTransfers.changed.length === 0) return;
     await transfers(this.#tx).bulkWrite(loadedTransfers.changed.map(toReplaceOperation));
-    const allEntries = [...this.#arrivalEntries, ...entries];
+    const allEntries = [...this.#newTransferEntries, ...entries];
     await postEntries(this.#tx, allEntries);
-    const releasedDebits = this.#decisions.filter(
+    const releasedDebits = this.#pendingPostings.filter(
       ({ transfer, posting }) =>
         posting.what === "released" && posting.account === outgoing(transfer.buildingId),
     );
@@ -339,12 +352,22 @@ export class TransferBooker {
   }
 
   async #updateOtherBuildings(): Promise<void> {
-    const changes = [...this.#bookedBefore]
-      .map(([id, before]) => ({ transfer: this.transfers.get(id), before }))
-      .filter(({ transfer, before }) => getBookedAmount(transfer) !== before);
+    const changes = [...this.#previousBookedAmounts]
+      .map(([id, previousAmount]) => ({
+        transfer: this.transfers.get(id),
+        before: previousAmount,
+      }))
+      .filter(
+        ({ transfer, before: previousAmount }) =>
+          getBookedAmount(transfer) !== previousAmount,
+      );
     if (!changes[0]) return;
     const settings = await findSettings(this.#tx, changes[0].transfer.buildingId);
-    await updateSharedCopies(this.#tx, await loadNeighbours(this.#tx, settings), changes);
+    await updateSharedCopies(
+      this.#tx,
+      await loadBuildingsWithSameIban(this.#tx, settings),
+      changes,
+    );
   }
 
   /**
@@ -353,12 +376,12 @@ export class TransferBooker {
    */
   #addPosting(
     transfer: TransferDoc,
-    what: DecisionPosting["what"],
+    kind: DecisionPosting["what"],
     account: typeof bank,
     amount: number,
   ): void {
-    const posting = { what, account: account(transfer.buildingId), amount };
-    this.#decisions.push({ transfer, posting });
+    const posting = { what: kind, account: account(transfer.buildingId), amount };
+    this.#pendingPostings.push({ transfer, posting });
   }
 
   /**
@@ -366,24 +389,24 @@ export class TransferBooker {
    * invoices again.
    */
   async #undoReturn(id: string, pairId: string): Promise<void> {
-    const [tx, { book, transfers: loadedTransfers }] = [this.#tx, this];
+    const [tx, { book: accountBook, transfers: loadedTransfers }] = [this.#tx, this];
     await loadInto(tx, transfers, loadedTransfers, { _id: pairId });
     const [debitId, creditId] =
       loadedTransfers.get(id).amount < 0 ? [id, pairId] : [pairId, id];
     const { parts = [], reopened: reopenedIds = [], fee } = loadedTransfers.get(debitId);
     // Take only the most recently changed receipts, because a credit that was returned more than once may have older
     // receipts too.
-    const items = (await loadItems(tx, book, { transferId: creditId }))
+    const items = (await loadItems(tx, accountBook, { transferId: creditId }))
       .sort((a, b) => b.updatedAt.getTime() - a.updatedAt.getTime())
       .slice(0, parts.length);
     await loadAccounts(
       tx,
-      book,
+      accountBook,
       items.map(({ accountId }) => accountId),
     );
-    await loadInto(tx, invoices, book.invoices, { _id: { $in: reopenedIds } });
+    await loadInto(tx, invoices, accountBook.invoices, { _id: { $in: reopenedIds } });
     const invoicesToRepay = reopenedIds.flatMap(
-      (invoiceId) => book.invoices.find(invoiceId) ?? [],
+      (invoiceId) => accountBook.invoices.find(invoiceId) ?? [],
     );
     const transfer = this.#updateTransfer(debitId, {
       ...UNDECIDED_FIELDS,
@@ -396,17 +419,17 @@ export class TransferBooker {
     });
     if (fee) this.#addPosting(transfer, "released", outgoing, fee);
     for (const [index, { returnedOn: _, ...item }] of items.entries()) {
-      book.items.put(item);
-      const amount = book.restore(item._id, item.amount);
+      accountBook.items.put(item);
+      const amount = accountBook.restore(item._id, item.amount);
       const [paidInvoice] = invoicesToRepay.filter(
-        ({ _id }) => book.allocate(item._id, _id) > 0,
+        ({ _id }) => accountBook.allocate(item._id, _id) > 0,
       );
       const postingFields = {
         ...this.#describePayer(item),
         amount,
         subject: paidInvoice?.subject,
       };
-      this.#decisions.push({
+      this.#pendingPostings.push({
         transfer,
         posting: { what: "released", part: index + 1, ...postingFields },
       });
@@ -420,24 +443,24 @@ export class TransferBooker {
    * allocations.
    */
   async #loadTransferItems(transferId: string): Promise<ItemDoc[]> {
-    const [tx, { book }] = [this.#tx, this];
+    const [tx, { book: accountBook }] = [this.#tx, this];
     const { invoiceId, parts, status } = this.transfers.get(transferId);
     if (status !== "matched") return [];
     if (invoiceId && !parts) {
       await ensureMigrated(tx, await invoices(tx).find({ _id: invoiceId }).toArray());
     }
-    await loadItems(tx, book, { transferId });
-    const items = book.items.all.filter(
+    await loadItems(tx, accountBook, { transferId });
+    const items = accountBook.items.all.filter(
       (item) => item.transferId === transferId && getNetAmount(item) > 0,
     );
     await loadAccounts(
       tx,
-      book,
+      accountBook,
       items.map(({ accountId }) => accountId),
     );
     await loadAllocations(
       tx,
-      book,
+      accountBook,
       items.map(({ _id }) => _id),
     );
     return items;
@@ -445,23 +468,25 @@ export class TransferBooker {
 
   #undoItem(
     transfer: TransferDoc,
-    what: DecisionPosting["what"],
+    kind: DecisionPosting["what"],
     item: ItemDoc,
     index: number,
   ): void {
-    const { book } = this;
+    const { book: accountBook } = this;
     const { subject } =
-      book.invoices.find(book.listAllocations(item._id).at(-1)?.target.id ?? "") ?? {};
-    if (what === "returned") book.takeBack(item._id);
-    else book.cancel(item._id);
+      accountBook.invoices.find(
+        accountBook.listAllocations(item._id).at(-1)?.target.id ?? "",
+      ) ?? {};
+    if (kind === "returned") accountBook.takeBack(item._id);
+    else accountBook.cancel(item._id);
     const posting = {
-      what,
+      what: kind,
       ...this.#describePayer(item),
       amount: -toSignedAmount(item),
       part: index,
       subject,
     };
-    this.#decisions.push({ transfer, posting });
+    this.#pendingPostings.push({ transfer, posting });
   }
 
   #describePayer({ accountId }: ItemDoc): {

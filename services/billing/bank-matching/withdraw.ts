@@ -6,8 +6,8 @@ import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { StatementWithdrawnError } from "../bank-files/errors.ts";
 import type { StatementDoc, TransferDoc } from "../bank-files/model.ts";
 import { lockBankAccount, statements, transfers } from "../bank-files/repository.ts";
-import { releasePayout } from "../connected-accounts/on-statement.ts";
-import { matchJob } from "./match-job.ts";
+import { undoPayoutArrival } from "../connected-accounts/on-statement.ts";
+import { buildMatchJob } from "./match-job.ts";
 import { TransferBooker } from "./transfer-booker.ts";
 
 const JOB_KIND = "withdraw-statement";
@@ -24,7 +24,7 @@ interface WithdrawalJobData {
  * transfers.
  * @throws StatementWithdrawnError, WithdrawalRunningError
  */
-export async function withdraw(
+export async function startWithdrawal(
   tx: Tx<"billing">,
   statement: StatementDoc,
   reason: string,
@@ -40,13 +40,15 @@ export async function withdraw(
         sha256: `${sha256}/${statementId}`,
         updatedAt: tx.now,
       },
-      // Forget the manager's column mapping, because it may have been the mistake.
+      // Delete the column assignments (`mapping`) that the manager gave for this file, so that later imports don't
+      // reuse them. They may be the reason why the import was wrong.
       $unset: { mapping: "", uploadAgain: "" },
       $inc: { version: 1 },
     },
   );
-  // Earlier releases did not record which transfers a file shared with previous files. So mark their later statements
-  // that skipped any duplicates as `uploadAgain`, because the withdrawal may delete those transfers.
+  // The withdrawal may delete transfers that later statements contain too. For statements from earlier releases
+  // (without `marksOverlaps`), those overlaps are unknown. So every such statement that skipped any duplicates is
+  // marked as needing a new import (`uploadAgain`).
   await statements(tx).updateMany(
     {
       buildingId,
@@ -67,9 +69,9 @@ export async function withdraw(
 }
 
 /**
- * Moves each transfer that another statement also contains to the first such statement that is not withdrawn, so that
- * the transfer stays booked.
- * @returns the transfers that no other statement contains
+ * Keeps the transfers that other statements contain too (`alsoIn`), by moving each to the first of those statements
+ * that is not withdrawn.
+ * @returns the transfers that no other statement contains, which the caller deletes
  */
 async function moveToOtherStatements(
   tx: Tx<"billing">,
@@ -81,11 +83,11 @@ async function moveToOtherStatements(
       { projection: { _id: 1 } },
     )
     .toArray();
-  const activeIds = new Set(otherStatements.map(({ _id }) => _id));
-  const groups = Map.groupBy(batch, ({ alsoIn }) =>
-    alsoIn?.find((id) => activeIds.has(id)),
+  const activeStatementIds = new Set(otherStatements.map(({ _id }) => _id));
+  const transfersByNewStatement = Map.groupBy(batch, ({ alsoIn }) =>
+    alsoIn?.find((id) => activeStatementIds.has(id)),
   );
-  for (const [statementId, group] of groups) {
+  for (const [statementId, group] of transfersByNewStatement) {
     if (statementId === undefined) continue;
     await transfers(tx).updateMany(
       { _id: { $in: group.map(({ _id }) => _id) } },
@@ -100,9 +102,9 @@ async function moveToOtherStatements(
       },
     );
     if (group.some(({ status }) => status === "new"))
-      await tx.reschedule(matchJob(statementId));
+      await tx.reschedule(buildMatchJob(statementId));
   }
-  return groups.get(undefined) ?? [];
+  return transfersByNewStatement.get(undefined) ?? [];
 }
 
 async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promise<void> {
@@ -121,7 +123,7 @@ async function withdrawBatch(tx: Tx<"billing">, data: WithdrawalJobData): Promis
   const booker = new TransferBooker(tx);
   booker.transfers.load(transfersToDelete);
   for (const transfer of transfersToDelete) {
-    if (transfer.payoutId) await releasePayout(tx, transfer.payoutId, transfer);
+    if (transfer.payoutId) await undoPayoutArrival(tx, transfer.payoutId, transfer);
     await booker.withdraw(transfer._id);
   }
   await booker.save();

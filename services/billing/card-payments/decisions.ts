@@ -28,31 +28,31 @@ export const isExpired = (
 ): boolean => expiresAt !== null && expiresAt <= now;
 
 /**
- * An unpaid payment without a deadline is cancelled after this long without a change. The time is generous because
- * verifying a payer's bank account can take ten days.
+ * An unpaid payment without a deadline is cancelled after this long without a change. It is 14 days because verifying a
+ * payer's bank account for a direct debit can take ten.
  */
 const ABANDON_AFTER_MS = 14 * DAY_MS;
 
 /**
  * Returns the reason why a pending payment must be cancelled at the payment provider, or undefined if it may continue.
- * The reason is also returned if the provider has already cancelled the payment, because an earlier poll may have
- * crashed before storing the reason.
+ * A reason is returned even if the provider already reports the payment as cancelled. An earlier poll may have
+ * cancelled it and then crashed before saving the reason.
  */
 export function findCancelReason(
   payment: PaymentDoc,
-  remote: Pick<RemotePayment, "status" | "declines">,
+  remotePayment: Pick<RemotePayment, "status" | "declines">,
   now: Date,
 ): FailureCode | undefined {
   if (
     hasFinalStatus(payment) ||
-    remote.status === "succeeded" ||
-    remote.status === "processing"
+    remotePayment.status === "succeeded" ||
+    remotePayment.status === "processing"
   )
     return undefined;
   if (payment.withdrawn) return "cancelled";
-  // If our status is `processing` but the provider's is not, the bank has declined a slow payment such as a direct
-  // debit. The payment then fails without a second try.
-  if (remote.declines >= MAX_DECLINES || payment.status === "processing")
+  // If the stored status is `processing` but the provider's status has left `processing` without success, the bank has
+  // declined a slow payment such as a direct debit. One such decline is enough to fail the payment.
+  if (remotePayment.declines >= MAX_DECLINES || payment.status === "processing")
     return "declined";
   if (isExpired(payment, now)) return "expired";
   const isAbandoned =
@@ -68,33 +68,39 @@ export function findCancelReason(
  */
 export function applyRemoteState(
   payment: PaymentDoc,
-  remote: RemotePayment,
+  remotePayment: RemotePayment,
   cancelReason: FailureCode | undefined,
   now: Date,
 ): PaymentDoc {
   if (hasFinalStatus(payment)) return payment;
-  const next = revise(payment, now);
+  const updatedPayment = revise(payment, now);
   const wasProcessing = payment.status === "processing";
-  if (remote.status === "succeeded")
+  if (remotePayment.status === "succeeded")
     return {
-      ...next,
+      ...updatedPayment,
       status: "succeeded",
-      paidAt: choosePaidAt(remote, wasProcessing, now),
+      paidAt: choosePaidAt(remotePayment, wasProcessing, now),
       failure: null,
     };
-  if (remote.status === "cancelled")
+  if (remotePayment.status === "cancelled")
     return wasProcessing && cancelReason === "declined"
-      ? endAsUnpaid(next, cancelReason, remote.declined ?? REASONS.paymentRefused)
-      : endAsUnpaid(next, cancelReason ?? "cancelled");
+      ? endAsUnpaid(
+          updatedPayment,
+          cancelReason,
+          remotePayment.declined ?? REASONS.paymentRefused,
+        )
+      : endAsUnpaid(updatedPayment, cancelReason ?? "cancelled");
   const failure =
-    remote.declined === null
+    remotePayment.declined === null
       ? null
-      : { code: "declined" as const, reason: remote.declined };
+      : { code: "declined" as const, reason: remotePayment.declined };
   const status =
-    remote.status === "processing" || wasProcessing ? "processing" : "requires_action";
+    remotePayment.status === "processing" || wasProcessing
+      ? "processing"
+      : "requires_action";
   return status === payment.status && failure?.reason === payment.failure?.reason
     ? payment
-    : { ...next, status, failure };
+    : { ...updatedPayment, status, failure };
 }
 
 /**
@@ -108,10 +114,10 @@ const choosePaidAt = (
 ): Date => (!wasProcessing && paidAt && paidAt < now ? paidAt : now);
 
 /**
- * Cancels a payment without asking the payment provider. Use it for a payment that was never started there, or that the
- * provider doesn't know.
+ * Returns a cancelled copy of the payment, without asking the payment provider. Use it for a payment that was never
+ * started at the provider, or that the provider doesn't know.
  */
-export const endWithoutProvider = (payment: PaymentDoc, now: Date): PaymentDoc =>
+export const cancelLocally = (payment: PaymentDoc, now: Date): PaymentDoc =>
   endAsUnpaid(revise(payment, now), payment.withdrawn ? "cancelled" : "expired");
 
 export const endAsUnpaid = (
@@ -133,14 +139,15 @@ export const FIRST_DAY_POLLS = 27;
  */
 export const MAX_POLLS = 210;
 /**
- * A payment is also polled this long before it expires. If its webhook was lost, billing then still notices the payment
- * before the booking or job is released as unpaid.
+ * A payment gets an extra poll this long before it expires. If the payer has paid but the webhook was lost, billing
+ * then notices the success before the reserved booking or job is given up as unpaid.
  */
 const POLL_BEFORE_EXPIRY_MS = 30_000;
 
 /**
- * Returns when to poll a pending payment next, in case a webhook was lost. The delays are 1, 5 and 30 minutes, then an
- * hour, and a day after the first day. The payment is also polled just before and at its deadline.
+ * Returns when to poll a pending payment next, in case a webhook was lost. The first three delays are 1, 5 and 30
+ * minutes. Then polls are hourly for a day, and daily after that. The payment is also polled just before its deadline
+ * and at its deadline.
  */
 export function computeNextPollTime(
   { expiresAt }: Pick<PaymentDoc, "expiresAt">,
@@ -149,17 +156,17 @@ export function computeNextPollTime(
 ): Date {
   const minutes =
     FIRST_POLL_DELAYS_MINUTES[pollCount] ?? (pollCount < FIRST_DAY_POLLS ? 60 : 24 * 60);
-  const next = now.getTime() + minutes * MINUTE_MS;
+  const regularPollTime = now.getTime() + minutes * MINUTE_MS;
   const deadline = expiresAt?.getTime() ?? 0;
   const deadlinePolls = [deadline - POLL_BEFORE_EXPIRY_MS, deadline].filter(
     (time) => time > now.getTime(),
   );
-  return new Date(Math.min(next, ...deadlinePolls));
+  return new Date(Math.min(regularPollTime, ...deadlinePolls));
 }
 
 /**
- * After this many polls, billing stops waiting for the provider's fee. It assumes that the fee is in another currency,
- * in which case the adapter never reports it.
+ * After this many polls, billing stops waiting for the payment provider to report its fee. The fee is then probably in
+ * another currency than the payment, and such fees are never reported to billing.
  */
 const MAX_FEE_POLLS = 4;
 

@@ -24,14 +24,17 @@ export interface BillingDeps {
    */
   providerOf: (name: ProviderName) => PaymentProvider;
   /**
-   * Returns a store that ignores the request's `Idempotency-Key`. Use it in an action that needs several transactions
-   * and is safe to repeat. An action's normal store would save the first transaction's result as the response for that
-   * key.
+   * Returns a database store that ignores the request's `Idempotency-Key`. Use it in an action that runs several
+   * transactions and is safe to repeat. The normal store would save the first transaction's result as the response for
+   * that key, so a retried request would skip the other transactions.
    */
   storeWithoutKey: (cause: EventMeta) => Store<"billing">;
   /** The URL to which the payment provider's pages send people back, unless the client passes its own URL. */
   homeUrl: string;
-  /** The name of the management firm, with which letters are signed. Empty if it is not configured. */
+  /**
+   * The name of the property management firm, which appears as the signature of letters to payers. Empty if it is not
+   * configured.
+   */
   firmName: string;
   clock: Clock;
   metrics: Metrics;

@@ -42,7 +42,8 @@ export const PaymentUnconfirmedError = conflict(
 );
 export const RefundTooHighError = conflict(
   "REFUND_TOO_HIGH",
-  (rest: Money) => `Only ${toDecimalString(rest)} ${rest.currency} are left to refund.`,
+  (refundable: Money) =>
+    `Only ${toDecimalString(refundable)} ${refundable.currency} are left to refund.`,
   ({ amount }) => ({ rest: amount }),
 );
 export const PaymentDisputedError = conflict(
@@ -85,7 +86,7 @@ export const PaymentsOffError = unavailable(
  * carried out, so retry it with the same idempotency key.
  * @param isKeySpent true if the provider will repeat this failure for as long as it remembers the idempotency key
  */
-export const providerUnavailable = (provider: string, isKeySpent = false) =>
+export const createProviderUnavailableError = (provider: string, isKeySpent = false) =>
   new UnavailableError(
     `The payment provider (${provider}) does not answer at the moment. Try again.`,
     {
@@ -105,6 +106,6 @@ const REFUSAL_MESSAGES: Readonly<Record<RefusalReason, string>> = {
 /** Rejects a webhook with status 400, for example because its signature is wrong or too old. */
 export const WebhookRefusedError = errorsOf(400)(
   "WEBHOOK_REFUSED",
-  (why: RefusalReason) => REFUSAL_MESSAGES[why],
-  (why) => ({ why }),
+  (reason: RefusalReason) => REFUSAL_MESSAGES[reason],
+  (reason) => ({ why: reason }),
 );

@@ -85,7 +85,10 @@ export function publishReturned(
   if (amount < 0) tx.publish("payment.reinstated", payload, aggregateOf(payment));
 }
 
-/** A refund whose key has one of these prefixes was promised by the cancellation of a booking or job. */
+/**
+ * The prefixes of the idempotency keys of refunds that result from cancelling a booking or marketplace job. The
+ * cancellation's own event has already announced such a refund, so `refund.issued` marks it with `isPromised`.
+ */
 const PROMISED_KEY_PREFIXES = ["booking/", "job/"];
 
 /** Publishes `refund.issued`. The event's `amount` is the amount of the refund, not of the payment. */

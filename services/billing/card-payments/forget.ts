@@ -8,13 +8,13 @@ import { withdrawPayment } from "./withdraw.ts";
  * afterwards, because the payment provider stores the card details.
  */
 export async function forgetPayer(tx: Tx<"billing">, userId: string): Promise<void> {
-  const ownPayments = await payments(tx)
+  const userPayments = await payments(tx)
     .find({ payerId: userId }, { projection: { holds: 1 } })
     .toArray();
-  for (const { holds } of ownPayments)
-    if (holds !== undefined) await withdrawPayment(tx, holds);
+  for (const { holds: subjectKey } of userPayments)
+    if (subjectKey !== undefined) await withdrawPayment(tx, subjectKey);
   await payments(tx).updateMany({ payerId: userId }, { $set: { payerId: null } });
-  const ids = ownPayments.map(({ _id }) => _id);
+  const ids = userPayments.map(({ _id }) => _id);
   // The managers' notes on refunds are erased too, because they may contain personal data.
   await refunds(tx).updateMany({ paymentId: { $in: ids } }, { $set: { note: null } });
 }

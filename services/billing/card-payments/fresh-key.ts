@@ -5,7 +5,7 @@ import { newId, UnavailableError } from "#backbone/basics";
  * repeats for a day, `create` is called once more with a new key. That may create the object twice, so use this only
  * where an unused duplicate is harmless.
  */
-export async function withFreshKey<T>(
+export async function retryWithNewKey<T>(
   key: string,
   create: (key: string) => Promise<T>,
 ): Promise<T> {

@@ -6,7 +6,7 @@ import type { Money } from "#shared/money";
  * depends on an exchange rate, so only Stripe checks it:
  * https://docs.stripe.com/currencies#minimum-and-maximum-charge-amounts
  */
-const MINIMUMS: Readonly<Record<string, number>> = {
+const MINIMUM_CHARGES: Readonly<Record<string, number>> = {
   AED: 200,
   AUD: 50,
   BRL: 50,
@@ -34,6 +34,6 @@ const MINIMUMS: Readonly<Record<string, number>> = {
 
 /** Returns the currency's minimum charge if the amount is below it, and otherwise undefined. */
 export function findUnmetMinimum({ amount, currency }: Money): Money | undefined {
-  const minimum = MINIMUMS[currency] ?? 1;
+  const minimum = MINIMUM_CHARGES[currency] ?? 1;
   return amount < minimum ? { amount: minimum, currency } : undefined;
 }

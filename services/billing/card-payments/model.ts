@@ -41,14 +41,14 @@ export interface Failure {
 }
 
 /**
- * How the money that the payer's bank has taken back is booked, apart from the payment's `returnedAmount`. Amounts are
- * in minor units.
+ * How billing books the money that the payer's bank has taken back in a dispute. The part that the payer owes again is
+ * in the payment's `returnedAmount`, and the other two parts are here. Amounts are in minor units.
  */
 export interface Chargeback {
   kind: DisputeKind;
   /**
-   * The part that replaces refunds that the payer was promised. Billing doesn't send those refunds, because the bank
-   * has already returned the money.
+   * The part that counts as a refund which the payer was entitled to, for example after a cancellation. Billing doesn't
+   * send that refund, because the bank has already returned the money.
    */
   offset: number;
   /**
@@ -69,8 +69,8 @@ export interface PaymentDoc extends ResourceDoc {
   currency: string;
   status: PaymentStatus;
   /**
-   * The key of what is paid for, such as `booking/<id>`. While it is set, a unique index prevents a second payment for
-   * the same booking, quote or invoice.
+   * The key of what is paid for, such as `booking/<id>`. It has a unique index, so while it is set, no second payment
+   * can be created for the same booking, quote or invoice.
    */
   holds?: string;
   /** The sum of all refunds in minor units, including refunds that are not sent yet. It never exceeds `amount`. */
@@ -85,7 +85,10 @@ export interface PaymentDoc extends ResourceDoc {
   returnedAmount?: number;
   /** How a dispute is booked. Absent for disputes of earlier releases, which booked a lost dispute as a refund. */
   chargeback?: Chargeback;
-  /** A promised refund that waits until the dispute is decided: its idempotency key, and its amount in minor units. */
+  /**
+   * A refund that is owed for a cancellation, but postponed until the open dispute is decided. It has the refund's
+   * idempotency key, and its amount in minor units.
+   */
   promised?: { key: string; amount: number };
   failure: Failure | null;
   expiresAt: Date | null;
@@ -115,7 +118,10 @@ export interface PaymentDoc extends ResourceDoc {
    * operator has decided to keep the money.
    */
   isAccountedFor?: true;
-  /** An operator has decided to keep the money, so no promised refund is sent. Release 1.6.0 sets only `isAccountedFor`. */
+  /**
+   * Set if an operator has decided to keep the money, so that no refund is sent although one is due. Release 1.6.0
+   * recorded this decision only in `isAccountedFor`.
+   */
   isKept?: true;
   /** The correlation id of the request that created the payment. Later events of the payment carry it too. */
   correlationId: string | null;
@@ -138,8 +144,8 @@ export interface RefundDoc extends ResourceDoc {
   note: string | null;
   failure: string | null;
   /**
-   * When the refund was promised by a cancellation, or made in the payment provider's dashboard. If it is absent,
-   * `createdAt` applies.
+   * When the refund was decided: the time of the cancellation, or of the refund in the payment provider's dashboard. If
+   * it is absent, `createdAt` applies.
    */
   decidedAt?: Date;
   /**

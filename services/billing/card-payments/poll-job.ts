@@ -25,8 +25,8 @@ export const buildJobCause = ({ correlationId }: Pick<PaymentDoc, "correlationId
 });
 
 /**
- * Builds the job that polls the payment at `dueAt`. Pass it to `tx.reschedule`, so that a poll that is already running
- * can't commit its outdated result.
+ * Builds the job that polls the payment at `dueAt`. Pass it to `tx.reschedule`, which replaces the payment's existing
+ * poll job. A poll that is already running then can't commit its outdated result.
  */
 export const buildPollJob = (
   payment: PaymentDoc,

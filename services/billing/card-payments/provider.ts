@@ -99,7 +99,7 @@ export interface RefundRequest {
 }
 
 /** One entry in the balance history of an account at the payment provider. Stripe calls it a balance transaction. */
-export interface Movement extends BalanceChange {
+export interface BalanceMovement extends BalanceChange {
   kind: "charge" | "refund" | "dispute" | "transfer" | "payout" | "fee" | "other";
   currency: string;
   /** The provider's id for the payment that caused this movement, if a payment did. */
@@ -119,8 +119,8 @@ export interface RemotePayout {
   /** The texts by which a bank statement may name the payout, such as "Stripe". */
   marks: string[];
   /**
-   * Whether the provider can list the movements that the payout contains: now (`listed`), later (`coming`), or not at
-   * all (`unknown`), as for a manual payout.
+   * Whether the provider can list the charges, refunds and fees that make up the payout: now (`listed`), later
+   * (`coming`), or not at all (`unknown`), as for a manual payout.
    */
   items: "listed" | "coming" | "unknown";
 }
@@ -215,7 +215,7 @@ export interface PaymentProvider {
   /** Returns one page of an account's balance history, newest first. */
   movements(
     request: MovementsRequest,
-  ): Promise<{ items: Movement[]; next?: string | undefined }>;
+  ): Promise<{ items: BalanceMovement[]; next?: string | undefined }>;
   openAccount(request: AccountRequest): Promise<RemoteAccount>;
   readAccount(ref: string, kind: AccountKind): Promise<RemoteAccount>;
   /** Creates a single-use link to the provider's onboarding form for the account's holder. */
@@ -233,8 +233,9 @@ export interface PaymentProvider {
 }
 
 /**
- * Finds the refund that an earlier request, whose response was lost, has already created at the provider. A failed
- * refund counts only if it belongs to the same attempt, so that a new attempt is still sent.
+ * Finds the refund that an earlier request has already created at the provider, in case that request's response was
+ * lost. A failed refund is returned only if it has the same attempt number, so that an old failure doesn't prevent a
+ * new attempt.
  */
 export const findEarlierRefund = (
   refunds: readonly RemoteRefund[],

@@ -11,13 +11,14 @@ export const refunds = declareCollection<RefundDoc>("refunds");
 export async function ensurePaymentIndexes(db: Db): Promise<void> {
   await Promise.all([
     payments(db).createIndexes([
-      // This index guarantees that nobody is charged twice for one subject.
+      // `holds` is the key of the booking, quote or invoice that an active payment is for. The unique index allows only
+      // one such payment, so nobody is charged twice.
       { key: { holds: 1 }, unique: true, sparse: true },
       { key: { payerId: 1, _id: -1 } },
       { key: { buildingId: 1, _id: -1 } },
       { key: { status: 1, _id: -1 } },
-      // This index serves the comparison with the payment provider's records. It is partial, because many payments are
-      // never started at the provider.
+      // This index serves the reconciliation, which compares billing's payments with the payment provider's records. It
+      // is partial, because many payments are never started at the provider.
       {
         key: { status: 1, _id: -1, "provider.ref": 1 },
         partialFilterExpression: { "provider.ref": { $exists: true } },

@@ -4,9 +4,9 @@ import { PaymentsOffError, ProviderRefusedError } from "./errors.ts";
 const MAX_FAILURES = 5;
 
 /**
- * The retry policy for jobs that read from a payment provider. Outages are retried without limit. From the fifth
- * failure on, the job ends if the provider rejects the request or is not configured. The next webhook starts the job
- * again.
+ * The retry policy for jobs that read from a payment provider. Outages are retried without limit. If the provider
+ * rejects the request or is not configured, the job gives up once it has failed five times. The next webhook schedules
+ * the job again.
  */
 export const retryUntilRefused = {
   ...untilDone,

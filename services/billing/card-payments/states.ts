@@ -15,8 +15,8 @@ export const paymentStates = stateMachine(["initiated"], {
 
 /**
  * The allowed status changes of a refund. An operator can retry a failed refund, or record that it was paid in another
- * way. A refund that a lost dispute has replaced counts as `succeeded`, and becomes `pending` if the dispute is later
- * won.
+ * way. If the payer got the money through a chargeback instead, the refund is not sent but counts as `succeeded`. It
+ * becomes `pending` again if the bank later reverses the chargeback.
  */
 export const refundStates = stateMachine(["pending"], {
   pending: ["succeeded", "failed"],

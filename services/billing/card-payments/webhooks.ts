@@ -63,12 +63,16 @@ export async function ensureWebhookIndexes(db: Db): Promise<void> {
 export async function countRefusal(
   db: Db,
   provider: ProviderName,
-  why: string,
+  reason: string,
   now: Date,
 ): Promise<void> {
   const day = toUtcDay(now);
-  const update = { $inc: { count: 1 }, $set: { at: now }, $setOnInsert: { day, why } };
-  await refusals(db).updateOne({ _id: `${provider}/${why}/${day}` }, update, {
+  const update = {
+    $inc: { count: 1 },
+    $set: { at: now },
+    $setOnInsert: { day, why: reason },
+  };
+  await refusals(db).updateOne({ _id: `${provider}/${reason}/${day}` }, update, {
     upsert: true,
   });
 }
@@ -80,7 +84,10 @@ export async function loadRefusalCounts(
   const todaysRefusals = await refusals(db)
     .find({ day: toUtcDay(now) })
     .toArray();
-  return todaysRefusals.map(({ why, count }) => ({ status: `refused: ${why}`, count }));
+  return todaysRefusals.map(({ why: reason, count }) => ({
+    status: `refused: ${reason}`,
+    count,
+  }));
 }
 
 /**

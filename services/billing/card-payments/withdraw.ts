@@ -13,10 +13,13 @@ export async function withdrawPayment(
   subjectKey: string,
 ): Promise<void> {
   const payment = await payments(tx).findOne({ holds: subjectKey });
-  if (payment && !hasFinalStatus(payment)) await withdraw(tx, payment);
+  if (payment && !hasFinalStatus(payment)) await markWithdrawn(tx, payment);
 }
 
-export async function withdraw(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
+export async function markWithdrawn(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+): Promise<void> {
   await payments(tx).updateOne({ _id: payment._id }, { $set: { withdrawn: true } });
   await tx.reschedule(buildPollJob(payment, tx.now));
 }

@@ -14,7 +14,7 @@ import type { AccountBook } from "../payers/book.ts";
 import { commitAccountBook } from "../payers/commit-book.ts";
 import { loadAccountBookWithInvoice } from "../payers/load-book.ts";
 import { buildInvoiceJob, toInvoiceSource } from "./invoice-payment.ts";
-import { addReturn, loadCardItems } from "./payer-items.ts";
+import { addReturnDebt, loadCardItems } from "./payer-items.ts";
 
 const JOB_KIND = "credit-refund";
 
@@ -41,37 +41,38 @@ export const buildCreditJob = (
 };
 
 /**
- * Deducts a refund from the payment's receipt on the payer's account. Money that is unallocated or pays other invoices
- * is deducted first, because refunding that money needs no credit note.
+ * Deducts a refund from the money that the payment has added to the payer's account (its receipt). The parts of the
+ * receipt that are unused or pay other invoices are deducted first, because refunding them needs no credit note for
+ * this invoice.
  * @returns the amount of the credit note that the invoice needs
  */
 async function deductRefund(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   invoice: InvoiceDoc,
   { refundId, paymentId, amount }: CreditJobData,
 ): Promise<number> {
   const { _id, soldBy, total, credited, paid } = invoice;
-  const { receipt } = await loadCardItems(tx, book, paymentId);
-  // The original payment for a service provider's invoice has no receipt on a payer account, so the refund is deducted
-  // directly from the invoice.
+  const { receipt } = await loadCardItems(tx, accountBook, paymentId);
+  // On a service provider's invoice (`soldBy`), the customer's original card payment is recorded only on the invoice
+  // and not on a payer account. So the refund is deducted directly from the invoice's paid amount.
   if (soldBy && !receipt) {
-    book.invoices.put(applyPayment(invoice, -amount, tx.now));
+    accountBook.invoices.put(applyPayment(invoice, -amount, tx.now));
     const overpaidAmount = Math.max(0, -computeOutstanding(invoice));
     return Math.min(Math.max(0, amount - overpaidAmount), total - credited);
   }
-  const deductedAmount = receipt ? book.takeBack(receipt._id, amount, _id) : 0;
+  const deductedAmount = receipt ? accountBook.takeBack(receipt._id, amount, _id) : 0;
   const payment = await payments(tx).findOne({ _id: paymentId });
-  if (payment) await addReturn(tx, book, payment, amount - deductedAmount);
+  if (payment) await addReturnDebt(tx, accountBook, payment, amount - deductedAmount);
   const refund = await refunds(tx).findOne({ _id: refundId });
-  // The payer doesn't owe a cancelled booking, so the whole refund is credited, even if other money has paid the
-  // invoice by now.
+  // The payer owes nothing for the cancelled part of a booking. So the credit note covers the whole refund, even if
+  // another payment has paid the invoice by now.
   if (refund?.subject.type === "booking" && refund.reason === "cancellation")
     return Math.min(amount, total - credited);
   // A refund of a duplicate payment gets no credit note. The invoice is still owed, and the other payment pays it, even
   // if that payment is recorded later.
   if (refund?.subject.type === "invoice" && refund.reason === "duplicate") return 0;
-  return paid - book.invoices.get(_id).paid;
+  return paid - accountBook.invoices.get(_id).paid;
 }
 
 export const creditRefundJob: JobKind<"billing", CreditJobData> = {
@@ -97,17 +98,20 @@ async function issueCreditNote(tx: Tx<"billing">, job: CreditJobData): Promise<v
   }
   if (storedInvoice.refundIds?.includes(refundId)) return;
   if (await invoices(tx).findOne({ source }, { projection: { _id: 1 } })) return;
-  const { book, invoice } = await loadAccountBookWithInvoice(tx, storedInvoice);
-  const creditAmount = await deductRefund(tx, book, invoice, job);
-  if (creditAmount > 0) book.credit(invoice._id, creditAmount);
-  await commitAccountBook(tx, book);
+  const { book: accountBook, invoice } = await loadAccountBookWithInvoice(
+    tx,
+    storedInvoice,
+  );
+  const creditAmount = await deductRefund(tx, accountBook, invoice, job);
+  if (creditAmount > 0) accountBook.credit(invoice._id, creditAmount);
+  await commitAccountBook(tx, accountBook);
   if (creditAmount === 0) return;
   const settings = await findSettings(tx, invoice.buildingId);
   const text = invoiceWords(invoice.language).refund;
-  const note = newCreditNote(
+  const creditNote = newCreditNote(
     invoice,
     { id: newId(), amount: creditAmount, text, source },
     tx.now,
   );
-  await issueAll(tx, { settings, kind: "credit_note", drafts: [note] });
+  await issueAll(tx, { settings, kind: "credit_note", drafts: [creditNote] });
 }

@@ -17,7 +17,7 @@ import { recordCardReturn } from "./payer-items.ts";
 import {
   computeRefundableAmount,
   OFFSET_KEY_SUFFIX,
-  refundAsPromised,
+  requestOwedRefund,
 } from "./refund.ts";
 import { savePayment } from "./settle.ts";
 import { buildRefundJob } from "./settle-refund.ts";
@@ -28,7 +28,7 @@ type DisputedPayment = PaymentDoc & { chargeback: Chargeback };
  * Returns the statuses that a dispute passes through from `from` to `to`. If billing first learns of a dispute after
  * its decision, `opened` is included, as in `["opened", "lost"]`.
  */
-export function listDisputeSteps(
+export function listDisputeStatusChanges(
   from: PaymentDoc["dispute"],
   to: NonNullable<PaymentDoc["dispute"]>,
 ): (typeof to)[] {
@@ -37,25 +37,25 @@ export function listDisputeSteps(
 }
 
 /**
- * Splits the amount of a lost dispute into three parts: promised refunds that it replaces (`offset`), what the payer
- * owes again (`returnedAmount`), and the building's loss (`writtenOff`). For example, if €80 is lost after a refund of
- * €30, the payer owes €50, and €30 is written off.
- * `offset` consists of whole refunds, so it is never reduced in part, only reset when nothing is lost.
+ * Returns a copy of the payment with the amount of a lost dispute split into three parts. `offset` replaces refunds
+ * that the payer was entitled to, `returnedAmount` is what the payer owes again, and `writtenOff` is the building's
+ * loss. For example, if an €80 payment is lost after a refund of €30, the payer owes €50, and €30 is written off.
+ * The existing `offset` is kept as it is, and is reset to 0 only if nothing is lost.
  * @param lostAmount what the payer's bank keeps, in minor units
  */
 export function allocateLostAmount(
   payment: DisputedPayment,
   lostAmount: number,
 ): DisputedPayment {
-  const offset = lostAmount === 0 ? 0 : payment.chargeback.offset;
-  const remainder = Math.max(0, lostAmount - offset);
+  const replacedRefundsAmount = lostAmount === 0 ? 0 : payment.chargeback.offset;
+  const remainder = Math.max(0, lostAmount - replacedRefundsAmount);
   const returnedAmount = Math.min(
     remainder,
     computeRefundableAmount({ ...payment, returnedAmount: 0 }),
   );
   const chargeback = {
     ...payment.chargeback,
-    offset,
+    offset: replacedRefundsAmount,
     writtenOff: remainder - returnedAmount,
   };
   return { ...payment, returnedAmount, chargeback };
@@ -68,7 +68,7 @@ export function allocateLostAmount(
 export async function settleDispute(
   tx: Tx<"billing">,
   payment: PaymentDoc,
-  remote: RemoteDispute | null,
+  remoteDispute: RemoteDispute | null,
 ): Promise<PaymentDoc> {
   const {
     _id,
@@ -77,33 +77,41 @@ export async function settleDispute(
     chargeback,
     returnedAmount: returnedBefore = 0,
   } = payment;
-  if (!remote || payment.status !== "succeeded" || !provider) return payment;
-  await postFees(tx, payment, provider, remote);
-  // An earlier release has booked this lost dispute as a refund, so it is not booked again.
+  if (!remoteDispute || payment.status !== "succeeded" || !provider) return payment;
+  await postFees(tx, payment, provider, remoteDispute);
+  // A lost dispute without `chargeback` comes from an earlier release, which has already booked it as a refund. So it
+  // is not booked again.
   if (!chargeback && dispute === "lost") return payment;
-  await postChanges(tx, payment, provider, remote);
-  const { kind, status } = remote;
-  let current: DisputedPayment = {
+  await postBalanceChanges(tx, payment, provider, remoteDispute);
+  const { kind, status } = remoteDispute;
+  let currentPayment: DisputedPayment = {
     ...payment,
     chargeback: { offset: 0, writtenOff: 0, ...chargeback, kind },
   };
   const isEscalated = chargeback?.kind === "inquiry" && kind !== "inquiry";
-  const steps =
-    isEscalated && status === "opened" ? [status] : listDisputeSteps(dispute, status);
-  for (const step of steps) {
-    current = {
-      ...revise(current, tx.now),
-      dispute: step,
-      disputedAmount: remote.amount,
+  const statuses =
+    isEscalated && status === "opened"
+      ? [status]
+      : listDisputeStatusChanges(dispute, status);
+  for (const nextStatus of statuses) {
+    currentPayment = {
+      ...revise(currentPayment, tx.now),
+      dispute: nextStatus,
+      disputedAmount: remoteDispute.amount,
     };
-    publishDisputed(tx, current, remote.amount, step, kind);
+    publishDisputed(tx, currentPayment, remoteDispute.amount, nextStatus, kind);
   }
-  if (steps.length > 0 || !chargeback) await savePayment(tx, current);
-  if (status === "opened") return current;
-  current = await bookDecision(tx, current, remote);
-  if (current.promised)
-    await refundAsPromised(tx, current, current.promised.key, current.promised.amount);
-  const after = (await payments(tx).findOne({ _id })) ?? current;
+  if (statuses.length > 0 || !chargeback) await savePayment(tx, currentPayment);
+  if (status === "opened") return currentPayment;
+  currentPayment = await bookDecision(tx, currentPayment, remoteDispute);
+  if (currentPayment.promised)
+    await requestOwedRefund(
+      tx,
+      currentPayment,
+      currentPayment.promised.key,
+      currentPayment.promised.amount,
+    );
+  const after = (await payments(tx).findOne({ _id })) ?? currentPayment;
   publishReturned(tx, after, (after.returnedAmount ?? 0) - returnedBefore, kind);
   return after;
 }
@@ -125,7 +133,7 @@ const postFees = (
     }),
   );
 
-function postChanges(
+function postBalanceChanges(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   providerAccount: ProviderAccount,
@@ -138,8 +146,8 @@ function postChanges(
     credit(disputeReserve, amount),
   ];
   return postEntries(tx, [
-    // An earlier release reserved the disputed amount without the provider's balance changes. That reserve is released
-    // here, because the next entries replace it.
+    // An earlier release moved the disputed amount to `dispute_reserve` in one entry of its own. Undo that entry,
+    // because the following entries book the payment provider's actual balance changes instead.
     buildCardEntry(payment, `dispute.restated/${_id}`, buildReleaseLines(reservedAmount)),
     ...changes.map(({ ref, amount, at }) =>
       buildCardEntry(
@@ -153,8 +161,8 @@ function postChanges(
 }
 
 /**
- * Books the decision of a dispute. For a lost dispute, the money moves from `dispute_reserve` to the payer's debt or
- * the building's loss. If the dispute is later won, this is reversed.
+ * Books the outcome of a dispute. For a lost dispute, the disputed money moves from the ledger account
+ * `dispute_reserve` to the payer's debt or the building's loss. If the dispute is later won, that booking is reversed.
  */
 async function bookDecision(
   tx: Tx<"billing">,
@@ -184,15 +192,18 @@ async function bookDecision(
     buildCardEntry(after, `payment.${entryKind}/${after._id}/${after.version}`, lines),
   );
   if (returnedChange !== 0) await recordCardReturn(tx, after, returnedChange);
-  if (amountToRefund > 0) await sendOffsetRefunds(tx, after);
+  if (amountToRefund > 0) await sendReplacedRefunds(tx, after);
   return after;
 }
 
 /**
- * Sends the promised refunds that a lost dispute had replaced. They are due again, because the bank has given the money
- * back to the building.
+ * Sends the refunds that were skipped because the payer had already got the money through a lost dispute. The bank has
+ * now given that money back to the building, so the refunds are due again.
  */
-async function sendOffsetRefunds(tx: Tx<"billing">, payment: PaymentDoc): Promise<void> {
+async function sendReplacedRefunds(
+  tx: Tx<"billing">,
+  payment: PaymentDoc,
+): Promise<void> {
   const unsentRefunds = await refunds(tx)
     .find({ paymentId: payment._id, status: "succeeded", ref: null })
     .toArray();

@@ -58,11 +58,11 @@ export const invoicePaymentJob: JobKind<"billing", InvoiceJobData> = {
       payment.buildingId,
     );
     const sale = await loadSale(tools, payment, settings);
-    // This transaction commits before the job is marked as done. A retry issues no second invoice, because it finds the
-    // first by its `source`.
-    const issue = (tx: Tx<"billing">) =>
+    // The invoice is issued in its own transaction, which commits before this background job is marked as done. If the
+    // job is retried, it finds the invoice by its idempotency key (`source`) and issues no second one.
+    const issueInvoice = (tx: Tx<"billing">) =>
       issuePaidInvoice(tx, payment._id, settings, sale);
-    await tools.store.inTransaction(issue, issuingGroup(payment.buildingId));
+    await tools.store.inTransaction(issueInvoice, issuingGroup(payment.buildingId));
     return async () => {};
   },
   ...untilDone,
@@ -106,12 +106,12 @@ async function issuePaidInvoice(
   const paidAmount =
     netAmount -
     (payment.returnedAmount ? await loadUnpaidReturnAmount(tx, paymentId) : 0);
-  const settle = (invoice: InvoiceDoc) => applyPayment(invoice, paidAmount, tx.now);
+  const markAsPaid = (invoice: InvoiceDoc) => applyPayment(invoice, paidAmount, tx.now);
   const [issuedInvoice] = await issueAll(tx, {
     settings,
     kind: "invoice",
     drafts: [draft],
-    applyPrepayment: settle,
+    applyPrepayment: markAsPaid,
   });
   if (issuedInvoice && payment.returnedAmount)
     await moveReturnsToInvoice(tx, issuedInvoice, paymentId);

@@ -39,19 +39,22 @@ export async function recordCardReceipt(
   const { _id, buildingId, currency, amount, paidAt } = payment;
   const storedInvoice = await findPaymentInvoice(tx, payment);
   if (!storedInvoice) return;
-  const { book, invoice } = await loadAccountBookWithInvoice(tx, storedInvoice);
+  const { book: accountBook, invoice } = await loadAccountBookWithInvoice(
+    tx,
+    storedInvoice,
+  );
   const { accountId: invoiceAccountId, debtIds } = await loadInvoiceDebts(
     tx,
-    book,
+    accountBook,
     invoice,
   );
   if (!invoiceAccountId) return;
   // The user may have been unlinked from the invoice's payer account while paying. The money then goes to the user's
   // own payer account, if there is one.
-  const [payerAccount] = !book.accounts
+  const [payerAccount] = !accountBook.accounts
     .get(invoiceAccountId)
     .ledgers.includes(payment.account)
-    ? await loadInto(tx, accounts, book.accounts, {
+    ? await loadInto(tx, accounts, accountBook.accounts, {
         buildingId,
         ledgers: payment.account,
       })
@@ -60,23 +63,26 @@ export async function recordCardReceipt(
   const timeZone = (await loadSettings(tx, payment))?.house.timeZone ?? "UTC";
   const day = toLocalDay(paidAt ?? tx.now, timeZone);
   const fields = { buildingId, accountId, currency, amount, day };
-  book.add(newItem({ _id, way: "card", paymentId: _id, ...fields }, tx.now), debtIds);
-  await commitAccountBook(tx, book);
+  accountBook.add(
+    newItem({ _id, way: "card", paymentId: _id, ...fields }, tx.now),
+    debtIds,
+  );
+  await commitAccountBook(tx, accountBook);
 }
 
 /**
- * Loads a card payment's receipt and its returns (amounts that the payer's bank took back) into `book`, together with
- * their allocations.
+ * Loads a card payment's items on the payer's account into `accountBook`: its receipt, and any debts for money that
+ * went back to the payer (returns). Their allocations to invoices are loaded too.
  */
 export async function loadCardItems(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   paymentId: string,
 ): Promise<{ receipt: ItemDoc | undefined; returns: ItemDoc[] }> {
-  const items = await loadItems(tx, book, { paymentId });
+  const items = await loadItems(tx, accountBook, { paymentId });
   await loadAllocations(
     tx,
-    book,
+    accountBook,
     items.map(({ _id }) => _id),
   );
   return {
@@ -86,13 +92,13 @@ export async function loadCardItems(
 }
 
 /**
- * Adds a debt to the payer's account for money that went back to the payer and that reopens no invoice there. This
- * happens for a marketplace job, for a booking that has no invoice yet, and for an amount that exceeds the rest of the
- * payment's receipt.
+ * Adds a separate debt to the payer's account for money that went back to the payer. This is needed if no invoice on
+ * that account can become unpaid instead: for a marketplace job, for a booking that has no invoice yet, or for an
+ * amount that exceeds what is left of the payment's receipt.
  */
-export async function addReturn(
+export async function addReturnDebt(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   payment: PaymentDoc,
   amount: number,
 ): Promise<void> {
@@ -103,9 +109,9 @@ export async function addReturn(
   const { name = placeholder, address = "" } =
     (await findPaymentInvoice(tx, payment))?.buyer ?? {};
   const payer = { payerId, ledger, name, address, email: null, unitId: null };
-  await loadPayers(tx, book, buildingId, [payer]);
+  await loadPayers(tx, accountBook, buildingId, [payer]);
   const { _id: accountId, name: accountName } = findOrOpenAccount(
-    book,
+    accountBook,
     buildingId,
     payer,
   );
@@ -113,7 +119,7 @@ export async function addReturn(
     await tx.schedule(buildNameAccountJob({ accountId, userId: payerId, placeholder }));
   const day = toLocalDay(tx.now, settings?.house.timeZone ?? "UTC");
   const fields = { buildingId, accountId, currency, amount, day, paymentId };
-  book.add(
+  accountBook.add(
     newItem(
       { _id: newId(), kind: "return", side: "debt", way: "card", ...fields },
       tx.now,
@@ -130,11 +136,12 @@ export async function moveReturnsToInvoice(
   invoice: InvoiceDoc,
   paymentId: string,
 ): Promise<void> {
-  const { book } = await loadAccountBookWithInvoice(tx, invoice);
-  const { receipt, returns } = await loadCardItems(tx, book, paymentId);
+  const { book: accountBook } = await loadAccountBookWithInvoice(tx, invoice);
+  const { receipt, returns } = await loadCardItems(tx, accountBook, paymentId);
   if (!receipt) return;
-  for (const { _id } of returns) book.takeBack(receipt._id, book.takeBack(_id));
-  await commitAccountBook(tx, book);
+  for (const { _id } of returns)
+    accountBook.takeBack(receipt._id, accountBook.takeBack(_id));
+  await commitAccountBook(tx, accountBook);
 }
 
 /**
@@ -147,20 +154,20 @@ export async function recordCardReturn(
   amount: number,
 ): Promise<void> {
   const storedInvoice = await findPaymentInvoice(tx, payment);
-  const book = storedInvoice
+  const accountBook = storedInvoice
     ? (await loadAccountBookWithInvoice(tx, storedInvoice)).book
     : new AccountBook(tx.now);
-  const { receipt, returns } = await loadCardItems(tx, book, payment._id);
+  const { receipt, returns } = await loadCardItems(tx, accountBook, payment._id);
   if (amount > 0) {
     const deductedAmount = receipt
-      ? book.takeBack(receipt._id, amount, storedInvoice?._id)
+      ? accountBook.takeBack(receipt._id, amount, storedInvoice?._id)
       : 0;
-    await addReturn(tx, book, payment, amount - deductedAmount);
+    await addReturnDebt(tx, accountBook, payment, amount - deductedAmount);
   } else {
     let remainder = -amount;
-    for (const { _id } of returns) remainder -= book.takeBack(_id, remainder);
-    if (receipt && book.restore(receipt._id, remainder) > 0 && storedInvoice)
-      book.allocate(receipt._id, storedInvoice._id);
+    for (const { _id } of returns) remainder -= accountBook.takeBack(_id, remainder);
+    if (receipt && accountBook.restore(receipt._id, remainder) > 0 && storedInvoice)
+      accountBook.allocate(receipt._id, storedInvoice._id);
   }
-  await commitAccountBook(tx, book);
+  await commitAccountBook(tx, accountBook);
 }

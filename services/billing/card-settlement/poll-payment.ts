@@ -5,8 +5,8 @@
 import type { JobKind, Settle, Tx } from "#backbone";
 import {
   applyRemoteState,
+  cancelLocally,
   decideNextPoll,
-  endWithoutProvider,
   findCancelReason,
   hasFinalStatus,
   isExpired,
@@ -20,7 +20,7 @@ import {
 } from "../card-payments/poll-job.ts";
 import { payments } from "../card-payments/repository.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
-import { watchBalance } from "../connected-accounts/read-balance.ts";
+import { ensureDailyBalanceReading } from "../connected-accounts/read-balance.ts";
 import { settleDispute } from "./dispute.ts";
 import { postProviderFee, savePaymentChange } from "./settle.ts";
 import { syncRefunds } from "./sync-refunds.ts";
@@ -40,35 +40,46 @@ export const pollPaymentJob: JobKind<"billing", PollJobData> = {
     const providerAccount = payment.provider;
     const { name, ref, account } = providerAccount;
     const provider = deps.providerOf(name);
-    const remote = await provider.read(ref, account).catch((error: unknown) => {
+    const remotePayment = await provider.read(ref, account).catch((error: unknown) => {
       if (payment.withdrawn && isUnknownAtProvider(error)) return undefined;
       throw error;
     });
-    if (!remote) return (tx) => endUnknownPayment(tx, deps, paymentId);
-    const cancelReason = findCancelReason(payment, remote, deps.clock());
-    // The state that `cancel` returns is used, because the payer may have paid at the last moment.
-    const latest =
-      cancelReason && remote.status !== "cancelled"
+    if (!remotePayment) return (tx) => endUnknownPayment(tx, deps, paymentId);
+    const cancelReason = findCancelReason(payment, remotePayment, deps.clock());
+    // If the payment must be cancelled, use the state that `cancel` returns, because the payer may have paid at the
+    // last moment.
+    const latestRemotePayment =
+      cancelReason && remotePayment.status !== "cancelled"
         ? await provider.cancel(ref, account)
-        : remote;
+        : remotePayment;
     // The provider clears the reason for the last decline when it cancels a payment, so the reason from the first read
     // is the fallback.
-    const declineReason = latest.declined ?? remote.declined;
+    const declineReason = latestRemotePayment.declined ?? remotePayment.declined;
     return async (tx) => {
       const before = await findPaymentById(tx, paymentId);
       if (!before) return;
       const after = applyRemoteState(
         before,
-        { ...latest, declined: declineReason },
+        { ...latestRemotePayment, declined: declineReason },
         cancelReason,
         tx.now,
       );
       await savePaymentChange(tx, deps, before, after);
-      await postProviderFee(tx, after, latest.fee);
-      if (after.status === "succeeded") await watchBalance(tx, providerAccount);
-      const afterRefunds = await syncRefunds(tx, after, latest.refunds);
-      const afterDispute = await settleDispute(tx, afterRefunds, latest.dispute);
-      const nextPollAt = decideNextPoll(afterDispute, latest, pollCount, tx.now);
+      await postProviderFee(tx, after, latestRemotePayment.fee);
+      if (after.status === "succeeded")
+        await ensureDailyBalanceReading(tx, providerAccount);
+      const afterRefunds = await syncRefunds(tx, after, latestRemotePayment.refunds);
+      const afterDispute = await settleDispute(
+        tx,
+        afterRefunds,
+        latestRemotePayment.dispute,
+      );
+      const nextPollAt = decideNextPoll(
+        afterDispute,
+        latestRemotePayment,
+        pollCount,
+        tx.now,
+      );
       if (nextPollAt)
         await tx.reschedule(buildPollJob(afterDispute, nextPollAt, pollCount + 1));
     };
@@ -87,7 +98,7 @@ async function endUnknownPayment(
 ): Promise<void> {
   const payment = await findPaymentById(tx, paymentId);
   if (payment && !hasFinalStatus(payment))
-    await savePaymentChange(tx, deps, payment, endWithoutProvider(payment, tx.now));
+    await savePaymentChange(tx, deps, payment, cancelLocally(payment, tx.now));
 }
 
 async function checkUnstartedPayment(
@@ -101,6 +112,6 @@ async function checkUnstartedPayment(
   if (payment.provider) return tx.reschedule(buildPollJob(payment, tx.now));
   const shouldEnd = payment.withdrawn || isExpired(payment, tx.now);
   if (shouldEnd)
-    return savePaymentChange(tx, deps, payment, endWithoutProvider(payment, tx.now));
+    return savePaymentChange(tx, deps, payment, cancelLocally(payment, tx.now));
   if (payment.expiresAt) await tx.reschedule(buildPollJob(payment, payment.expiresAt));
 }

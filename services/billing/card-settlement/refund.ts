@@ -44,8 +44,8 @@ export const computeRefundableAmount = ({
   amount - refundedAmount - returnedAmount;
 
 /**
- * Returns whether an open dispute is withholding the payment's money, which blocks refunds. An inquiry withholds
- * nothing, so a refund is still possible.
+ * Returns whether an open dispute is withholding the payment's money, which blocks refunds. If the payer's bank has
+ * only asked about the payment (an inquiry), no money is withheld, and a refund is still possible.
  */
 const isWithheld = ({ dispute, chargeback }: PaymentDoc): boolean =>
   dispute === "opened" && chargeback?.kind !== "inquiry";
@@ -154,10 +154,10 @@ export async function recordRefund(
 export const OFFSET_KEY_SUFFIX = "/offset";
 
 /**
- * Offsets a promised refund against a lost dispute. The payer already has the money from their bank, so nothing is
- * sent, and the payer's debt is reduced instead.
+ * Counts money that the payer got back through a lost dispute as a refund that they were owed. No money is sent.
+ * Instead, the payer's debt from the dispute is reduced by the amount.
  */
-async function offsetRefund(
+async function replaceRefundWithChargeback(
   tx: Tx<"billing">,
   before: PaymentDoc,
   key: string,
@@ -185,10 +185,11 @@ async function offsetRefund(
 }
 
 /**
- * Refunds a promised amount, capped at what has not been refunded yet. If an open dispute is withholding the money, the
- * refund is stored as `promised` and waits for the decision.
+ * Refunds an amount that the payer is owed, for example after a cancellation. The amount is capped at what has not been
+ * refunded yet. If an open dispute is withholding the money, the refund is only noted in the payment's field
+ * `promised`, and is made after the dispute is decided.
  */
-export async function refundAsPromised(
+export async function requestOwedRefund(
   tx: Tx<"billing">,
   payment: PaymentDoc,
   key: string,
@@ -205,12 +206,17 @@ export async function refundAsPromised(
     );
     return;
   }
-  const offset = Math.min(amount, payment.returnedAmount ?? 0);
-  const after = await offsetRefund(tx, payment, key, offset);
-  if (amount > offset)
+  const alreadyReturnedAmount = Math.min(amount, payment.returnedAmount ?? 0);
+  const after = await replaceRefundWithChargeback(
+    tx,
+    payment,
+    key,
+    alreadyReturnedAmount,
+  );
+  if (amount > alreadyReturnedAmount)
     await requestRefund(tx, after, {
       key,
-      amount: amount - offset,
+      amount: amount - alreadyReturnedAmount,
       reason: "cancellation",
       decidedAt,
     });

@@ -56,20 +56,21 @@ export function buildJobSale(
   settings: SettingsDoc,
 ): Sale {
   const words = invoiceWords(settings.language);
-  const { providerId, userId, ...party } = seller;
-  const name = party.name || words.formerProvider;
-  const { iban: _, ...house } = toSeller(settings);
+  const { providerId, userId, ...sellerDetails } = seller;
+  const name = sellerDetails.name || words.formerProvider;
+  const { iban: _, ...buildingAsBuyer } = toSeller(settings);
   const isTaxed = lines.some(({ taxRate }) => taxRate > 0);
-  // A line without tax is exempt (E) if the seller is liable for tax, and otherwise out of scope (O).
-  const zeroRateCategory = isTaxed || party.taxId !== null ? "E" : "O";
+  // Choose the e-invoice tax category for lines with a rate of 0. It is "exempt" (E) if the seller has a tax id or
+  // charges tax on another line, and otherwise "out of scope" (O).
+  const zeroRateCategory = isTaxed || sellerDetails.taxId !== null ? "E" : "O";
   const toLocalDate = (time: string): string =>
     DateTime.fromISO(time, { zone: settings.house.timeZone }).toFormat("yyyy-MM-dd");
   return {
-    seller: { ...party, name, iban: null },
-    buyer: isForHouse ? house : toResidentBuyer(settings, payerName),
+    seller: { ...sellerDetails, name, iban: null },
+    buyer: isForHouse ? buildingAsBuyer : toResidentBuyer(settings, payerName),
     soldBy: { providerId, userId },
     period: { from: toLocalDate(from), to: toLocalDate(to) },
-    note: words.onBehalf({ house: house.name, provider: name }),
+    note: words.onBehalf({ house: buildingAsBuyer.name, provider: name }),
     lines: lines.map((line) => ({
       ...line,
       text: isCancelled ? words.cancellationFee({ work: line.text }) : line.text,

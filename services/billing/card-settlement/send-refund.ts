@@ -27,11 +27,15 @@ export const sendRefundJob: JobKind<"billing", SendRefundData> = {
     if (!payment?.provider) return async () => {};
     const { name, ref, account } = payment.provider;
     const provider = deps.providerOf(name);
-    // A refund made in the provider's dashboard may already cover a part of this refund. Its webhook may not be
-    // processed yet, so the provider's refunds are fetched and booked first.
-    const remote = await provider.read(ref, account).catch(toFailure);
-    if ("refunds" in remote && remote.refunds.some(({ refundId }) => refundId === null))
-      await store.inTransaction((tx) => syncRefunds(tx, payment, remote.refunds));
+    // Somebody may have refunded part of this money by hand in the provider's dashboard, and billing may not have
+    // processed that webhook yet. So the provider's refunds are fetched and booked first, which may reduce the amount
+    // left to send.
+    const remotePayment = await provider.read(ref, account).catch(toFailure);
+    if (
+      "refunds" in remotePayment &&
+      remotePayment.refunds.some(({ refundId }) => refundId === null)
+    )
+      await store.inTransaction((tx) => syncRefunds(tx, payment, remotePayment.refunds));
     const refund = await refunds(store.db).findOne(pendingFilter);
     if (!refund) return async () => {};
     const { amount, currency, attempt } = refund;
@@ -40,8 +44,9 @@ export const sendRefundJob: JobKind<"billing", SendRefundData> = {
       .refund({ ref, account, amount, currency, key, refundId, attempt })
       .catch(toFailure);
     return async (tx) => {
-      // `attempt` changes if a dashboard refund has reduced this refund during the request. The response is then about
-      // the old amount, so the job is rescheduled instead of storing it.
+      // Check that the stored refund is unchanged. If a manual refund in the provider's dashboard was booked during the
+      // request, the stored amount was reduced and `attempt` was incremented. The provider's response is then outdated,
+      // so the job is rescheduled instead.
       const isCurrent = await refunds(tx).findOne({ _id: refundId, attempt });
       if (isCurrent) await recordRefundOutcome(tx, refundId, outcome);
       else await tx.reschedule(buildRefundJob(payment, refund));

@@ -35,18 +35,19 @@ export async function recordRefundOutcome(
   refundId: string,
   outcome: RefundOutcome,
 ): Promise<void> {
-  const before = await refunds(tx).findOne({ _id: refundId });
-  const payment = before && (await payments(tx).findOne({ _id: before.paymentId }));
-  if (!payment?.provider || !before) return;
-  const { _id, amount, attempt, version, status } = before;
+  const storedRefund = await refunds(tx).findOne({ _id: refundId });
+  const payment =
+    storedRefund && (await payments(tx).findOne({ _id: storedRefund.paymentId }));
+  if (!payment?.provider || !storedRefund) return;
+  const { _id, amount, attempt, version, status } = storedRefund;
   const hasChanged = outcome.status !== status && status !== "failed";
   const changes = {
-    ref: outcome.ref || before.ref,
+    ref: outcome.ref || storedRefund.ref,
     status: outcome.status,
     failure: outcome.failure,
     updatedAt: tx.now,
   };
-  if (hasChanged || before.ref === null)
+  if (hasChanged || storedRefund.ref === null)
     await refunds(tx).updateOne({ _id }, { $set: { ...changes, version: version + 1 } });
   // A pending refund is polled in an hour, in case no webhook reports its completion.
   if (outcome.status === "pending")
@@ -57,7 +58,7 @@ export async function recordRefundOutcome(
     const lines = [debit(refundsPending, amount), credit(clearingAccount, amount)];
     const cause = `refund.succeeded/${_id}/${attempt}`;
     await postEntry(tx, buildCardEntry(payment, cause, lines, outcome.at));
-    publishRefunded(tx, payment, before);
+    publishRefunded(tx, payment, storedRefund);
   } else if (status === "succeeded") {
     const lines = [debit(clearingAccount, amount), credit(refundsPending, amount)];
     await postEntry(

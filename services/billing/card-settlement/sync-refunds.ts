@@ -29,9 +29,9 @@ export async function syncRefunds(
       await recordRefundOutcome(tx, _id, remoteRefund);
   }
   const storedRefunds = await loadStoredRefunds();
-  // Finds refunded money that billing has not booked. It normally comes from the provider's dashboard. It can also come
-  // from billing's own refund, if billing reduced the stored amount while the provider was already sending the old
-  // amount.
+  // Find the refunded money that billing has not booked. Normally somebody has refunded it by hand in the provider's
+  // dashboard. It can also be the excess of one of billing's own refunds, if billing reduced that refund while the
+  // provider was already sending the original amount.
   const unbookedRefunds = remoteRefunds
     .filter(
       ({ refundId }) =>
@@ -40,7 +40,8 @@ export async function syncRefunds(
     .map((remoteRefund) => ({
       ...remoteRefund,
       amount: storedRefunds.reduce(
-        (rest, { ref, amount }) => (ref === remoteRefund.ref ? rest - amount : rest),
+        (unbookedAmount, { ref, amount }) =>
+          ref === remoteRefund.ref ? unbookedAmount - amount : unbookedAmount,
         remoteRefund.amount,
       ),
     }))
@@ -52,9 +53,9 @@ export async function syncRefunds(
 }
 
 /**
- * Books a refund that was made in the payment provider's dashboard. Its amount first covers billing's failed and unsent
- * refunds, and the rest becomes a new refund. If that rest exceeds what can still be refunded, nothing is booked, and
- * the reconciliation reports the difference.
+ * Books a refund that somebody made by hand in the payment provider's dashboard. Its amount first counts towards
+ * billing's own failed and unsent refunds, and the rest is stored as a new refund. If that rest exceeds what can still
+ * be refunded, nothing is booked, and the reconciliation with the provider reports the difference.
  */
 async function bookDashboardRefund(
   tx: Tx<"billing">,
@@ -67,33 +68,41 @@ async function bookDashboardRefund(
     .find({ paymentId, $or: [{ status: "failed" }, { status: "pending", ref: null }] })
     .sort({ amount: -1 })
     .toArray();
-  // The refunds that the dashboard refund can cover in full come first.
+  // Sort first those of billing's unsent refunds whose whole amount fits into the manual refund.
   unsentRefunds.sort(
     (a, b) =>
       Number(a.amount > remoteRefund.amount) - Number(b.amount > remoteRefund.amount),
   );
-  let amount = remoteRefund.amount;
-  const parts = new Map<RefundDoc, number>();
+  let remainingAmount = remoteRefund.amount;
+  const coveredAmounts = new Map<RefundDoc, number>();
   for (const refund of unsentRefunds) {
     const { status, createdAt, decidedAt = createdAt } = refund;
-    // A dashboard refund that is older than the pending refund had another cause, so the payer should get both. It
-    // replaces the pending refund only as far as both together would exceed the payment.
-    const isEarlier = status === "pending" && (remoteRefund.at ?? tx.now) < decidedAt;
-    const part = Math.min(
+    // If the manual refund was made before billing's pending refund was decided, the two have different causes, and the
+    // payer should get both. The manual refund then counts towards the pending refund only by the amount by which both
+    // together would exceed the payment.
+    const isDashboardRefundOlder =
+      status === "pending" && (remoteRefund.at ?? tx.now) < decidedAt;
+    const coveredAmount = Math.min(
       refund.amount,
-      isEarlier ? amount - computeRefundableAmount(payment) : amount,
+      isDashboardRefundOlder
+        ? remainingAmount - computeRefundableAmount(payment)
+        : remainingAmount,
     );
-    if (part <= 0) continue;
-    parts.set(refund, part);
-    amount -= part;
+    if (coveredAmount <= 0) continue;
+    coveredAmounts.set(refund, coveredAmount);
+    remainingAmount -= coveredAmount;
   }
-  if (amount > computeRefundableAmount(payment)) return;
-  for (const [refund, part] of parts)
-    await recordRefundOutcome(tx, await splitRefund(tx, refund, part), remoteRefund);
-  if (amount === 0) return;
+  if (remainingAmount > computeRefundableAmount(payment)) return;
+  for (const [refund, coveredAmount] of coveredAmounts)
+    await recordRefundOutcome(
+      tx,
+      await splitRefund(tx, refund, coveredAmount),
+      remoteRefund,
+    );
+  if (remainingAmount === 0) return;
   const params = {
     key: `provider/${remoteRefund.ref}`,
-    amount,
+    amount: remainingAmount,
     reason: "goodwill" as const,
     note: "Made in the payment provider's dashboard.",
     decidedAt: remoteRefund.at,
@@ -103,9 +112,9 @@ async function bookDashboardRefund(
 }
 
 /**
- * Splits `amount` off an unsent refund as a separate pending refund, so that the original sends only the rest. If
- * `amount` is the whole refund, the original is reset to pending instead. No ledger entry or credit note is needed,
- * because the original's already cover the whole amount.
+ * Splits an unsent refund in two: a new pending refund of `amount`, and the original with the rest. If `amount` is the
+ * whole refund, the original is reset to pending instead. No new ledger entry or credit note is needed, because those
+ * of the original refund cover both parts.
  * @returns the id of the refund that now has `amount`
  */
 async function splitRefund(

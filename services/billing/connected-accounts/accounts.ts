@@ -8,10 +8,10 @@ import type { ConnectedAccountDoc } from "./model.ts";
 import { connectedAccounts } from "./repository.ts";
 
 /**
- * Returns the building's connected account if it should receive the payment, or undefined for the installation's own
- * account.
- * @throws AccountRestrictedError if the building's account is restricted. The installation's account is no fallback
- * then, because the building's money would be mixed with that of other owners.
+ * Returns the building's connected account (its own account at the payment provider) if that should receive the
+ * payment. Returns undefined if the platform's account should receive it.
+ * @throws AccountRestrictedError if the building's account is restricted. The payment is not redirected to the
+ * platform's account, because the building's money would be mixed with that of other buildings.
  */
 export async function findReceivingAccount(
   db: Db,

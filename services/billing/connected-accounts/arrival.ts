@@ -10,8 +10,8 @@ import { providerPayouts } from "./repository.ts";
 
 const JOB_KIND = "find-payout";
 /**
- * The job searches a second time after this delay. If a statement and the payout are stored at the same moment, neither
- * transaction sees the other's data.
+ * The job searches the bank statements for the payout a second time after this delay. The first search can miss a
+ * statement that is being imported concurrently, and that import can't see the new payout either.
  */
 const SECOND_SEARCH_DELAY_MS = 10 * MINUTE_MS;
 
@@ -20,7 +20,7 @@ interface JobData {
   isLast: boolean;
 }
 
-export const buildArrivalJob = (payoutId: string, dueAt?: Date): NewJob<JobData> => ({
+export const buildFindPayoutJob = (payoutId: string, dueAt?: Date): NewJob<JobData> => ({
   kind: JOB_KIND,
   key: payoutId,
   data: { payoutId, isLast: dueAt !== undefined },
@@ -39,14 +39,14 @@ export const findPayoutJob: JobKind<"billing", JobData> = {
     });
     if (!payout) return async () => {};
     const { buildingId, amount } = payout;
-    const buildings =
+    const buildingIds =
       buildingId === null ? await transfers(db).distinct("buildingId") : [buildingId];
     const [firstDay, lastDay] = computeArrivalWindow(payout);
     return async (tx) => {
       const bankTransfers = transfers(tx);
       const candidates = await bankTransfers
         .find({
-          buildingId: { $in: buildings },
+          buildingId: { $in: buildingIds },
           day: { $gte: firstDay, $lte: lastDay },
           amount,
           status: { $in: ["open", "ignored"] },
@@ -63,7 +63,7 @@ export const findPayoutJob: JobKind<"billing", JobData> = {
         );
       if (!isLast)
         await tx.reschedule(
-          buildArrivalJob(payoutId, later(tx.now, SECOND_SEARCH_DELAY_MS)),
+          buildFindPayoutJob(payoutId, later(tx.now, SECOND_SEARCH_DELAY_MS)),
         );
     };
   },

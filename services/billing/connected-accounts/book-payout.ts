@@ -9,13 +9,13 @@ import { newId } from "#backbone/basics";
 import { ProviderRefusedError } from "../card-payments/errors.ts";
 import type { ProviderAccount } from "../card-payments/model.ts";
 import { PROVIDER_LANE } from "../card-payments/poll-job.ts";
-import type { Movement, RemotePayout } from "../card-payments/provider.ts";
+import type { BalanceMovement, RemotePayout } from "../card-payments/provider.ts";
 import { retryUntilRefused } from "../card-payments/retries.ts";
 import { payoutsInTransit } from "../ledger/accounts.ts";
 import { getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntries } from "../ledger/postings.ts";
-import { buildArrivalJob } from "./arrival.ts";
-import type { Share } from "./model.ts";
+import { buildFindPayoutJob } from "./arrival.ts";
+import type { BuildingShare } from "./model.ts";
 import { linkMovements } from "./movements.ts";
 import { providerPayouts } from "./repository.ts";
 
@@ -24,12 +24,18 @@ const JOB_KIND = "book-payout";
 interface JobData {
   /** The account at the payment provider from which the money is paid out. */
   purse: ProviderAccount;
-  /** The id of the building that gets the amounts that belong to no payment, such as general fees. */
+  /**
+   * The id of the default building. Amounts in the payout that belong to no payment, such as general fees, are booked
+   * on it.
+   */
   home: string;
-  movement: Movement;
+  movement: BalanceMovement;
   payout: RemotePayout;
-  /** Each building's part of the payout, summed over the pages of movements that were read so far. */
-  shares: Share[];
+  /**
+   * Each building's share of the payout so far. The job reads the payout's charges, refunds and fees page by page, and
+   * adds each page to these sums.
+   */
+  shares: BuildingShare[];
   after?: string;
 }
 
@@ -44,7 +50,7 @@ const buildJob = (data: JobData): NewJob<JobData> => ({
 export const buildPayoutJobs = (
   providerAccount: ProviderAccount,
   defaultBuildingId: string,
-  movement: Movement,
+  movement: BalanceMovement,
 ): NewJob<JobData>[] =>
   movement.payout
     ? [
@@ -58,11 +64,11 @@ export const buildPayoutJobs = (
       ]
     : [];
 
-const sumShares = (shares: readonly Share[]): number =>
+const sumShares = (shares: readonly BuildingShare[]): number =>
   shares.reduce((sum, { amount }) => sum + amount, 0);
-const negateShares = (shares: readonly Share[]): Share[] =>
+const negateShares = (shares: readonly BuildingShare[]): BuildingShare[] =>
   shares.map(({ buildingId, amount }) => ({ buildingId, amount: -amount }));
-const mergeShares = (shares: readonly Share[]): Share[] =>
+const mergeShares = (shares: readonly BuildingShare[]): BuildingShare[] =>
   [...Map.groupBy(shares, ({ buildingId }) => buildingId)]
     .map(([buildingId, parts]) => ({ buildingId, amount: sumShares(parts) }))
     .filter(({ amount }) => amount !== 0);
@@ -82,7 +88,10 @@ export const bookPayoutJob: JobKind<"billing", JobData> = {
       });
     return async (tx) => {
       const items = page.items.filter((movement) => movement.payout?.ref !== payout.ref);
-      const shares = mergeShares([...data.shares, ...(await loadShares(tx, items))]);
+      const shares = mergeShares([
+        ...data.shares,
+        ...(await loadBuildingShares(tx, items)),
+      ]);
       if (page.next === undefined) return recordPayout(tx, { ...data, shares });
       await tx.reschedule(buildJob({ ...data, shares, after: page.next }));
     };
@@ -90,10 +99,10 @@ export const bookPayoutJob: JobKind<"billing", JobData> = {
   ...retryUntilRefused,
 };
 
-async function loadShares(
+async function loadBuildingShares(
   tx: Tx<"billing">,
-  items: readonly Movement[],
-): Promise<Share[]> {
+  items: readonly BalanceMovement[],
+): Promise<BuildingShare[]> {
   const failedPayouts = await providerPayouts(tx)
     .find({
       ref: {
@@ -111,8 +120,8 @@ async function loadShares(
 }
 
 /**
- * Stores and books a payout (a negative movement) or its failure (a positive movement). The two can be processed in
- * either order.
+ * Stores a payout from the payment provider to the bank, and posts it to the ledger. A negative balance movement is the
+ * payout itself, and a positive movement means that it failed and came back. The two can be processed in either order.
  */
 async function recordPayout(
   tx: Tx<"billing">,
@@ -174,5 +183,5 @@ async function recordPayout(
     createdAt: tx.now,
     updatedAt: tx.now,
   });
-  if (!hasFailed) await tx.schedule(buildArrivalJob(_id));
+  if (!hasFailed) await tx.schedule(buildFindPayoutJob(_id));
 }

@@ -32,10 +32,10 @@ export interface ConnectedAccountDoc
  */
 export function applyRemoteAccount(
   before: ConnectedAccountDoc,
-  remote: RemoteAccount,
+  remoteAccount: RemoteAccount,
   now: Date,
 ): ConnectedAccountDoc {
-  const { canReceive, isSubmitted, canPayOut, missing } = remote;
+  const { canReceive, isSubmitted, canPayOut, missing } = remoteAccount;
   const inactiveStatus = before.status === "onboarding" ? "onboarding" : "restricted";
   const status = canReceive ? "active" : inactiveStatus;
   const isSame =
@@ -56,12 +56,15 @@ export interface BalanceHistoryDoc {
   /** The account's key, such as `stripe/acct_123`, or `stripe/own` for the installation's own account. */
   _id: string;
   /**
-   * The building that gets the amounts that belong to no payment, such as general fees. For the installation's own
-   * account, it is the building of the first payment.
+   * The building on which amounts that belong to no payment are booked, such as general fees. For the installation's
+   * own account, which all buildings share, it is the building of the first payment.
    */
   buildingId: string;
   since: Date;
-  /** When the balance last changed, or when a payment or webhook last started the reading of the history. */
+  /**
+   * The time of the account's last activity: a balance change, or a payment or webhook that started the daily reading.
+   * The reading stops when this time is too long ago.
+   */
   movedAt: Date;
   /** Whether a daily job reads this account's history. */
   isWatched: boolean;
@@ -70,7 +73,7 @@ export interface BalanceHistoryDoc {
 export const toAccountKey = ({ name, account = "own" }: ProviderAccount): string =>
   `${name}/${account}`;
 
-export interface Share {
+export interface BuildingShare {
   buildingId: string;
   amount: number;
 }
@@ -86,7 +89,7 @@ export interface ProviderPayoutDoc extends ResourceDoc {
   amount: number;
   currency: string;
   /** Each building's part of the payout. The parts add up to `amount`. */
-  shares: Share[];
+  shares: BuildingShare[];
   status: Static<typeof ProviderPayoutSchema>["status"];
   arrivesAt: Date;
   /** The texts by which a bank statement may name the payout, such as "Stripe". */

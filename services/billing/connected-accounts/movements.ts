@@ -5,7 +5,7 @@
 import type { Tx } from "#backbone";
 import type { PaymentDoc, ProviderAccount } from "../card-payments/model.ts";
 import { buildPollJob } from "../card-payments/poll-job.ts";
-import type { Movement } from "../card-payments/provider.ts";
+import type { BalanceMovement } from "../card-payments/provider.ts";
 import { payments } from "../card-payments/repository.ts";
 import { type Account, fees, providerOther } from "../ledger/accounts.ts";
 import { buildFeeCause, getClearingAccount } from "../ledger/card-entries.ts";
@@ -14,7 +14,7 @@ import type { ProviderTransferDoc } from "./model.ts";
 import { providerTransfers } from "./repository.ts";
 
 export interface LinkedMovement {
-  movement: Movement;
+  movement: BalanceMovement;
   payment: PaymentDoc | undefined;
   transfer: ProviderTransferDoc | undefined;
 }
@@ -22,7 +22,7 @@ export interface LinkedMovement {
 /** Loads for each movement the payment or transfer that caused it, if billing knows one. */
 export async function linkMovements(
   tx: Tx<"billing">,
-  movements: readonly Movement[],
+  movements: readonly BalanceMovement[],
 ): Promise<LinkedMovement[]> {
   const linkedPayments = await payments(tx)
     .find({
@@ -39,15 +39,16 @@ export async function linkMovements(
   }));
 }
 
-const PAYMENT_MOVEMENT_KINDS: readonly Movement["kind"][] = [
+const PAYMENT_MOVEMENT_KINDS: readonly BalanceMovement["kind"][] = [
   "charge",
   "refund",
   "dispute",
 ];
 
 /**
- * Returns whether the movement's amount is already booked with its payment, as a charge, refund or dispute. That is not
- * so if the provider has converted the currency, because a payment is booked in its original currency.
+ * Returns whether the ledger already has this balance movement, because it is a charge, refund or dispute that was
+ * booked with its payment. It returns false if the provider has converted the currency, because the payment was booked
+ * only in its original currency.
  */
 const isBookedWithPayment = ({ movement, payment }: LinkedMovement): boolean =>
   payment?.currency === movement.currency &&
@@ -60,9 +61,9 @@ const isBookedWithPayment = ({ movement, payment }: LinkedMovement): boolean =>
 export function buildMovementEntries(
   providerAccount: ProviderAccount,
   defaultBuildingId: string,
-  linked: LinkedMovement,
+  linkedMovement: LinkedMovement,
 ): Entry[] {
-  const { movement, payment, transfer } = linked;
+  const { movement, payment, transfer } = linkedMovement;
   const { ref, kind, amount, fee, currency, at } = movement;
   const buildingId = (payment ?? transfer)?.buildingId ?? defaultBuildingId;
   const subject = payment?.subject ?? { type: "provider" as const, id: buildingId };
@@ -78,11 +79,11 @@ export function buildMovementEntries(
   const buildFeeEntry = (cause: string): Entry =>
     buildEntry(cause, fees(providerAccount.name), fee);
   const feeEntry = buildFeeEntry(`provider.fee/${ref}`);
-  // The job that polls the payment also posts the fees of charges and disputes. Both use the same `cause`, so the
-  // ledger accepts each fee only once.
-  if (payment && isBookedWithPayment(linked) && kind === "charge")
+  // The job that polls the payment also posts the fees of charges and disputes. The entries here use the same
+  // idempotency key (`cause`), so the ledger accepts each fee only once.
+  if (payment && isBookedWithPayment(linkedMovement) && kind === "charge")
     return [buildFeeEntry(buildFeeCause(payment._id))];
-  if (isBookedWithPayment(linked))
+  if (isBookedWithPayment(linkedMovement))
     return [kind === "dispute" ? buildFeeEntry(`dispute.fee/${ref}`) : feeEntry];
   if (movement.payout || (transfer && kind === "transfer")) return [feeEntry];
   return kind === "fee"
@@ -97,11 +98,11 @@ export async function bookMovements(
   tx: Tx<"billing">,
   providerAccount: ProviderAccount,
   defaultBuildingId: string,
-  movements: readonly Movement[],
+  movements: readonly BalanceMovement[],
 ): Promise<void> {
   const linkedMovements = await linkMovements(tx, movements);
-  const entries = linkedMovements.flatMap((linked) =>
-    buildMovementEntries(providerAccount, defaultBuildingId, linked),
+  const entries = linkedMovements.flatMap((linkedMovement) =>
+    buildMovementEntries(providerAccount, defaultBuildingId, linkedMovement),
   );
   await postEntries(tx, [
     ...new Map(entries.map((entry) => [entry.cause, entry])).values(),

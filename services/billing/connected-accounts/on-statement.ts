@@ -38,15 +38,18 @@ export const computeArrivalWindow = ({
  * Returns whether an incoming bank transfer is this payout. Besides the amount and the day, its sender or text must
  * contain one of the payout's `marks`, such as "Stripe", because a resident may send the same amount.
  */
-export function matchesPayout(payout: ProviderPayoutDoc, entry: BankCredit): boolean {
+export function matchesPayout(
+  payout: ProviderPayoutDoc,
+  bankCredit: BankCredit,
+): boolean {
   const [firstDay, lastDay] = computeArrivalWindow(payout);
-  const searchText = `${entry.name ?? ""} ${entry.text}`.toLowerCase();
+  const searchText = `${bankCredit.name ?? ""} ${bankCredit.text}`.toLowerCase();
   return (
-    (payout.buildingId ?? entry.buildingId) === entry.buildingId &&
-    payout.amount === entry.amount &&
-    payout.currency === entry.currency &&
-    entry.day >= firstDay &&
-    entry.day <= lastDay &&
+    (payout.buildingId ?? bankCredit.buildingId) === bankCredit.buildingId &&
+    payout.amount === bankCredit.amount &&
+    payout.currency === bankCredit.currency &&
+    bankCredit.day >= firstDay &&
+    bankCredit.day <= lastDay &&
     payout.marks.some((mark) => searchText.includes(mark.toLowerCase()))
   );
 }
@@ -66,54 +69,55 @@ const postPayout = (
   });
 
 /**
- * Finds the payouts among incoming bank transfers, and marks them as arrived. The caller posts every incoming transfer
- * to `unallocated`, so this function moves a payout's amount on to `payouts_in_transit`. If no transfer is a payout, it
- * costs only one query.
+ * Finds the payment provider's payouts among incoming bank transfers, and marks them as arrived. The caller posts every
+ * incoming transfer to the ledger account `unallocated`, and this function moves a payout's amount from there to
+ * `payouts_in_transit`.
+ * It makes only one query if no transfer is a payout.
  * @returns a map from a bank transfer's id to the id of its payout
  */
 export async function bookPayoutsOnStatement(
   tx: Tx<"billing">,
-  entries: readonly BankCredit[],
+  bankCredits: readonly BankCredit[],
 ): Promise<Map<string, string>> {
   const payouts = providerPayouts(tx);
-  const payoutsUnderWay = await payouts
+  const inTransitPayouts = await payouts
     .find(
-      { status: "in_transit", amount: { $in: entries.map(({ amount }) => amount) } },
+      { status: "in_transit", amount: { $in: bankCredits.map(({ amount }) => amount) } },
       { sort: { arrivesAt: 1 } },
     )
     .toArray();
   const payoutIdByCredit = new Map<string, string>();
-  for (const payout of payoutsUnderWay) {
-    const entry = entries.find(
+  for (const payout of inTransitPayouts) {
+    const bankCredit = bankCredits.find(
       (candidate) =>
         !payoutIdByCredit.has(candidate._id) && matchesPayout(payout, candidate),
     );
-    if (!entry) continue;
-    payoutIdByCredit.set(entry._id, payout._id);
+    if (!bankCredit) continue;
+    payoutIdByCredit.set(bankCredit._id, payout._id);
     await payouts.updateOne(
       { _id: payout._id },
       { $set: { status: "arrived", updatedAt: tx.now }, $inc: { version: 1 } },
     );
-    await postPayout(tx, `provider.payout_arrived/${payout._id}`, entry);
+    await postPayout(tx, `provider.payout_arrived/${payout._id}`, bankCredit);
   }
   return payoutIdByCredit;
 }
 
 /**
- * Undoes the arrival of a payout, because its bank transfer was withdrawn. The payout is then in transit until another
- * statement shows it.
+ * Undoes the arrival of a payout, because the bank statement that showed it was withdrawn as a mistaken import. The
+ * payout is then in transit until another statement shows it.
  */
-export async function releasePayout(
+export async function undoPayoutArrival(
   tx: Tx<"billing">,
   payoutId: string,
-  entry: BankCredit,
+  bankCredit: BankCredit,
 ): Promise<void> {
   await providerPayouts(tx).updateOne(
     { _id: payoutId, status: "arrived" },
     { $set: { status: "in_transit", updatedAt: tx.now }, $inc: { version: 1 } },
   );
   await postPayout(tx, `provider.payout_withdrawn/${payoutId}`, {
-    ...entry,
-    amount: -entry.amount,
+    ...bankCredit,
+    amount: -bankCredit.amount,
   });
 }

@@ -65,7 +65,7 @@ export const pollAccountJob: JobKind<"billing", JobData> = {
   ): Promise<Settle<"billing">> => {
     const storedAccount = await connectedAccounts(store.db).findOne({ ref });
     if (!storedAccount) return async () => {};
-    const remote = await deps
+    const remoteAccount = await deps
       .providerOf(storedAccount.provider)
       .readAccount(ref, storedAccount.kind)
       .catch((error: unknown): RemoteAccount => {
@@ -84,7 +84,7 @@ export const pollAccountJob: JobKind<"billing", JobData> = {
       const accounts = connectedAccounts(tx);
       const before = await accounts.findOne({ ref });
       if (!before) return;
-      const after = applyRemoteAccount(before, remote, tx.now);
+      const after = applyRemoteAccount(before, remoteAccount, tx.now);
       const { _id, ...fields } = after;
       if (after !== before) await accounts.updateOne({ _id }, { $set: fields });
       if (after.status !== "active" && pollCount < FIRST_DAY_POLLS)

@@ -20,8 +20,8 @@ const JOB_KIND = "read-balance";
  */
 const OVERLAP_MS = HOUR_MS;
 /**
- * The daily reading stops after this long without a balance movement, since even a monthly payout has been made by
- * then. The next payment starts the reading again.
+ * The daily reading of an account's history stops after this long without a balance change. By then, even an account
+ * with monthly payouts has paid out its money. The next payment starts the reading again.
  */
 const STOP_AFTER_IDLE_MS = 45 * DAY_MS;
 
@@ -47,8 +47,9 @@ const buildReadJob = (
 });
 
 /**
- * Returns when the account's history begins, and which building gets its movements that belong to no payment. Returns
- * undefined if the account holds no building's money, such as a service provider's account.
+ * Returns when the history of an account at the payment provider begins, and the building on which its general fees and
+ * similar amounts are booked. Returns undefined if the account holds no building's money, such as a service provider's
+ * account.
  */
 async function findHistoryStart(
   tx: Tx<"billing">,
@@ -70,7 +71,7 @@ async function findHistoryStart(
   );
 }
 
-async function startWatching(
+async function scheduleHistoryReading(
   tx: Tx<"billing">,
   providerAccount: ProviderAccount,
   dueAt: Date,
@@ -96,7 +97,7 @@ async function startWatching(
  * Starts the daily reading of the account's history. If the reading is already active, nothing is written, so that
  * concurrent payments don't conflict on the history document.
  */
-export async function watchBalance(
+export async function ensureDailyBalanceReading(
   tx: Tx<"billing">,
   providerAccount: ProviderAccount,
 ): Promise<void> {
@@ -104,7 +105,7 @@ export async function watchBalance(
     _id: toAccountKey(providerAccount),
   });
   if (!history?.isWatched)
-    await startWatching(tx, providerAccount, later(tx.now, DAY_MS));
+    await scheduleHistoryReading(tx, providerAccount, later(tx.now, DAY_MS));
 }
 
 /**
@@ -114,7 +115,7 @@ export async function watchBalance(
 export const readBalanceNow = (
   tx: Tx<"billing">,
   providerAccount: ProviderAccount,
-): Promise<boolean> => startWatching(tx, providerAccount, tx.now);
+): Promise<boolean> => scheduleHistoryReading(tx, providerAccount, tx.now);
 
 const updateHistory = async (
   tx: Tx<"billing">,
@@ -136,17 +137,20 @@ export const readBalanceJob: JobKind<"billing", JobData> = {
     });
     if (!history) return async () => {};
     const { buildingId, since } = history;
-    const { items, next } = await deps
+    const { items, next: nextCursor } = await deps
       .providerOf(providerAccount.name)
       .movements({ account: providerAccount.account, filter: { since }, after });
-    // A payout can't be divided among the buildings until the provider has listed its movements. `upTo` stops at such a
-    // payout, so that the next reading sees it again.
+    // A payout can't be divided among the buildings until the provider lists the charges in it. If that list is still
+    // `coming`, the history counts as read only up to the payout's time, so that the next reading sees the payout
+    // again.
     const isPayoutIncomplete = ({ payout }: (typeof items)[number]) =>
       providerAccount.account === undefined && payout?.items === "coming";
-    const upTo = new Date(
+    const completeUntil = new Date(
       Math.min(+bookedUntil, ...items.filter(isPayoutIncomplete).map(({ at }) => +at)),
     );
-    const movedAt = new Date(Math.max(+history.movedAt, ...items.map(({ at }) => +at)));
+    const lastActivityAt = new Date(
+      Math.max(+history.movedAt, ...items.map(({ at }) => +at)),
+    );
     return async (tx) => {
       await bookMovements(tx, providerAccount, buildingId, items);
       await tx.schedule(
@@ -156,17 +160,21 @@ export const readBalanceJob: JobKind<"billing", JobData> = {
             : buildPayoutJobs(providerAccount, buildingId, movement),
         ),
       );
-      if (next !== undefined) {
-        await updateHistory(tx, providerAccount, { movedAt });
+      if (nextCursor !== undefined) {
+        await updateHistory(tx, providerAccount, { movedAt: lastActivityAt });
         return tx.reschedule(
-          buildReadJob(tx.now, { purse: providerAccount, after: next, upTo }),
+          buildReadJob(tx.now, {
+            purse: providerAccount,
+            after: nextCursor,
+            upTo: completeUntil,
+          }),
         );
       }
-      const isWatched = later(movedAt, STOP_AFTER_IDLE_MS) > tx.now;
+      const isWatched = later(lastActivityAt, STOP_AFTER_IDLE_MS) > tx.now;
       await updateHistory(tx, providerAccount, {
-        movedAt,
+        movedAt: lastActivityAt,
         isWatched,
-        since: earlier(upTo, OVERLAP_MS),
+        since: earlier(completeUntil, OVERLAP_MS),
       });
       if (isWatched)
         await tx.reschedule(

@@ -24,8 +24,8 @@ export interface ChargeComparison {
 }
 
 /**
- * Builds the prefix of `source`, the idempotency key of a row's invoice. A counter is appended to it, which
- * distinguishes rows with the same key.
+ * Builds the prefix of the idempotency key (`source`) of a row's invoice. The caller appends a counter, which
+ * distinguishes rows with the same unit, text and due day.
  */
 export const buildSourcePrefix = (buildingId: string, key: string): string =>
   `import/${buildingId}/${key}/`;

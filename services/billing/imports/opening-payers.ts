@@ -17,9 +17,9 @@ export interface PayerRow {
 }
 
 /**
- * Returns the holder (the owner or tenant who pays for the unit) whom a row belongs to. Without a name in the row, that
- * is the holder on `day`. A name can select a former holder, so that a seller's debt doesn't go to the buyer. A joint
- * owner's name selects the current holder.
+ * Returns the holder (the owner or tenant who pays for the unit) to whom a row's balance belongs. If the row has no
+ * name, that is the holder on `day`. If it names a former holder, the balance goes to that person, so that a seller's
+ * debt doesn't pass to the buyer. If it names a co-owner, the balance goes to the current holder.
  */
 function findHolder(
   { unit, name }: AmountRow,

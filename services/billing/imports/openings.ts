@@ -31,33 +31,34 @@ export interface OpeningBalance {
 }
 
 /**
- * Groups the rows by payer account, and compares each account's total with its stored opening balances. A missing
- * account is created only in the in-memory `book`, so nothing is stored unless the book is saved.
+ * Groups the spreadsheet's rows by payer account, and compares each account's total with its stored opening balances. A
+ * missing account is created only in `accountBook`, the in-memory copy of the accounts, so nothing is stored unless the
+ * caller saves it.
  */
-export async function loadOpenings(
+export async function compareOpeningBalances(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   { buildingId, day }: OpeningFields,
   payerRows: readonly PayerRow[],
 ): Promise<OpeningBalance[]> {
   await loadPayers(
     tx,
-    book,
+    accountBook,
     buildingId,
     payerRows.map(({ payer }) => payer),
   );
-  const byAccount = Map.groupBy(
+  const rowsByAccount = Map.groupBy(
     payerRows,
-    ({ payer }) => findOrOpenAccount(book, buildingId, payer)._id,
+    ({ payer }) => findOrOpenAccount(accountBook, buildingId, payer)._id,
   );
-  const items = await loadItems(tx, book, {
-    accountId: { $in: [...byAccount.keys()] },
+  const items = await loadItems(tx, accountBook, {
+    accountId: { $in: [...rowsByAccount.keys()] },
     kind: "opening",
     isManual: true,
     takenBack: 0,
   });
   const storedByAccount = Map.groupBy(items, ({ accountId }) => accountId);
-  return [...byAccount].map(([accountId, rows]) => {
+  return [...rowsByAccount].map(([accountId, rows]) => {
     const amount = rows.reduce((sum, row) => sum + row.amount, 0);
     const storedItems = storedByAccount.get(accountId) ?? [];
     const hasSameSum =
@@ -78,8 +79,9 @@ export const sumBalances = (items: readonly ItemDoc[]): number =>
   items.reduce((sum, item) => sum - toSignedAmount(item), 0);
 
 /**
- * Returns true if each row has its own stored opening balance with the same amount and day. Such rows are unchanged
- * even if the totals differ, because the account may have been merged with one whose balance came from another file.
+ * Returns true if each row has its own stored opening balance with the same amount and day. The rows then count as
+ * unchanged even if the account's total differs. The total can differ because the account was merged with another
+ * account that had its own opening balance.
  */
 function hasItemForEachRow(
   storedItems: readonly ItemDoc[],
@@ -96,22 +98,22 @@ function hasItemForEachRow(
   );
 }
 
-export async function bookOpenings(
+export async function postOpeningBalances(
   tx: Tx<"billing">,
-  book: AccountBook,
+  accountBook: AccountBook,
   commonFields: OpeningFields,
-  openings: readonly OpeningBalance[],
+  openingBalances: readonly OpeningBalance[],
 ): Promise<void> {
   await loadAllocations(
     tx,
-    book,
-    openings.flatMap(({ storedItems }) => storedItems.map(({ _id }) => _id)),
+    accountBook,
+    openingBalances.flatMap(({ storedItems }) => storedItems.map(({ _id }) => _id)),
   );
   const entries: Entry[] = [];
-  for (const { accountId, amount, storedItems } of openings) {
-    const account = book.accounts.get(accountId);
+  for (const { accountId, amount, storedItems } of openingBalances) {
+    const account = accountBook.accounts.get(accountId);
     for (const oldItem of storedItems) {
-      book.cancel(oldItem._id);
+      accountBook.cancel(oldItem._id);
       entries.push(buildManualEntry(oldItem, account, "reversed"));
     }
     if (amount === 0) continue;
@@ -128,9 +130,9 @@ export async function bookOpenings(
       },
       tx.now,
     );
-    book.add(item);
+    accountBook.add(item);
     entries.push(buildManualEntry(item, account, "booked"));
   }
-  await commitAccountBook(tx, book);
+  await commitAccountBook(tx, accountBook);
   for await (const chunk of inChunks(entries)) await postEntries(tx, chunk);
 }

@@ -29,15 +29,16 @@ import {
   type Unit,
 } from "./unit-sheet.ts";
 
-const isSideWord = (text = ""): boolean => /\p{L}/u.test(text) && parseSign(text) !== 0;
+const isDebtOrCreditWord = (text = ""): boolean =>
+  /\p{L}/u.test(text) && parseSign(text) !== 0;
 
 /**
- * Reads a direction cell, and returns 1 for a debt, -1 for credit, or 0 if the text is unknown. A word such as "credit"
- * names the side itself, but a plus or minus only gives the sign of the number.
- * @param positiveSide the result for a plus, which is 1 if positive numbers are debts and -1 if they are credit
+ * Reads a cell of the debit/credit column, and returns 1 for a debt, -1 for credit, or 0 if the text is unknown. A word
+ * such as "credit" is unambiguous. A plus or minus is only the number's sign, so its meaning depends on `positiveSide`.
+ * @param positiveSide 1 if positive numbers in this file are debts, and -1 if they are credit
  */
 const parseSide = (text: string | undefined, positiveSide: number): number =>
-  parseSign(text) * (isSideWord(text) ? 1 : positiveSide);
+  parseSign(text) * (isDebtOrCreditWord(text) ? 1 : positiveSide);
 
 const BALANCE_COLUMNS = {
   unit: UNIT_COLUMN,
@@ -70,7 +71,7 @@ const BALANCE_COLUMNS = {
   direction: {
     ...DIRECTION_COLUMN,
     vagueHeadings: "type, status, Art, Typ, тип",
-    isPlausible: isSideWord,
+    isPlausible: isDebtOrCreditWord,
   },
 } as const satisfies Columns;
 
@@ -149,13 +150,13 @@ function resolveUnits(
  * minus credit in every row ("debt"), or credit minus debt in every row ("credit"). Any other sheet is rejected.
  */
 function detectPositiveSide(sheet: Sheet<ParsedRow>): "debt" | "credit" {
-  const fits = (sign: number): boolean =>
+  const holdsInEveryRow = (sign: number): boolean =>
     sheet.rows.every(
       ({ values: { amount, debt = 0, credit = 0 }, faults }) =>
         faults || amount === undefined || sign * amount === debt - Math.abs(credit),
     );
-  if (fits(1)) return "debt";
-  if (fits(-1)) return "credit";
+  if (holdsInEveryRow(1)) return "debt";
+  if (holdsInEveryRow(-1)) return "credit";
   return rejectAmountColumn(sheet.table, AMBIGUOUS_AMOUNT_COLUMN);
 }
 
@@ -194,11 +195,16 @@ export async function readBalances(
   const normalizeCredit = recognisedColumns.includes("debt")
     ? Math.abs
     : (credit: number): number => credit;
-  const hasSides = recognisedColumns.includes("debt") && !hasDirection;
+  const hasDebtColumnWithoutDirection =
+    recognisedColumns.includes("debt") && !hasDirection;
   const sign = { debt: 1, credit: -1 }[
-    hasSides ? detectPositiveSide(sheet) : positiveMeans
+    hasDebtColumnWithoutDirection ? detectPositiveSide(sheet) : positiveMeans
   ];
-  function sumSides({ debt, credit, direction }: ParsedRow["values"]): number | null {
+  function computeNetDebt({
+    debt,
+    credit,
+    direction,
+  }: ParsedRow["values"]): number | null {
     if (debt === undefined && credit === undefined) return null;
     const net = (debt ?? 0) - normalizeCredit(credit ?? 0);
     const side = hasBothSides ? 0 : parseSide(direction, debt === undefined ? -1 : 1);
@@ -207,7 +213,7 @@ export async function readBalances(
   const warnings = findSignWarnings(sheet);
   return resolveUnits({ ...sheet, warnings }, building, (values) => {
     const { amount, direction } = values;
-    if (amount === undefined) return sumSides(values);
+    if (amount === undefined) return computeNetDebt(values);
     if (amount === 0 || !hasDirection) return sign * amount;
     return Math.abs(amount) * parseSide(direction, sign) || undefined;
   });

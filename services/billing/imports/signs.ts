@@ -63,7 +63,8 @@ export function applySignWords<R extends { values: object }>(
       : layouts.find(({ headings }) => headings === layout?.headings)?.signWords;
   const hasColumn = table?.columns.some(({ readAs }) => readAs === "direction");
   if (!signWords || !layout || !hasColumn) return sheet;
-  // If any row has the user's word for credit, a dash in this column is treated as an empty cell and not as a minus.
+  // Some files mark credit rows with a word and put a dash in all other rows. So if any row has the user's word for
+  // credit, a dash counts as an empty cell and not as a minus.
   const hasCreditWord = rows.some(({ values }) => {
     const { direction } = values as UnsignedRow["values"];
     return (
@@ -99,10 +100,11 @@ export function applySign(
 }
 
 /**
- * Returns the sign that each cell of a column states, or 0 for none. Texts of one or two characters count only if the
- * whole column consists of signs, because a letter may also name a staircase, and a dash may mark an empty cell.
+ * Returns the sign that each cell of a column states: 1 for a debt, -1 for credit, or 0 for none. A short text such as
+ * "C" or "-" counts only if every filled cell of the column is a sign. Otherwise "C" could be a staircase, and "-" an
+ * empty cell.
  */
-function listSigns(texts: readonly (string | undefined)[]): number[] {
+function parseColumnSigns(texts: readonly (string | undefined)[]): number[] {
   const filledTexts = texts.filter((text) => text !== undefined);
   const hasOnlySigns =
     filledTexts.every(parseSign) && filledTexts.some((text) => /[+\p{L}]/u.test(text));
@@ -125,7 +127,7 @@ export function checkSigns(
   for (const { column, heading, readAs, code } of table.columns) {
     if (readAs !== null || code === "COLUMN_IGNORED") continue;
     const columnIndex = toColumnIndex(column);
-    const signs = listSigns(
+    const signs = parseColumnSigns(
       rows.map(({ line }) => cellsByLine.get(line)?.[columnIndex]?.text),
     );
     const row = rows.find(({ amount }, index) => (amount ?? 0) * (signs[index] ?? 0) < 0);
@@ -149,9 +151,9 @@ interface UnsignedRow {
 }
 
 /**
- * Warns of columns that may say which amounts are credit, because no list of words can recognise them all. If no amount
- * is negative, any unrecognised column with exactly two distinct values gets a warning, unless the user has ignored or
- * explained it.
+ * Warns of columns that may mark some amounts as credit with words that the import doesn't recognise. If no amount is
+ * negative, an unrecognised column with exactly two distinct values, such as "yes" and "no", gets a warning. There is
+ * no warning if the user has ignored the column or explained its words.
  */
 export function findSignWarnings({
   table,
@@ -161,12 +163,17 @@ export function findSignWarnings({
   const getAmount = ({ values }: UnsignedRow): number =>
     values.amount ?? values.debt ?? 0;
   const rowsWithAmount = rows.filter(getAmount);
-  const isRead = (name: string) => table?.columns.some(({ readAs }) => readAs === name);
-  if (!table || isRead("credit") || rowsWithAmount.some((row) => getAmount(row) < 0))
+  const hasColumnReadAs = (name: string) =>
+    table?.columns.some(({ readAs }) => readAs === name);
+  if (
+    !table ||
+    hasColumnReadAs("credit") ||
+    rowsWithAmount.some((row) => getAmount(row) < 0)
+  )
     return [];
   const cellsByLine = new Map(lines.map(({ line, cells }) => [line, cells]));
   return table.columns.flatMap(({ column, heading, readAs, code }) => {
-    const isCandidate = isRead("direction")
+    const isCandidate = hasColumnReadAs("direction")
       ? readAs === "direction"
       : readAs === null && code !== "COLUMN_IGNORED";
     const columnIndex = toColumnIndex(column);
@@ -175,7 +182,8 @@ export function findSignWarnings({
     );
     const textsByKey = Map.groupBy(isCandidate ? texts : [], nameKey);
     const distinctTexts = [...textsByKey.values()].map(([text = ""]) => text);
-    // An empty cell or a dash may be one of the two values, but is not counted as a third value.
+    // Look for exactly two distinct values. If there are more, try again without empty cells, and then without dashes
+    // too.
     const words = [
       distinctTexts,
       distinctTexts.filter(Boolean),

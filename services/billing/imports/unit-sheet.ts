@@ -128,16 +128,19 @@ export async function openSheet<C extends Columns>(
 export function createUnitFinder(
   units: readonly Unit[],
 ): (unitName: string | undefined, day: string) => { unit?: Unit; fault?: Finding } {
-  const byKey = Map.groupBy(units, ({ name }) => unitKey(name));
+  const unitsByNameKey = Map.groupBy(units, ({ name }) => unitKey(name));
   return (unitName = "", day) => {
-    const candidates = byKey.get(unitKey(unitName)) ?? [];
+    const candidates = unitsByNameKey.get(unitKey(unitName)) ?? [];
     const criteria: ((unit: Unit) => boolean)[] = [
       ({ firstDay, lastDay }) => (firstDay ?? day) <= day && day <= (lastDay ?? day),
       ({ lastDay }) => !lastDay,
       ({ name }) => name === unitName,
     ];
     const [unit, secondUnit] = criteria.reduce(
-      (remaining, fits) => (remaining.some(fits) ? remaining.filter(fits) : remaining),
+      (remainingUnits, matchesCriterion) =>
+        remainingUnits.some(matchesCriterion)
+          ? remainingUnits.filter(matchesCriterion)
+          : remainingUnits,
       candidates.filter((candidate) => existsOnDay(candidate, day)),
     );
     if (secondUnit || candidates.length === 0) return { fault: UNKNOWN_UNIT };

@@ -10,8 +10,8 @@ import { stateMachine } from "#shared/states";
 import { Currency } from "../basics/schemas.ts";
 
 /**
- * The allowed status changes of a job's bill. A bill can start in any status except `paid`, because the job's events
- * may arrive out of order.
+ * The allowed status changes of a marketplace job's bill. The job's events may arrive out of order, so a bill can also
+ * be created as `open` or `void`, without having been `ordered`.
  */
 export const billStates = stateMachine(["ordered", "open", "void"], {
   ordered: ["open", "void"],

@@ -4,8 +4,9 @@ import { type Line, outgoing } from "../ledger/accounts.ts";
 export const MATCH_BILLS_JOB_KIND = "pair-bills";
 
 /**
- * Returns whether these ledger lines record money that has left the building's bank account. The cost of a job bill is
- * posted to `outgoing` too, but is excluded by its line on a `payable:` account.
+ * Returns whether these ledger lines record money that has left the building's bank account, which is posted to the
+ * account `outgoing`. An unpaid bill's cost is posted there too, but its entry also has a line on a `payable:` account,
+ * so such entries are excluded.
  */
 export const isBankDebit = (buildingId: string, lines: readonly Line[]): boolean =>
   lines.some(({ account, amount }) => account === outgoing(buildingId) && amount > 0) &&
@@ -22,10 +23,10 @@ export const buildMatchBillsJob = (buildingId: string, key: string) => ({
 });
 
 /**
- * At most this many debits are combined freely, because the number of combinations doubles with each. Any further debit
- * is compared with the amount only by itself.
+ * The maximum number of debits whose combinations are tried when looking for a sum, because each further debit doubles
+ * the number of combinations. Debits beyond this limit match only if they alone equal the amount.
  */
-const MAX_PARTS = 12;
+const MAX_COMBINED_DEBITS = 12;
 
 /**
  * Returns whether any combination of the debits adds up to exactly `amount`. For example, debits of 30, 50 and 70 can
@@ -37,6 +38,7 @@ export function hasSubsetWithSum(
 ): boolean {
   const sums = new Set([0]);
   for (const [index, debit] of debits.entries())
-    for (const sum of index < MAX_PARTS ? [...sums] : [0]) sums.add(sum + debit.amount);
+    for (const sum of index < MAX_COMBINED_DEBITS ? [...sums] : [0])
+      sums.add(sum + debit.amount);
   return sums.has(amount);
 }

@@ -82,10 +82,10 @@ export function applyJobEventToBill(
     updatedAt: now,
   };
   const amount = computeCost(jobEvent);
-  const next = revise(bill, now, { jobVersion: jobEvent.version });
-  if (amount === undefined) return next;
+  const revisedBill = revise(bill, now, { jobVersion: jobEvent.version });
+  if (amount === undefined) return revisedBill;
   const status = bill.status === "paid" ? "paid" : amount > 0 ? "open" : "void";
-  return { ...next, amount, status, costOn: today };
+  return { ...revisedBill, amount, status, costOn: today };
 }
 
 const buildBillEntry = (bill: BillDoc, cause: string, amount: number): Entry => ({

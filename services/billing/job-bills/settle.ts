@@ -6,15 +6,16 @@ import { transfers } from "../bank-files/repository.ts";
 import { outgoing } from "../ledger/accounts.ts";
 import { type PostingDoc, postEntry, postings } from "../ledger/postings.ts";
 import { toReplaceOperation } from "../payers/load.ts";
-import { accounts } from "../payouts/repository.ts";
+import { payoutAccounts } from "../payouts/repository.ts";
 import { buildMatchBillsJob, hasSubsetWithSum, MATCH_BILLS_JOB_KIND } from "./debits.ts";
 import { BillNotDebitedError, BillNotOpenError, BillNotPaidError } from "./errors.ts";
 import { type BillDoc, buildReopeningEntry, buildSettlementEntry } from "./model.ts";
 import { jobBills, saveBill } from "./repository.ts";
 
 /**
- * Builds the filter for the postings of outgoing money since the bill's job was ordered. The costs of bills are
- * excluded. Settlements are included as negative amounts, so the sum is the money that no bill has used yet.
+ * Builds the filter for the postings on the ledger account `outgoing` since the bill's job was ordered, without the
+ * costs of bills. That leaves the bank debits (positive) and the settlements of bills (negative), so their sum is the
+ * debited money that no bill has claimed yet.
  */
 const buildDebitFilter = ({ buildingId, currency, orderedOn }: BillDoc) => ({
   account: outgoing(buildingId),
@@ -57,9 +58,9 @@ export async function settleManually(tx: Tx<"billing">, bill: BillDoc): Promise<
 }
 
 /**
- * Estimates whether the withdrawn bank debits included the payment of a manually settled bill, which is not linked to a
- * debit. This is assumed in two cases: withdrawn debits to one payee add up to the bill's amount, or the remaining
- * debits don't cover the settled bills.
+ * Guesses whether undoing these bank debits has removed the payment of a manually settled bill. Such a bill has no link
+ * to its debit. Returns true if some undone debits to one payee add up to the bill's amount, or if the remaining debits
+ * no longer cover all settled bills.
  */
 async function hasLostPayment(
   tx: Tx<"billing">,
@@ -163,7 +164,7 @@ async function findMatchingDebit(
     )
     .toArray();
   if (debits.length === 0) return undefined;
-  const payee = await accounts(tx).findOne({ _id: bill.providerUserId ?? "" });
+  const payee = await payoutAccounts(tx).findOne({ _id: bill.providerUserId ?? "" });
   for (const debit of debits) {
     const transfer = await transfers(tx).findOne({ _id: debit.subject.id });
     if (transfer?.status !== "outgoing") continue;
@@ -180,8 +181,8 @@ async function findMatchingDebit(
 }
 
 /**
- * The background job that settles a building's open bills for which a matching bank debit exists. It runs after each
- * new cost and after each new debit, so either may come first.
+ * The background job that settles a building's unpaid bills for which a matching bank debit exists. It runs whenever a
+ * bill gets its amount and whenever a debit is imported, so the order of the two doesn't matter.
  */
 export const matchBillsJob: JobKind<"billing", { buildingId: string }> = {
   kind: MATCH_BILLS_JOB_KIND,

@@ -23,7 +23,7 @@ export async function updateJobBill(
   if (!bill) return;
   await saveBill(tx, bill);
   await postEntry(tx, buildCostEntry(bill, before?.amount ?? 0));
-  // The building may have paid in advance, so a job searches the existing bank debits for the payment.
+  // The building may have paid in advance, so a background job searches the existing bank debits for the payment.
   if (bill.status === "open")
     await tx.schedule(buildMatchBillsJob(buildingId, `${jobId}/${version}`));
 }

@@ -23,8 +23,8 @@ import { earnings } from "../payouts/repository.ts";
 type SubjectType = keyof typeof SERVICE_BY_SUBJECT_TYPE;
 
 /**
- * Returns whether a job has ended with money left for its service provider, but billing has no earning that it could
- * pay out. This happens if billing has not handled the event about the job's end.
+ * Returns whether a marketplace job has ended with money left for its service provider, but billing has no payable
+ * earning record for it. This happens if billing has not handled the event about the job's end.
  */
 export const lacksEarning = (
   { amount, refundedAmount }: PaymentDoc,
@@ -42,42 +42,44 @@ export const lacksEarning = (
 function findProblem(
   payment: PaymentDoc,
   paymentUse: PaymentUse,
-  ownRefunds: readonly RefundDoc[],
+  paymentRefunds: readonly RefundDoc[],
   earning: EarningDoc | undefined,
 ): string | undefined {
   const { subject, currency, dispute, promised } = payment;
   const subjectName = subject.type === "quote" ? "job" : "booking";
   const postponedAmount = dispute === "opened" ? (promised?.amount ?? 0) : 0;
-  const amount = computeMissingRefund(payment, paymentUse, ownRefunds) - postponedAmount;
+  const missingRefundAmount =
+    computeMissingRefund(payment, paymentUse, paymentRefunds) - postponedAmount;
   if (paymentUse.bought === "pending")
     return `Paid, but the ${subjectName} still waits for payment.succeeded. Look for a pause or a dead letter.`;
-  if (amount > 0)
-    return `The ${subjectName} ${paymentUse.bought === "no" ? "did not come about" : "was cancelled"}, and ${formatCurrency("en", { amount, currency })} has not been refunded.`;
+  if (missingRefundAmount > 0)
+    return `The ${subjectName} ${paymentUse.bought === "no" ? "did not come about" : "was cancelled"}, and ${formatCurrency("en", { amount: missingRefundAmount, currency })} has not been refunded.`;
   if (lacksEarning(payment, paymentUse, earning))
     return "The job has ended, but its provider will not be paid until billing has handled job.status_changed. Look for a pause or a dead letter.";
-  return ownRefunds.some(({ status, ref }) => status === "pending" && ref === null)
+  return paymentRefunds.some(({ status, ref }) => status === "pending" && ref === null)
     ? "Its refund has not reached the provider. Look at the job send-refund."
     : undefined;
 }
 
 /**
- * Returns the update that marks the payment as stuck (`unhonoured`), clears that mark, or ends the checking
- * (`isAccountedFor`). The list is empty if nothing changes.
+ * Returns the database update for a checked payment. If the payment has a problem, the update sets `unhonoured`, which
+ * marks it as stuck. Otherwise the update clears that mark, and sets `isAccountedFor` if the payment never needs
+ * checking again. The list is empty if nothing changes.
  */
-function toUpdates(
+function buildStuckMarkUpdates(
   payment: PaymentDoc,
   paymentUse: PaymentUse,
-  ownRefunds: readonly RefundDoc[],
+  paymentRefunds: readonly RefundDoc[],
   earning: EarningDoc | undefined,
   now: Date,
 ): AnyBulkWriteOperation<PaymentDoc>[] {
   const { _id, unhonoured } = payment;
-  const reason = findProblem(payment, paymentUse, ownRefunds, earning);
+  const reason = findProblem(payment, paymentUse, paymentRefunds, earning);
   const isDone =
     paymentUse.isFinal &&
     !reason &&
-    ownRefunds.every(({ status }) => status === "succeeded") &&
-    computeMissingRefund(payment, paymentUse, ownRefunds) === 0;
+    paymentRefunds.every(({ status }) => status === "succeeded") &&
+    computeMissingRefund(payment, paymentUse, paymentRefunds) === 0;
   if (!isDone && reason === unhonoured?.reason) return [];
   const update = reason
     ? { $set: { unhonoured: { since: unhonoured?.since ?? now, reason } } }
@@ -108,17 +110,22 @@ async function checkPage(
     .toArray();
   const updates = page.flatMap((payment) => {
     const paymentUse = usesByPaymentId.get(payment._id);
-    const ownRefunds = pageRefunds.filter(({ paymentId }) => paymentId === payment._id);
+    const paymentRefunds = pageRefunds.filter(
+      ({ paymentId }) => paymentId === payment._id,
+    );
     const earning = pageEarnings.find(({ _id }) => _id === paymentUse?.jobId);
     return paymentUse
-      ? toUpdates(payment, paymentUse, ownRefunds, earning, deps.clock())
+      ? buildStuckMarkUpdates(payment, paymentUse, paymentRefunds, earning, deps.clock())
       : [];
   });
   if (updates.length > 0)
     await store.inTransaction((tx) => payments(tx).bulkWrite(updates));
 }
 
-async function checkAll(tools: JobTools<"billing">, type: SubjectType): Promise<void> {
+async function checkAllPayments(
+  tools: JobTools<"billing">,
+  type: SubjectType,
+): Promise<void> {
   const cursor = payments(tools.store.db)
     .find({
       status: "succeeded",
@@ -130,8 +137,8 @@ async function checkAll(tools: JobTools<"billing">, type: SubjectType): Promise<
     for await (const page of inPages(cursor, MAX_PAYMENT_USES))
       await checkPage(tools, type, page);
   } catch (error) {
-    // An outage of the other service is ignored, because the health check already reports it. New payments stay marked
-    // as stuck until a later run has checked them.
+    // An outage of the booking or marketplace service is ignored, because the health check already reports it. New
+    // payments start out marked as possibly stuck, and keep that mark until this job can check them.
     if (!isTransient(error)) throw error;
   }
 }
@@ -142,7 +149,7 @@ export const checkPaymentsJob: JobKind<"billing"> = {
   whilePaused:
     "Every new payment for a booking or job is listed as stuck, and a missing refund is not noticed.",
   async run(_job, tools) {
-    for (const type of ["booking", "quote"] as const) await checkAll(tools, type);
+    for (const type of ["booking", "quote"] as const) await checkAllPayments(tools, type);
     return async () => {};
   },
   ...untilDone,

@@ -39,8 +39,8 @@ const paymentFilters = { status: Type.Optional(PaymentStatusSchema), ...building
 
 export const opsEvents = {
   /**
-   * An operator has manually acted on a payment or refund, for example by cancelling the payment. The event feeds the
-   * building's audit log.
+   * An operator has manually acted on a payment or refund, for example by cancelling the payment. `step` says what was
+   * done. The event is recorded in the building's audit log.
    */
   "intervention.made": event({
     step: oneOf(

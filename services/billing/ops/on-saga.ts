@@ -3,7 +3,7 @@
  * or refund.
  */
 import type { HandlersOf, Tx } from "#backbone";
-import { scheduleRefundsDue } from "../bookings-and-jobs/refund-due.ts";
+import { scheduleRefundChecks } from "../bookings-and-jobs/refund-due.ts";
 import { hasFinalStatus } from "../card-payments/decisions.ts";
 import { type PaymentSubject, toSubjectKey } from "../card-payments/model.ts";
 import { buildPollJob } from "../card-payments/poll-job.ts";
@@ -12,11 +12,11 @@ import { withdrawPayment } from "../card-payments/withdraw.ts";
 import { resendRefund } from "./refunds.ts";
 
 /**
- * Restarts everything that may be stuck for this booking, quote or invoice. It schedules refunds that a lost event
- * didn't trigger, polls pending payments immediately, and retries failed refunds.
+ * Restarts everything that may be stuck for this booking, quote or invoice. It schedules a check for refunds that are
+ * missing because an event was lost, polls pending payments immediately, and retries failed refunds.
  */
 async function resumePayments(tx: Tx<"billing">, subject: PaymentSubject): Promise<void> {
-  await scheduleRefundsDue(tx, subject);
+  await scheduleRefundChecks(tx, subject);
   for (const payment of await payments(tx).find({ "subject.id": subject.id }).toArray()) {
     if (!hasFinalStatus(payment)) await tx.reschedule(buildPollJob(payment, tx.now));
     for (const refund of await refunds(tx)
@@ -29,8 +29,9 @@ async function resumePayments(tx: Tx<"billing">, subject: PaymentSubject): Promi
 export const onSaga = {
   "saga.resumed": ({ payload }, tx) => resumePayments(tx, payload.subject),
   /**
-   * An operator has undone the process. For a booking or job, its own service decides on the refund. For an invoice,
-   * the pending payment is withdrawn, so that the invoice can be paid in another way.
+   * Handles an operator's decision to abort a stuck booking, job or invoice payment. Stuck refunds and polls are
+   * restarted, and the booking or marketplace service decides on any new refund. For an invoice, the pending online
+   * payment is also withdrawn, so that the invoice can be paid in another way.
    */
   "saga.compensated": async ({ payload: { subject } }, tx) => {
     await resumePayments(tx, subject);

@@ -18,21 +18,22 @@ export interface Difference {
 
 /**
  * Compares a payment with its state at the payment provider, and returns the fields that differ.
- * @param refunded the refunded amount according to billing's records, in minor units
+ * @param refundedAmount the refunded amount according to billing's records, in minor units
  */
 export function findDifferences(
   payment: PaymentDoc,
-  refunded: number,
-  remote: RemotePayment | null,
+  refundedAmount: number,
+  remotePayment: RemotePayment | null,
 ): Difference[] {
-  if (!remote) return [{ field: "status", ours: payment.status, theirs: "unknown" }];
+  if (!remotePayment)
+    return [{ field: "status", ours: payment.status, theirs: "unknown" }];
   const status = payment.status === "failed" ? "cancelled" : payment.status;
   const pairs: [string, string | number, string | number][] = [
-    ["status", status, remote.status],
-    ["amount", payment.amount, remote.amount],
-    ["currency", payment.currency, remote.currency],
-    ["refundedAmount", refunded, remote.refundedAmount],
-    ["dispute", payment.dispute ?? "none", remote.dispute?.status ?? "none"],
+    ["status", status, remotePayment.status],
+    ["amount", payment.amount, remotePayment.amount],
+    ["currency", payment.currency, remotePayment.currency],
+    ["refundedAmount", refundedAmount, remotePayment.refundedAmount],
+    ["dispute", payment.dispute ?? "none", remotePayment.dispute?.status ?? "none"],
   ];
   return pairs.flatMap(([field, ours, theirs]) =>
     ours === theirs ? [] : [{ field, ours: String(ours), theirs: String(theirs) }],
@@ -82,7 +83,7 @@ export async function loadProviderStates(
   deps: BillingDeps,
   startedPayments: readonly PaymentDoc[],
 ) {
-  const refunded = await sumProviderRefunds(
+  const refundedByPaymentId = await sumProviderRefunds(
     db,
     startedPayments.map(({ _id }) => _id),
   );
@@ -94,7 +95,7 @@ export async function loadProviderStates(
       return limit(async () => ({
         payment,
         provider,
-        refunded: refunded.get(_id) ?? 0,
+        refunded: refundedByPaymentId.get(_id) ?? 0,
         remote: await fetchRemotePayment(deps, provider),
       }));
     }),

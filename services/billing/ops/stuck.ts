@@ -9,8 +9,8 @@ import type { PaymentDoc } from "../card-payments/model.ts";
 import { POLL_JOB_KIND } from "../card-payments/poll-job.ts";
 
 /**
- * An expired or unconfirmed payment counts as stuck only after this time. Cancelling a payment or confirming a booking
- * takes seconds, and the job that checks payments runs once a minute.
+ * How long a payment may be past its deadline, or paid without a confirmed booking, before it counts as stuck. Two
+ * minutes are enough, because the normal processing takes seconds and the job that checks payments runs every minute.
  */
 const GRACE_MS = 2 * MINUTE_MS;
 /**

@@ -2,7 +2,7 @@
 import type { Tx } from "#backbone";
 import { toSubjectKey } from "../card-payments/model.ts";
 import { payments } from "../card-payments/repository.ts";
-import { withdraw } from "../card-payments/withdraw.ts";
+import { markWithdrawn } from "../card-payments/withdraw.ts";
 import { computeOutstanding, type InvoiceDoc } from "../invoices/model.ts";
 import { scheduleReminders } from "../invoices/reminder-timer.ts";
 import { invoices } from "../invoices/repository.ts";
@@ -44,5 +44,5 @@ async function cancelOutdatedPayments(
     .toArray();
   for (const payment of pendingPayments)
     if (outstandingByKey.get(payment.holds ?? "") !== payment.amount)
-      await withdraw(tx, payment);
+      await markWithdrawn(tx, payment);
 }

@@ -18,7 +18,7 @@ import {
 import { earningStates } from "./states.ts";
 
 export const payoutEvents = {
-  /** A payout run has paid one service provider. */
+  /** One service provider has been paid as part of a payout run (a batch of payouts). */
   "payout.created": event({
     runId: Id,
     providerId: Id,

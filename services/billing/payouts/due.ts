@@ -6,7 +6,7 @@ import type { EarningDoc } from "./model.ts";
 import { earnings } from "./repository.ts";
 import { MAX_JOBS_PER_RUN } from "./schemas.ts";
 
-const dueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
+const buildDueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
   ...(jobIds && { _id: { $in: jobIds } }),
   buildingId,
   status: "payable" as const,
@@ -15,9 +15,9 @@ const dueFilter = (buildingId: string, now: Date, jobIds?: string[]) => ({
 });
 
 /**
- * Loads the earnings that are due for payout, oldest first. A run has one currency, so only earnings in the currency of
- * the oldest are returned. Normally that is all of them, because a building can't change its currency after its first
- * payment.
+ * Loads the earnings that are due for payout, oldest first. One batch of payouts has a single currency, so only
+ * earnings in the currency of the oldest earning are returned. Normally that is all of them, because a building can't
+ * change its currency after its first payment.
  */
 export async function loadDueEarnings(
   tx: Tx<"billing">,
@@ -25,7 +25,7 @@ export async function loadDueEarnings(
   jobIds?: string[],
 ): Promise<EarningDoc[]> {
   const dueEarnings = await earnings(tx)
-    .find(dueFilter(buildingId, tx.now, jobIds))
+    .find(buildDueFilter(buildingId, tx.now, jobIds))
     .sort({ dueAt: 1 })
     .limit(MAX_JOBS_PER_RUN)
     .toArray();
@@ -33,11 +33,11 @@ export async function loadDueEarnings(
 }
 
 /**
- * Returns the payment provider's latest reason for rejecting a job's transfer, by job id.
- * If one of these jobs is due, it can safely be paid again. A job with a pending transfer is never due, because its
- * earning has the status `paid_out`.
+ * Returns, by marketplace job id, why the payment provider last rejected the transfer of the job's earning.
+ * A job stays in this map while a new transfer is pending. It can't be paid twice, because its earning then has the
+ * status `paid_out` and is not due.
  */
-export async function loadRejections(
+export async function loadTransferFailures(
   source: Db | Tx<"billing">,
   buildingId: string,
 ): Promise<Map<string, string>> {
@@ -54,6 +54,6 @@ export async function countFailedPayouts(
   buildingId: string,
   now: Date,
 ): Promise<number> {
-  const jobIds = [...(await loadRejections(db, buildingId)).keys()];
-  return earnings(db).countDocuments(dueFilter(buildingId, now, jobIds));
+  const jobIds = [...(await loadTransferFailures(db, buildingId)).keys()];
+  return earnings(db).countDocuments(buildDueFilter(buildingId, now, jobIds));
 }

@@ -49,8 +49,8 @@ async function postEarningEntry(
   sign: 1 | -1,
 ): Promise<void> {
   const payment = await payments(tx).findOne({ _id: paymentId });
-  // If the payment is unknown, its id is used as the customer's ledger account, so that the amount shows up in a
-  // reconciliation.
+  // If the payment document is missing, the customer's ledger account is unknown. The payment's id then serves as the
+  // account, so that the amount is noticed when the ledger is reconciled.
   const customerAccount = receivable(payment?.account ?? paymentId);
   const lines = [
     debit(customerAccount, sign * amounts.amount),

@@ -30,7 +30,7 @@ export const NotSepaError = conflict(
     `Credit transfers of SEPA are in EUR, not in ${currency}: take the list as CSV.`,
 );
 /**
- * Thrown while the quote's earlier payment is still being cancelled, so that the job that requests the new payment is
- * retried.
+ * Thrown while an earlier payment for the same quote is still being cancelled. It makes the background job that
+ * requests the new payment try again later.
  */
 export class PaymentEndingError extends failure("PAYMENT_ENDING") {}

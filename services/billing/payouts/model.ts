@@ -43,8 +43,8 @@ export interface EarningDoc {
 }
 
 /**
- * The time from the end of a job until its earning can be paid out. The customer can dispute the job for two days, and
- * the extra hour lets the event of a late dispute arrive.
+ * The time from the end of a job until its earning can be paid out. The customer can dispute the job for two days. The
+ * extra hour gives the event of a last-minute dispute time to reach billing.
  */
 const PAYOUT_DELAY_HOURS = 2 * 24 + 1;
 
@@ -73,7 +73,7 @@ const isFinal = ({ status }: Pick<EarningDoc, "status">): boolean =>
  * @returns undefined if nothing changes, because the job was never paid, the event is outdated, or the earning is final
  */
 export function applyJobEventToEarning(
-  before: EarningDoc | null,
+  previousEarning: EarningDoc | null,
   jobEvent: JobEvent,
   now: Date,
 ): EarningDoc | undefined {
@@ -82,7 +82,11 @@ export function applyJobEventToEarning(
     (jobEvent.from === "payment_pending" && jobEvent.to !== "booked")
   )
     return undefined;
-  if (before && (before.version >= jobEvent.version || isFinal(before))) return undefined;
+  if (
+    previousEarning &&
+    (previousEarning.version >= jobEvent.version || isFinal(previousEarning))
+  )
+    return undefined;
   const {
     quoteId,
     paymentId,
@@ -105,11 +109,11 @@ export function applyJobEventToEarning(
     currency,
     ...computeAmountsAfterRefund(jobEvent),
     status,
-    dispute: before?.dispute ?? null,
+    dispute: previousEarning?.dispute ?? null,
     dueAt: status === "payable" ? later(now, PAYOUT_DELAY_HOURS * HOUR_MS) : null,
     runId: null,
     version,
-    createdAt: before?.createdAt ?? now,
+    createdAt: previousEarning?.createdAt ?? now,
     updatedAt: now,
   };
 }

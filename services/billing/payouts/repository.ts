@@ -1,11 +1,11 @@
 import type { Db } from "mongodb";
 import { declareCollection } from "#shared/mongo/collection";
 import type { EarningDoc } from "./model.ts";
-import type { AccountDoc, RunDoc } from "./run.ts";
+import type { PayoutAccountDoc, PayoutRunDoc } from "./run.ts";
 
 export const earnings = declareCollection<EarningDoc>("earnings");
-export const accounts = declareCollection<AccountDoc>("payout_accounts");
-export const runs = declareCollection<RunDoc>("payout_runs");
+export const payoutAccounts = declareCollection<PayoutAccountDoc>("payout_accounts");
+export const payoutRuns = declareCollection<PayoutRunDoc>("payout_runs");
 
 export async function ensurePayoutIndexes(db: Db): Promise<void> {
   await Promise.all([
@@ -14,7 +14,7 @@ export async function ensurePayoutIndexes(db: Db): Promise<void> {
       { key: { providerUserId: 1, _id: -1 } },
       { key: { paymentId: 1 } },
     ]),
-    runs(db).createIndexes([
+    payoutRuns(db).createIndexes([
       { key: { buildingId: 1, _id: -1 } },
       { key: { "payouts.providerUserId": 1 } },
     ]),

@@ -11,7 +11,7 @@ import { computeNetEarning, type EarningDoc } from "./model.ts";
 import { RunSchema } from "./schemas.ts";
 
 /** The bank account to which a service provider is paid. `_id` is the provider's user id. */
-export interface AccountDoc extends ResourceDoc {
+export interface PayoutAccountDoc extends ResourceDoc {
   holder: string;
   iban: string;
 }
@@ -25,14 +25,15 @@ export interface Payout {
   jobIds: string[];
 }
 
-export interface RunDoc extends ResourceDoc {
+export interface PayoutRunDoc extends ResourceDoc {
   buildingId: string;
-  /** The building's name and IBAN at the time when the run was created. */
+  /** The building's name and IBAN at the time when this batch of payouts was created. */
   house: { name: string; iban: string | null };
   currency: string;
   amount: number;
   /**
-   * The sum of the run's transfers to connected accounts at the payment provider, including transfers that have failed.
+   * The total that this payout run sends through the payment provider instead of the bank, in minor units. It includes
+   * transfers that have failed.
    */
   transferred?: number;
   payouts: Payout[];
@@ -45,23 +46,23 @@ interface PayingBuilding {
 }
 
 /**
- * Builds a payout run with one bank transfer per service provider. Providers who have entered no bank account are left
- * for a later run.
+ * Builds a payout run, which is one batch of payouts, with one bank transfer per service provider. Providers who have
+ * entered no bank account are left for a later run.
  * @param bankEarnings the earnings to pay from the building's bank account, all in one currency
- * @param transferEarnings the earnings to transfer to connected accounts, in the same currency
+ * @param transferEarnings the earnings to send to the providers' accounts at the payment provider, in the same currency
  * @throws NothingToPayOutError, HouseAccountMissingError
  */
-export function newRun(
+export function newPayoutRun(
   id: string,
   { buildingId, name, iban }: PayingBuilding,
   bankEarnings: readonly EarningDoc[],
-  accounts: readonly AccountDoc[],
+  accounts: readonly PayoutAccountDoc[],
   now: Date,
   transferEarnings: readonly EarningDoc[] = [],
-): RunDoc {
+): PayoutRunDoc {
   const accountsByUserId = new Map(accounts.map((account) => [account._id, account]));
-  const byProvider = Map.groupBy(bankEarnings, ({ providerId }) => providerId);
-  const payouts = [...byProvider].flatMap(([providerId, earnings]): Payout[] => {
+  const earningsByProvider = Map.groupBy(bankEarnings, ({ providerId }) => providerId);
+  const payouts = [...earningsByProvider].flatMap(([providerId, earnings]): Payout[] => {
     const providerUserId = earnings[0]?.providerUserId ?? null;
     const account = accountsByUserId.get(providerUserId ?? "");
     const amount = earnings.reduce((sum, earning) => sum + computeNetEarning(earning), 0);
@@ -79,7 +80,7 @@ export function newRun(
     ];
   });
   if (payouts.length + transferEarnings.length === 0)
-    throw new NothingToPayOutError(byProvider.size);
+    throw new NothingToPayOutError(earningsByProvider.size);
   if (iban === null && payouts.length > 0) throw new HouseAccountMissingError();
   const amount = payouts.reduce((sum, payout) => sum + payout.amount, 0);
   const versionFields = { version: 1, createdAt: now, updatedAt: now };
@@ -104,10 +105,10 @@ export function newRun(
  * Converts a payout run for the API. Failed transfers are subtracted from `transferred`.
  * @param unsentTransfers the run's transfers to connected accounts that are pending or have failed
  */
-export const viewRun = viewOf(
+export const viewPayoutRun = viewOf(
   RunSchema,
   (
-    { payouts, transferred }: RunDoc,
+    { payouts, transferred }: PayoutRunDoc,
     unsentTransfers: readonly ProviderTransferDoc[],
   ) => ({
     payouts: payouts.map(({ providerId, holder, iban, amount, jobIds }) => ({

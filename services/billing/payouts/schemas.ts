@@ -4,7 +4,9 @@ import { described, Id, line, nullable, oneOf, resource, Time } from "#shared/fi
 import { Amount, Currency } from "../basics/schemas.ts";
 import { ProviderTransferSchema } from "../connected-accounts/schemas.ts";
 
-/** The maximum number of jobs per run. The rest go into the next run. */
+/**
+ * The maximum number of marketplace jobs that one payout run (a batch of payouts) pays. The rest wait for the next run.
+ */
 export const MAX_JOBS_PER_RUN = 300;
 
 export const EarningStatusSchema = oneOf(

@@ -11,7 +11,7 @@ import { providerTransfers } from "../connected-accounts/repository.ts";
 import { payable } from "../ledger/accounts.ts";
 import { buildCardEntry, getClearingAccount } from "../ledger/card-entries.ts";
 import { credit, debit, postEntry } from "../ledger/postings.ts";
-import { earnings, runs } from "./repository.ts";
+import { earnings, payoutRuns } from "./repository.ts";
 
 const JOB_KIND = "send-transfer";
 
@@ -65,9 +65,9 @@ export const sendTransferJob: JobKind<"billing", JobData> = {
         currency,
       })
       .catch((error: unknown) => {
-        // If the payment provider can't find the payment or the account on a retry, an earlier attempt may still have
-        // sent the money. The error is then rethrown and the transfer stays pending, so that nobody pays the job a
-        // second time.
+        // If this is a retry and the payment provider can't find the payment or the account, an earlier attempt may
+        // already have sent the money. The error is then rethrown instead of marking the transfer as failed, because a
+        // failed transfer would be paid out again.
         const mayBeSent =
           (attempts > 1 || lastError !== null) && isUnknownAtProvider(error);
         if (error instanceof ProviderRefusedError && !mayBeSent)
@@ -75,9 +75,9 @@ export const sendTransferJob: JobKind<"billing", JobData> = {
         throw error;
       });
     return async (tx) => {
-      // The run's version is increased because the run shows the status of its transfers. Clients that ask only for
-      // changed runs then get it again.
-      await runs(tx).updateOne(
+      // Increment the version of the payout run (the batch that contains this transfer). Its API response includes the
+      // status of its transfers, so clients that compare versions must see a change.
+      await payoutRuns(tx).updateOne(
         { _id: runId },
         { $set: { updatedAt: tx.now }, $inc: { version: 1 } },
       );

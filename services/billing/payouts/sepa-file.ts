@@ -4,7 +4,7 @@ import { excerpt } from "#backbone/basics";
 import { toDecimalString } from "#shared/money";
 import { buildXml } from "../basics/xml.ts";
 import { NoBankPayoutsError, NotSepaError } from "./errors.ts";
-import type { Payout, RunDoc } from "./run.ts";
+import type { Payout, PayoutRunDoc } from "./run.ts";
 
 const NAMESPACE = "urn:iso:std:iso:20022:tech:xsd:pain.001.001.09";
 /** Removes the hyphens from a UUID, because SEPA references have at most 35 characters. */
@@ -37,8 +37,8 @@ function toSepaName(name: string, isGermanBank: boolean): string {
  * @param today the execution date. It is the day of the download, because banks may reject a date in the past.
  * @throws NoBankPayoutsError, NotSepaError
  */
-export function renderSepaTransferFile(run: RunDoc, today: string): string {
-  const { _id, house, currency, amount, payouts, createdAt } = run;
+export function renderSepaTransferFile(payoutRun: PayoutRunDoc, today: string): string {
+  const { _id, house, currency, amount, payouts, createdAt } = payoutRun;
   if (payouts.length === 0) throw new NoBankPayoutsError();
   if (currency !== "EUR") throw new NotSepaError(currency);
   const formatName = (name: string): string =>

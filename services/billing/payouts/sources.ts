@@ -18,10 +18,10 @@ export interface PayoutSources {
 }
 
 /**
- * Divides the earnings into those to pay by bank and those to transfer through the payment provider. An earning is left
- * out in two cases:
+ * Divides the earnings into those to pay from the building's bank account and those to transfer through the payment
+ * provider. An earning is in neither list in two cases:
  * - The customer's bank has taken the payment back, and the customer has not paid again.
- * - The payment was collected for a transfer, but the service provider's connected account is not active. The
+ * - The payment was meant to be forwarded to the service provider's Stripe account, which is not active now. The
  *   building never got that money, so it doesn't pay by bank.
  * @param avoidsTransfers true if a manager has chosen to pay from the building's bank account instead of by transfer
  */

@@ -50,37 +50,37 @@ export function renderStatement({
   to,
   language,
 }: Statement): Promise<Buffer> {
-  const words = getStatementTexts(language);
+  const labels = getStatementTexts(language);
   const formatDay = (at: Date): string =>
     DateTime.fromJSDate(at, { zone: "utc" })
-      .setLocale(words.locale)
+      .setLocale(labels.locale)
       .toLocaleString(DateTime.DATE_MED);
-  return drawPdf({ title: words.title, language }, (pdf) => {
+  return drawPdf({ title: labels.title, language }, (pdf) => {
     pdf.addPage();
-    pdf.font("bold").fontSize(15).text(words.title);
+    pdf.font("bold").fontSize(15).text(labels.title);
     pdf
       .font("regular")
       .fontSize(9.5)
       .text(
         from
-          ? words.span({ from: formatDay(from), to: formatDay(to) })
-          : words.until({ to: formatDay(to) }),
+          ? labels.span({ from: formatDay(from), to: formatDay(to) })
+          : labels.until({ to: formatDay(to) }),
       )
       .moveDown(1);
-    if (omitted) pdf.text(words.omitted({ count: omitted })).moveDown(1);
-    if (earnings.length === 0) pdf.text(words.none);
-    else drawTable(pdf, earnings, words, formatDay);
+    if (omitted) pdf.text(labels.omitted({ count: omitted })).moveDown(1);
+    if (earnings.length === 0) pdf.text(labels.none);
+    else drawTable(pdf, earnings, labels, formatDay);
   });
 }
 
 function drawTable(
   pdf: Pdf,
   earnings: readonly EarningDoc[],
-  words: StatementTexts,
+  labels: StatementTexts,
   formatDay: (at: Date) => string,
 ): void {
   const formatAmount = (amount: number, currency: string): string =>
-    formatCurrency(words.locale, { amount, currency }, "code");
+    formatCurrency(labels.locale, { amount, currency }, "code");
   const bold = (texts: readonly string[]) =>
     texts.map((text) => ({ text, font: { src: "bold", size: 8 } }));
   const formatAmounts = ({ amount, commission, net, currency }: Total): string[] =>
@@ -98,21 +98,21 @@ function drawTable(
     },
     data: [
       bold([
-        words.day,
-        words.job,
-        words.status,
-        words.amount,
-        words.commission,
-        words.net,
+        labels.day,
+        labels.job,
+        labels.status,
+        labels.amount,
+        labels.commission,
+        labels.net,
       ]),
       ...earnings.map((earning) => [
         formatDay(earning.updatedAt),
         earning.title,
-        words.states[earning.status],
+        labels.states[earning.status],
         ...formatAmounts({ ...earning, net: computeNetEarning(earning) }),
       ]),
       ...computeTotals(earnings).map((total) =>
-        bold([words.total, "", "", ...formatAmounts(total)]),
+        bold([labels.total, "", "", ...formatAmounts(total)]),
       ),
     ],
   });

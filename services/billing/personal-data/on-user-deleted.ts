@@ -3,7 +3,7 @@ import { forgetPayer } from "../card-payments/forget.ts";
 import { connectedAccounts } from "../connected-accounts/repository.ts";
 import { removeUserFromBills } from "../job-bills/repository.ts";
 import { receipts } from "../payers/receipts.ts";
-import { accounts, earnings, runs } from "../payouts/repository.ts";
+import { earnings, payoutAccounts, payoutRuns } from "../payouts/repository.ts";
 import { forgetInAccounts } from "./forget-in-accounts.ts";
 import { forgetInInvoices } from "./forget-in-invoices.ts";
 import { keepPayers } from "./keep-payers.ts";
@@ -29,13 +29,13 @@ export const onUserDeleted = {
 
 /** Payout records keep the payee for accounting; their link to the user account is removed. */
 async function forgetInPayouts(tx: Tx<"billing">, userId: string): Promise<void> {
-  await accounts(tx).deleteOne({ _id: userId });
+  await payoutAccounts(tx).deleteOne({ _id: userId });
   await connectedAccounts(tx).deleteOne({ _id: userId });
   await earnings(tx).updateMany(
     { providerUserId: userId },
     { $set: { providerUserId: null } },
   );
-  await runs(tx).updateMany(
+  await payoutRuns(tx).updateMany(
     { "payouts.providerUserId": userId },
     { $set: { "payouts.$[theirs].providerUserId": null } },
     {

@@ -1,7 +1,10 @@
 /** Loads the payers' overdue debts, and how far the building's bank statements are imported. */
 import type { Tx } from "#backbone";
 import { transfers } from "../bank-files/repository.ts";
-import { loadNeighbours, loadUnbookedAmounts } from "../bank-files/shared-account.ts";
+import {
+  loadBuildingsWithSameIban,
+  loadUnbookedAmounts,
+} from "../bank-files/shared-account.ts";
 import { loadStatementChain } from "../bank-matching/reconcile.ts";
 import { addDays } from "../basics/days.ts";
 import { toSubjectKey } from "../card-payments/model.ts";
@@ -49,7 +52,7 @@ async function loadBankState(
   // are left out, because earlier releases did not mark them as decided in this building.
   const getUnbooked = await loadUnbookedAmounts(
     tx,
-    await loadNeighbours(tx, settings),
+    await loadBuildingsWithSameIban(tx, settings),
     undecidedCredits,
   );
   return {

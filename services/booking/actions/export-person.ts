@@ -2,17 +2,17 @@ import { implement } from "#shared/domain/implement";
 import { viewBooking } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings } from "../repository.ts";
-import { waiting } from "../waiting/freed.ts";
-import { viewWaiting } from "../waiting/waitlist-entry.ts";
+import { waitlist } from "../waiting/freed.ts";
+import { viewWaitlistEntry } from "../waiting/waitlist-entry.ts";
 
 export const exportPerson = implement("booking.exportPerson", async (context) => {
   const { userId } = context.params;
   const { db } = context.store;
   const ownBookings = await bookings(db).find({ userId }).sort({ _id: 1 }).toArray();
   const names = await loadBookingNames(context, ownBookings);
-  const waitlistEntries = await waiting(db).find({ userId }).sort({ _id: 1 }).toArray();
+  const waitlistEntries = await waitlist(db).find({ userId }).sort({ _id: 1 }).toArray();
   return {
     bookings: ownBookings.map((booking) => viewBooking(booking, names)),
-    waiting: waitlistEntries.map(viewWaiting),
+    waiting: waitlistEntries.map(viewWaitlistEntry),
   };
 });

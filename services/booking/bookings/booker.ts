@@ -26,8 +26,8 @@ export async function resolveBooker(
     return resolveResidentBooker({ actor, call }, buildingId, userId);
   const booker = toBooker(actor, buildingId);
   if (booker.staff || booker.unitId === null) return booker;
-  // The residency service is asked directly, because the caller's memberships may not yet reflect that they have moved
-  // out.
+  // Ask the residency service whether the caller still lives there. The memberships in `actor` are a copy, which may
+  // not yet show that the caller has moved out.
   const { unitIds } = await call("residency.homes", { userId: actor.userId, buildingId });
   if (!unitIds.includes(booker.unitId)) throw new NotFoundError("The resource");
   return booker;

@@ -1,19 +1,21 @@
 /**
- * Prevents double bookings. Time is divided into steps of five minutes, and a resource has `capacity` places in each
- * step. A booking claims one place in every step of its time and buffers. Each claim is stored as the number `step *
- * 1024 + place`, and a unique index on resource and number rejects a second booking of the same place.
+ * Prevents double bookings. Time is divided into five-minute intervals, and a resource has `capacity` numbered seats in
+ * each interval. A booking reserves (claims) one seat in every interval of its time and buffers. Each reserved seat is
+ * stored as the number `interval * 1024 + seat`, and a unique index on resource and number rejects a second booking of
+ * the same seat.
  */
 import { earlier, later, MINUTE_MS } from "#backbone/basics";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import { GRID_MINUTES } from "../schemas.ts";
 import type { Span } from "./period.ts";
 
-export const STEP_MS = GRID_MINUTES * MINUTE_MS;
+export const INTERVAL_MS = GRID_MINUTES * MINUTE_MS;
 /**
- * The factor in a claim's number, `step * PLACES_PER_STEP + place`. It exceeds the largest capacity, and keeps the
- * numbers safe integers for thousands of years.
+ * A reserved seat in a five-minute interval is stored as one number, `interval * SEATS_PER_INTERVAL + seat`. The factor
+ * is larger than any resource's capacity, so these numbers never collide. They stay safe integers for thousands of
+ * years.
  */
-const PLACES_PER_STEP = 1_024;
+const SEATS_PER_INTERVAL = 1_024;
 
 export interface ClaimDoc {
   /** The id of the booking, or of the waiting-list entry for which the time is reserved. */
@@ -25,17 +27,23 @@ export interface ClaimDoc {
   /** The start of the reserved time. `from` and `to` include the buffers before and after the booking. */
   from: Date;
   to: Date;
-  /** One number for each claimed five-minute step: `step * 1024 + place`. */
+  /**
+   * One number for each reserved five-minute interval: `interval * 1024 + seat`. The seat, counted from 0,
+   * distinguishes simultaneous bookings of a resource whose capacity is above 1.
+   */
   slots: number[];
 }
 
 /**
- * Returns the five-minute steps, counted from 1970, that a time range in milliseconds touches. `first` is inclusive,
- * and `end` is exclusive.
+ * Returns the numbers of the five-minute intervals, counted from 1970, that a time range in milliseconds touches.
+ * `first` is inclusive, and `end` is exclusive.
  */
-export const toStepRange = (from: number, to: number): [first: number, end: number] => [
-  Math.floor(from / STEP_MS),
-  Math.ceil(to / STEP_MS),
+export const toIntervalRange = (
+  from: number,
+  to: number,
+): [first: number, end: number] => [
+  Math.floor(from / INTERVAL_MS),
+  Math.ceil(to / INTERVAL_MS),
 ];
 
 /** Extends a booking's time by the resource's buffers, the time that is kept free before and after each booking. */
@@ -43,7 +51,7 @@ export const addBuffers = (
   {
     bufferBeforeMinutes,
     bufferAfterMinutes,
-  }: Pick<BookableDoc, "bufferBeforeMinutes" | "bufferAfterMinutes">,
+  }: Pick<BookableResourceDoc, "bufferBeforeMinutes" | "bufferAfterMinutes">,
   { from, to }: Span,
 ): Span => ({
   from: earlier(from, bufferBeforeMinutes * MINUTE_MS),
@@ -51,63 +59,70 @@ export const addBuffers = (
 });
 
 /**
- * Chooses the lowest free place in each five-minute step of the block.
- * @param existingClaims the claim numbers of other bookings that may overlap the block
- * @returns the new claim numbers in ascending order, or undefined if any step has no free place
+ * Chooses the lowest free seat in each five-minute interval of a time span. A resource with a capacity of 3 has the
+ * seats 0, 1 and 2 in every interval.
+ * @param takenSlotNumbers the seats of other bookings, each encoded as `interval * SEATS_PER_INTERVAL + seat`
+ * @returns the chosen seats in the same encoding, in ascending order, or undefined if any interval is fully booked
  */
-export function chooseFreePlaces(
-  block: Span,
+export function chooseFreeSeats(
+  spanWithBuffers: Span,
   capacity: number,
-  existingClaims: Iterable<number>,
+  takenSlotNumbers: Iterable<number>,
 ): number[] | undefined {
-  const [first, end] = toStepRange(block.from.getTime(), block.to.getTime());
-  const usedPlacesByStep = new Map<number, Set<number>>();
-  for (const claim of existingClaims) {
-    const step = Math.floor(claim / PLACES_PER_STEP);
-    if (step < first || step >= end) continue;
-    usedPlacesByStep.set(
-      step,
-      (usedPlacesByStep.get(step) ?? new Set()).add(claim % PLACES_PER_STEP),
+  const [firstInterval, endInterval] = toIntervalRange(
+    spanWithBuffers.from.getTime(),
+    spanWithBuffers.to.getTime(),
+  );
+  const usedSeatsByInterval = new Map<number, Set<number>>();
+  for (const slotNumber of takenSlotNumbers) {
+    const interval = Math.floor(slotNumber / SEATS_PER_INTERVAL);
+    if (interval < firstInterval || interval >= endInterval) continue;
+    usedSeatsByInterval.set(
+      interval,
+      (usedSeatsByInterval.get(interval) ?? new Set()).add(
+        slotNumber % SEATS_PER_INTERVAL,
+      ),
     );
   }
   const slots: number[] = [];
-  for (let step = first; step < end; step++) {
-    const usedPlaces = usedPlacesByStep.get(step);
-    // The used places are counted, so that a booking also counts if its place number is above a capacity that was later
-    // reduced.
-    if (usedPlaces && usedPlaces.size >= capacity) return undefined;
-    let place = 0;
-    while (usedPlaces?.has(place)) place++;
-    slots.push(step * PLACES_PER_STEP + place);
+  for (let interval = firstInterval; interval < endInterval; interval++) {
+    const usedSeats = usedSeatsByInterval.get(interval);
+    // Count the taken seats instead of looking for a free number below `capacity`. If the capacity was reduced, an
+    // older booking may have a seat number above it, and that booking must still count.
+    if (usedSeats && usedSeats.size >= capacity) return undefined;
+    let seat = 0;
+    while (usedSeats?.has(seat)) seat++;
+    slots.push(interval * SEATS_PER_INTERVAL + seat);
   }
   return slots;
 }
 
 /**
- * Returns the claim moved to another time, with the same places.
- * @param ms the shift. It must be a multiple of five minutes, which differences between time zones are.
+ * Returns a copy of a claim (a booking's reserved time) that is moved to another time, with the same seat numbers.
+ * @param shiftMs the shift. It must be a multiple of five minutes, as every difference between time zones is.
  */
-export const shiftClaim = (claim: ClaimDoc, ms: number): ClaimDoc => ({
+export const shiftClaim = (claim: ClaimDoc, shiftMs: number): ClaimDoc => ({
   ...claim,
-  startsAt: later(claim.startsAt, ms),
-  endsAt: later(claim.endsAt, ms),
-  from: later(claim.from, ms),
-  to: later(claim.to, ms),
-  slots: claim.slots.map((slot) => slot + (ms / STEP_MS) * PLACES_PER_STEP),
+  startsAt: later(claim.startsAt, shiftMs),
+  endsAt: later(claim.endsAt, shiftMs),
+  from: later(claim.from, shiftMs),
+  to: later(claim.to, shiftMs),
+  slots: claim.slots.map((slot) => slot + (shiftMs / INTERVAL_MS) * SEATS_PER_INTERVAL),
 });
 
 /**
- * Returns the claim shortened to a booking that ends at `endsAt`. The claim keeps its places and the length of its
- * buffer, because claiming again could fail if the resource's rules have become stricter.
+ * Returns a copy of a claim (a booking's reserved time) that is shortened to end at `endsAt`, plus the same buffer as
+ * before. The existing claim is cut instead of reserving the time anew, which could fail if the resource's rules have
+ * become stricter.
  */
 export function shortenClaim(claim: ClaimDoc, endsAt: Date): ClaimDoc {
   const to = later(endsAt, claim.to.getTime() - claim.endsAt.getTime());
-  const [, end] = toStepRange(claim.from.getTime(), to.getTime());
+  const [, endInterval] = toIntervalRange(claim.from.getTime(), to.getTime());
   return {
     ...claim,
     endsAt,
     to,
-    slots: claim.slots.filter((slot) => slot < end * PLACES_PER_STEP),
+    slots: claim.slots.filter((slot) => slot < endInterval * SEATS_PER_INTERVAL),
   };
 }
 
@@ -115,13 +130,13 @@ export const newClaim = (
   id: string,
   resourceId: string,
   span: Span,
-  block: Span,
+  spanWithBuffers: Span,
   slots: number[],
 ): ClaimDoc => ({
   _id: id,
   resourceId,
   startsAt: span.from,
   endsAt: span.to,
-  ...block,
+  ...spanWithBuffers,
   slots,
 });

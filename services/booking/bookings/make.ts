@@ -3,15 +3,15 @@ import type { Tx } from "#backbone";
 import { publishCreated } from "../events.ts";
 import type { Booker, BookingDoc } from "../model.ts";
 import { bookings } from "../repository.ts";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import { newBooking } from "./decisions.ts";
 import type { BookedSpan } from "./period.ts";
-import { claimSpan, takeQuota } from "./reserve.ts";
+import { findFreeQuotaKey, reserveTime } from "./reserve.ts";
 import { setTimer } from "./timers.ts";
 
 export interface BookingRequest {
   id: string;
-  resource: BookableDoc;
+  resource: BookableResourceDoc;
   booker: Booker;
   span: BookedSpan;
   seriesId?: string;
@@ -26,7 +26,7 @@ export async function makeBooking(
   { id, resource, booker, span, seriesId }: BookingRequest,
 ) {
   // The time is reserved first, so that a conflicting request fails before it does any other work.
-  await claimSpan(tx, id, resource, span);
+  await reserveTime(tx, id, resource, span);
   const draft = {
     ...newBooking(id, resource, booker, span, tx.now),
     ...(seriesId !== undefined && { seriesId }),
@@ -34,7 +34,7 @@ export async function makeBooking(
   const countsForQuota = resource.quotaPerWeek !== null && !booker.staff;
   const booking: BookingDoc = {
     ...draft,
-    ...(countsForQuota && { quota: await takeQuota(tx, resource, draft) }),
+    ...(countsForQuota && { quota: await findFreeQuotaKey(tx, resource, draft) }),
   };
   await bookings(tx).insertOne(booking);
   publishCreated(tx, booking, booker.userId);

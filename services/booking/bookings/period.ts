@@ -26,7 +26,7 @@ import {
   type Slot,
   startOfLocalDay,
 } from "../resources/calendar.ts";
-import { type BookableDoc, getUnitMinutes } from "../resources/resource.ts";
+import { type BookableResourceDoc, getUnitMinutes } from "../resources/resource.ts";
 
 export type TimeField = "from" | "to";
 export interface Span {
@@ -84,7 +84,7 @@ export const parseSpan = (
  * @throws the error of the first rule that the time violates
  */
 export function checkSpan(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   { from, to }: Span,
   now: Date,
 ): BookedSpan {
@@ -93,11 +93,11 @@ export function checkSpan(
   checkLength(resource, to.getTime() - from.getTime());
   const days = computeDays(resource, from.getTime(), to.getTime());
   const slots = days.flatMap((day) => day.slots);
-  const first = slots.findIndex(({ start }) => start === from.getTime());
-  if (first === -1) throw buildBoundaryError(resource, days, from, "from");
-  const last = slots.findIndex(({ end }) => end === to.getTime());
-  if (last === -1) throw buildBoundaryError(resource, days, to, "to");
-  const bookedSlots = slots.slice(first, last + 1);
+  const firstSlotIndex = slots.findIndex(({ start }) => start === from.getTime());
+  if (firstSlotIndex === -1) throw buildBoundaryError(resource, days, from, "from");
+  const lastSlotIndex = slots.findIndex(({ end }) => end === to.getTime());
+  if (lastSlotIndex === -1) throw buildBoundaryError(resource, days, to, "to");
+  const bookedSlots = slots.slice(firstSlotIndex, lastSlotIndex + 1);
   checkContiguous(resource, days, bookedSlots);
   if (bookedSlots.length < resource.minSlots) throw new TooShortError(resource);
   if (bookedSlots.length > resource.maxSlots) throw new TooLongError(resource);
@@ -109,7 +109,7 @@ export function checkSpan(
  * bookings are compared by their number of days or half-days, because opening hours differ from day to day.
  */
 export function isSameLength(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   oldSpan: Span,
   span: BookedSpan,
 ): boolean {
@@ -121,7 +121,7 @@ export function isSameLength(
 }
 
 function checkStartTime(
-  { noticeMinutes, daysAhead, timeZone }: BookableDoc,
+  { noticeMinutes, daysAhead, timeZone }: BookableResourceDoc,
   from: Date,
   now: Date,
 ): void {
@@ -136,18 +136,19 @@ function checkStartTime(
 
 export const computeLastBookableDay = (
   now: Date,
-  { timeZone, daysAhead }: Pick<BookableDoc, "timeZone" | "daysAhead">,
+  { timeZone, daysAhead }: Pick<BookableResourceDoc, "timeZone" | "daysAhead">,
 ): DateTime => startOfDayAfter(startOfLocalDay(now, timeZone), daysAhead);
 
 /**
  * Rejects a length that is clearly out of range. This cheap check runs first, so that a huge range doesn't make the
  * caller calculate the slots of all its days.
  */
-function checkLength(resource: BookableDoc, length: number): void {
+function checkLength(resource: BookableResourceDoc, lengthMs: number): void {
   const unitMs = getUnitMinutes(resource) * MINUTE_MS;
   const isHourly = resource.unit === "hour";
-  if (isHourly && length < resource.minSlots * unitMs) throw new TooShortError(resource);
-  if (length > resource.maxSlots * unitMs + (isHourly ? 0 : DAY_MS))
+  if (isHourly && lengthMs < resource.minSlots * unitMs)
+    throw new TooShortError(resource);
+  if (lengthMs > resource.maxSlots * unitMs + (isHourly ? 0 : DAY_MS))
     throw new TooLongError(resource);
 }
 
@@ -156,7 +157,7 @@ function checkLength(resource: BookableDoc, length: number): void {
  * then, or the time lies within opening hours but between slot boundaries.
  */
 function buildBoundaryError(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   days: readonly Day[],
   moment: Date,
   field: TimeField,
@@ -177,7 +178,7 @@ function buildBoundaryError(
  * An end at midnight belongs to the previous day.
  */
 function buildClosedError(
-  { timeZone }: BookableDoc,
+  { timeZone }: BookableResourceDoc,
   days: readonly Day[],
   time: number,
   field: TimeField,
@@ -190,7 +191,7 @@ function buildClosedError(
 }
 
 function checkContiguous(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   days: readonly Day[],
   bookedSlots: readonly Slot[],
 ): void {

@@ -1,8 +1,8 @@
 /** Calculates refunds according to the cancellation policy. */
 import { earlier, HOUR_MS } from "#backbone/basics";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 
-export type CancellationPolicy = BookableDoc["cancellation"];
+export type CancellationPolicy = BookableResourceDoc["cancellation"];
 
 /**
  * Returns the policy's tier for a cancellation at `now`, or undefined if no tier applies and nothing is refunded. For

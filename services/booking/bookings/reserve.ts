@@ -9,48 +9,49 @@ import { KeyedQueue } from "#shared/flow/keyed-queue";
 import { BookingContestedError, QuotaReachedError, SlotTakenError } from "../errors.ts";
 import { type BookingDoc, computeQuotaWeek } from "../model.ts";
 import { bookings, buildOverlapFilter, claims } from "../repository.ts";
-import type { BookableDoc } from "../resources/resource.ts";
-import { addBuffers, chooseFreePlaces, newClaim } from "./claims.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
+import { addBuffers, chooseFreeSeats, newClaim } from "./claims.ts";
 import type { Span } from "./period.ts";
 
 /**
  * Reserves the time span, including its buffers, for the booking or waiting-list entry with this id. Any time that was
  * reserved under the id before is released.
  * @throws SlotTakenError if the resource is fully booked for a part of the time
- * @throws MongoServerError if another transaction reserves the same place at the same moment
+ * @throws MongoServerError if a concurrent transaction takes the same unit of the resource's capacity
  */
-export async function claimSpan(
+export async function reserveTime(
   tx: Tx<"booking">,
   id: string,
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   span: Span,
 ): Promise<void> {
-  const block = addBuffers(resource, span);
+  const spanWithBuffers = addBuffers(resource, span);
   const overlapFilter = {
-    ...buildOverlapFilter(resource._id, block.from, block.to),
+    ...buildOverlapFilter(resource._id, spanWithBuffers.from, spanWithBuffers.to),
     _id: { $ne: id },
   };
   const otherClaims = await claims(tx)
     .find(overlapFilter, { projection: { slots: 1 } })
     .toArray();
-  const slots = chooseFreePlaces(
-    block,
+  const slots = chooseFreeSeats(
+    spanWithBuffers,
     resource.capacity,
     otherClaims.flatMap((claim) => claim.slots),
   );
   if (!slots) throw new SlotTakenError();
-  const { _id, ...fields } = newClaim(id, resource._id, span, block, slots);
+  const { _id, ...fields } = newClaim(id, resource._id, span, spanWithBuffers, slots);
   await claims(tx).updateOne({ _id }, { $set: fields }, { upsert: true });
 }
 
 /**
- * Returns the first unused quota key for the booking's week. With a quota of two, a resident's bookings get keys that
- * end in 0 and 1. A unique index prevents two bookings from storing the same key.
+ * Returns the first unused quota key for the booking's week. These keys enforce the weekly limit of bookings: with a
+ * limit of two, a resident's bookings get keys that end in 0 and 1. A unique index prevents two concurrent bookings
+ * from storing the same key.
  * @throws QuotaReachedError if the resident or household has used up the week's quota
  */
-export async function takeQuota(
+export async function findFreeQuotaKey(
   tx: Tx<"booking">,
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   booking: Pick<BookingDoc, "_id" | "userId" | "unitId" | "from" | "quota">,
 ): Promise<string> {
   const { quotaPerWeek, quotaPer } = resource;
@@ -65,27 +66,27 @@ export async function takeQuota(
     .toArray();
   const usedKeys = new Set(countedBookings.map(({ quota }) => quota));
   const quota = quotaPerWeek ?? 0;
-  // The keys are counted instead of searched for a gap, because a manager may have reduced the quota below the number
-  // of existing bookings.
+  // Compare the number of used keys with the quota, instead of only looking for a free key number. A manager may have
+  // reduced the quota, so a low number can be free although the resident already has too many bookings.
   if (usedKeys.size >= quota) throw new QuotaReachedError(quota, week, quotaPer);
-  let number = 0;
-  while (usedKeys.has(prefix + number)) number++;
-  return prefix + number;
+  let keyNumber = 0;
+  while (usedKeys.has(prefix + keyNumber)) keyNumber++;
+  return prefix + keyNumber;
 }
 
 const buildPrefixRange = (prefix: string) => ({ $gte: prefix, $lt: `${prefix}:` });
 
 /**
- * How often a booking transaction is tried. An attempt is repeated only if a concurrent booking has taken the same
- * place or quota key.
+ * The maximum number of attempts of a booking transaction. It is retried only if a concurrent booking has taken the
+ * seat (a unit of the resource's capacity) or the weekly quota key that it had chosen.
  */
 const MAX_ATTEMPTS = 20;
 
 /**
- * Returns whether the error means that a concurrent transaction has taken the place or quota key that this transaction
- * had found free.
+ * Returns whether the error is a duplicate key that a concurrent booking has caused, by taking the same reserved time
+ * (`slots`) or the same weekly quota key (`quota`).
  */
-const isLostRace = (error: unknown): boolean =>
+const isConcurrentBookingConflict = (error: unknown): boolean =>
   isDuplicateKey(error) &&
   ["slots", "quota"].some(
     (field) => field in ((error.keyPattern as Document | undefined) ?? {}),
@@ -95,13 +96,13 @@ const startTimeQueue = new KeyedQueue();
 
 /**
  * Runs a transaction that reserves time on a resource. Within a process, transactions for the same resource and start
- * time are queued. In all other races, a unique index rejects the slower transaction, which is then retried and can
- * take another free place.
+ * time are queued. In all other races, a unique index rejects the slower transaction. It is then retried, and succeeds
+ * if the resource still has free capacity.
  * @throws BookingContestedError after too many attempts
  */
-export const inClaimTransaction = <R>(
+export const inReservationTransaction = <R>(
   store: Store<"booking">,
-  { _id }: BookableDoc,
+  { _id }: BookableResourceDoc,
   { from }: Span,
   work: (tx: Tx<"booking">) => Promise<R>,
 ): Promise<R> =>
@@ -110,7 +111,7 @@ export const inClaimTransaction = <R>(
       try {
         return await retryOnConflict(store, work);
       } catch (error) {
-        if (!isLostRace(error)) throw error;
+        if (!isConcurrentBookingConflict(error)) throw error;
       }
     }
     throw new BookingContestedError();

@@ -40,8 +40,8 @@ function applyTimedTransition(
 ): BookingDoc {
   if (transition.to !== "no_show")
     return changeStatus(booking, transition.to, transition.reason, now);
-  // The booking was confirmed only after its start, so the resident may have been turned away. It is therefore
-  // cancelled with a full refund instead of counting as a no-show.
+  // The check-in was missed, but the booking was confirmed only after its start, so the resident may have been unable
+  // to use it. It is therefore cancelled with a full refund instead of counting as a no-show.
   if (booking.isConfirmedLate)
     return applyCancellation(booking, REASONS.notConfirmedInTime, true, now);
   // A timer that runs over a day late indicates an outage, during which nobody could check in. If the booking is over,

@@ -5,7 +5,7 @@
 import { createHash, randomBytes } from "node:crypto";
 import ical, { ICalCalendarMethod } from "ical-generator";
 import type { BookingDoc } from "../model.ts";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import { addBooking } from "./ics.ts";
 
 export interface FeedDoc {
@@ -20,7 +20,7 @@ export interface FeedDoc {
 
 export const MAX_FEEDS_PER_USER = 20;
 /** A feed includes bookings that ended up to this many days ago. */
-export const PAST_DAYS = 30;
+export const FEED_HISTORY_DAYS = 30;
 /** How often calendar applications are asked to reload a feed, in seconds. */
 const REFRESH_INTERVAL_S = 3_600;
 
@@ -49,7 +49,7 @@ export function buildFeedUrls(
  */
 export function renderFeed(
   bookings: readonly BookingDoc[],
-  resource: BookableDoc | null,
+  resource: BookableResourceDoc | null,
 ): string {
   const calendar = ical({
     prodId: { company: "residents", product: "booking", language: "EN" },

@@ -1,6 +1,6 @@
 import type { HandlersOf } from "#backbone";
 import { REASONS } from "#shared/reasons";
-import { cancelAll } from "../bookings/cancel-all.ts";
+import { cancelMatchingBookings } from "../bookings/cancel-all.ts";
 import { bookings } from "../repository.ts";
 import { endWaitingEntries } from "../waiting/offers.ts";
 
@@ -9,8 +9,8 @@ export const onResidentUnverified = {
   "resident.unverified": {
     handle: async ({ payload }, tx, { call }) => {
       const { userId, unitId, buildingId, reason } = payload;
-      // Nothing needs cancelling if a request to be confirmed as a resident was rejected, because that request never
-      // allowed the person to book.
+      // The reason `rejected` means that the person's application to be verified as a resident was refused. They could
+      // never book, so there is nothing to cancel.
       if (reason === "rejected") return;
       // A deleted user is left to the handler of `user.deleted`, even if that event arrives later. That handler cancels
       // the bookings without naming the person in its events.
@@ -21,7 +21,7 @@ export const onResidentUnverified = {
       if (unitIds.includes(unitId)) return;
       const [otherUnitId] = unitIds;
       if (otherUnitId === undefined) {
-        await cancelAll(tx, futureFilter, REASONS.residencyEnded);
+        await cancelMatchingBookings(tx, futureFilter, REASONS.residencyEnded);
         await endWaitingEntries(tx, { userId, buildingId });
       } else
         await bookings(tx).updateMany(futureFilter, { $set: { unitId: otherUnitId } });

@@ -1,9 +1,9 @@
 import type { HandlersOf } from "#backbone";
 import { forgetName } from "#shared/directory/name-handlers";
 import { REASONS } from "#shared/reasons";
-import { cancelAll } from "../bookings/cancel-all.ts";
+import { cancelMatchingBookings } from "../bookings/cancel-all.ts";
 import { bookings, feeds } from "../repository.ts";
-import { waiting } from "../waiting/freed.ts";
+import { waitlist } from "../waiting/freed.ts";
 import { endWaitingEntries } from "../waiting/offers.ts";
 
 export const onUserDeleted = {
@@ -23,10 +23,14 @@ export const onUserDeleted = {
       { userId },
       { $set: { userId: null, unitId: null, reason: null }, $unset: { quota: "" } },
     );
-    await cancelAll(tx, { _id: { $in: bookingIds } }, REASONS.accountDeleted);
+    await cancelMatchingBookings(
+      tx,
+      { _id: { $in: bookingIds } },
+      REASONS.accountDeleted,
+    );
     await bookings(tx).updateMany({ bookedBy: userId }, { $unset: { bookedBy: "" } });
     await feeds(tx).deleteMany({ userId });
     await endWaitingEntries(tx, { userId });
-    await waiting(tx).deleteMany({ userId });
+    await waitlist(tx).deleteMany({ userId });
   },
 } satisfies HandlersOf<"booking">;

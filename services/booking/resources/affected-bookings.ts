@@ -6,7 +6,7 @@ import type { Names } from "#shared/directory/names";
 import type { AffectedBooking } from "../errors.ts";
 import type { BookingDoc } from "../model.ts";
 import { computeDays, type Day } from "./calendar.ts";
-import type { BookableDoc } from "./resource.ts";
+import type { BookableResourceDoc } from "./resource.ts";
 
 export const viewAffected =
   (names: Names) =>
@@ -31,8 +31,8 @@ const isOpen = (days: readonly Day[], from: number, to: number): boolean =>
  * the opening hours is ignored, because a manager has decided about it at an earlier change.
  */
 export function isAffectedByChange(
-  before: BookableDoc,
-  after: BookableDoc,
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
   { from, to }: Pick<BookingDoc, "from" | "to">,
 ): boolean {
   if (after.status !== "active") return before.status === "active";

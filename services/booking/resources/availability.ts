@@ -2,7 +2,7 @@
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { startOfDayAfter } from "#shared/business-time";
-import { type ClaimDoc, STEP_MS, toStepRange } from "../bookings/claims.ts";
+import { type ClaimDoc, INTERVAL_MS, toIntervalRange } from "../bookings/claims.ts";
 import { computeLastBookableDay, parseTime, type TimeField } from "../bookings/period.ts";
 import { EndBeforeStartError, RangeTooLongError, TimeInvalidError } from "../errors.ts";
 import type { SlotReason } from "../schemas.ts";
@@ -13,7 +13,7 @@ import {
   type Slot,
   startOfLocalDay,
 } from "./calendar.ts";
-import { type BookableDoc, getUnitMinutes } from "./resource.ts";
+import { type BookableResourceDoc, getUnitMinutes } from "./resource.ts";
 
 export type Reservation = Pick<ClaimDoc, "startsAt" | "endsAt" | "from" | "to">;
 export interface SlotView {
@@ -85,14 +85,15 @@ export function parseRange(
  * Extends the range on both sides by the resource's minimum booking length and its longer buffer, and then to whole
  * days. Bookings within this margin can affect the slots at the edges of the range.
  */
-export function widenRange(resource: BookableDoc, { from, to }: Range): Range {
+export function widenRange(resource: BookableResourceDoc, { from, to }: Range): Range {
   const { bufferBeforeMinutes, bufferAfterMinutes } = resource;
   const bufferMinutes = Math.max(bufferBeforeMinutes, bufferAfterMinutes);
-  const gap = (resource.minSlots * getUnitMinutes(resource) + bufferMinutes) * MINUTE_MS;
+  const marginMs =
+    (resource.minSlots * getUnitMinutes(resource) + bufferMinutes) * MINUTE_MS;
   const { timeZone } = resource;
   return {
-    from: startOfLocalDay(from - gap, timeZone).toMillis(),
-    to: startOfDayAfter(startOfLocalDay(to + gap, timeZone), 1).toMillis(),
+    from: startOfLocalDay(from - marginMs, timeZone).toMillis(),
+    to: startOfDayAfter(startOfLocalDay(to + marginMs, timeZone), 1).toMillis(),
   };
 }
 
@@ -105,7 +106,7 @@ export interface AvailabilityParams extends Range {
 }
 
 export function computeAvailability(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   params: AvailabilityParams,
 ): DayView[] {
   const wideRange = widenRange(resource, params);
@@ -118,16 +119,16 @@ export function computeAvailability(
   const openDates = new Set(slots.map(({ slot }) => slot.date));
   const inRange = ({ slot }: { slot: Slot }) =>
     slot.end > params.from && slot.start < params.to;
-  const byDate = Map.groupBy(slots.filter(inRange), ({ slot }) => slot.date);
-  const [first, end] = [
+  const slotsByDate = Map.groupBy(slots.filter(inRange), ({ slot }) => slot.date);
+  const [rangeStart, end] = [
     startOfLocalDay(params.from, resource.timeZone).toMillis(),
     params.to,
   ];
-  const requestedDays = days.filter(({ start }) => start >= first && start < end);
+  const requestedDays = days.filter(({ start }) => start >= rangeStart && start < end);
   return requestedDays.map((day) => ({
     date: day.date,
     closed: openDates.has(day.date) ? null : describeClosure(day),
-    slots: (byDate.get(day.date) ?? []).map(({ slot, free, reason }) => ({
+    slots: (slotsByDate.get(day.date) ?? []).map(({ slot, free, reason }) => ({
       from: new Date(slot.start).toISOString(),
       to: new Date(slot.end).toISOString(),
       free,
@@ -148,14 +149,14 @@ interface SlotAvailability {
 }
 
 function createSlotEvaluator(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   params: AvailabilityParams,
   days: readonly Day[],
 ): (slot: Slot) => SlotAvailability {
   const { capacity, noticeMinutes, bufferBeforeMinutes, bufferAfterMinutes, status } =
     resource;
   const { now, reservations, isQuotaUsed } = params;
-  const [before, after] = [
+  const [bufferBeforeMs, bufferAfterMs] = [
     bufferBeforeMinutes * MINUTE_MS,
     bufferAfterMinutes * MINUTE_MS,
   ];
@@ -180,7 +181,12 @@ function createSlotEvaluator(
   return (slot) => {
     const free = Math.max(
       0,
-      capacity - findPeakOccupancy(blockedCounts, slot.start - before, slot.end + after),
+      capacity -
+        findPeakOccupancy(
+          blockedCounts,
+          slot.start - bufferBeforeMs,
+          slot.end + bufferAfterMs,
+        ),
     );
     const unavailable = (reason: SlotReason): SlotAvailability => ({ free: 0, reason });
     if (slot.start <= now.getTime()) return unavailable("past");
@@ -201,7 +207,10 @@ function createSlotEvaluator(
 
 interface Occupancy {
   first: number;
-  /** The number of bookings in each five-minute step. Index 0 is the step with the number `first`, counted from 1970. */
+  /**
+   * The number of bookings in each five-minute interval. Intervals are numbered from 1970, and index 0 is the interval
+   * `firstInterval`.
+   */
   counts: Int16Array;
 }
 
@@ -211,51 +220,55 @@ function countOccupancy(
   wideRange: Range,
   margin: number,
 ): Occupancy {
-  const [first, end] = toStepRange(wideRange.from - margin, wideRange.to + margin);
-  const counts = new Int16Array(end - first + 1);
-  const clamp = (step: number): number =>
-    Math.min(Math.max(step - first, 0), end - first);
+  const [firstInterval, end] = toIntervalRange(
+    wideRange.from - margin,
+    wideRange.to + margin,
+  );
+  const counts = new Int16Array(end - firstInterval + 1);
+  const clamp = (interval: number): number =>
+    Math.min(Math.max(interval - firstInterval, 0), end - firstInterval);
   for (const reservation of reservations) {
-    const [start, stop] = toStepRange(...getSpan(reservation));
+    const [start, stop] = toIntervalRange(...getSpan(reservation));
     counts[clamp(start)] = (counts[clamp(start)] ?? 0) + 1;
     counts[clamp(stop)] = (counts[clamp(stop)] ?? 0) - 1;
   }
-  for (let step = 1; step < counts.length; step++)
-    counts[step] = (counts[step] ?? 0) + (counts[step - 1] ?? 0);
-  return { first, counts };
+  for (let interval = 1; interval < counts.length; interval++)
+    counts[interval] = (counts[interval] ?? 0) + (counts[interval - 1] ?? 0);
+  return { first: firstInterval, counts };
 }
 
 function findPeakOccupancy(
-  { first, counts }: Occupancy,
+  { first: firstInterval, counts }: Occupancy,
   from: number,
   to: number,
 ): number {
   let peak = 0;
   for (
-    let step = Math.floor(from / STEP_MS) - first;
-    step < Math.ceil(to / STEP_MS) - first;
-    step++
+    let interval = Math.floor(from / INTERVAL_MS) - firstInterval;
+    interval < Math.ceil(to / INTERVAL_MS) - firstInterval;
+    interval++
   )
-    peak = Math.max(peak, counts[step] ?? 0);
+    peak = Math.max(peak, counts[interval] ?? 0);
   return peak;
 }
 
 /** Marks free slots as `too_short` if too few of them are consecutive for the resource's minimum booking length. */
 function markShortGaps(
-  { unit, minSlots }: BookableDoc,
+  { unit, minSlots }: BookableResourceDoc,
   slots: (SlotAvailability & { slot: Slot })[],
 ): void {
-  let run: typeof slots = [];
-  const endRun = (): void => {
-    if (run.length < minSlots)
-      for (const entry of run) Object.assign(entry, { free: 0, reason: "too_short" });
-    run = [];
+  let consecutiveFreeSlots: typeof slots = [];
+  const finishSequence = (): void => {
+    if (consecutiveFreeSlots.length < minSlots)
+      for (const entry of consecutiveFreeSlots)
+        Object.assign(entry, { free: 0, reason: "too_short" });
+    consecutiveFreeSlots = [];
   };
   for (const entry of slots) {
-    const last = run.at(-1);
+    const last = consecutiveFreeSlots.at(-1);
     if (entry.reason !== null || (last && !areConsecutive(unit, last.slot, entry.slot)))
-      endRun();
-    if (entry.reason === null) run.push(entry);
+      finishSequence();
+    if (entry.reason === null) consecutiveFreeSlots.push(entry);
   }
-  endRun();
+  finishSequence();
 }

@@ -8,7 +8,7 @@ export type Rules = Static<typeof Rules>;
 
 export type ResourceStatus = Static<typeof ResourceStatusSchema>;
 
-export interface BookableDoc extends ResourceDoc, Rules {
+export interface BookableResourceDoc extends ResourceDoc, Rules {
   buildingId: string;
   /** The building's time zone. */
   timeZone: string;

@@ -6,17 +6,17 @@
 import { DateTime } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
 import { startOfDayAfter, toTimestamp } from "#shared/business-time";
-import type { BookableDoc } from "./bookable.ts";
+import type { BookableResourceDoc } from "./bookable.ts";
 
 export type Calendar = Pick<
-  BookableDoc,
+  BookableResourceDoc,
   "timeZone" | "openingHours" | "exceptions" | "unit" | "slotMinutes" | "halfDayAt"
 >;
-export interface Window {
+export interface TimeWindow {
   start: number;
   end: number;
 }
-export interface Slot extends Window {
+export interface Slot extends TimeWindow {
   /**
    * The slot's day as `YYYY-MM-DD`. An hourly slot belongs to the day on which it starts. A half-day or day belongs to
    * the day on which its opening hours begin.
@@ -27,10 +27,10 @@ export interface Day {
   date: string;
   /** The start of the day in the building's time zone. */
   start: number;
-  windows: Window[];
+  windows: TimeWindow[];
   slots: Slot[];
   /** The exception that replaces the weekly opening hours on this day, if there is one. */
-  exception: BookableDoc["exceptions"][number] | undefined;
+  exception: BookableResourceDoc["exceptions"][number] | undefined;
 }
 
 export const startOfLocalDay = (moment: Date | number, timeZone: string): DateTime =>
@@ -82,8 +82,8 @@ const getOpeningHours = (
   calendar.openingHours.filter(({ days }) => days.includes(day.weekday));
 
 /**
- * Returns the latest time at which overnight hours may end, which is when the next day's first hours begin. If the next
- * day has an exception, the limit is midnight.
+ * Returns the latest time at which opening hours that run past midnight may end, so that they don't overlap the next
+ * day's hours. If the next day has special hours or is closed (an exception), the limit is midnight.
  */
 function computeOvernightLimit(calendar: Calendar, nextDay: DateTime): number {
   if (findException(calendar, nextDay)) return nextDay.toMillis();
@@ -95,8 +95,8 @@ function computeOvernightLimit(calendar: Calendar, nextDay: DateTime): number {
 function computeSlots(
   { unit, slotMinutes, halfDayAt }: Calendar,
   day: DateTime,
-  windows: readonly Window[],
-): Window[] {
+  windows: readonly TimeWindow[],
+): TimeWindow[] {
   if (unit === "hour")
     return windows.flatMap((window) => splitIntoSlots(window, slotMinutes * MINUTE_MS));
   if (unit === "day") return mergeWindows(windows);
@@ -112,11 +112,11 @@ function computeSlots(
   return [...mergeWindows(firstHalf), ...mergeWindows(secondHalf)];
 }
 
-function splitIntoSlots({ start, end }: Window, length: number): Window[] {
-  const count = Math.floor((end - start) / length);
+function splitIntoSlots({ start, end }: TimeWindow, slotMs: number): TimeWindow[] {
+  const count = Math.floor((end - start) / slotMs);
   return Array.from({ length: count }, (_, index) => ({
-    start: start + index * length,
-    end: start + (index + 1) * length,
+    start: start + index * slotMs,
+    end: start + (index + 1) * slotMs,
   }));
 }
 
@@ -124,7 +124,7 @@ function splitIntoSlots({ start, end }: Window, length: number): Window[] {
  * Merges sorted opening hours into one window, from the first opening to the last closing. Returns an empty list if
  * there are no hours.
  */
-function mergeWindows(windows: readonly Window[]): Window[] {
+function mergeWindows(windows: readonly TimeWindow[]): TimeWindow[] {
   const nonEmptyWindows = windows.filter(({ start, end }) => start < end);
   const [first, last] = [nonEmptyWindows[0], nonEmptyWindows.at(-1)];
   return first && last ? [{ start: first.start, end: last.end }] : [];

@@ -13,7 +13,7 @@ import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { loadBookingNames } from "../names.ts";
 import { bookings, saveBooking } from "../repository.ts";
 import { isAffectedByChange, viewAffected } from "./affected-bookings.ts";
-import type { BookableDoc } from "./resource.ts";
+import type { BookableResourceDoc } from "./resource.ts";
 
 const JOB_KIND = "close";
 /** The number of bookings that one background job cancels in its transaction. */
@@ -21,7 +21,7 @@ const BATCH_SIZE = 50;
 /** The maximum number of affected bookings that `BookingsAffectedError` lists. */
 const MAX_LISTED_BOOKINGS = 100;
 
-export interface Decision {
+export interface AffectedBookingsDecision {
   affected: "keep" | "cancel" | undefined;
   reason: string | undefined;
 }
@@ -33,12 +33,12 @@ interface JobData {
 
 const filterAffected = (
   candidates: readonly BookingDoc[],
-  before: BookableDoc,
-  after: BookableDoc,
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
 ): BookingDoc[] =>
   candidates.filter((booking) => isAffectedByChange(before, after, booking));
 
-const buildFutureFilter = ({ _id: resourceId }: BookableDoc, now: Date) => ({
+const buildFutureFilter = ({ _id: resourceId }: BookableResourceDoc, now: Date) => ({
   resourceId,
   from: { $gt: now },
   status: { $in: [...ACTIVE_STATUSES] },
@@ -51,8 +51,8 @@ const buildFutureFilter = ({ _id: resourceId }: BookableDoc, now: Date) => ({
  */
 export async function checkNoneAffected(
   context: NameContext,
-  before: BookableDoc,
-  after: BookableDoc,
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
   now: Date,
 ): Promise<void> {
   const futureBookings = await bookings(context.store.db)
@@ -75,9 +75,9 @@ export async function checkNoneAffected(
  */
 export async function scheduleCancellations(
   tx: Tx<"booking">,
-  before: BookableDoc,
-  after: BookableDoc,
-  { affected, reason }: Decision,
+  before: BookableResourceDoc,
+  after: BookableResourceDoc,
+  { affected, reason }: AffectedBookingsDecision,
 ): Promise<void> {
   if (affected !== "cancel") return;
   const futureBookings = await bookings(tx)

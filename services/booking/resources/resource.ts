@@ -9,10 +9,10 @@ import {
   OpeningEmptyError,
 } from "../errors.ts";
 import { ResourceSchema } from "../schemas.ts";
-import type { BookableDoc, Rules } from "./bookable.ts";
+import type { BookableResourceDoc, Rules } from "./bookable.ts";
 import { isOvernight } from "./calendar.ts";
 
-export type { BookableDoc } from "./bookable.ts";
+export type { BookableResourceDoc } from "./bookable.ts";
 
 /** Defaults for optional rules. */
 const DEFAULT_RULES = {
@@ -43,15 +43,15 @@ export type RulesParams = Pick<Rules, "name" | "kind" | "unit" | "openingHours">
  * Builds a new resource, with defaults for the rules that are not given.
  * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the rules are invalid
  */
-export function newBookable(
+export function newResource(
   id: string,
   rules: RulesParams,
-  place: Pick<BookableDoc, "buildingId" | "timeZone">,
+  location: Pick<BookableResourceDoc, "buildingId" | "timeZone">,
   now: Date,
-): BookableDoc {
-  const resource: BookableDoc = {
+): BookableResourceDoc {
+  const resource: BookableResourceDoc = {
     _id: id,
-    ...place,
+    ...location,
     status: "active",
     ...DEFAULT_RULES,
     ...rules,
@@ -67,14 +67,14 @@ export function newBookable(
  * Returns the resource with the changes applied.
  * @throws LengthRangeError, OpeningEmptyError, HoursOverlapError or ExceptionTwiceError if the new rules are invalid
  */
-export function changeBookable(
-  before: BookableDoc,
-  changes: Partial<Rules & Pick<BookableDoc, "status">>,
+export function applyResourceChanges(
+  before: BookableResourceDoc,
+  changes: Partial<Rules & Pick<BookableResourceDoc, "status">>,
   now: Date,
-): BookableDoc {
-  const next = revise(before, now, changes);
-  checkRules(next);
-  return next;
+): BookableResourceDoc {
+  const updatedResource = revise(before, now, changes);
+  checkRules(updatedResource);
+  return updatedResource;
 }
 
 /**
@@ -131,7 +131,7 @@ function checkHours(
   });
 }
 
-export const viewBookable = viewOf(ResourceSchema, (doc: BookableDoc) => ({
+export const viewResource = viewOf(ResourceSchema, (doc: BookableResourceDoc) => ({
   // Resources that an earlier release created lack `quotaPer`, so they get the default.
   quotaPer: doc.quotaPer ?? DEFAULT_RULES.quotaPer,
 }));

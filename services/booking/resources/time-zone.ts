@@ -12,15 +12,15 @@ import { revise } from "#shared/revise";
 import { type ClaimDoc, shiftClaim } from "../bookings/claims.ts";
 import { applyCancellation } from "../bookings/decisions.ts";
 import type { Span } from "../bookings/period.ts";
-import { claimSpan, retryOnConflict } from "../bookings/reserve.ts";
+import { reserveTime, retryOnConflict } from "../bookings/reserve.ts";
 import { SYSTEM_ACTOR, setTimer } from "../bookings/timers.ts";
 import { publishMoved, publishResource, publishStatusChange } from "../events.ts";
 import { ACTIVE_STATUSES, type BookingDoc } from "../model.ts";
 import { bookings, claims, resources, saveBooking } from "../repository.ts";
-import { waiting } from "../waiting/freed.ts";
-import { saveWaiting } from "../waiting/offers.ts";
+import { waitlist } from "../waiting/freed.ts";
+import { saveWaitlistEntry } from "../waiting/offers.ts";
 import { buildUniqueKey } from "../waiting/waitlist-entry.ts";
-import type { BookableDoc } from "./resource.ts";
+import type { BookableResourceDoc } from "./resource.ts";
 
 const JOB_KIND = "time-zone";
 
@@ -70,18 +70,19 @@ export function shiftBookingTimes(
 }
 
 interface ZoneShift {
-  resource: BookableDoc;
+  resource: BookableResourceDoc;
   shift: (span: Span) => Span;
   /** The resource's claims (reserved times) before the shift, by the id of their booking or waiting-list entry. */
   claims: ReadonlyMap<string, ClaimDoc>;
 }
 
 /**
- * Reserves the shifted time for a booking or waiting-list entry. The old places and buffers are kept if they are free,
- * because the resource's rules may have become stricter since the booking was made.
+ * Reserves the new time of a booking or waiting-list entry after a change of time zone. If possible, the old
+ * reservation is moved as it is, with its buffers. Reserving anew is only the fallback, because the resource's rules
+ * may have become stricter since the booking was made.
  * @throws SlotTakenError, which is possible only where one of the two zones skips or repeats an hour
  */
-async function claimShiftedTime(
+async function reserveShiftedTime(
   tx: Tx<"booking">,
   { resource, claims: oldClaims }: ZoneShift,
   id: string,
@@ -97,7 +98,7 @@ async function claimShiftedTime(
   };
   if (conflictFilter && !(await claimCollection.findOne(conflictFilter)))
     await claimCollection.insertOne(shiftedClaim);
-  else await claimSpan(tx, id, resource, span);
+  else await reserveTime(tx, id, resource, span);
 }
 
 async function shiftResource(
@@ -120,12 +121,12 @@ async function shiftResource(
       claim,
     ]),
   );
-  // All claims (reserved times) are deleted first, because a booking may move to a time that its neighbour has not left
-  // yet.
+  // All of the resource's reserved times (claims) are deleted first. Otherwise a booking's new time could collide with
+  // the old time of a booking that has not been moved yet.
   await claimCollection.deleteMany({ resourceId });
   const zoneShift: ZoneShift = { resource, shift, claims: oldClaims };
   for (const before of unfinishedBookings) await shiftBooking(tx, zoneShift, before);
-  await shiftWaiting(tx, zoneShift);
+  await shiftWaitlistEntries(tx, zoneShift);
 }
 
 async function shiftBooking(
@@ -135,7 +136,7 @@ async function shiftBooking(
 ): Promise<void> {
   const after = shiftBookingTimes(before, zoneShift.shift, tx.now);
   try {
-    await claimShiftedTime(tx, zoneShift, after._id, after);
+    await reserveShiftedTime(tx, zoneShift, after._id, after);
   } catch (error) {
     if (!(error instanceof AppError)) throw error;
     // The shifted time is taken, which can happen only around a change of daylight saving time. The booking is then
@@ -151,30 +152,37 @@ async function shiftBooking(
   await setTimer(tx, after);
 }
 
-async function shiftWaiting(tx: Tx<"booking">, zoneShift: ZoneShift): Promise<void> {
+async function shiftWaitlistEntries(
+  tx: Tx<"booking">,
+  zoneShift: ZoneShift,
+): Promise<void> {
   const { resource, shift } = zoneShift;
-  const waitingCollection = waiting(tx);
-  const openFilter = { resourceId: resource._id, open: { $exists: true } };
-  const entries = await waitingCollection.find(openFilter).toArray();
-  // The unique keys in `open` are removed first. A person may wait for consecutive hours, so one entry's new key can be
-  // another entry's old key.
-  await waitingCollection.updateMany(openFilter, { $unset: { open: "" } });
+  const waitingCollection = waitlist(tx);
+  const activeEntriesFilter = { resourceId: resource._id, open: { $exists: true } };
+  const entries = await waitingCollection.find(activeEntriesFilter).toArray();
+  // The field `open` is an entry's unique key, made of the user and the requested time. All keys are removed first,
+  // because a person may wait for consecutive hours, so one entry's new key can equal another entry's old key.
+  await waitingCollection.updateMany(activeEntriesFilter, { $unset: { open: "" } });
   for (const entry of entries) {
     const span = shift(entry);
     const after = { ...entry, ...span, open: buildUniqueKey(entry, span) };
     if (entry.status === "offered")
-      await claimShiftedTime(tx, zoneShift, entry._id, span);
-    await saveWaiting(tx, { ...after, version: entry.version + 1, updatedAt: tx.now });
+      await reserveShiftedTime(tx, zoneShift, entry._id, span);
+    await saveWaitlistEntry(tx, {
+      ...after,
+      version: entry.version + 1,
+      updatedAt: tx.now,
+    });
   }
 }
 
-export const buildZoneJob = (buildingId: string) => ({
+export const buildTimeZoneChangeJob = (buildingId: string) => ({
   kind: JOB_KIND,
   key: buildingId,
   data: { buildingId },
 });
 
-export const zoneJob: JobKind<"booking", { buildingId: string }> = {
+export const timeZoneChangeJob: JobKind<"booking", { buildingId: string }> = {
   kind: JOB_KIND,
   async run({ data: { buildingId } }, { store, call }) {
     const { timeZone } = await call("residency.hoursOf", { buildingId });

@@ -4,17 +4,17 @@
  */
 import { IANAZone } from "luxon";
 import { MINUTE_MS } from "#backbone/basics";
-import type { BookableDoc } from "./bookable.ts";
-import { computeDays, type Window } from "./calendar.ts";
+import type { BookableResourceDoc } from "./bookable.ts";
+import { computeDays, type TimeWindow } from "./calendar.ts";
 
 const toWallClock = (at: Date, timeZone: string): number =>
   at.getTime() + IANAZone.create(timeZone).offset(at.getTime()) * MINUTE_MS;
 
-const intersect = (a: Window, b: Window): Window => ({
+const intersect = (a: TimeWindow, b: TimeWindow): TimeWindow => ({
   start: Math.max(a.start, b.start),
   end: Math.min(a.end, b.end),
 });
-const getDuration = ({ start, end }: Window): number => Math.max(0, end - start);
+const getDuration = ({ start, end }: TimeWindow): number => Math.max(0, end - start);
 
 /**
  * Returns the booked part of the resource's opening hours in the period, from 0 to 1. Closed hours within a booking
@@ -22,8 +22,8 @@ const getDuration = ({ start, end }: Window): number => Math.max(0, end - start)
  * @returns undefined if the resource was never open in the period
  */
 export function computeUtilisation(
-  resource: BookableDoc,
-  bookedWindows: readonly Window[],
+  resource: BookableResourceDoc,
+  bookedWindows: readonly TimeWindow[],
   from: Date,
   to: Date,
 ): number | undefined {

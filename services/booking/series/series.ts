@@ -5,7 +5,7 @@ import { AppError } from "#backbone/basics";
 import { toTimestamp } from "#shared/business-time";
 import { type BookedSpan, checkSpan, parseTime, type Span } from "../bookings/period.ts";
 import { TimeInGapError } from "../errors.ts";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import type { SeriesConflictSchema } from "./contract.ts";
 
 export interface Recurrence {
@@ -54,8 +54,8 @@ export const toConflict = (date: SeriesDate, error: unknown): Conflict => {
 };
 
 /**
- * Converts one date of a series from local times to a span. The caller can't add an offset to a single date, so
- * daylight saving time is resolved here as it is for opening hours. A time that occurs twice means its first
+ * Converts one date of a series from local times to a time span. A request can't give a UTC offset for each date, so
+ * the clock changes of daylight saving time are resolved by fixed rules. A time that occurs twice means its first
  * occurrence. An end at 02:00 that the clocks skip means 03:00.
  * @throws TimeInGapError if the clocks skip the start
  */
@@ -76,7 +76,7 @@ function parseSeriesDate({ from, to }: SeriesDate, timeZone: string): Span {
  * the reason why it can't be booked.
  */
 export function checkSeriesDate(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   date: SeriesDate,
   now: Date,
 ): BookedSpan | Conflict {

@@ -4,9 +4,9 @@ import type { Tx } from "#backbone";
 import { DAY_MS, earlier, later } from "#backbone/basics";
 import { declareCollection } from "#shared/mongo/collection";
 import type { Span } from "../bookings/period.ts";
-import type { WaitingDoc } from "./waitlist-entry.ts";
+import type { WaitlistEntryDoc } from "./waitlist-entry.ts";
 
-export const waiting = declareCollection<WaitingDoc>("waiting");
+export const waitlist = declareCollection<WaitlistEntryDoc>("waiting");
 export const OFFER_JOB_KIND = "offer";
 
 export interface FreedTime extends Span {
@@ -14,8 +14,8 @@ export interface FreedTime extends Span {
 }
 
 /**
- * Waiting-list entries within this margin around a freed time are checked too, because a buffer may have blocked them.
- * A day is longer than any buffer.
+ * When a time becomes free, waiting-list entries up to this far before and after it are checked too. They may have been
+ * blocked only by the gap (buffer) that is kept free around a booking, and a day is longer than any buffer.
  */
 const SEARCH_MARGIN_MS = DAY_MS;
 
@@ -37,7 +37,7 @@ export async function offerFreedTime(
   key: string,
 ): Promise<void> {
   const { resourceId, from, to } = freedTime;
-  const candidate = await waiting(tx).findOne(buildCandidateFilter(freedTime));
+  const candidate = await waitlist(tx).findOne(buildCandidateFilter(freedTime));
   if (candidate)
     await tx.schedule({ kind: OFFER_JOB_KIND, key, data: { resourceId, from, to } });
 }

@@ -2,38 +2,38 @@
 import { type JobKind, type Settle, type Tx, untilDone } from "#backbone";
 import { AppError } from "#backbone/basics";
 import { checkSpan } from "../bookings/period.ts";
-import { claimSpan, takeQuota } from "../bookings/reserve.ts";
+import { findFreeQuotaKey, reserveTime } from "../bookings/reserve.ts";
 import { publishOffer } from "../events.ts";
 import { claims, resources } from "../repository.ts";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import {
   buildCandidateFilter,
   type FreedTime,
   OFFER_JOB_KIND,
   offerFreedTime,
-  waiting,
+  waitlist,
 } from "./freed.ts";
 import {
   expireEntry,
   getExpiryTime,
-  leave,
-  offer,
-  type WaitingDoc,
+  markAsLeft,
+  type WaitlistEntryDoc,
+  withOffer,
 } from "./waitlist-entry.ts";
 
 const EXPIRY_JOB_KIND = "waiting";
 /**
- * The maximum number of waiting-list entries that one job tries. One cancellation is not expected to make room for
- * more.
+ * The maximum number of waiting-list entries that one job tries to offer a freed time to. One cancellation is not
+ * expected to free enough time for more.
  */
 const MAX_ENTRIES_PER_JOB = 100;
 
-export async function saveWaiting(
+export async function saveWaitlistEntry(
   tx: Tx<"booking">,
-  { _id, ...fields }: WaitingDoc,
+  { _id, ...fields }: WaitlistEntryDoc,
 ): Promise<void> {
   const unsetKey = fields.open === undefined && { $unset: { open: "" as const } };
-  await waiting(tx).updateOne({ _id }, { $set: fields, ...unsetKey });
+  await waitlist(tx).updateOne({ _id }, { $set: fields, ...unsetKey });
   await setExpiryTimer(tx, { _id, ...fields });
 }
 
@@ -43,7 +43,7 @@ export async function saveWaiting(
  */
 export async function setExpiryTimer(
   tx: Tx<"booking">,
-  entry: WaitingDoc,
+  entry: WaitlistEntryDoc,
 ): Promise<void> {
   const job = { kind: EXPIRY_JOB_KIND, key: entry._id };
   const dueAt = getExpiryTime(entry);
@@ -54,7 +54,7 @@ export async function setExpiryTimer(
 /** Frees the time that was reserved for the entry's offer, if there is any, and offers it to the next person. */
 export async function releaseOfferedTime(
   tx: Tx<"booking">,
-  entry: WaitingDoc,
+  entry: WaitlistEntryDoc,
 ): Promise<void> {
   const { deletedCount } = await claims(tx).deleteOne({ _id: entry._id });
   if (deletedCount > 0) await offerFreedTime(tx, entry, `${entry._id}/${entry.version}`);
@@ -68,12 +68,12 @@ export async function endWaitingEntries(
   tx: Tx<"booking">,
   userFilter: { userId: string; buildingId?: string },
 ): Promise<void> {
-  const openFilter = {
+  const activeEntriesFilter = {
     ...userFilter,
     status: { $in: ["waiting" as const, "offered" as const] },
   };
-  for (const entry of await waiting(tx).find(openFilter).toArray()) {
-    await saveWaiting(tx, leave(entry, tx.now));
+  for (const entry of await waitlist(tx).find(activeEntriesFilter).toArray()) {
+    await saveWaitlistEntry(tx, markAsLeft(entry, tx.now));
     await releaseOfferedTime(tx, entry);
   }
 }
@@ -86,7 +86,7 @@ export const offerJob: JobKind<"booking", FreedTime> = {
       const resource = await resources(tx).findOne({ _id: data.resourceId });
       if (resource?.status !== "active") return;
       const oldestFirst = { sort: { _id: 1 }, limit: MAX_ENTRIES_PER_JOB } as const;
-      for (const entry of await waiting(tx)
+      for (const entry of await waitlist(tx)
         .find(buildCandidateFilter(data), oldestFirst)
         .toArray())
         await tryOffer(tx, resource, entry);
@@ -100,19 +100,19 @@ export const offerJob: JobKind<"booking", FreedTime> = {
  */
 async function tryOffer(
   tx: Tx<"booking">,
-  resource: BookableDoc,
-  entry: WaitingDoc,
+  resource: BookableResourceDoc,
+  entry: WaitlistEntryDoc,
 ): Promise<void> {
   try {
     const span = checkSpan(resource, entry, tx.now);
-    if (resource.quotaPerWeek !== null) await takeQuota(tx, resource, entry);
-    await claimSpan(tx, entry._id, resource, span);
+    if (resource.quotaPerWeek !== null) await findFreeQuotaKey(tx, resource, entry);
+    await reserveTime(tx, entry._id, resource, span);
   } catch (error) {
     if (error instanceof AppError) return;
     throw error;
   }
-  const offeredEntry = offer(entry, tx.now);
-  await saveWaiting(tx, offeredEntry);
+  const offeredEntry = withOffer(entry, tx.now);
+  await saveWaitlistEntry(tx, offeredEntry);
   publishOffer(tx, offeredEntry, offeredEntry.offeredUntil);
 }
 
@@ -121,11 +121,11 @@ export const expireEntryJob: JobKind<"booking", { waitingId: string }> = {
   run:
     async ({ data }): Promise<Settle<"booking">> =>
     async (tx) => {
-      const entry = await waiting(tx).findOne({ _id: data.waitingId });
+      const entry = await waitlist(tx).findOne({ _id: data.waitingId });
       const dueAt = entry && getExpiryTime(entry);
       if (!dueAt) return;
       if (dueAt > tx.now) return setExpiryTimer(tx, entry);
-      await saveWaiting(tx, expireEntry(entry, tx.now));
+      await saveWaitlistEntry(tx, expireEntry(entry, tx.now));
       await releaseOfferedTime(tx, entry);
     },
   ...untilDone,

@@ -10,13 +10,13 @@ import { viewOf } from "#shared/view";
 import type { Span } from "../bookings/period.ts";
 import { NotOfferedError, WaitingOverError } from "../errors.ts";
 import type { Booker } from "../model.ts";
-import type { BookableDoc } from "../resources/resource.ts";
+import type { BookableResourceDoc } from "../resources/resource.ts";
 import type { waitingStates } from "../states.ts";
 import { WaitingSchema } from "./contract.ts";
 
 export type WaitingStatus = StateOf<typeof waitingStates>;
 
-export interface WaitingDoc extends ResourceDoc, Span {
+export interface WaitlistEntryDoc extends ResourceDoc, Span {
   resourceId: string;
   resourceName: string;
   buildingId: string;
@@ -36,17 +36,17 @@ export interface WaitingDoc extends ResourceDoc, Span {
 const OFFER_MINUTES = 120;
 
 export const buildUniqueKey = (
-  { resourceId, userId }: Pick<WaitingDoc, "resourceId" | "userId">,
+  { resourceId, userId }: Pick<WaitlistEntryDoc, "resourceId" | "userId">,
   { from, to }: Span,
 ): string => `${resourceId}/${userId}/${from.getTime()}/${to.getTime()}`;
 
-export const newWaiting = (
+export const newWaitlistEntry = (
   id: string,
-  { _id: resourceId, name: resourceName, buildingId }: BookableDoc,
+  { _id: resourceId, name: resourceName, buildingId }: BookableResourceDoc,
   { userId, unitId }: Booker,
   { from, to }: Span,
   now: Date,
-): WaitingDoc => ({
+): WaitlistEntryDoc => ({
   _id: id,
   resourceId,
   resourceName,
@@ -64,21 +64,25 @@ export const newWaiting = (
   updatedAt: now,
 });
 
-const withStatus = (entry: WaitingDoc, status: WaitingStatus, now: Date) =>
+const withStatus = (entry: WaitlistEntryDoc, status: WaitingStatus, now: Date) =>
   revise(entry, now, { status });
 
 /** Returns the entry with an offer that is valid for two hours, but not beyond the start of the offered time. */
-export const offer = (
-  entry: WaitingDoc,
+export const withOffer = (
+  entry: WaitlistEntryDoc,
   now: Date,
-): WaitingDoc & { offeredUntil: Date } => ({
+): WaitlistEntryDoc & { offeredUntil: Date } => ({
   ...withStatus(entry, "offered", now),
   offeredUntil: new Date(
     Math.min(now.getTime() + OFFER_MINUTES * MINUTE_MS, entry.from.getTime()),
   ),
 });
 
-function endEntry(entry: WaitingDoc, status: WaitingStatus, now: Date): WaitingDoc {
+function endEntry(
+  entry: WaitlistEntryDoc,
+  status: WaitingStatus,
+  now: Date,
+): WaitlistEntryDoc {
   const { open, ...rest } = withStatus(entry, status, now);
   return { ...rest, offeredUntil: null };
 }
@@ -87,23 +91,27 @@ function endEntry(entry: WaitingDoc, status: WaitingStatus, now: Date): WaitingD
  * Returns the entry as booked.
  * @throws NotOfferedError if the entry has no offer, or the offer has expired
  */
-export function accept(entry: WaitingDoc, bookingId: string, now: Date): WaitingDoc {
-  const isHeld =
+export function markAsBooked(
+  entry: WaitlistEntryDoc,
+  bookingId: string,
+  now: Date,
+): WaitlistEntryDoc {
+  const isOfferValid =
     entry.status === "offered" && entry.offeredUntil !== null && now < entry.offeredUntil;
-  if (!isHeld)
+  if (!isOfferValid)
     throw new NotOfferedError(entry.status === "offered" ? "lapsed" : entry.status);
   return { ...endEntry(entry, "booked", now), bookingId };
 }
 
-const isOpen = ({ status }: WaitingDoc): boolean =>
+const isActive = ({ status }: WaitlistEntryDoc): boolean =>
   status === "waiting" || status === "offered";
 
 /**
  * Returns the entry as ended because its person has left the waiting list.
  * @throws WaitingOverError if the entry has already ended
  */
-export function leave(entry: WaitingDoc, now: Date): WaitingDoc {
-  if (!isOpen(entry)) throw new WaitingOverError(entry.status);
+export function markAsLeft(entry: WaitlistEntryDoc, now: Date): WaitlistEntryDoc {
+  if (!isActive(entry)) throw new WaitingOverError(entry.status);
   return endEntry(entry, "left", now);
 }
 
@@ -111,10 +119,10 @@ export function leave(entry: WaitingDoc, now: Date): WaitingDoc {
  * Returns when the entry expires: at the end of its offer, or otherwise at the start of the requested time. Returns
  * undefined if the entry has already ended.
  */
-export const getExpiryTime = (entry: WaitingDoc): Date | undefined =>
-  isOpen(entry) ? (entry.offeredUntil ?? entry.from) : undefined;
+export const getExpiryTime = (entry: WaitlistEntryDoc): Date | undefined =>
+  isActive(entry) ? (entry.offeredUntil ?? entry.from) : undefined;
 
-export const expireEntry = (entry: WaitingDoc, now: Date): WaitingDoc =>
+export const expireEntry = (entry: WaitlistEntryDoc, now: Date): WaitlistEntryDoc =>
   endEntry(entry, "lapsed", now);
 
-export const viewWaiting = viewOf(WaitingSchema);
+export const viewWaitlistEntry = viewOf(WaitingSchema);

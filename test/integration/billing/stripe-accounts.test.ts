@@ -1,6 +1,6 @@
 /** Tests opening Stripe connected accounts when the platform may use only one of Stripe's two account APIs, v1 or v2. */
 import { beforeEach, expect, it } from "@jest/globals";
-import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
+import { retryWithNewKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { HttpPeer } from "../../support/peers/http.ts";
@@ -80,7 +80,7 @@ it("reports both error messages if v1 and v2 reject the request", async () => {
 it("retries with a new idempotency key if v2 has seen the key with other parameters", async () => {
   rejectPath("/v1/accounts");
   failures.set(V2, [409, { code: "idempotency_error", message: "Used." }]);
-  const opening = withFreshKey("k", (key) =>
+  const opening = retryWithNewKey("k", (key) =>
     open({ key }).finally(() => failures.delete(V2)),
   );
   expect(await opening).toMatchObject({ ref: "acct_1" });

@@ -1,6 +1,6 @@
 /** Tests the Stripe adapter in the edge cases that Stripe's documentation warns of, against a stateful mock. */
 import { describe, expect, it } from "@jest/globals";
-import { withFreshKey } from "../../../services/billing/card-payments/fresh-key.ts";
+import { retryWithNewKey } from "../../../services/billing/card-payments/fresh-key.ts";
 import { stripeProvider } from "../../../services/billing/card-payments/providers/stripe.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 import { buildSignedWebhook, KEY, StripePeer } from "../../support/peers/stripe.ts";
@@ -39,7 +39,7 @@ describe("a 500 response that Stripe replays for the same idempotency key", () =
     peer.breaks = "before";
     await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
     await expect(start({}, "spent")).rejects.toMatchObject({ code: "UNAVAILABLE" });
-    expect(await withFreshKey("spent", (key) => start({}, key))).toMatchObject({
+    expect(await retryWithNewKey("spent", (key) => start({}, key))).toMatchObject({
       status: "requires_action",
     });
   });

@@ -6,7 +6,7 @@ import { expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { toLocalDay } from "../../../services/billing/basics/days.ts";
 import { RUNS } from "../../../services/billing/house-fees/repository.ts";
-import { accounts as payoutAccounts } from "../../../services/billing/payouts/repository.ts";
+import { payoutAccounts } from "../../../services/billing/payouts/repository.ts";
 import { camt, IBAN } from "../../support/camt.ts";
 import { textOfPdf } from "../../support/documents.ts";
 import { setUpBilling } from "../../support/services/billing.ts";

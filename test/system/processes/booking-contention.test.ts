@@ -9,7 +9,7 @@ import type { ApiResponse, Person, Rest } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { addBuffers, type ClaimDoc } from "../../../services/booking/bookings/claims.ts";
 import { type BookingDoc, RELEASED_STATUSES } from "../../../services/booking/model.ts";
-import type { BookableDoc } from "../../../services/booking/resources/resource.ts";
+import type { BookableResourceDoc } from "../../../services/booking/resources/resource.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const HOUR = 3_600_000;
@@ -106,7 +106,7 @@ describe("concurrent bookings from three processes", () => {
   /** Checks that the claims match the bookings, and that no resource is booked beyond its capacity. */
   async function expectConsistentClaims(resourceIds: readonly string[]): Promise<void> {
     const [resources, bookings, claims] = await Promise.all([
-      collection<BookableDoc>("resources")
+      collection<BookableResourceDoc>("resources")
         .find({ _id: { $in: [...resourceIds] } })
         .toArray(),
       collection<BookingDoc>("bookings")
@@ -127,7 +127,7 @@ describe("concurrent bookings from three processes", () => {
     for (const booking of activeBookings) {
       const resource = resources.find(
         ({ _id }) => _id === booking.resourceId,
-      ) as BookableDoc;
+      ) as BookableResourceDoc;
       const block = addBuffers(resource, booking);
       const { slots = [], startsAt, endsAt } = claimed.get(booking._id) ?? {};
       expect([booking._id, slots.length, startsAt, endsAt]).toEqual([

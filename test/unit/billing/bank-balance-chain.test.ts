@@ -3,7 +3,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   type BankDay,
-  findChainBreaks,
+  findBalanceMismatches,
   listBankDays,
   mergeBankDays,
 } from "../../../services/billing/bank-files/chain.ts";
@@ -56,7 +56,7 @@ describe("daily bank balances", () => {
       ...days.map((date) => entry(1, { day: date })),
     ]);
     const transfers = days.map((date) => ({ day: date, amount: 100 }));
-    expect(findChainBreaks(await read(file), transfers, undefined)).toEqual([
+    expect(findBalanceMismatches(await read(file), transfers, undefined)).toEqual([
       { kind: "gap", from: day, to: "2026-03-04", amount: 700 },
     ]);
   });
@@ -88,7 +88,10 @@ describe("breaks in the chain of balances", () => {
           day: entry.day,
           amount: entry.amount * entry.booked,
         }));
-        const breaks = findChainBreaks(daysWithBalance, transfers, { day, amount: 100 });
+        const breaks = findBalanceMismatches(daysWithBalance, transfers, {
+          day,
+          amount: 100,
+        });
         for (const bank of daysWithBalance)
           expect(sumAmounts(breaks.filter(({ to }) => to <= bank.day))).toBe(
             bank.closing -

@@ -3,9 +3,9 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   applyRemoteState,
+  cancelLocally,
   computeNextPollTime,
   decideNextPoll,
-  endWithoutProvider,
   findCancelReason,
   hasFinalStatus,
   MAX_DECLINES,
@@ -19,7 +19,7 @@ import type { RemotePayment } from "../../../services/billing/card-payments/prov
 import { paymentStates } from "../../../services/billing/card-payments/states.ts";
 import {
   allocateLostAmount,
-  listDisputeSteps,
+  listDisputeStatusChanges,
 } from "../../../services/billing/card-settlement/dispute.ts";
 import {
   computeRefundableAmount,
@@ -150,7 +150,7 @@ describe("payment status", () => {
       applyRemoteState(startedPayment, remotePayment("cancelled"), "expired", later(15))
         .failure?.code,
     ).toBe("expired");
-    expect(endWithoutProvider(createdPayment, later(15))).toMatchObject({
+    expect(cancelLocally(createdPayment, later(15))).toMatchObject({
       status: "cancelled",
       failure: { code: "expired" },
       version: 2,
@@ -239,11 +239,11 @@ describe("refunds", () => {
 
 describe("disputes", () => {
   it("lists each missed dispute state once, and follows a revised decision", () => {
-    expect(listDisputeSteps(null, "lost")).toEqual(["opened", "lost"]);
-    expect(listDisputeSteps("opened", "won")).toEqual(["won"]);
-    expect(listDisputeSteps("opened", "opened")).toEqual([]);
-    expect(listDisputeSteps("lost", "won")).toEqual(["won"]);
-    expect(listDisputeSteps("won", "opened")).toEqual(["opened"]);
+    expect(listDisputeStatusChanges(null, "lost")).toEqual(["opened", "lost"]);
+    expect(listDisputeStatusChanges("opened", "won")).toEqual(["won"]);
+    expect(listDisputeStatusChanges("opened", "opened")).toEqual([]);
+    expect(listDisputeStatusChanges("lost", "won")).toEqual(["won"]);
+    expect(listDisputeStatusChanges("won", "opened")).toEqual(["opened"]);
   });
 });
 

@@ -7,7 +7,10 @@ import {
   type EarningDoc,
   type JobEvent,
 } from "../../../services/billing/payouts/model.ts";
-import { type AccountDoc, newRun } from "../../../services/billing/payouts/run.ts";
+import {
+  newPayoutRun,
+  type PayoutAccountDoc,
+} from "../../../services/billing/payouts/run.ts";
 import { renderSepaTransferFile } from "../../../services/billing/payouts/sepa-file.ts";
 import { codeOf } from "../../support/code-of.ts";
 
@@ -107,7 +110,7 @@ describe("a payout run", () => {
     ...changes,
   });
   const stamp = { version: 1, createdAt: now, updatedAt: now };
-  const account: AccountDoc = {
+  const account: PayoutAccountDoc = {
     _id: "pat",
     holder: "Pat & Sons <Ltd>",
     iban: "DE89370400440532013000",
@@ -126,21 +129,27 @@ describe("a payout run", () => {
       providerId: "rob",
       providerUserId: "rob",
     });
-    const run = newRun("run", house, [...jobs, earningWithoutAccount], [account], now);
+    const run = newPayoutRun(
+      "run",
+      house,
+      [...jobs, earningWithoutAccount],
+      [account],
+      now,
+    );
     expect(run.payouts).toMatchObject([
       { providerId: "bright", amount: 1_350, jobIds: ["job", "other-job"] },
     ]);
     expect(run.amount).toBe(1_350);
     expect(
-      codeOf(() => newRun("run", house, [earningWithoutAccount], [account], now)),
+      codeOf(() => newPayoutRun("run", house, [earningWithoutAccount], [account], now)),
     ).toBe("NOTHING_TO_PAY_OUT");
     expect(
-      codeOf(() => newRun("run", { ...house, iban: null }, jobs, [account], now)),
+      codeOf(() => newPayoutRun("run", { ...house, iban: null }, jobs, [account], now)),
     ).toBe("HOUSE_ACCOUNT_MISSING");
   });
 
   it("creates a SEPA transfer file with escaped names, for euros only", () => {
-    const run = newRun(
+    const run = newPayoutRun(
       "0197b5c4-0000-7000-8000-000000000001",
       house,
       jobs,
@@ -166,7 +175,7 @@ describe("a payout run", () => {
     ["NL", "Müller & Söhne", "Muller + Sohne"],
   ])("the file for a bank in %s spells the name %s as %s", (country, name, spelled) => {
     const payer = { ...house, name, iban: `${country}00` };
-    const run = newRun("run", payer, jobs, [{ ...account, holder: name }], now);
+    const run = newPayoutRun("run", payer, jobs, [{ ...account, holder: name }], now);
     const names = renderSepaTransferFile(run, "2027-03-01").match(/(?<=<Nm>)[^<]*/g);
     expect(names).toEqual([spelled, spelled, spelled]);
   });

@@ -2,8 +2,8 @@
 import { expect, it } from "@jest/globals";
 import {
   type Evidence,
-  type Verdict,
-  weighEvidence,
+  identifyPayer,
+  type MatchResult,
 } from "../../../services/billing/bank-matching/evidence.ts";
 import { listPossibleNumbers } from "../../../services/billing/bank-matching/mentions.ts";
 import { PayerNames } from "../../../services/billing/bank-matching/payer-names.ts";
@@ -21,7 +21,7 @@ const NO_EVIDENCE: Evidence = {
   amount: [],
 };
 
-it.each<[Partial<Evidence>, Verdict]>([
+it.each<[Partial<Evidence>, MatchResult]>([
   [{ reference: ann }, sure],
   [{ reference: ann, iban: bob, sender: bob, text: [bob], amount: bob }, likely],
   [{ reference: ann, text: [bob], amount: both }, sure],
@@ -44,7 +44,7 @@ it.each<[Partial<Evidence>, Verdict]>([
   [{ iban: both, sender: ann, amount: both }, "unknown"],
   [{ sender: ann, amount: ann }, "unknown"],
 ])("the evidence %j gives the verdict %j", (evidence, verdict) => {
-  expect(weighEvidence({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
+  expect(identifyPayer({ ...NO_EVIDENCE, ...evidence })).toEqual(verdict);
 });
 
 it("finds payer names as banks spell them, but not in months, street names or legal forms", () => {

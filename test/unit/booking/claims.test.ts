@@ -5,7 +5,7 @@ import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
   addBuffers,
-  chooseFreePlaces,
+  chooseFreeSeats,
   newClaim,
 } from "../../../services/booking/bookings/claims.ts";
 import {
@@ -15,7 +15,7 @@ import {
   widenRange,
 } from "../../../services/booking/resources/availability.ts";
 import type {
-  BookableDoc,
+  BookableResourceDoc,
   RulesParams,
 } from "../../../services/booking/resources/resource.ts";
 import { ALWAYS_OPEN, bookable } from "../../support/bookable.ts";
@@ -30,12 +30,12 @@ interface ClaimedSpan {
 }
 /** Claims the spans in order. The result is `undefined` for each span that has no free place. */
 function book(
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   spans: readonly { from: Date; to: Date }[],
 ): (ClaimedSpan | undefined)[] {
   const bookings: ClaimedSpan[] = [];
   return spans.map((span) => {
-    const slots = chooseFreePlaces(
+    const slots = chooseFreeSeats(
       addBuffers(resource, span),
       resource.capacity,
       bookings.flatMap((booking) => booking.slots),
@@ -47,7 +47,7 @@ function book(
   });
 }
 const toReservations = (
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   spans: readonly { from: Date; to: Date }[],
 ): Reservation[] =>
   spans.map((span) => newClaim("id", resource._id, span, addBuffers(resource, span), []));
@@ -104,11 +104,11 @@ describe("booking claims", () => {
     const claims = book(resource, [span, span]).flatMap(
       (booking) => booking?.slots ?? [],
     );
-    expect(chooseFreePlaces(span, 2, claims)).toBeUndefined();
-    expect(chooseFreePlaces(span, 3, claims)).toHaveLength(12);
+    expect(chooseFreeSeats(span, 2, claims)).toBeUndefined();
+    expect(chooseFreeSeats(span, 3, claims)).toHaveLength(12);
     // A booking that holds the second place still counts against a capacity of 1.
     const second = claims.filter((claim) => claim % 1_024 === 1);
-    expect(chooseFreePlaces(span, 1, second)).toBeUndefined();
+    expect(chooseFreeSeats(span, 1, second)).toBeUndefined();
   });
 
   it("a slot can be claimed exactly if availability shows it as free", () => {
@@ -136,7 +136,7 @@ describe("booking claims", () => {
         for (const slot of days.flatMap((day) => day.slots)) {
           const span = { from: new Date(slot.from), to: new Date(slot.to) };
           const isClaimable =
-            chooseFreePlaces(addBuffers(resource, span), rule.capacity, claimed) !==
+            chooseFreeSeats(addBuffers(resource, span), rule.capacity, claimed) !==
             undefined;
           expect([slot.from, slot.reason === null]).toEqual([slot.from, isClaimable]);
           if (slot.reason !== null) expect(["taken", "buffer"]).toContain(slot.reason);
@@ -264,7 +264,7 @@ describe("availability", () => {
   });
 
   it("marks all slots of an inactive resource as inactive", () => {
-    const resource: BookableDoc = { ...bookable(short), status: "inactive" };
+    const resource: BookableResourceDoc = { ...bookable(short), status: "inactive" };
     const range = parseRange(
       { from: "2027-03-02", to: "2027-03-02" },
       resource.timeZone,

@@ -7,7 +7,7 @@ import { checkSpan, parseTime } from "../../../services/booking/bookings/period.
 import { computeAvailability } from "../../../services/booking/resources/availability.ts";
 import { computeDay } from "../../../services/booking/resources/calendar.ts";
 import type {
-  BookableDoc,
+  BookableResourceDoc,
   RulesParams,
 } from "../../../services/booking/resources/resource.ts";
 import { bookable } from "../../support/bookable.ts";
@@ -102,7 +102,7 @@ describe("slots", () => {
 
 describe("opening hours past midnight", () => {
   const EVERY_DAY = [1, 2, 3, 4, 5, 6, 7];
-  const night = (rules: Partial<RulesParams> = {}): BookableDoc =>
+  const night = (rules: Partial<RulesParams> = {}): BookableResourceDoc =>
     bookable({
       openingHours: [{ days: EVERY_DAY, from: "22:00", to: "02:00" }],
       ...rules,

@@ -10,7 +10,7 @@ import {
 import type { Booker, BookingDoc } from "../../../services/booking/model.ts";
 import { isAffectedByChange } from "../../../services/booking/resources/affected-bookings.ts";
 import {
-  changeBookable,
+  applyResourceChanges,
   type RulesParams,
 } from "../../../services/booking/resources/resource.ts";
 import {
@@ -19,12 +19,12 @@ import {
   type SeriesDate,
 } from "../../../services/booking/series/series.ts";
 import {
-  accept,
   expireEntry,
   getExpiryTime,
-  leave,
-  newWaiting,
-  offer,
+  markAsBooked,
+  markAsLeft,
+  newWaitlistEntry,
+  withOffer,
 } from "../../../services/booking/waiting/waitlist-entry.ts";
 import { ALWAYS_OPEN, bookable } from "../../support/bookable.ts";
 import { codeOf } from "../../support/code-of.ts";
@@ -137,7 +137,7 @@ describe("changed opening hours", () => {
   ): boolean =>
     isAffectedByChange(
       before,
-      changeBookable(before, changes, now),
+      applyResourceChanges(before, changes, now),
       span(`2027-03-05T${from}:00Z`, `2027-03-05T${to}:00Z`),
     );
   const hours = (from: string, to: string) => ({
@@ -157,7 +157,7 @@ describe("changed opening hours", () => {
     expect(
       isAffectedByChange(
         before,
-        changeBookable(before, hours("08:00", "12:00"), now),
+        applyResourceChanges(before, hours("08:00", "12:00"), now),
         night,
       ),
     ).toBe(false);
@@ -165,7 +165,7 @@ describe("changed opening hours", () => {
     expect(
       isAffectedByChange(
         closed,
-        changeBookable(closed, hours("08:00", "12:00"), now),
+        applyResourceChanges(closed, hours("08:00", "12:00"), now),
         night,
       ),
     ).toBe(false);
@@ -173,7 +173,7 @@ describe("changed opening hours", () => {
 });
 
 describe("waiting list entries", () => {
-  const entry = newWaiting(
+  const entry = newWaitlistEntry(
     "w",
     bookable(),
     ann,
@@ -182,32 +182,32 @@ describe("waiting list entries", () => {
   );
   const at = (hours: number) => new Date(now.getTime() + hours * HOUR);
   it("an offer lasts two hours, or until the booked time starts", () => {
-    expect(offer(entry, now)).toMatchObject({
+    expect(withOffer(entry, now)).toMatchObject({
       status: "offered",
       offeredUntil: at(2),
       version: 2,
       open: entry.open,
     });
     const late = new Date(entry.from.getTime() - HOUR);
-    expect(offer(entry, late).offeredUntil).toEqual(entry.from);
+    expect(withOffer(entry, late).offeredUntil).toEqual(entry.from);
   });
   it("an entry expires at its start time or with its offer, and only a current offer can be accepted", () => {
-    const offered = offer(entry, now);
+    const offered = withOffer(entry, now);
     expect([
       getExpiryTime(entry),
       getExpiryTime(offered),
       getExpiryTime(expireEntry(offered, now)),
     ]).toEqual([entry.from, at(2), undefined]);
-    expect(accept(offered, "b", at(1))).toMatchObject({
+    expect(markAsBooked(offered, "b", at(1))).toMatchObject({
       status: "booked",
       bookingId: "b",
       offeredUntil: null,
     });
-    expect(accept(offered, "b", at(1)).open).toBeUndefined();
-    expect(codeOf(() => accept(offered, "b", at(2)))).toBe("NOT_OFFERED");
-    expect(codeOf(() => accept(entry, "b", now))).toBe("NOT_OFFERED");
-    expect(leave(offered, now).status).toBe("left");
-    expect(codeOf(() => leave(expireEntry(entry, now), now))).toBe("WAITING_OVER");
+    expect(markAsBooked(offered, "b", at(1)).open).toBeUndefined();
+    expect(codeOf(() => markAsBooked(offered, "b", at(2)))).toBe("NOT_OFFERED");
+    expect(codeOf(() => markAsBooked(entry, "b", now))).toBe("NOT_OFFERED");
+    expect(markAsLeft(offered, now).status).toBe("left");
+    expect(codeOf(() => markAsLeft(expireEntry(entry, now), now))).toBe("WAITING_OVER");
   });
 });
 

@@ -12,7 +12,7 @@ import {
   toColumnIndex,
 } from "#shared/tables/grid";
 import { type Statement, sumAmounts } from "../parsed-statement.ts";
-import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
+import { type BankTable, findColumn, type PaymentRow, throwInvalidLine } from "./rows.ts";
 import { type BalanceLabel, isDebit, parseBalanceLabel } from "./words.ts";
 
 interface BalanceRow {
@@ -52,7 +52,8 @@ function sortByTime(rows: readonly BalanceRow[]): readonly BalanceRow[] | undefi
     ...(from <= to ? [rows] : []),
     ...(from >= to ? [rows.toReversed()] : []),
   ];
-  // Only the newest row is required to have a balance, because some banks give it only in each day's last row.
+  // Use the first order in which the balances add up. Only the newest row must have a balance, because some banks give
+  // a balance only in each day's last row.
   const consistentOrder = orders.find(
     (order) => order.at(-1)?.balance !== undefined && !findMismatch(order),
   );
@@ -99,12 +100,12 @@ const splitDirection = (cell: Cell): Cell[] =>
  */
 export function readBalanceLines(
   table: BankTable,
-  movements: readonly Movement[],
+  paymentRows: readonly PaymentRow[],
 ): BalanceLine[] {
   const findColumnIndex = (name: Parameters<typeof findColumn>[1]): number =>
     toColumnIndex(findColumn(table, name)?.column ?? "");
   const collectCells = (...columnIndexes: number[]): Cell[] =>
-    movements
+    paymentRows
       .slice(0, 1_000)
       .flatMap(({ cells }) => columnIndexes.flatMap((index) => cells[index] ?? []));
   const readDay = table.createReader("date", collectCells(findColumnIndex("day")));
@@ -125,16 +126,16 @@ export function readBalanceLines(
       ...label.values.map((text) => ({ text })),
       ...listFilledCells(line),
     ].flatMap(splitDirection);
-    const numbers = cells.filter((cell) => !("value" in readDay(cell)));
+    const nonDateCells = cells.filter((cell) => !("value" in readDay(cell)));
     const row = line.line > table.report.headerLine ? line.cells : [];
     const [balance, debit] = (["balance", "debit"] as const).map(
       (name) => readValidCells(readAmount, [row[findColumnIndex(name)] ?? []].flat())[0],
     );
     const [amount, secondAmount] = new Set(
-      balance === undefined ? readValidCells(readAmount, numbers) : [balance],
+      balance === undefined ? readValidCells(readAmount, nonDateCells) : [balance],
     );
-    // Skip a line without exactly one amount. Also skip a positive amount in the debit column, because it may either
-    // mean an overdraft or be there by chance.
+    // Skip a line without exactly one amount. Also skip a positive amount in the debit column, because its sign is
+    // unclear: it may be an overdraft, or a positive balance that happens to be in that column.
     if (
       amount === undefined ||
       secondAmount !== undefined ||
@@ -145,15 +146,15 @@ export function readBalanceLines(
     const [day] = readValidCells(readDay, cells);
     return [{ kind: label.kind, day, amount: isOverdrawn ? -Math.abs(amount) : amount }];
   };
-  const tableLines = new Set(movements.map(({ line }) => line)).add(
+  const tableLines = new Set(paymentRows.map(({ line }) => line)).add(
     table.report.headerLine,
   );
   return table.lines.filter(({ line }) => !tableLines.has(line)).flatMap(readLine);
 }
 
 /**
- * Returns the last of the lines if all of them give the same balance. Returns undefined if they differ, as the balances
- * of several pages do.
+ * Returns the last of the balance lines if all of them give the same amount. Returns undefined if the amounts differ,
+ * for example because each page of the export has its own balance line.
  */
 const pickUnambiguous = (lines: readonly BalanceLine[]): BalanceLine | undefined =>
   new Set(lines.map(({ amount }) => amount)).size === 1 ? lines.at(-1) : undefined;
@@ -161,17 +162,17 @@ const pickUnambiguous = (lines: readonly BalanceLine[]): BalanceLine | undefined
 /**
  * Determines the opening and closing balance of an export, from its balance column or else from its labelled balance
  * lines.
- * @param movements the payment rows of one account
+ * @param paymentRows the rows of one account
  * @throws StatementInvalidError if the balances show that an amount has the wrong sign
  */
 export function readBalances(
-  movements: readonly Movement[],
+  paymentRows: readonly PaymentRow[],
   lines: readonly BalanceLine[],
 ): Pick<Statement, "balances" | "closing"> {
-  const bookedMovements = movements.filter(({ entries }) => !entries[0]?.pending);
-  if (new Set(bookedMovements.map(({ entries }) => entries[0]?.currency)).size > 1)
+  const bookedRows = paymentRows.filter(({ entries }) => !entries[0]?.pending);
+  if (new Set(bookedRows.map(({ entries }) => entries[0]?.currency)).size > 1)
     return { balances: null };
-  const rows = bookedMovements.map(({ line, entries, balance }) => ({
+  const rows = bookedRows.map(({ line, entries, balance }) => ({
     line,
     day: entries[0]?.day ?? "",
     amount: sumAmounts(entries),
@@ -185,8 +186,9 @@ export function readBalances(
   const opening = pickUnambiguous(lines.filter(({ kind }) => kind === "opening"));
   const expectedClosing = opening && opening.amount + sumAmounts(rows);
   const finalLines = lines.filter(({ day = lastDay }) => day >= lastDay);
-  // A line that says only "balance" often gives the balance at the time of the download, which may be months after the
-  // last row. So it is used only if it has a day, or if its amount fits the rows.
+  // A line that is labelled only "balance" (kind `plain`) often gives the balance at the time of the download, which
+  // may be months after the last row. So it counts as the closing balance only if it has a date, or if it equals the
+  // opening balance plus all rows.
   const closingLine =
     pickUnambiguous(finalLines.filter(({ kind }) => kind === "closing")) ??
     pickUnambiguous(

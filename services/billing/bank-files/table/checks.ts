@@ -5,7 +5,7 @@
 import { createFinding } from "#shared/tables/findings";
 import { toColumnIndex } from "#shared/tables/grid";
 import { hasSecondValue } from "#shared/tables/read-table";
-import { type BankTable, findColumn, type Movement, throwInvalidLine } from "./rows.ts";
+import { type BankTable, findColumn, type PaymentRow, throwInvalidLine } from "./rows.ts";
 import { suggestsDebit } from "./words.ts";
 
 /**
@@ -14,7 +14,7 @@ import { suggestsDebit } from "./words.ts";
  */
 export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
   for (const name of ["day", "amount", "credit", "debit"]) {
-    const letters = report.columns
+    const columnLetters = report.columns
       .filter(({ readAs }) => readAs === name)
       .map(({ column }) => column);
     if (hasSecondValue(leftOut, name))
@@ -22,7 +22,7 @@ export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
         Math.max(1, report.headerLine),
         createFinding(
           "COLUMN_AMBIGUOUS",
-          `The ${name} may be in column ${letters.join(" or ")}; choose with columns=${name}:${letters[0]}.`,
+          `The ${name} may be in column ${columnLetters.join(" or ")}; choose with columns=${name}:${columnLetters[0]}.`,
           { column: name },
         ),
       );
@@ -34,19 +34,19 @@ export function checkAmbiguousColumns({ leftOut, report }: BankTable): void {
  * building that collects its fees by direct debit has credits that are labelled "direct debit". The oldest row can't be
  * checked, because it has no previous balance.
  */
-function balancesProveCredits(movements: readonly Movement[]): boolean {
-  return [movements, movements.toReversed()].some(
-    ([oldest, ...laterRows]) =>
+function balancesProveCredits(paymentRows: readonly PaymentRow[]): boolean {
+  return [paymentRows, paymentRows.toReversed()].some(
+    ([oldestRow, ...laterRows]) =>
       laterRows.length > 0 &&
       laterRows.every(({ balance, entries }, index) => {
-        const previousBalance = (laterRows[index - 1] ?? oldest)?.balance;
+        const previousBalance = (laterRows[index - 1] ?? oldestRow)?.balance;
         return (
           previousBalance !== undefined &&
           balance === previousBalance + (entries[0]?.amount ?? 0)
         );
       }) &&
       laterRows.some(({ cells }) => cells.some((cell) => suggestsDebit(cell?.text))) &&
-      (oldest?.entries[0]?.day ?? "") < (laterRows.at(-1)?.entries[0]?.day ?? ""),
+      (oldestRow?.entries[0]?.day ?? "") < (laterRows.at(-1)?.entries[0]?.day ?? ""),
   );
 }
 
@@ -54,17 +54,17 @@ function balancesProveCredits(movements: readonly Movement[]): boolean {
  * Rejects a table that has no negative amounts, but has a column whose words suggest debits. If the direction is given
  * in an unrecognised column, every debit would otherwise be booked as an incoming payment.
  */
-export function checkSigns(table: BankTable, movements: readonly Movement[]): void {
+export function checkSigns(table: BankTable, paymentRows: readonly PaymentRow[]): void {
   const directionColumn = findColumn(table, "direction") ?? findColumn(table, "debit");
-  if (directionColumn || movements.some(({ entries }) => (entries[0]?.amount ?? 0) < 0))
+  if (directionColumn || paymentRows.some(({ entries }) => (entries[0]?.amount ?? 0) < 0))
     return;
-  if (balancesProveCredits(movements)) return;
+  if (balancesProveCredits(paymentRows)) return;
   for (const { column, readAs, code } of table.report.columns) {
     if (code === "COLUMN_IGNORED" || (readAs !== null && readAs !== "kind")) continue;
     const columnIndex = toColumnIndex(column);
     // A dash counts as a minus only if its column also contains a plus. Otherwise it marks an empty cell.
-    const hasPlus = movements.some(({ cells }) => cells[columnIndex]?.text === "+");
-    const debitRow = movements.find(
+    const hasPlus = paymentRows.some(({ cells }) => cells[columnIndex]?.text === "+");
+    const debitRow = paymentRows.find(
       ({ cells }) =>
         suggestsDebit(cells[columnIndex]?.text) ||
         (hasPlus && cells[columnIndex]?.text === "-"),
@@ -81,12 +81,13 @@ export function checkSigns(table: BankTable, movements: readonly Movement[]): vo
 }
 
 /**
- * Rejects a file in which the same payment appears both above and below a repeated header. Such a file is ambiguous: if
- * the header begins a new page, the rows are two payments, but if it begins a second export, they are one.
+ * Rejects a file in which the same payment appears both above and below a repeated header row. The two rows are
+ * separate payments if the header begins a new page, but duplicates if two exports were pasted together, and the file
+ * doesn't say which.
  */
 export function checkSingleExport(
   { leftOut }: BankTable,
-  movements: readonly Movement[],
+  paymentRows: readonly PaymentRow[],
 ): void {
   const headerLines = leftOut
     .filter(({ code }) => code === "HEADER_REPEATED")
@@ -94,7 +95,7 @@ export function checkSingleExport(
   if (headerLines.length === 0) return;
   const sectionByPayment = new Map<string, number>();
   let section = 0;
-  for (const { line, entries, balance } of movements) {
+  for (const { line, entries, balance } of paymentRows) {
     while (line > (headerLines[section] ?? line)) section++;
     const key = JSON.stringify([entries[0]?.amount, entries[0]?.identity, balance]);
     if ((sectionByPayment.get(key) ?? section) !== section)

@@ -62,8 +62,8 @@ export const BANK_COLUMNS = {
       Empfänger/Auftraggeber, Empfänger/Zahlungspflichtiger, Sender/Empfänger, Naam tegenpartij, Naam/Omschrijving, Partnername,
       Name Gegenkonto, nom contrepartie, nom de la contrepartie, назва кореспондента, найменування контрагента,
       кореспондент, контрагент, назва контрагента`,
-    // These headings are only a fallback. If the table also has one of the headings above, "name" is the holder of our
-    // own account.
+    // "Name" is only a fallback heading for the other party. If the table also has a heading such as "counterparty",
+    // the "name" column holds the owner of the exported account.
     fallbackHeadings: "name, naam",
     isImplausible: isIban,
   },
@@ -115,8 +115,8 @@ export const BANK_COLUMNS = {
     headings: `Auftragskonto, IBAN Auftragskonto, IBAN Auftraggeberkonto, IBAN Kontoinhaber, eigene IBAN, eigenes Konto,
       own IBAN, IBAN/BBAN, rekening, рахунок`,
     vagueHeadings: "account, account number",
-    // A column with such a vague heading is accepted only if it holds a plain account number, as British banks write
-    // it. Other banks put the other party's IBAN or a nickname there.
+    // A column with the vague heading "account" counts as the building's own account only if it holds a plain account
+    // number, as in British exports. Other banks use that heading for the other party's IBAN or for a nickname.
     isPlausible: (text) => /^[\d -]{6,20}$/.test(text),
   },
 } as const satisfies Columns;

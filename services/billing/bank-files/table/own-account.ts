@@ -4,7 +4,7 @@
  */
 import { type Line, listFilledCells, toColumnIndex } from "#shared/tables/grid";
 import { isIban, normalizeIban } from "../../basics/iban.ts";
-import { type BankTable, findColumn, type Movement } from "./rows.ts";
+import { type BankTable, findColumn, type PaymentRow } from "./rows.ts";
 import { isAccountLabel } from "./words.ts";
 
 /**
@@ -39,24 +39,28 @@ function findAccountNumber(line: Line): string[] {
 }
 
 /**
- * Finds the export's own IBAN in a column headed `Account` or `IBAN`, which could also hold the other party's account.
- * Every row must have the same IBAN in that column. In addition, either the other party's IBAN must have a separate
- * column, or this must be the first column of a table without names that has both credits and debits.
+ * Finds the IBAN of the exported account in a column headed `Account` or `IBAN`. Such a column could also hold the
+ * other party's IBAN, so it counts only if every row has the same IBAN, and one of these is true:
+ * - The other party's IBAN has a separate column.
+ * - It is the first column, and the table has both credits and debits but no names.
  */
-function findIbanInColumn(table: BankTable, movements: readonly Movement[]): string[] {
-  const signs = new Set(movements.map(({ entries }) => (entries[0]?.amount ?? 0) > 0));
-  const hasNames = movements.some(({ entries }) => entries[0]?.name);
+function findIbanInColumn(
+  table: BankTable,
+  paymentRows: readonly PaymentRow[],
+): string[] {
+  const signs = new Set(paymentRows.map(({ entries }) => (entries[0]?.amount ?? 0) > 0));
+  const hasNames = paymentRows.some(({ entries }) => entries[0]?.name);
   return table.report.columns.flatMap(({ column, heading, readAs, code }) => {
     if (code === "COLUMN_IGNORED" || !isAccountLabel(heading)) return [];
     const columnIndex = toColumnIndex(column);
     const [text = "", secondValue] = new Set(
-      movements.map(({ cells }) => cells[columnIndex]?.text ?? ""),
+      paymentRows.map(({ cells }) => cells[columnIndex]?.text ?? ""),
     );
     if (secondValue !== undefined || !isIban(text)) return [];
     const iban = normalizeIban(text);
     const isOwnAccount =
       readAs === null && findColumn(table, "iban")
-        ? movements.some(({ entries }) => entries[0]?.iban !== iban)
+        ? paymentRows.some(({ entries }) => entries[0]?.iban !== iban)
         : signs.size === 2 && !hasNames && columnIndex === 0;
     return isOwnAccount ? [iban] : [];
   });
@@ -68,11 +72,11 @@ function findIbanInColumn(table: BankTable, movements: readonly Movement[]): str
  */
 export function findAccount(
   table: BankTable,
-  movements: readonly Movement[],
+  paymentRows: readonly PaymentRow[],
   expectedIbans: readonly string[],
 ): string | undefined {
   const { lines, report } = table;
-  const lastRowLine = movements.at(-1)?.line ?? report.headerLine;
+  const lastRowLine = paymentRows.at(-1)?.line ?? report.headerLine;
   // Below the table, only lines with an account label are searched, because any other IBAN there may belong to the last
   // payment's text.
   const surroundingLines = lines.filter(
@@ -81,7 +85,7 @@ export function findAccount(
   );
   const ibans = [
     ...surroundingLines.flatMap(findIbans),
-    ...findIbanInColumn(table, movements),
+    ...findIbanInColumn(table, paymentRows),
   ];
   const mentionedAccounts =
     ibans.length > 0 ? ibans : surroundingLines.flatMap(findAccountNumber);

@@ -14,7 +14,12 @@ import { readBalanceLines, readBalances } from "./balances.ts";
 import { checkAmbiguousColumns, checkSigns, checkSingleExport } from "./checks.ts";
 import { BANK_COLUMNS } from "./columns.ts";
 import { findAccount } from "./own-account.ts";
-import { type BankTable, findColumn, parseMovements, throwInvalidLine } from "./rows.ts";
+import {
+  type BankTable,
+  findColumn,
+  parsePaymentRows,
+  throwInvalidLine,
+} from "./rows.ts";
 
 /** The options, such as column assignments, that a manager has given for tables with these headings. */
 export interface ColumnMapping {
@@ -84,8 +89,8 @@ async function openTable(
   ): Promise<[BankTable, TableOptions]> => [
     await readTable(
       bytes,
-      // If the building has no currency, EUR is assumed here only to find out whether the file is a table. The import
-      // fails later.
+      // If the building has no currency, EUR is assumed here, only so that the file can be checked for being a table.
+      // `buildStatements` then rejects the import because of the missing currency.
       {
         columns: BANK_COLUMNS,
         required: ["day"],
@@ -109,7 +114,8 @@ async function openTable(
       isInputError(error) ? undefined : Promise.reject(error),
     );
   if (!remembered) return readWithOptions(options);
-  // Options remembered for a table without headings would fit any file, so first try to read the file without them.
+  // Remembered options are recognised by the table's headings. Options saved for a table without headings would
+  // therefore match any file, so first try to read the file without them.
   const withoutMapping = remembered.headings === "" ? await tryRead(options) : undefined;
   if (withoutMapping) return withoutMapping;
   const withMapping = await tryRead({ ...remembered.options, ...options });
@@ -133,12 +139,12 @@ function checkAmountColumns(table: BankTable): void {
 }
 
 /**
- * Runs `work`, and adds the table's description to any StatementInvalidError that it throws. A client needs the columns
- * to let the user assign them by hand.
+ * Calls `parseTable`, and adds the table's description to any StatementInvalidError that it throws. The client needs
+ * the list of columns, so that the user can assign them by hand.
  */
-function attachTableToErrors<T>(table: unknown, work: () => T): T {
+function attachTableToErrors<T>(table: unknown, parseTable: () => T): T {
   try {
-    return work();
+    return parseTable();
   } catch (error) {
     if (table && error instanceof StatementInvalidError) error.data.table = table;
     throw error;
@@ -198,26 +204,27 @@ function buildStatements(
   checkAmountColumns(table);
   checkAmbiguousColumns(table);
   if (!currency) throw new CurrencyMissingError();
-  const movements = parseMovements(table, ownIban, currency);
-  checkSigns(table, movements);
-  // If the file names no account, assume that it is the building's account, unless the building is still being
-  // determined.
+  const paymentRows = parsePaymentRows(table, ownIban, currency);
+  checkSigns(table, paymentRows);
+  // If the file names no account, assume that it is the building's own. If `candidates` is set, the caller is still
+  // searching for the file's building, so nothing is assumed.
   const defaultAccount =
-    findAccount(table, movements, candidates ?? [ownIban]) ?? (candidates ? "" : ownIban);
+    findAccount(table, paymentRows, candidates ?? [ownIban]) ??
+    (candidates ? "" : ownIban);
   const byAccount = Map.groupBy(
-    movements,
+    paymentRows,
     ({ account }) => account?.replace(/^'/, "") ?? defaultAccount,
   );
   if (byAccount.size === 0) byAccount.set(defaultAccount, []);
   // Balance lines are ignored in a file with several accounts, because nothing says which account a line belongs to.
-  const balanceLines = byAccount.size === 1 ? readBalanceLines(table, movements) : [];
-  return [...byAccount].map(([account, accountMovements]): Statement => {
-    checkSingleExport(table, accountMovements);
+  const balanceLines = byAccount.size === 1 ? readBalanceLines(table, paymentRows) : [];
+  return [...byAccount].map(([account, accountRows]): Statement => {
+    checkSingleExport(table, accountRows);
     return {
       message: "csv",
       account,
-      entries: accountMovements.flatMap(({ entries }) => entries),
-      ...readBalances(accountMovements, balanceLines),
+      entries: accountRows.flatMap(({ entries }) => entries),
+      ...readBalances(accountRows, balanceLines),
       continues: false,
     };
   });

@@ -29,7 +29,7 @@ type ColumnName = keyof typeof BANK_COLUMNS;
 type BankRow = Row<typeof BANK_COLUMNS>;
 
 /** A table row that records a payment, as opposed to a balance or a remark. */
-export interface Movement {
+export interface PaymentRow {
   line: number;
   cells: Line["cells"];
   /** The account that the row belongs to, if the table has a column for it. */
@@ -67,7 +67,8 @@ const CURRENCY_SUFFIX = /[ (]([A-Z]{3}|[€£₴])\)?$/;
 
 /**
  * Returns the currency that the heading of an amount column names, as in `Betrag (€)` or `Gutschrift in CHF`. It takes
- * precedence over a currency column, which in such a table refers to the amount before conversion.
+ * precedence over a currency column, because in such a table that column gives the payment's original currency before
+ * conversion.
  */
 function findHeadingCurrency(table: BankTable): string | undefined {
   return AMOUNT_COLUMNS.map(
@@ -154,7 +155,7 @@ function findSkipReason(
 function checkRow(
   { line, values, faults = {} }: BankRow,
   pending: boolean,
-  { letters }: TableLayout,
+  { letters: columnLetters }: TableLayout,
 ): void {
   const { status, day } = values;
   if (status !== undefined && !pending && !isBooked(status))
@@ -162,7 +163,7 @@ function checkRow(
       line,
       createFinding(
         "BANK_STATUS_UNKNOWN",
-        `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${letters.status}.`,
+        `It is not known whether "${status}" means booked. If all rows are, send columns=ignore:${columnLetters.status}.`,
       ),
     );
   for (const name of [...AMOUNT_COLUMNS, "fee", "direction", "text", "status"] as const)
@@ -182,11 +183,11 @@ function checkRow(
 function checkLongRow(
   { line, faults, extraCells = 0 }: BankRow,
   cells: Line["cells"],
-  { letters }: TableLayout,
+  { letters: columnLetters }: TableLayout,
 ): void {
   if (extraCells === 0) return;
   const amountIndexes = [...AMOUNT_COLUMNS, "balance"]
-    .flatMap((name) => letters[name] ?? [])
+    .flatMap((name) => columnLetters[name] ?? [])
     .map(toColumnIndex);
   const hasAmountsAtOffset = (offset: number): boolean => {
     const shiftedCells = amountIndexes.flatMap((index) => cells[index + offset] ?? []);
@@ -225,7 +226,7 @@ function readCurrency({ line, values }: BankRow, layout: TableLayout): string {
 
 function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entry[] {
   const { values } = row;
-  const { ownIban, letters } = layout;
+  const { ownIban, letters: columnLetters } = layout;
   const { day = null, fee } = values;
   const currency = readCurrency(row, layout);
   const buildEntry = (
@@ -251,12 +252,12 @@ function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entr
       details.text,
     ],
   });
-  const amount = readSignedAmount(row, "direction" in letters);
+  const amount = readSignedAmount(row, "direction" in columnLetters);
   // The other party is the payer of a credit, or the payee of a debit. In a table without a `payer` column, `payee`
   // names the other party in both directions.
-  const partyName = amount > 0 && letters.payer ? values.payer : values.payee;
+  const partyName = amount > 0 && columnLetters.payer ? values.payer : values.payee;
   const iban = normalizeIban(values.iban ?? "");
-  const text = normalizeText(letters.text ? values.text : values.kind) ?? "";
+  const text = normalizeText(columnLetters.text ? values.text : values.kind) ?? "";
   const payment = buildEntry(
     amount,
     {
@@ -277,13 +278,13 @@ function buildEntries(row: BankRow, pending: boolean, layout: TableLayout): Entr
  * Converts the table's rows into payments. Rows that are not payments are skipped, and added to `table.leftOut`.
  * @throws StatementInvalidError
  */
-export function parseMovements(
+export function parsePaymentRows(
   table: BankTable,
   ownIban: string,
   currency: string,
-): Movement[] {
+): PaymentRow[] {
   const cellsByLine = new Map(table.lines.map(({ line, cells }) => [line, cells]));
-  const letters: TableLayout["letters"] = Object.fromEntries(
+  const columnLetters: TableLayout["letters"] = Object.fromEntries(
     table.report.columns.flatMap(({ readAs, column }) =>
       readAs ? [[readAs, column]] : [],
     ),
@@ -291,12 +292,12 @@ export function parseMovements(
   const layout = {
     ownIban,
     currency,
-    letters,
+    letters: columnLetters,
     headingCurrency: findHeadingCurrency(table),
   };
-  const dayIndex = toColumnIndex(letters.day ?? "A");
+  const dayIndex = toColumnIndex(columnLetters.day ?? "A");
   checkDebitColumn(table.rows);
-  return table.rows.flatMap((row): Movement[] => {
+  return table.rows.flatMap((row): PaymentRow[] => {
     const { line, values } = row;
     const cells = cellsByLine.get(line) ?? [];
     const reason = findSkipReason(row, cells);

@@ -25,7 +25,7 @@ import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
 import { completeBuildingPostings } from "../../ledger/complete-postings.ts";
 import { storeStatement } from "../store-statement.ts";
-import { withdraw } from "../withdraw.ts";
+import { startWithdrawal } from "../withdraw.ts";
 
 const readFile = inWorker<typeof transfersInFile>(
   new URL("../../bank-files/import-file.ts", import.meta.url),
@@ -75,7 +75,7 @@ export const importStatement = implement("billing.importStatement", async (conte
   );
   const credits = await unpack(transfers);
   const allTransfers = credits.concat(await unpack(outgoing));
-  const write = async (tx: Tx<"billing">) => {
+  const storeImport = async (tx: Tx<"billing">) => {
     const file = {
       ...statementInfo,
       ...fileSummary,
@@ -94,12 +94,12 @@ export const importStatement = implement("billing.importStatement", async (conte
       ...(dryRun && buildPreview(newTransfers)),
     };
   };
-  const tryWrite = () =>
-    store.inTransaction(write, { group: `statements of ${buildingId}` });
+  const tryStoreImport = () =>
+    store.inTransaction(storeImport, { group: `statements of ${buildingId}` });
   // A duplicate key means that another process has imported the same data concurrently. Retry once, because the retry
   // will find that data.
-  return tryWrite().catch((error: unknown) => {
-    if (isDuplicateKey(error)) return tryWrite();
+  return tryStoreImport().catch((error: unknown) => {
+    if (isDuplicateKey(error)) return tryStoreImport();
     throw error;
   });
 });
@@ -148,8 +148,8 @@ export const withdrawStatement = implement(
       await statements(store.db).findOne({ _id }),
       actor,
     );
-    // Postings from earlier releases still have to copy their name and text from the transfers. That must happen now,
-    // because the withdrawal deletes the transfers.
+    // Ledger postings from earlier releases lack the payer's name and text, which a migration copies from the
+    // transfers. Finish that migration now, because withdrawing the statement deletes its transfers.
     await completeBuildingPostings(store.db, buildingId);
     return store.inTransaction(
       async (tx) => {
@@ -157,7 +157,7 @@ export const withdrawStatement = implement(
           checkManagedStatement(await statements(tx).findOne({ _id }), actor);
         const statement = await loadStatement();
         checkVersion(statement, ifMatch);
-        await withdraw(tx, statement, reason);
+        await startWithdrawal(tx, statement, reason);
         return viewStatement(await loadStatement());
       },
       { group: `statements of ${buildingId}` },

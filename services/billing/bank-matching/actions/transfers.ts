@@ -25,8 +25,12 @@ import {
 import { loadAccounts } from "../../payers/load.ts";
 import { ensureMigrated } from "../../payers/migrate-invoices.ts";
 import { findRecordedCredit, type TransferPart } from "../matching.ts";
-import { filterNearby, loadRecordedPayments, overlaps } from "../recorded-payments.ts";
-import { canReturn } from "../returns.ts";
+import {
+  filterNearbyPayments,
+  isSameRecordedMoney,
+  loadRecordedPayments,
+} from "../recorded-payments.ts";
+import { couldReverse } from "../returns.ts";
 import { loadSuggestions } from "../suggest.ts";
 import { TransferBooker } from "../transfer-booker.ts";
 
@@ -97,14 +101,14 @@ async function applyDecision(
 }
 
 /**
- * Checks that the transfer can pay the invoice, and loads the invoice into `book`, the in-memory copy of the payer
- * accounts.
+ * Checks that the transfer can pay the invoice, and loads the invoice into the account book, which is the in-memory
+ * copy of the payer accounts.
  * @returns the id of the invoice's payer account
  * @throws NotFoundError, NotIssuedError, NothingToPayError, OtherCurrencyError, TransferAmountError
  */
 async function loadPayableInvoice(
   tx: Tx<"billing">,
-  { book }: TransferBooker,
+  { book: accountBook }: TransferBooker,
   transfer: TransferDoc,
   { id, actor }: Omit<ManagedChange, "ifMatch">,
 ): Promise<string> {
@@ -115,8 +119,8 @@ async function loadPayableInvoice(
   if (transfer.currency !== invoice.currency)
     throw new OtherCurrencyError(transfer.currency, invoice.currency);
   if (transfer.amount < 0) throw new TransferAmountError("a debit pays no invoice");
-  book.invoices.load(await ensureMigrated(tx, [invoice]));
-  const { accountId } = book.getDebt(id);
+  accountBook.invoices.load(await ensureMigrated(tx, [invoice]));
+  const { accountId } = accountBook.getDebt(id);
   if (!accountId) throw new NothingToPayError();
   return accountId;
 }
@@ -126,18 +130,18 @@ export const matchTransfer = implement(
   ({ params: { id, invoiceId }, actor, ifMatch, store }) =>
     store.inTransaction((tx) =>
       applyDecision(tx, "match", { id, actor, ifMatch }, async (booker, transfer) => {
-        const { book } = booker;
+        const { book: accountBook } = booker;
         const accountId = await loadPayableInvoice(tx, booker, transfer, {
           id: invoiceId,
           actor,
         });
-        await loadAccounts(tx, book, [accountId]);
+        await loadAccounts(tx, accountBook, [accountId]);
         const amount = await loadAvailableAmount(tx, transfer);
         const parts = [{ accountId, amount, invoiceIds: [invoiceId] }];
         const settings = await findSettings(tx, transfer.buildingId);
         const recordedPayments = await loadRecordedPayments(
           tx,
-          book,
+          accountBook,
           settings,
           [transfer],
           [accountId],
@@ -145,7 +149,7 @@ export const matchTransfer = implement(
         const duplicate = findRecordedCredit(
           transfer,
           parts,
-          [book.getDebt(invoiceId)],
+          [accountBook.getDebt(invoiceId)],
           recordedPayments,
         );
         if (typeof duplicate === "object")
@@ -204,7 +208,7 @@ export const confirmTransfer = implement(
     store.inTransaction((tx) =>
       applyDecision(tx, "confirm", { id, actor, ifMatch }, async (booker, transfer) => {
         const settings = await findSettings(tx, transfer.buildingId);
-        const nearbyPayments = filterNearby(
+        const nearbyPayments = filterNearbyPayments(
           transfer,
           await loadRecordedPayments(tx, booker.book, settings, [transfer]),
         );
@@ -212,7 +216,7 @@ export const confirmTransfer = implement(
           recordedIds.includes(payment.id),
         );
         const hasOverlap = chosenPayments.some((a) =>
-          chosenPayments.some((b) => a !== b && overlaps(a.id, b.id)),
+          chosenPayments.some((b) => a !== b && isSameRecordedMoney(a.id, b.id)),
         );
         if (chosenPayments.length < new Set(recordedIds).size || hasOverlap)
           throw new NotFoundError("The recorded payment");
@@ -235,7 +239,7 @@ export const returnTransfer = implement(
           actor,
           ifMatch: undefined,
         });
-        if (!canReturn(debit, credit))
+        if (!couldReverse(debit, credit))
           throw new TransferAmountError(
             "a debit takes back a credit that was not taken back yet, with at most the bank's fee on top",
           );
@@ -264,8 +268,9 @@ export const ignoreTransfer = implement(
         "ignore",
         { id, actor, ifMatch },
         async (booker, { status, held }) => {
-          // A transfer held as "elsewhere" is accepted even if it is not open any more. Another building with the same
-          // bank account may have booked it while the manager was looking at it.
+          // Only an open transfer can be ignored, except one that seems to belong to another building with the same
+          // bank account (`held` is "elsewhere"). That building may have booked it, and so changed its status, just
+          // before this request.
           if (status !== "open" && held !== "elsewhere")
             throw new TransferSettledError(status);
           booker.ignore(id);
@@ -291,7 +296,8 @@ export const keepTransfer = implement(
   ({ params: { id }, actor, ifMatch, store }) =>
     store.inTransaction(async (tx) => {
       const transfer = await loadManagedTransfer(tx, { id, actor, ifMatch });
-      // A transfer that two buildings have booked can't be kept, because one of the two bookings must be undone.
+      // Refuse to dismiss the warning (`doubt`) if two buildings have booked the same transfer, because one of them
+      // must undo its booking.
       if (transfer.doubt?.reason === "booked_twice")
         throw new BookedElsewhereError(transfer.doubt.buildingName);
       if (!transfer.doubt) return viewTransfer(transfer);

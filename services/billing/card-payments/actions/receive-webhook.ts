@@ -28,8 +28,8 @@ async function receiveWebhook(name: ProviderName, { params, now, store, deps }: 
       countOutcome(reason);
       await countRefusal(store.db, name, reason, now);
     }
-    // A webhook from a provider that isn't configured is rejected with 400, because `PaymentsOffError` would report an
-    // outage.
+    // If this payment provider isn't configured, reject its webhook with status 400. `PaymentsOffError` would wrongly
+    // tell the sender that the service is temporarily unavailable.
     if (error instanceof PaymentsOffError) throw new WebhookRefusedError("unexpected");
     throw error;
   }

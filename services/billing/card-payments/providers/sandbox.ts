@@ -4,14 +4,14 @@
 import Type, { type Static } from "typebox";
 import { compileCheck } from "#backbone/contracts";
 import {
+  createProviderUnavailableError,
   ProviderRefusedError,
-  providerUnavailable,
   WebhookRefusedError,
 } from "../errors.ts";
 import {
   type AccountRef,
+  type BalanceMovement,
   findEarlierRefund,
-  type Movement,
   type PaymentProvider,
   type RemoteAccount,
   type RemoteDispute,
@@ -40,7 +40,7 @@ type WireFormat<T, OmittedKeys extends keyof T = never> = Omit<
 };
 type SandboxRefund = WireFormat<RemoteRefund>;
 type SandboxAccount = WireFormat<RemoteAccount>;
-type SandboxMovement = WireFormat<Movement, "payout"> & {
+type SandboxMovement = WireFormat<BalanceMovement, "payout"> & {
   payout: WireFormat<RemotePayout, "arrivesAt"> | null;
 };
 interface SandboxPayment
@@ -85,7 +85,7 @@ const toRemoteAccount = ({
   missing,
 });
 
-const toMovement = ({ id, at, payout, ...rest }: SandboxMovement): Movement => ({
+const toMovement = ({ id, at, payout, ...rest }: SandboxMovement): BalanceMovement => ({
   ...rest,
   ref: id,
   at: new Date(at),
@@ -101,16 +101,16 @@ const toRemotePayment = ({
   id,
   refunds,
   dispute,
-  ...rest
+  ...fields
 }: SandboxPayment): RemotePayment => ({
   ref: id,
-  status: rest.status,
-  amount: rest.amount,
-  currency: rest.currency,
-  declines: rest.declines,
-  declined: rest.declined,
-  paidAt: rest.paidAt === null ? undefined : new Date(rest.paidAt),
-  fee: rest.fee,
+  status: fields.status,
+  amount: fields.amount,
+  currency: fields.currency,
+  declines: fields.declines,
+  declined: fields.declined,
+  paidAt: fields.paidAt === null ? undefined : new Date(fields.paidAt),
+  fee: fields.fee,
   refundedAmount: refunds.reduce(
     (sum, { status, amount }) => sum + (status === "succeeded" ? amount : 0),
     0,
@@ -122,7 +122,7 @@ const toRemotePayment = ({
     changes: dispute.changes.map(toMovement),
   },
   refunds: refunds.map(toRemoteRefund),
-  payUrl: rest.payUrl,
+  payUrl: fields.payUrl,
   clientSecret: null,
 });
 
@@ -150,10 +150,13 @@ export function sandboxProvider({
       ...(body && { body: JSON.stringify(body) }),
     };
     const response = await fetch(`${url}/v1${path}`, request).catch(() => {
-      throw providerUnavailable("sandbox");
+      throw createProviderUnavailableError("sandbox");
     });
     if (response.status >= 500)
-      throw providerUnavailable("sandbox", response.headers.has("idempotent-replayed"));
+      throw createProviderUnavailableError(
+        "sandbox",
+        response.headers.has("idempotent-replayed"),
+      );
     const result = (await response.json()) as T & { error?: string };
     if (!response.ok)
       throw new ProviderRefusedError(

@@ -108,8 +108,8 @@ export function stripeAccounts(
 
   async function openV2(request: AccountRequest): Promise<RemoteAccount> {
     const { key, kind, ownerId, email } = request;
-    // v2 requires the country and e-mail address in the request. v1 takes the platform's country by default, and asks
-    // for the address in its form.
+    // Stripe's Accounts v2 API requires the country and e-mail address in this request, unlike v1. So the country
+    // defaults to that of the platform's own account, as it does in v1.
     const country = request.country ?? (await stripe.accounts.retrieveCurrent()).country;
     const params = {
       ...V2_ACCOUNT_PARAMS[kind],

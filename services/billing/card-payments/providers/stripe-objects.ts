@@ -7,7 +7,7 @@ import type { DisputeKind, DisputeStatus } from "../model.ts";
 import type {
   AccountKind,
   BalanceChange,
-  Movement,
+  BalanceMovement,
   RemoteAccount,
   RemoteDispute,
   RemotePayment,
@@ -85,7 +85,8 @@ export function toRemotePayment(
     status,
     amount: toMinorUnits(intent.amount),
     currency,
-    // At most one decline is reported, because Stripe itself limits how many cards a payer can try.
+    // Stripe reports only the last failed attempt, so the count is 0 or 1. Billing needs no exact count, because Stripe
+    // itself limits how many cards a payer can try.
     declines: lastError ? 1 : 0,
     declined: lastError ? (lastError.message ?? "The card was declined.") : null,
     // A slow method such as a direct debit gets no `paidAt`, because its charge is created days before it succeeds.
@@ -167,8 +168,8 @@ function toDisputeStatus({
   if (status === "won" || status === "warning_closed") return "won";
   if (status === "lost") return "lost";
   if (status !== "prevented") return "opened";
-  // Stripe prevents a dispute either by blocking it or by repaying the cardholder. So a prevented dispute counts as
-  // lost if money has left the account.
+  // The status is `prevented`, which means that Stripe has either blocked the dispute or refunded the cardholder. It
+  // counts as lost if money has left the account, and otherwise as won.
   const netAmount = balance_transactions.reduce((sum, { amount }) => sum + amount, 0);
   return netAmount < 0 ? "lost" : "won";
 }
@@ -230,7 +231,7 @@ const toBalanceChange = (
  * Maps the `reporting_category` of a balance transaction to the kind of movement:
  * https://docs.stripe.com/reports/reporting-categories
  */
-const MOVEMENT_KINDS: Readonly<Record<string, Movement["kind"]>> = {
+const MOVEMENT_KINDS: Readonly<Record<string, BalanceMovement["kind"]>> = {
   charge: "charge",
   charge_failure: "refund",
   refund: "refund",
@@ -248,7 +249,7 @@ const MOVEMENT_KINDS: Readonly<Record<string, Movement["kind"]>> = {
  * Converts a Stripe balance transaction to a movement.
  * @param transaction must have been fetched with its `source` expanded
  */
-export function toMovement(transaction: Stripe.BalanceTransaction): Movement {
+export function toMovement(transaction: Stripe.BalanceTransaction): BalanceMovement {
   const currency = transaction.currency.toUpperCase();
   const source = getExpanded(transaction.source);
   return {

@@ -1,13 +1,13 @@
 /** Loads Stripe's SDK on first use, and converts its errors to billing's errors. */
 import type Stripe from "stripe";
 import { lazy, requirePackage } from "#shared/flow/lazy";
-import { ProviderRefusedError, providerUnavailable } from "../errors.ts";
+import { createProviderUnavailableError, ProviderRefusedError } from "../errors.ts";
 
 export const sdk = lazy(() => requirePackage<typeof Stripe>("stripe"));
 
 /**
- * Awaits a Stripe request, and converts Stripe's errors to billing's. A wrong API key counts as an outage, so the work
- * is retried until the key is fixed.
+ * Awaits a Stripe request, and converts Stripe's errors to billing's errors. A wrong API key is reported as a temporary
+ * outage, so background jobs keep retrying until the key is fixed.
  */
 export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
   try {
@@ -24,12 +24,13 @@ export async function mapStripeErrors<T>(request: Promise<T>): Promise<T> {
     const isKeyConflict =
       (error.rawType === "idempotency_error" && statusCode === 400) ||
       code === "idempotency_error";
-    if (statusCode === 500 || isKeyConflict) throw providerUnavailable("stripe", true);
+    if (statusCode === 500 || isKeyConflict)
+      throw createProviderUnavailableError("stripe", true);
     if (
       error instanceof errors.StripeInvalidRequestError ||
       error instanceof errors.StripeCardError
     )
       throw new ProviderRefusedError(message);
-    throw providerUnavailable("stripe");
+    throw createProviderUnavailableError("stripe");
   }
 }

@@ -240,8 +240,8 @@ function verifyEvent(
 }
 
 /**
- * Returns why a webhook's signature was rejected. The message is searched because the SDK uses one error class for all
- * cases. The SDK reports an old timestamp only if the signature is otherwise valid.
+ * Returns why a webhook's signature was rejected. The error's message is inspected because Stripe's SDK uses one error
+ * class for all cases. The SDK mentions the time "tolerance" only if the signature is valid but too old.
  */
 function toRefusalReason({ message }: Error, signature: string): RefusalReason {
   if (message.includes("tolerance")) return "old";

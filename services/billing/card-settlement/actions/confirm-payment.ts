@@ -9,13 +9,13 @@ import {
 } from "../../card-payments/decisions.ts";
 import {
   AlreadyPaidError,
+  createProviderUnavailableError,
   NotPayerError,
   PaymentEndedError,
   PaymentExpiredError,
   PaymentUnderWayError,
-  providerUnavailable,
 } from "../../card-payments/errors.ts";
-import { withFreshKey } from "../../card-payments/fresh-key.ts";
+import { retryWithNewKey } from "../../card-payments/fresh-key.ts";
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import { buildPollJob } from "../../card-payments/poll-job.ts";
 import type { PaymentProvider, RemotePayment } from "../../card-payments/provider.ts";
@@ -26,10 +26,10 @@ import { savePayment } from "../settle.ts";
 type ProviderRef = NonNullable<PaymentDoc["provider"]>;
 
 /**
- * Starts the payment at the payment provider, and returns what the payer needs to pay.
- * Concurrent calls share an idempotency key, so they normally create one payment at the provider. If a failure has used
- * up that key, each call creates its own. Only the first is stored, and the other calls fail and must be retried. The
- * extra payments charge nobody, because their URLs and secrets are never returned.
+ * Starts the payment at the payment provider, and returns the URL or client secret that the payer needs.
+ * Concurrent calls use the same idempotency key, so the provider normally creates only one payment. But if the provider
+ * has cached a failure for that key, each call uses a new key and creates its own payment. Only the first is stored,
+ * and the other calls fail. Their payments charge nobody, because their URLs and secrets are never returned.
  */
 export const confirmPayment = implement(
   "billing.confirmPayment",
@@ -41,16 +41,20 @@ export const confirmPayment = implement(
     const provider = payment.provider
       ? deps.providerOf(payment.provider.name)
       : deps.provider();
-    const { providerRef, remote } = await startAtProvider(store.db, provider, payment);
+    const { providerRef, remote: remotePayment } = await startAtProvider(
+      store.db,
+      provider,
+      payment,
+    );
     // The provider's status is checked too, because billing may not have processed the latest webhook yet.
-    if (remote.status === "succeeded") throw new AlreadyPaidError();
-    if (remote.status === "processing") throw new PaymentUnderWayError();
-    if (remote.status === "cancelled") throw new PaymentEndedError("cancelled");
+    if (remotePayment.status === "succeeded") throw new AlreadyPaidError();
+    if (remotePayment.status === "processing") throw new PaymentUnderWayError();
+    if (remotePayment.status === "cancelled") throw new PaymentEndedError("cancelled");
     return store.inTransaction(async (tx) => {
       const before = (await payments(tx).findOne({ _id: payment._id })) ?? payment;
       checkPayable(before, now);
       if (before.provider && before.provider.ref !== providerRef.ref)
-        throw providerUnavailable(provider.name);
+        throw createProviderUnavailableError(provider.name);
       const after = before.provider ? before : markStarted(before, providerRef, tx.now);
       if (after !== before) {
         await savePayment(tx, after);
@@ -61,8 +65,8 @@ export const confirmPayment = implement(
       return {
         ...viewPayment(after),
         provider: provider.name,
-        payUrl: remote.payUrl,
-        clientSecret: remote.clientSecret,
+        payUrl: remotePayment.payUrl,
+        clientSecret: remotePayment.clientSecret,
         publishableKey: provider.publishableKey,
         connectedAccount: providerRef.account ?? null,
       };
@@ -83,19 +87,26 @@ async function startAtProvider(
     };
   const account = await findReceivingAccount(db, provider.name, payment);
   const canWait = payment.expiresAt === null;
-  const remote = await withFreshKey(`payment/${paymentId}`, (key) =>
+  const remotePayment = await retryWithNewKey(`payment/${paymentId}`, (key) =>
     provider.start({ key, paymentId, amount, currency, subject, account, canWait }),
   );
   return {
-    providerRef: { name: provider.name, ref: remote.ref, ...(account && { account }) },
-    remote,
+    providerRef: {
+      name: provider.name,
+      ref: remotePayment.ref,
+      ...(account && { account }),
+    },
+    remote: remotePayment,
   };
 }
 
 const markStarted = (payment: PaymentDoc, provider: ProviderRef, now: Date): PaymentDoc =>
   revise(payment, now, { provider, status: "requires_action" });
 
-/** @throws AlreadyPaidError, PaymentEndedError, PaymentUnderWayError, PaymentExpiredError */
+/**
+ * Checks that the payer can still pay this payment.
+ * @throws AlreadyPaidError, PaymentEndedError, PaymentUnderWayError, PaymentExpiredError
+ */
 function checkPayable(payment: PaymentDoc, now: Date): void {
   const { status, expiresAt, withdrawn } = payment;
   if (status === "succeeded") throw new AlreadyPaidError();

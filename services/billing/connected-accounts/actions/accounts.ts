@@ -1,7 +1,10 @@
 import { NotFoundError } from "#backbone/basics";
 import { type ActionContext, implement } from "#shared/domain/implement";
-import { ProviderRefusedError, providerUnavailable } from "../../card-payments/errors.ts";
-import { withFreshKey } from "../../card-payments/fresh-key.ts";
+import {
+  createProviderUnavailableError,
+  ProviderRefusedError,
+} from "../../card-payments/errors.ts";
+import { retryWithNewKey } from "../../card-payments/fresh-key.ts";
 import type {
   AccountRequest,
   PaymentProvider,
@@ -82,15 +85,16 @@ async function readOrOpenAccount(
   } catch (error) {
     if (!(error instanceof ProviderRefusedError)) throw error;
   }
-  return withFreshKey(
+  return retryWithNewKey(
     `account/${owner.ownerId}/${storedAccount?.ref ?? "first"}`,
     (key) => provider.openAccount({ key, ...owner }),
   );
 }
 
 /**
- * Opens a connected account if necessary, stores it, and returns a link to the provider's onboarding form. If storing
- * fails, the unused account at the provider is harmless, because nobody gets its link.
+ * Opens a connected account at the payment provider if necessary, stores it, and returns a link to the provider's
+ * onboarding form. If storing fails, an unused account remains at the provider. That is harmless, because nobody
+ * receives its onboarding link.
  */
 async function onboard(
   { params, store, deps, actor, call }: Context,
@@ -100,8 +104,11 @@ async function onboard(
   const accountFilter = { _id: owner.ownerId, provider: provider.name };
   const storedAccount = await connectedAccounts(store.db).findOne(accountFilter);
   const { email } = await call("iam.userExists", { userId: actor.userId });
-  const remote = await readOrOpenAccount(provider, storedAccount, { ...owner, email });
-  const { ref, canReceive: _, ...state } = remote;
+  const remoteAccount = await readOrOpenAccount(provider, storedAccount, {
+    ...owner,
+    email,
+  });
+  const { ref, canReceive: _, ...state } = remoteAccount;
   const { returnUrl = deps.homeUrl, refreshUrl = returnUrl } = params;
   const { url, expiresAt } = await provider.onboardingLink({
     ref,
@@ -113,7 +120,7 @@ async function onboard(
     const before = await accounts.findOne(accountFilter);
     // A concurrent call has stored a different account, so this call fails and the client must retry.
     if (before && before.ref !== ref && before.ref !== storedAccount?.ref)
-      throw providerUnavailable(provider.name);
+      throw createProviderUnavailableError(provider.name);
     const versionFields = { version: 1, createdAt: tx.now, updatedAt: tx.now };
     const newAccount = {
       ...accountFilter,
@@ -122,7 +129,11 @@ async function onboard(
       kind: owner.kind,
       status: "onboarding" as const,
     };
-    const after = applyRemoteAccount({ ...(before ?? newAccount), ref }, remote, tx.now);
+    const after = applyRemoteAccount(
+      { ...(before ?? newAccount), ref },
+      remoteAccount,
+      tx.now,
+    );
     const { _id, ...fields } = after;
     await accounts.updateOne({ _id }, { $set: fields }, { upsert: true });
     await tx.reschedule(buildNextAccountPoll(ref, 0, tx.now));

@@ -61,7 +61,7 @@ export const importCharges = implement(
       now,
       layouts: await loadLayouts(store.db, id, "charges"),
     });
-    const names = await loadPayerNames(
+    const payerNames = await loadPayerNames(
       call,
       rows.flatMap(({ holder }) => (holder ? { holder } : [])),
     );
@@ -80,7 +80,7 @@ export const importCharges = implement(
         return {
           dryRun,
           runId: shouldWrite
-            ? await createDraftRun(tx, { settings, currency, names }, added, {
+            ? await createDraftRun(tx, { settings, currency, names: payerNames }, added, {
                 taxRate,
                 taxCategory,
               })
@@ -92,7 +92,7 @@ export const importCharges = implement(
             ({ holder: { payerId, name }, key, source, ...row }) => ({
               ...row,
               payerId,
-              name: name ?? names.get(payerId ?? "") ?? null,
+              name: name ?? payerNames.get(payerId ?? "") ?? null,
             }),
           ),
           rejected: limitForResponse(faults),
@@ -108,8 +108,8 @@ export const importCharges = implement(
 );
 
 /**
- * Loads the invoices from earlier imports that the rows may duplicate. A row's key begins with its due day, so one
- * range scan of the index on `source` finds them all.
+ * Loads the invoices from earlier imports that the rows may duplicate. An imported invoice's `source` contains its
+ * row's key, which begins with the due day. So one index scan from the earliest to the latest key finds all candidates.
  */
 async function loadImportedInvoices(
   tx: Tx<"billing">,
@@ -143,8 +143,8 @@ async function createDraftRun(
 ): Promise<string> {
   const { _id: buildingId, house } = billing.settings;
   const runId = newId();
-  const [firstDue = ""] = charges.map(({ due }) => due).toSorted();
-  const period = dayToPeriod("month", firstDue);
+  const [firstDueDay = ""] = charges.map(({ due }) => due).toSorted();
+  const period = dayToPeriod("month", firstDueDay);
   await runs(tx).insertOne(
     newRun(
       { _id: runId, planId: runId, imported: true, buildingId, period, open: [] },

@@ -11,7 +11,7 @@ import { issuingGroup } from "../../issuing/issue.ts";
 import { AccountBook } from "../../payers/book.ts";
 import { loadLayouts, saveLayout } from "../layouts.ts";
 import { assignPayers } from "../opening-payers.ts";
-import { bookOpenings, loadOpenings, sumBalances } from "../openings.ts";
+import { compareOpeningBalances, postOpeningBalances, sumBalances } from "../openings.ts";
 import type { readBalances } from "../read-amounts.ts";
 import { buildReportOrThrow } from "../report.ts";
 
@@ -51,22 +51,27 @@ export const importOpeningBalances = implement(
       },
       positive,
     );
-    const names = await loadPayerNames(
+    const payerNames = await loadPayerNames(
       call,
       file.rows.flatMap(({ unit }) => unit.holders.map((holder) => ({ holder }))),
     );
     const sheet = assignPayers(file, day, {
       settings,
       currency,
-      names,
+      names: payerNames,
     });
     const commonFields = { buildingId, day, currency };
 
-    const write = async (tx: Tx<"billing">) => {
-      const book = new AccountBook(tx.now);
-      const openings = await loadOpenings(tx, book, commonFields, sheet.rows);
-      const changedOpenings = openings.filter(({ isChanged }) => isChanged);
-      const conflicts = changedOpenings
+    const importBalances = async (tx: Tx<"billing">) => {
+      const accountBook = new AccountBook(tx.now);
+      const openingBalances = await compareOpeningBalances(
+        tx,
+        accountBook,
+        commonFields,
+        sheet.rows,
+      );
+      const changedBalances = openingBalances.filter(({ isChanged }) => isChanged);
+      const conflicts = changedBalances
         .filter(({ storedItems }) => storedItems.length > 0 && !replace)
         .map(({ rows }) => ({
           path: `line ${rows[0]?.line}, column amount`,
@@ -80,31 +85,35 @@ export const importOpeningBalances = implement(
         dryRun,
       );
       if (!dryRun) await saveLayout(tx, buildingId, "balances", file.layout);
-      if (!dryRun && changedOpenings.length > 0) {
-        await bookOpenings(tx, book, commonFields, changedOpenings);
+      if (!dryRun && changedBalances.length > 0) {
+        await postOpeningBalances(tx, accountBook, commonFields, changedBalances);
         publishCorrection(
           tx,
           "opening_balances_imported",
           { _id: buildingId, buildingId },
-          { day, count: changedOpenings.length },
+          { day, count: changedBalances.length },
         );
       }
       return {
         ...report,
-        unchanged: openings.length - changedOpenings.length,
-        debt: openings.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
-        credit: openings.reduce((sum, { amount }) => sum + Math.max(0, -amount), 0),
-        changes: changedOpenings.map(({ accountId, rows, amount, storedItems }) => ({
+        unchanged: openingBalances.length - changedBalances.length,
+        debt: openingBalances.reduce((sum, { amount }) => sum + Math.max(0, amount), 0),
+        credit: openingBalances.reduce(
+          (sum, { amount }) => sum + Math.max(0, -amount),
+          0,
+        ),
+        changes: changedBalances.map(({ accountId, rows, amount, storedItems }) => ({
           unitNames: rows.map(({ unitName }) => unitName),
-          name: book.accounts.get(accountId).name,
+          name: accountBook.accounts.get(accountId).name,
           before: storedItems.length > 0 ? sumBalances(storedItems) : null,
           ...(storedItems[0] && { beforeDay: storedItems[0].day }),
           amount,
         })),
       };
     };
-    // Queue this transaction with the building's invoice issuing. Issuing creates payer accounts too, so each of its
-    // batches would otherwise make this long transaction conflict and retry.
-    return store.inTransaction(write, issuingGroup(buildingId));
+    // Run this transaction in the same queue as the transactions that issue the building's invoices. Those create payer
+    // accounts too, so running concurrently would cause write conflicts, and this long transaction would be retried
+    // repeatedly.
+    return store.inTransaction(importBalances, issuingGroup(buildingId));
   },
 );

@@ -6,7 +6,7 @@ import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { type CorrectionKind, publishCorrection } from "../../basics/audit.ts";
 import { checkManages, type ManagedChange } from "../../invoices/repository.ts";
-import { accounts } from "../../payouts/repository.ts";
+import { payoutAccounts } from "../../payouts/repository.ts";
 import { type BillDoc, viewBill } from "../model.ts";
 import { jobBills } from "../repository.ts";
 import { reopenManually, settleManually } from "../settle.ts";
@@ -19,7 +19,7 @@ export const listJobBills = implement(
     const filter = { buildingId, ...(status && { status }) };
     const page = await findPage(jobBills(store.db), filter, params, (bill) => bill);
     const openBills = page.items.filter(({ status }) => status === "open");
-    const payees = await accounts(store.db)
+    const payees = await payoutAccounts(store.db)
       .find({
         _id: { $in: openBills.flatMap(({ providerUserId }) => providerUserId ?? []) },
       })
@@ -42,14 +42,14 @@ export const listJobBills = implement(
  */
 async function loadBillForCorrection(
   tx: Tx<"billing">,
-  step: CorrectionKind,
+  correctionType: CorrectionKind,
   { id, actor, ifMatch }: ManagedChange,
 ): Promise<BillDoc> {
   const bill = await jobBills(tx).findOne({ _id: id });
   if (!bill || !isManagerOf(actor, bill.buildingId)) throw new NotFoundError("The bill");
   checkVersion(bill, ifMatch);
   const { amount, currency } = bill;
-  publishCorrection(tx, step, bill, { amount, currency });
+  publishCorrection(tx, correctionType, bill, { amount, currency });
   return bill;
 }
 

@@ -6,9 +6,9 @@ import type { DbOrTx } from "#shared/mongo/collection";
 import { findPage } from "#shared/mongo/find-page";
 import {
   computeMissingRefund,
+  finalizePaymentUse,
   isKeptByOperator,
   loadRefunds,
-  releasePayment,
   sendMissingRefund,
 } from "../../bookings-and-jobs/refund-due.ts";
 import { hasFinalStatus } from "../../card-payments/decisions.ts";
@@ -21,7 +21,7 @@ import {
 import { type PaymentDoc, viewPayment } from "../../card-payments/model.ts";
 import { buildPollJob } from "../../card-payments/poll-job.ts";
 import { payments } from "../../card-payments/repository.ts";
-import { withdraw } from "../../card-payments/withdraw.ts";
+import { markWithdrawn } from "../../card-payments/withdraw.ts";
 import { earnings } from "../../payouts/repository.ts";
 import { lacksEarning } from "../check-payments.ts";
 import { buildListFilter } from "../filters.ts";
@@ -90,7 +90,7 @@ export const cancelPayment = implement(
       const payment = await loadPayment(tx, params.id, ifMatch);
       if (payment.status === "succeeded") throw new AlreadyPaidError();
       if (hasFinalStatus(payment)) throw new PaymentEndedError(payment.status);
-      await withdraw(tx, payment);
+      await markWithdrawn(tx, payment);
       publishIntervention(tx, payment, {
         step: "payment_cancelled",
         actorId: actor.userId,
@@ -103,7 +103,7 @@ export const cancelPayment = implement(
 export const resolvePayment = implement(
   "billing.resolvePayment",
   async ({ params: { id, outcome, reason }, actor, store, call, ifMatch }) => {
-    const paymentUse = await releasePayment(
+    const paymentUse = await finalizePaymentUse(
       call,
       await loadPayment(store.db, id, ifMatch),
     );

@@ -45,7 +45,7 @@ export const retryRefund = implement(
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
       const { refund, payment } = await loadFailedRefund(tx, params.id, ifMatch);
-      const after = await resendRefund(tx, payment, refund);
+      const updatedRefund = await resendRefund(tx, payment, refund);
       const { id: refundId, reason } = params;
       publishIntervention(tx, payment, {
         step: "refund_sent_again",
@@ -53,7 +53,7 @@ export const retryRefund = implement(
         reason,
         refundId,
       });
-      return viewRefund(after);
+      return viewRefund(updatedRefund);
     }),
 );
 
@@ -63,7 +63,7 @@ export const settleRefund = implement(
   ({ params, actor, store, ifMatch }) =>
     store.inTransaction(async (tx) => {
       const { refund, payment } = await loadFailedRefund(tx, params.id, ifMatch);
-      const after = await updateFailedRefund(tx, refund, { status: "succeeded" });
+      const updatedRefund = await updateFailedRefund(tx, refund, { status: "succeeded" });
       const { _id: refundId, amount } = refund;
       const lines = [
         debit(refundsPending, amount),
@@ -73,7 +73,7 @@ export const settleRefund = implement(
         tx,
         buildCardEntry(payment, `refund.paid_otherwise/${refundId}`, lines),
       );
-      publishRefunded(tx, payment, after);
+      publishRefunded(tx, payment, updatedRefund);
       const { reason } = params;
       publishIntervention(tx, payment, {
         step: "refund_paid_otherwise",
@@ -81,6 +81,6 @@ export const settleRefund = implement(
         reason,
         refundId,
       });
-      return viewRefund(after);
+      return viewRefund(updatedRefund);
     }),
 );

@@ -3,7 +3,7 @@ import { implement } from "#shared/domain/implement";
 import { viewOf } from "#shared/view";
 import { isIban, normalizeIban } from "../../basics/iban.ts";
 import { IbanInvalidError } from "../../invoices/errors.ts";
-import { accounts } from "../repository.ts";
+import { payoutAccounts } from "../repository.ts";
 import { AccountSchema } from "../schemas.ts";
 
 const viewAccount = viewOf(AccountSchema);
@@ -11,7 +11,7 @@ const viewAccount = viewOf(AccountSchema);
 export const getPayoutAccount = implement(
   "billing.getPayoutAccount",
   async ({ actor, store }) => {
-    const account = await accounts(store.db).findOne({ _id: actor.userId });
+    const account = await payoutAccounts(store.db).findOne({ _id: actor.userId });
     if (!account) throw new NotFoundError("The payout account");
     return viewAccount(account);
   },
@@ -23,8 +23,8 @@ export const putPayoutAccount = implement(
     const { holder, iban } = params;
     if (!isIban(iban)) throw new IbanInvalidError();
     return store.inTransaction(async (tx) => {
-      const payoutAccounts = accounts(tx);
-      const before = await payoutAccounts.findOne({ _id: actor.userId });
+      const accountCollection = payoutAccounts(tx);
+      const before = await accountCollection.findOne({ _id: actor.userId });
       if (before) checkVersion(before, ifMatch);
       const versionFields = {
         version: (before?.version ?? 0) + 1,
@@ -32,7 +32,7 @@ export const putPayoutAccount = implement(
         updatedAt: tx.now,
       };
       const fields = { holder, iban: normalizeIban(iban), ...versionFields };
-      await payoutAccounts.updateOne(
+      await accountCollection.updateOne(
         { _id: actor.userId },
         { $set: fields },
         { upsert: true },

@@ -11,24 +11,30 @@ import { findSettings } from "../../invoices/repository.ts";
 import { toSeller } from "../../invoices/settings.ts";
 import { bank, payable } from "../../ledger/accounts.ts";
 import { credit, debit, postEntry } from "../../ledger/postings.ts";
-import { loadDueEarnings, loadRejections } from "../due.ts";
+import { loadDueEarnings, loadTransferFailures } from "../due.ts";
 import {
   NothingToPayOutError,
   NotPayableByBankError,
   PayoutRunBusyError,
 } from "../errors.ts";
 import { computeNetEarning, type EarningDoc, viewEarning } from "../model.ts";
-import { accounts, earnings, runs } from "../repository.ts";
-import { type AccountDoc, newRun, type Payout, type RunDoc, viewRun } from "../run.ts";
+import { earnings, payoutAccounts, payoutRuns } from "../repository.ts";
+import {
+  newPayoutRun,
+  type Payout,
+  type PayoutAccountDoc,
+  type PayoutRunDoc,
+  viewPayoutRun,
+} from "../run.ts";
 import { buildTransferJob } from "../send-transfer.ts";
 import { groupByPayoutSource, type PayoutSources } from "../sources.ts";
 
 const buildingQueue = new KeyedQueue();
 
 /**
- * Creates a payout run, which pays the building's service providers what is due. Concurrent runs can't pay twice: they
- * write the same earnings, so one transaction is retried and then finds nothing due. Within a process, the runs of a
- * building are queued to avoid these retries.
+ * Creates a payout run, a batch that pays the building's service providers their due earnings. Two concurrent requests
+ * can't pay twice: they write the same earnings, so one transaction is retried and then finds nothing due. Within a
+ * process, a building's requests are queued to avoid these retries.
  */
 export const createPayoutRun = implement(
   "billing.createPayoutRun",
@@ -37,7 +43,7 @@ export const createPayoutRun = implement(
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     try {
       return await buildingQueue.run(buildingId, () =>
-        store.inTransaction((tx) => executeRun(tx, buildingId, bankJobIds)),
+        store.inTransaction((tx) => executePayoutRun(tx, buildingId, bankJobIds)),
       );
     } catch (error) {
       throw isWriteConflict(error) ? new PayoutRunBusyError() : error;
@@ -52,8 +58,8 @@ export const previewPayoutRun = implement(
     return store.inTransaction(async (tx) => {
       const dueEarnings = await loadDueEarnings(tx, id);
       const { byBank, byTransfer } = await groupByPayoutSource(tx, dueEarnings);
-      const accounts = await loadAccounts(tx, byBank);
-      const rejections = await loadRejections(tx, id);
+      const accounts = await loadPayoutAccounts(tx, byBank);
+      const rejections = await loadTransferFailures(tx, id);
       const payableByBank = await findPayableByBank(tx, dueEarnings, rejections);
       const choosePayoutMethod = (
         dueEarning: EarningDoc,
@@ -79,19 +85,19 @@ export const previewPayoutRun = implement(
   },
 );
 
-const loadAccounts = (
+const loadPayoutAccounts = (
   tx: Tx<"billing">,
   dueEarnings: readonly EarningDoc[],
-): Promise<AccountDoc[]> =>
-  accounts(tx)
+): Promise<PayoutAccountDoc[]> =>
+  payoutAccounts(tx)
     .find({
       _id: { $in: dueEarnings.flatMap(({ providerUserId }) => providerUserId ?? []) },
     })
     .toArray();
 
 /**
- * Returns the due earnings that a manager may pay by bank, because the payment provider has rejected their transfer.
- * The service provider must have entered a bank account.
+ * Returns the due earnings that a manager may pay from the building's bank account, because the payment provider (such
+ * as Stripe) has rejected their transfer. Only earnings whose service provider has entered a bank account qualify.
  */
 async function findPayableByBank(
   tx: Tx<"billing">,
@@ -102,7 +108,7 @@ async function findPayableByBank(
   const { byBank } = await groupByPayoutSource(tx, rejectedEarnings, {
     avoidsTransfers: true,
   });
-  const userIds = (await loadAccounts(tx, byBank)).map(({ _id }) => _id);
+  const userIds = (await loadPayoutAccounts(tx, byBank)).map(({ _id }) => _id);
   return byBank.filter(({ providerUserId }) => userIds.includes(providerUserId ?? ""));
 }
 
@@ -124,39 +130,51 @@ async function chooseSources(
   const byBank = await findPayableByBank(
     tx,
     dueEarnings,
-    await loadRejections(tx, buildingId),
+    await loadTransferFailures(tx, buildingId),
   );
   if (byBank.length < new Set(bankJobIds).size) throw new NotPayableByBankError();
   return { byBank, byTransfer: [] };
 }
 
-async function executeRun(tx: Tx<"billing">, buildingId: string, bankJobIds?: string[]) {
+async function executePayoutRun(
+  tx: Tx<"billing">,
+  buildingId: string,
+  bankJobIds?: string[],
+) {
   const { byBank: dueEarnings, byTransfer } = await chooseSources(
     tx,
     buildingId,
     bankJobIds,
   );
-  const accounts = await loadAccounts(tx, dueEarnings);
+  const accounts = await loadPayoutAccounts(tx, dueEarnings);
   const building = { buildingId, ...toSeller(await findSettings(tx, buildingId)) };
   const transferEarnings = byTransfer.map(({ earning }) => earning);
-  const run = newRun(newId(), building, dueEarnings, accounts, tx.now, transferEarnings);
-  await runs(tx).insertOne(run);
-  for (const payout of run.payouts) await bookBankPayout(tx, run, payout, dueEarnings);
-  const transfers = await scheduleTransfers(tx, run, byTransfer);
-  publishCorrection(tx, "providers_paid", run, {
-    amount: run.amount + (run.transferred ?? 0),
-    currency: run.currency,
+  const payoutRun = newPayoutRun(
+    newId(),
+    building,
+    dueEarnings,
+    accounts,
+    tx.now,
+    transferEarnings,
+  );
+  await payoutRuns(tx).insertOne(payoutRun);
+  for (const payout of payoutRun.payouts)
+    await bookBankPayout(tx, payoutRun, payout, dueEarnings);
+  const transfers = await scheduleTransfers(tx, payoutRun, byTransfer);
+  publishCorrection(tx, "providers_paid", payoutRun, {
+    amount: payoutRun.amount + (payoutRun.transferred ?? 0),
+    currency: payoutRun.currency,
   });
-  return viewRun(run, transfers);
+  return viewPayoutRun(payoutRun, transfers);
 }
 
 /**
- * Marks the earnings as paid out, and schedules a transfer for each to its connected account. The ledger entry and the
- * event follow only when the payment provider has made the transfer.
+ * Marks the earnings as paid out, and schedules for each a transfer to the service provider's account at the payment
+ * provider. The ledger entry and the event follow only when that transfer has been made.
  */
 async function scheduleTransfers(
   tx: Tx<"billing">,
-  { _id: runId, buildingId, currency }: RunDoc,
+  { _id: runId, buildingId, currency }: PayoutRunDoc,
   dueEarnings: PayoutSources["byTransfer"],
 ): Promise<ProviderTransferDoc[]> {
   if (dueEarnings.length === 0) return [];
@@ -193,11 +211,11 @@ async function scheduleTransfers(
  */
 async function bookBankPayout(
   tx: Tx<"billing">,
-  run: RunDoc,
+  payoutRun: PayoutRunDoc,
   payout: Payout,
   dueEarnings: readonly EarningDoc[],
 ): Promise<void> {
-  const { _id: runId, buildingId, currency } = run;
+  const { _id: runId, buildingId, currency } = payoutRun;
   const { providerId, providerUserId: userId, amount, jobIds } = payout;
   const paidFields = { status: "paid_out" as const, runId, updatedAt: tx.now };
   await earnings(tx).updateMany({ _id: { $in: jobIds } }, { $set: paidFields });

@@ -64,17 +64,17 @@ async function loadOwnEarnings(
     .limit(limit)
     .batchSize(CHUNK_SIZE)
     .toArray();
-  const omitted =
+  const omittedCount =
     ownEarnings.length < limit
       ? 0
       : await earnings(db).countDocuments(filter, { skip: limit });
-  return { ownEarnings, omitted };
+  return { ownEarnings, omitted: omittedCount };
 }
 
 export const exportEarnings = implement(
   "billing.exportEarnings",
   async ({ params, actor, store }) => {
-    const { ownEarnings, omitted } = await loadOwnEarnings(
+    const { ownEarnings, omitted: omittedCount } = await loadOwnEarnings(
       store.db,
       actor,
       params,
@@ -89,7 +89,7 @@ export const exportEarnings = implement(
     };
     return {
       csv: await longSheetOf(ownEarnings, COLUMNS, toRow, acceptLanguage),
-      ...(omitted > 0 && { omitted }),
+      ...(omittedCount > 0 && { omitted: omittedCount }),
     };
   },
 );
@@ -102,7 +102,7 @@ const render = inWorker<typeof renderStatement>(
 export const printEarnings = implement("billing.printEarnings", async (context) => {
   const { params, actor, store, now, sendFile } = context;
   const { from, to, language = "en" } = params;
-  const { ownEarnings, omitted } = await loadOwnEarnings(
+  const { ownEarnings, omitted: omittedCount } = await loadOwnEarnings(
     store.db,
     actor,
     params,
@@ -112,7 +112,17 @@ export const printEarnings = implement("billing.printEarnings", async (context) 
     from: from === undefined ? null : new Date(from),
     to: to === undefined ? now : new Date(to),
   };
-  const pdf = await render({ earnings: ownEarnings, omitted, ...span, language });
-  sendFile({ name: "earnings.pdf", type: "application/pdf", bytes: pdf.length, omitted });
+  const pdf = await render({
+    earnings: ownEarnings,
+    omitted: omittedCount,
+    ...span,
+    language,
+  });
+  sendFile({
+    name: "earnings.pdf",
+    type: "application/pdf",
+    bytes: pdf.length,
+    omitted: omittedCount,
+  });
   return Readable.from([pdf]);
 });

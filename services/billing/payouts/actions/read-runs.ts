@@ -10,19 +10,19 @@ import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { toLocalDay } from "../../ledger/calendar.ts";
 import { readCalendar } from "../../ledger/periods.ts";
-import { runs } from "../repository.ts";
-import { type RunDoc, viewRun } from "../run.ts";
+import { payoutRuns } from "../repository.ts";
+import { type PayoutRunDoc, viewPayoutRun } from "../run.ts";
 import { renderSepaTransferFile } from "../sepa-file.ts";
 
 /**
  * Loads a payout run of a building that the actor manages.
  * @throws NotFoundError if the run doesn't exist, or the actor doesn't manage its building
  */
-async function findRun(db: Db, _id: string, actor: Actor): Promise<RunDoc> {
-  const run = await runs(db).findOne({ _id });
-  if (!run || !isManagerOf(actor, run.buildingId))
+async function findPayoutRun(db: Db, _id: string, actor: Actor): Promise<PayoutRunDoc> {
+  const payoutRun = await payoutRuns(db).findOne({ _id });
+  if (!payoutRun || !isManagerOf(actor, payoutRun.buildingId))
     throw new NotFoundError("The payout run");
-  return run;
+  return payoutRun;
 }
 
 const loadUnsentTransfers = (
@@ -34,10 +34,10 @@ const loadUnsentTransfers = (
     .toArray();
 
 const createRunViewer =
-  (unsentTransfers: readonly ProviderTransferDoc[]) => (run: RunDoc) =>
-    viewRun(
-      run,
-      unsentTransfers.filter(({ runId }) => runId === run._id),
+  (unsentTransfers: readonly ProviderTransferDoc[]) => (payoutRun: PayoutRunDoc) =>
+    viewPayoutRun(
+      payoutRun,
+      unsentTransfers.filter(({ runId }) => runId === payoutRun._id),
     );
 
 export const listPayoutRuns = implement(
@@ -47,7 +47,7 @@ export const listPayoutRuns = implement(
     if (!isManagerOf(actor, buildingId)) throw new NotFoundError("The building");
     return readSnapshot(store.db, async (db) =>
       findPage(
-        runs(db),
+        payoutRuns(db),
         { buildingId },
         params,
         createRunViewer(await loadUnsentTransfers(db, buildingId)),
@@ -59,17 +59,21 @@ export const listPayoutRuns = implement(
 export const getPayoutRun = implement(
   "billing.getPayoutRun",
   async ({ params, actor, store }) => {
-    const run = await findRun(store.db, params.id, actor);
-    return createRunViewer(await loadUnsentTransfers(store.db, run.buildingId))(run);
+    const payoutRun = await findPayoutRun(store.db, params.id, actor);
+    return createRunViewer(await loadUnsentTransfers(store.db, payoutRun.buildingId))(
+      payoutRun,
+    );
   },
 );
 
 export const getPayoutRunXml = implement(
   "billing.getPayoutRunXml",
   async ({ params, actor, store, now, sendFile }) => {
-    const run = await findRun(store.db, params.id, actor);
-    const { timeZone } = await readCalendar(store.db, run.buildingId);
-    const file = Buffer.from(renderSepaTransferFile(run, toLocalDay(now, timeZone)));
+    const payoutRun = await findPayoutRun(store.db, params.id, actor);
+    const { timeZone } = await readCalendar(store.db, payoutRun.buildingId);
+    const file = Buffer.from(
+      renderSepaTransferFile(payoutRun, toLocalDay(now, timeZone)),
+    );
     sendFile({
       name: `payouts-${params.id}.xml`,
       type: "application/xml",
@@ -82,7 +86,10 @@ export const getPayoutRunXml = implement(
 export const getPayoutRunCsv = implement(
   "billing.getPayoutRunCsv",
   async ({ params, actor, store }) => {
-    const { payouts, currency } = viewRun(await findRun(store.db, params.id, actor), []);
+    const { payouts, currency } = viewPayoutRun(
+      await findPayoutRun(store.db, params.id, actor),
+      [],
+    );
     const columns = ["holder", "iban", "amount", "currency", "jobs", "providerId"];
     const { acceptLanguage } = params;
     const rows = payouts.map(({ amount, ...payout }) => ({

@@ -9,7 +9,7 @@ import { viewInvoice } from "../../invoices/view.ts";
 import { viewAccounts } from "../../payers/balances.ts";
 import { accounts as payerAccounts } from "../../payers/repository.ts";
 import { viewEarning } from "../../payouts/model.ts";
-import { accounts, earnings } from "../../payouts/repository.ts";
+import { earnings, payoutAccounts } from "../../payouts/repository.ts";
 
 export const exportPerson = implement(
   "billing.exportPerson",
@@ -26,7 +26,7 @@ export const exportPerson = implement(
     const userEarnings = await earnings(db)
       .find({ providerUserId: userId }, options)
       .toArray();
-    const payoutAccount = await accounts(db).findOne(
+    const payoutAccount = await payoutAccounts(db).findOne(
       { _id: userId },
       { projection: { _id: 0, holder: 1, iban: 1 } },
     );

@@ -2,7 +2,7 @@ import { setImmediate } from "node:timers/promises";
 import { MINUTE_MS } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { bookings, resources } from "../../repository.ts";
-import type { Window } from "../../resources/calendar.ts";
+import type { TimeWindow } from "../../resources/calendar.ts";
 import { computeUtilisation } from "../../resources/usage.ts";
 
 export const getUsage = implement(
@@ -11,7 +11,7 @@ export const getUsage = implement(
     const { buildingId } = params;
     const [from, to] = [new Date(params.from), new Date(params.to)];
     const status = { $in: ["confirmed", "checked_in", "completed"] };
-    const ms = {
+    const bookedMs = {
       $sum: { $subtract: [{ $min: ["$to", to] }, { $max: ["$from", from] }] },
     };
     const buildingResources = await resources(db).find({ buildingId }).toArray();
@@ -21,21 +21,24 @@ export const getUsage = implement(
         $toDate: { $dateToString: { date, timezone, format: "%Y-%m-%dT%H:%M:%S" } },
       },
     });
-    const booked = { $push: { start: toWallClock("$from"), end: toWallClock("$to") } };
-    const sums = await bookings(db)
-      .aggregate<{ _id: string; booked: Window[]; ms: number }>([
+    const bookedWindows = {
+      $push: { start: toWallClock("$from"), end: toWallClock("$to") },
+    };
+    const usageByResource = await bookings(db)
+      .aggregate<{ _id: string; booked: TimeWindow[]; ms: number }>([
         { $match: { buildingId, to: { $gt: from }, from: { $lt: to }, status } },
-        { $group: { _id: "$resourceId", booked, ms } },
+        { $group: { _id: "$resourceId", booked: bookedWindows, ms: bookedMs } },
       ])
       .toArray();
     const items = [];
     for (const resource of buildingResources) {
       const { _id: resourceId, name, status } = resource;
-      const { booked = [], ms = 0 } = sums.find(({ _id }) => _id === resourceId) ?? {};
-      if (booked.length === 0 && status === "inactive") continue;
-      const share = computeUtilisation(resource, booked, from, to);
-      const minutes = Math.round(ms / MINUTE_MS);
-      const item = { resourceId, name, bookings: booked.length, minutes };
+      const { booked: bookedWindows = [], ms: bookedMs = 0 } =
+        usageByResource.find(({ _id }) => _id === resourceId) ?? {};
+      if (bookedWindows.length === 0 && status === "inactive") continue;
+      const share = computeUtilisation(resource, bookedWindows, from, to);
+      const minutes = Math.round(bookedMs / MINUTE_MS);
+      const item = { resourceId, name, bookings: bookedWindows.length, minutes };
       items.push(share === undefined ? item : { ...item, share });
       // Yields to the event loop after each resource, because calculating its usage takes several milliseconds.
       await setImmediate();

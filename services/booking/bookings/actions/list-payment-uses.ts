@@ -3,9 +3,9 @@ import { bookings } from "../../repository.ts";
 import { describePaymentUse } from "../payment.ts";
 
 /**
- * Tells billing for each payment whether it has paid for its booking, and which refund is due.
- * The parameter `release` asks that a payment for a failed booking can't confirm it later. It is ignored, because a
- * booking that has ended never becomes active again.
+ * Tells billing for each payment whether its booking was confirmed, and which refund is due.
+ * With the parameter `release`, billing asks for a guarantee that a failed booking won't be confirmed after billing has
+ * refunded it. The parameter is ignored here, because a booking that has ended never becomes active again.
  */
 export const listPaymentUses = implement(
   "booking.listPaymentUses",

@@ -12,7 +12,7 @@ import {
 import { offerFreedTime } from "../../waiting/freed.ts";
 import { checkMovable, move as decide } from "../decisions.ts";
 import { checkSpan, parseSpan } from "../period.ts";
-import { claimSpan, inClaimTransaction, takeQuota } from "../reserve.ts";
+import { findFreeQuotaKey, inReservationTransaction, reserveTime } from "../reserve.ts";
 import { setTimer } from "../timers.ts";
 
 export const move = implement("booking.move", async (context) => {
@@ -24,7 +24,7 @@ export const move = implement("booking.move", async (context) => {
   // booking either.
   const resource = await findResource(store.db, booking.resourceId, actor);
   const span = parseSpan(params, resource.timeZone);
-  return inClaimTransaction(store, resource, span, async (tx) => {
+  return inReservationTransaction(store, resource, span, async (tx) => {
     const before = await loadForChange(tx, { id, actor, ifMatch });
     checkMovable(before, tx.now);
     if (resource.status !== "active") throw new ResourceInactiveError();
@@ -35,12 +35,14 @@ export const move = implement("booking.move", async (context) => {
       actor,
       tx.now,
     );
-    await claimSpan(tx, id, resource, span);
-    const { quota, ...rest } = movedBooking;
+    await reserveTime(tx, id, resource, span);
+    const { quota, ...bookingWithoutQuota } = movedBooking;
     const countsForQuota = quota !== undefined && resource.quotaPerWeek !== null;
     const after = {
-      ...rest,
-      ...(countsForQuota && { quota: await takeQuota(tx, resource, movedBooking) }),
+      ...bookingWithoutQuota,
+      ...(countsForQuota && {
+        quota: await findFreeQuotaKey(tx, resource, movedBooking),
+      }),
     };
     await saveBooking(tx, after);
     publishMoved(tx, before, after, actor.userId);

@@ -9,14 +9,14 @@ import { canAddWithinLimit } from "#shared/mongo/limits";
 import { TooManyFeedsError } from "../../errors.ts";
 import { type BookingDoc, RELEASED_STATUSES } from "../../model.ts";
 import { bookings, feeds, findResource, resources } from "../../repository.ts";
-import type { BookableDoc } from "../../resources/resource.ts";
+import type { BookableResourceDoc } from "../../resources/resource.ts";
 import {
   buildFeedUrls,
+  FEED_HISTORY_DAYS,
   type FeedDoc,
   hashToken,
   MAX_FEEDS_PER_USER,
   newToken,
-  PAST_DAYS,
   renderFeed,
   viewFeed,
 } from "../feed.ts";
@@ -81,7 +81,7 @@ export const readFeed = implement(
       ? { resourceId: resource._id }
       : { userId };
     const recentFilter = {
-      to: { $gt: earlier(now, PAST_DAYS * DAY_MS) },
+      to: { $gt: earlier(now, FEED_HISTORY_DAYS * DAY_MS) },
       status: { $nin: [...RELEASED_STATUSES] },
     };
     const feedBookings = await bookings(db)
@@ -101,7 +101,7 @@ export const readFeed = implement(
 async function maySeeResource(
   call: Call,
   userId: string,
-  { buildingId }: BookableDoc,
+  { buildingId }: BookableResourceDoc,
 ): Promise<boolean> {
   const { unitIds } = await call("residency.homes", { userId, buildingId });
   if (unitIds.length > 0) return true;

@@ -8,8 +8,11 @@ import {
 } from "#shared/files/inline-pictures";
 import { publishResource } from "../../events.ts";
 import { resources } from "../../repository.ts";
-import { type BookableDoc, changeBookable } from "../../resources/resource.ts";
-import { pictures, prepareView } from "../pictures.ts";
+import {
+  applyResourceChanges,
+  type BookableResourceDoc,
+} from "../../resources/resource.ts";
+import { createResourceViewer, pictures } from "../pictures.ts";
 
 const PICTURE_SIZE = { width: 640, height: 480 };
 
@@ -25,7 +28,7 @@ type Context = Pick<
 const replacePicture = (
   { params: { id: _id }, actor, ifMatch, store }: Context,
   picture: Omit<PictureDoc, "_id"> | null,
-): Promise<BookableDoc> =>
+): Promise<BookableResourceDoc> =>
   store.inTransaction(async (tx) => {
     const before = await resources(tx).findOne({ _id });
     if (!before || !isManagerOf(actor, before.buildingId))
@@ -35,7 +38,7 @@ const replacePicture = (
       await pictures(tx).updateOne({ _id }, { $set: picture }, { upsert: true });
     else await pictures(tx).deleteOne({ _id });
     const after = {
-      ...changeBookable(before, {}, tx.now),
+      ...applyResourceChanges(before, {}, tx.now),
       pictureTag: picture?.tag ?? null,
     };
     const { pictureTag, version, updatedAt } = after;
@@ -45,7 +48,7 @@ const replacePicture = (
   });
 
 export const putPicture = implement("booking.putPicture", async (context) => {
-  const view = await prepareView(context);
+  const view = await createResourceViewer(context);
   return view(
     await replacePicture(context, await readPicture(context.upload, PICTURE_SIZE)),
   );

@@ -17,7 +17,7 @@ import {
   type Reservation,
   widenRange,
 } from "../availability.ts";
-import type { BookableDoc } from "../resource.ts";
+import type { BookableResourceDoc } from "../resource.ts";
 
 export const availability = implement(
   "booking.availability",
@@ -44,12 +44,12 @@ export const availability = implement(
 );
 
 /**
- * Loads the resource's reserved times in the range, except that of the booking that is being moved. The long arrays
- * `slots` are not loaded, because only the times are needed.
+ * Loads the resource's reserved times in the range, except that of the booking that is being moved. The field `slots`,
+ * a long array with one number for every five minutes, is left out because only the times are needed.
  */
 const findReservations = (
   db: Db,
-  { _id }: BookableDoc,
+  { _id }: BookableResourceDoc,
   { from, to }: Range,
   movedBooking?: BookingDoc,
 ): Promise<Reservation[]> =>
@@ -71,7 +71,7 @@ const findReservations = (
  */
 async function loadQuotaCheck(
   db: Db,
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   actor: Actor,
   { from, to }: Range,
   movedBooking?: BookingDoc,

@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { publishResource } from "../../events.ts";
 import { checkCurrency, resources } from "../../repository.ts";
-import { newBookable, viewBookable } from "../resource.ts";
+import { newResource, viewResource } from "../resource.ts";
 
 export const createResource = implement(
   "booking.createResource",
@@ -14,11 +14,11 @@ export const createResource = implement(
     if (rules.price) requireBilling(registry, "A price");
     const { timeZone } = await call("residency.getBuilding", { id: buildingId });
     return store.inTransaction(async (tx) => {
-      const resource = newBookable(newId(), rules, { buildingId, timeZone }, tx.now);
+      const resource = newResource(newId(), rules, { buildingId, timeZone }, tx.now);
       await checkCurrency(tx, resource);
       await resources(tx).insertOne(resource);
       publishResource(tx, resource);
-      return viewBookable(resource);
+      return viewResource(resource);
     });
   },
 );

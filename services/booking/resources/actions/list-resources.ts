@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { prepareView } from "../../pictures/pictures.ts";
+import { createResourceViewer } from "../../pictures/pictures.ts";
 import { canSeeResources, resources } from "../../repository.ts";
 
 export const listResources = implement("booking.listResources", async (context) => {
@@ -12,6 +12,6 @@ export const listResources = implement("booking.listResources", async (context) 
     resources(store.db),
     { buildingId, ...(kind && { kind }) },
     params,
-    await prepareView(context),
+    await createResourceViewer(context),
   );
 });

@@ -4,11 +4,11 @@ import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { overwrite } from "#shared/mongo/save";
 import { publishResource } from "../../events.ts";
-import { prepareView } from "../../pictures/pictures.ts";
+import { createResourceViewer } from "../../pictures/pictures.ts";
 import { checkCurrency, resources } from "../../repository.ts";
 import { offerFreedTime } from "../../waiting/freed.ts";
 import { checkNoneAffected, scheduleCancellations } from "../cancel-affected.ts";
-import { changeBookable } from "../resource.ts";
+import { applyResourceChanges } from "../resource.ts";
 
 export const updateResource = implement("booking.updateResource", async (context) => {
   const { params, actor, ifMatch, store, now } = context;
@@ -20,23 +20,23 @@ export const updateResource = implement("booking.updateResource", async (context
       await checkNoneAffected(
         context,
         current,
-        changeBookable(current, changes, now),
+        applyResourceChanges(current, changes, now),
         now,
       );
   }
-  const view = await prepareView(context);
+  const view = await createResourceViewer(context);
   return store.inTransaction(async (tx) => {
     const before = await resources(tx).findOne({ _id: id });
     if (!before || !isManagerOf(actor, before.buildingId))
       throw new NotFoundError("The resource");
     checkVersion(before, ifMatch);
-    const after = changeBookable(before, changes, tx.now);
+    const after = applyResourceChanges(before, changes, tx.now);
     await scheduleCancellations(tx, before, after, { affected, reason });
     await checkCurrency(tx, after);
     await overwrite(tx, resources, after);
     publishResource(tx, after);
-    // The change may have added places or opening hours, so the waiting list is checked for times that can now be
-    // offered.
+    // The change may have increased the capacity or the opening hours, so the waiting list is checked for times that
+    // can now be offered.
     const bookableUntil = later(tx.now, after.daysAhead * DAY_MS);
     await offerFreedTime(
       tx,

@@ -16,10 +16,10 @@ import { ACTIVE_STATUSES, type BookingDoc, canSee, viewBooking } from "../../mod
 import { loadBookingNames } from "../../names.ts";
 import { bookings, saveBooking } from "../../repository.ts";
 
-const viewSeries = (id: string, docs: readonly BookingDoc[], names: Names) => ({
+const viewSeries = (id: string, bookingDocs: readonly BookingDoc[], names: Names) => ({
   id,
-  resourceId: docs[0]?.resourceId ?? "",
-  bookings: docs.map((booking) => viewBooking(booking, names)),
+  resourceId: bookingDocs[0]?.resourceId ?? "",
+  bookings: bookingDocs.map((booking) => viewBooking(booking, names)),
 });
 
 /**
@@ -27,10 +27,10 @@ const viewSeries = (id: string, docs: readonly BookingDoc[], names: Names) => ({
  * @throws NotFoundError if the caller may access none of them
  */
 function filterAllowed(
-  docs: BookingDoc[],
+  bookingDocs: BookingDoc[],
   isAllowed: (booking: BookingDoc) => boolean,
 ): BookingDoc[] {
-  const allowedBookings = docs.filter(isAllowed);
+  const allowedBookings = bookingDocs.filter(isAllowed);
   if (allowedBookings.length === 0) throw new NotFoundError("The series");
   return allowedBookings;
 }
@@ -42,10 +42,10 @@ const findSeries = (db: Db, seriesId: string): Promise<BookingDoc[]> =>
 
 export const getSeries = implement("booking.getSeries", async (context) => {
   const { params, actor, store } = context;
-  const docs = filterAllowed(await findSeries(store.db, params.id), (booking) =>
+  const bookingDocs = filterAllowed(await findSeries(store.db, params.id), (booking) =>
     canSee(actor, booking),
   );
-  return viewSeries(params.id, docs, await loadBookingNames(context, docs));
+  return viewSeries(params.id, bookingDocs, await loadBookingNames(context, bookingDocs));
 });
 
 interface SeriesChange {
@@ -67,7 +67,7 @@ type Context = Pick<
  */
 async function changeSeries(
   context: Context,
-  { isAllowed, applies, decide }: SeriesChange,
+  { isAllowed, applies: appliesTo, decide }: SeriesChange,
 ) {
   const { params, actor, store } = context;
   const { id } = params;
@@ -80,15 +80,18 @@ async function changeSeries(
       .find({ seriesId: id }, { sort: { from: 1 } })
       .toArray();
     const before = filterAllowed(seriesBookings, isAllowed);
-    if (!before.some((booking) => applies(booking, tx.now))) throw new SeriesOverError();
+    if (!before.some((booking) => appliesTo(booking, tx.now)))
+      throw new SeriesOverError();
     const after: BookingDoc[] = [];
     for (const booking of before) {
-      const next = applies(booking, tx.now) ? decide(booking, tx.now) : booking;
-      after.push(next);
-      if (next === booking) continue;
-      await saveBooking(tx, next);
-      publishStatusChange(tx, booking, next, actor.userId, true);
-      await setTimer(tx, next);
+      const changedBooking = appliesTo(booking, tx.now)
+        ? decide(booking, tx.now)
+        : booking;
+      after.push(changedBooking);
+      if (changedBooking === booking) continue;
+      await saveBooking(tx, changedBooking);
+      publishStatusChange(tx, booking, changedBooking, actor.userId, true);
+      await setTimer(tx, changedBooking);
     }
     return viewSeries(id, after, names);
   });

@@ -4,7 +4,7 @@ import { implement } from "#shared/domain/implement";
 import { resolveBooker } from "../../bookings/booker.ts";
 import { type BookingRequest, makeBooking } from "../../bookings/make.ts";
 import { parseTime } from "../../bookings/period.ts";
-import { inClaimTransaction } from "../../bookings/reserve.ts";
+import { inReservationTransaction } from "../../bookings/reserve.ts";
 import {
   QuotaReachedError,
   SeriesConflictsError,
@@ -13,7 +13,7 @@ import {
 import { publishSeries } from "../../events.ts";
 import { type BookingDoc, viewBooking } from "../../model.ts";
 import { loadBookingNames } from "../../names.ts";
-import { claims, findBookable } from "../../repository.ts";
+import { claims, findActiveResource } from "../../repository.ts";
 import {
   type Conflict,
   checkSeriesDate,
@@ -28,7 +28,7 @@ import {
 export const createSeries = implement("booking.createSeries", async (context) => {
   const { params, actor, store, now } = context;
   const { resourceId, userId, skipConflicts = false, ...recurrence } = params;
-  const resource = await findBookable(store.db, resourceId, actor);
+  const resource = await findActiveResource(store.db, resourceId, actor);
   // A resource with a price can't be booked as a series, because each booking would need its own payment within
   // minutes. The booking tools Cal.com and Skedda have the same rule.
   if (resource.price > 0) throw new SeriesNotFreeError();
@@ -41,29 +41,40 @@ export const createSeries = implement("booking.createSeries", async (context) =>
     { ...booker, buildingId: resource.buildingId },
   ]);
   const seriesId = newId();
-  const first = parseTime(params.from, resource.timeZone, "from");
-  return inClaimTransaction(store, resource, { from: first, to: first }, async (tx) => {
-    const [createdBookings, skipped]: [BookingDoc[], Conflict[]] = [[], []];
-    for (const { date, spanOrConflict } of dates) {
-      if ("code" in spanOrConflict) skipped.push(spanOrConflict);
-      else {
-        const request = { id: newId(), resource, booker, span: spanOrConflict, seriesId };
-        await tryBooking(tx, request).then(
-          (booking) => createdBookings.push(booking),
-          (error: unknown) => skipped.push(toConflict(date, error)),
-        );
+  const firstStart = parseTime(params.from, resource.timeZone, "from");
+  return inReservationTransaction(
+    store,
+    resource,
+    { from: firstStart, to: firstStart },
+    async (tx) => {
+      const [createdBookings, conflicts]: [BookingDoc[], Conflict[]] = [[], []];
+      for (const { date, spanOrConflict } of dates) {
+        if ("code" in spanOrConflict) conflicts.push(spanOrConflict);
+        else {
+          const request = {
+            id: newId(),
+            resource,
+            booker,
+            span: spanOrConflict,
+            seriesId,
+          };
+          await tryBooking(tx, request).then(
+            (booking) => createdBookings.push(booking),
+            (error: unknown) => conflicts.push(toConflict(date, error)),
+          );
+        }
       }
-    }
-    if (createdBookings.length === 0 || (skipped.length > 0 && !skipConflicts))
-      throw new SeriesConflictsError(skipped, createdBookings.length);
-    publishSeries(tx, seriesId, createdBookings, booker.userId);
-    return {
-      id: seriesId,
-      resourceId,
-      bookings: createdBookings.map((booking) => viewBooking(booking, names)),
-      skipped,
-    };
-  });
+      if (createdBookings.length === 0 || (conflicts.length > 0 && !skipConflicts))
+        throw new SeriesConflictsError(conflicts, createdBookings.length);
+      publishSeries(tx, seriesId, createdBookings, booker.userId);
+      return {
+        id: seriesId,
+        resourceId,
+        bookings: createdBookings.map((booking) => viewBooking(booking, names)),
+        skipped: conflicts,
+      };
+    },
+  );
 });
 
 /**

@@ -7,38 +7,38 @@ import { implement } from "#shared/domain/implement";
 import { requireBilling } from "#shared/installation/optional-services";
 import { findPage } from "#shared/mongo/find-page";
 import { resolveBooker } from "../../bookings/booker.ts";
-import { addBuffers, chooseFreePlaces } from "../../bookings/claims.ts";
+import { addBuffers, chooseFreeSeats } from "../../bookings/claims.ts";
 import { makeBooking } from "../../bookings/make.ts";
 import { checkSpan, parseSpan, type Span } from "../../bookings/period.ts";
-import { inClaimTransaction, retryOnConflict } from "../../bookings/reserve.ts";
+import { inReservationTransaction, retryOnConflict } from "../../bookings/reserve.ts";
 import { AlreadyWaitingError, SlotFreeError } from "../../errors.ts";
 import { viewBooking } from "../../model.ts";
 import { loadBookingNames } from "../../names.ts";
-import { buildOverlapFilter, claims, findBookable } from "../../repository.ts";
-import type { BookableDoc } from "../../resources/resource.ts";
-import { type FreedTime, OFFER_JOB_KIND, waiting } from "../freed.ts";
-import { releaseOfferedTime, saveWaiting, setExpiryTimer } from "../offers.ts";
+import { buildOverlapFilter, claims, findActiveResource } from "../../repository.ts";
+import type { BookableResourceDoc } from "../../resources/resource.ts";
+import { type FreedTime, OFFER_JOB_KIND, waitlist } from "../freed.ts";
+import { releaseOfferedTime, saveWaitlistEntry, setExpiryTimer } from "../offers.ts";
 import {
-  accept,
-  leave,
-  newWaiting,
-  viewWaiting,
-  type WaitingDoc,
+  markAsBooked,
+  markAsLeft,
+  newWaitlistEntry,
+  viewWaitlistEntry,
+  type WaitlistEntryDoc,
 } from "../waitlist-entry.ts";
 
 export const joinWaiting = implement("booking.joinWaiting", async (context) => {
   const { params, actor, store, now } = context;
-  const resource = await findBookable(store.db, params.id, actor);
+  const resource = await findActiveResource(store.db, params.id, actor);
   const span = checkSpan(resource, parseSpan(params, resource.timeZone), now);
   const booker = await resolveBooker(context, resource.buildingId);
-  const entry = newWaiting(newId(), resource, booker, span, now);
+  const entry = newWaitlistEntry(newId(), resource, booker, span, now);
   try {
     return await store.inTransaction(async (tx) => {
       if (await isFree(tx, resource, span)) throw new SlotFreeError();
-      await waiting(tx).insertOne(entry);
+      await waitlist(tx).insertOne(entry);
       await setExpiryTimer(tx, entry);
       await tx.schedule(buildRecheckJob(entry));
-      return viewWaiting(entry);
+      return viewWaitlistEntry(entry);
     });
   } catch (error) {
     throw isDuplicateKey(error) ? new AlreadyWaitingError() : error;
@@ -46,8 +46,9 @@ export const joinWaiting = implement("booking.joinWaiting", async (context) => {
 });
 
 /**
- * A job checks this long after a person has joined whether the time has become free. A cancellation that commits at the
- * same moment doesn't see the new entry, and so would offer the time to nobody.
+ * The delay after a person joins the waiting list until a job checks whether the time has become free. The check is
+ * needed because a cancellation that commits at the same moment doesn't see the new entry, and so would not offer it
+ * the time.
  */
 const RECHECK_DELAY_MS = 10_000;
 
@@ -57,7 +58,7 @@ const buildRecheckJob = ({
   from,
   to,
   createdAt,
-}: WaitingDoc): NewJob<FreedTime> => ({
+}: WaitlistEntryDoc): NewJob<FreedTime> => ({
   kind: OFFER_JOB_KIND,
   key: _id,
   data: { resourceId, from, to },
@@ -66,27 +67,29 @@ const buildRecheckJob = ({
 
 async function isFree(
   tx: Tx<"booking">,
-  resource: BookableDoc,
+  resource: BookableResourceDoc,
   span: Span,
 ): Promise<boolean> {
-  const block = addBuffers(resource, span);
+  const spanWithBuffers = addBuffers(resource, span);
   const overlappingClaims = await claims(tx)
-    .find(buildOverlapFilter(resource._id, block.from, block.to))
+    .find(buildOverlapFilter(resource._id, spanWithBuffers.from, spanWithBuffers.to))
     .toArray();
-  const existingClaims = overlappingClaims.flatMap(({ slots }) => slots);
-  return chooseFreePlaces(block, resource.capacity, existingClaims) !== undefined;
+  const takenSlotNumbers = overlappingClaims.flatMap(({ slots }) => slots);
+  return (
+    chooseFreeSeats(spanWithBuffers, resource.capacity, takenSlotNumbers) !== undefined
+  );
 }
 
 export const listWaiting = implement("booking.listWaiting", ({ params, actor, store }) =>
-  findPage(waiting(store.db), { userId: actor.userId }, params, viewWaiting),
+  findPage(waitlist(store.db), { userId: actor.userId }, params, viewWaitlistEntry),
 );
 
 export const getWaiting = implement(
   "booking.getWaiting",
   async ({ params: { id }, actor, store }) => {
-    const entry = await waiting(store.db).findOne({ _id: id, userId: actor.userId });
+    const entry = await waitlist(store.db).findOne({ _id: id, userId: actor.userId });
     if (!entry) throw new NotFoundError("The place on the waiting list");
-    return viewWaiting(entry);
+    return viewWaitlistEntry(entry);
   },
 );
 
@@ -96,35 +99,35 @@ async function loadOwnEntry(
   userId: string,
   ifMatch: number | undefined,
 ) {
-  const entry = await waiting(tx).findOne({ _id: id, userId });
+  const entry = await waitlist(tx).findOne({ _id: id, userId });
   if (!entry) throw new NotFoundError("The place on the waiting list");
   checkVersion(entry, ifMatch);
   return entry;
 }
 
 /**
- * Books the time that was offered to the caller. The resource's rules are checked as of the time of the offer, so that
- * the minimum notice before the start doesn't prevent accepting it.
+ * Books the time that the waiting list has offered to the caller. The resource's rules are checked as of the moment of
+ * the offer. Otherwise a rule such as "book at least two hours ahead" could reject an offer that is still valid.
  */
 export const acceptOffer = implement("booking.acceptOffer", async (context) => {
   const { params, actor, ifMatch, store } = context;
   const { id } = params;
-  const entry = await waiting(store.db).findOne({ _id: id, userId: actor.userId });
+  const entry = await waitlist(store.db).findOne({ _id: id, userId: actor.userId });
   if (!entry) throw new NotFoundError("The place on the waiting list");
-  const resource = await findBookable(store.db, entry.resourceId, actor);
+  const resource = await findActiveResource(store.db, entry.resourceId, actor);
   if (resource.price > 0) requireBilling(context.registry, "A booking with a price");
   const booker = await resolveBooker(context, resource.buildingId);
   const names = await loadBookingNames(context, [
     { ...booker, buildingId: resource.buildingId },
   ]);
   const bookingId = newId();
-  return inClaimTransaction(store, resource, entry, async (tx) => {
+  return inReservationTransaction(store, resource, entry, async (tx) => {
     const before = await loadOwnEntry(tx, id, actor.userId, ifMatch);
-    const after = accept(before, bookingId, tx.now);
+    const after = markAsBooked(before, bookingId, tx.now);
     const span = checkSpan(resource, before, before.updatedAt);
     await claims(tx).deleteOne({ _id: id });
     const booking = await makeBooking(tx, { id: bookingId, resource, booker, span });
-    await saveWaiting(tx, after);
+    await saveWaitlistEntry(tx, after);
     return viewBooking(booking, names);
   });
 });
@@ -134,7 +137,7 @@ export const leaveWaiting = implement(
   ({ params, actor, ifMatch, store }) =>
     retryOnConflict(store, async (tx) => {
       const before = await loadOwnEntry(tx, params.id, actor.userId, ifMatch);
-      await saveWaiting(tx, leave(before, tx.now));
+      await saveWaitlistEntry(tx, markAsLeft(before, tx.now));
       await releaseOfferedTime(tx, before);
       return {};
     }),
