@@ -1,18 +1,27 @@
-/** The tests of earlier releases that fail today although no program breaks. Any other failure is a break, and is mended. */
+/**
+ * Lists the tests of earlier releases that fail on today's code, although no application would break. Any other failure
+ * is an incompatibility, and must be fixed in the code.
+ */
 
 interface Difference {
   /** The first release on which these tests fail. */
   since: string;
-  /** Below `test/`, without `.test.ts`. */
+  /** The test file's path in that release, relative to `test/` and without `.test.ts`. */
   file: string;
-  /** How their full names end. */
+  /** The end of each failing test's full title. */
   tests: readonly string[];
   /**
-   * A wrong result that the test expected; a refusal that has become a success; what it asks of insides that no program sees;
-   * or a date that has passed, so that it fails on its own release too.
+   * Why the tests may fail. The text begins with one of these kinds:
+   * - `corrects`: the test expected a result that has been corrected on purpose.
+   * - `accepts more`: the test expected a rejection of something that now succeeds.
+   * - `internals`: the test depends on internal details that no application sees.
+   * - `expired`: the test uses a date that has passed, so it fails on its own release too.
    */
-  reason: `${"corrects" | "accepts more" | "insides" | "expired"}: ${string}`;
+  reason: `${"corrects" | "accepts more" | "internals" | "expired"}: ${string}`;
 }
+
+const TICKET_NOTIFICATIONS =
+  "corrects: it compares the exact text of a ticket's notification, which did not name the problem.";
 
 const DIFFERENCES: readonly Difference[] = [
   {
@@ -66,7 +75,7 @@ const DIFFERENCES: readonly Difference[] = [
     file: "e2e/lost-rights",
     tests: ["also one that ended under 1.0.0"],
     reason:
-      "insides: it imitates the data of 1.0.0 by removing a mark that has moved from the role to the person.",
+      "internals: it imitates the data of 1.0.0 by removing a mark that has moved from the role to the person.",
   },
   {
     since: "1.2.0",
@@ -74,7 +83,7 @@ const DIFFERENCES: readonly Difference[] = [
     tests: [
       "reopens its invoice without a credit note, and pays it again if it comes back",
     ],
-    reason: "insides: it calls billing's payerHooks, which are gone.",
+    reason: "internals: it calls billing's payerHooks, which are gone.",
   },
   {
     since: "1.2.0",
@@ -100,21 +109,21 @@ const DIFFERENCES: readonly Difference[] = [
     file: "integration/backbone/collected-writes",
     tests: ["and in a loop over a cursor"],
     reason:
-      "insides: it counts commands. A read of a collection that may be a view now sends the collected writes first.",
+      "internals: it counts commands. A read of a collection that may be a view now sends the collected writes first.",
   },
   {
     since: "1.2.0",
     file: "integration/backbone/consumer",
     tests: ["burns no attempt, and goes on by itself"],
     reason:
-      "insides: it counts the documents in attempts, which now also note waits, without a failure.",
+      "internals: it counts the documents in attempts, which now also note waits, without a failure.",
   },
   {
     since: "1.2.0",
     file: "integration/library/failures",
     tests: ["for a service that is away"],
     reason:
-      "insides: it reads the documents in attempts, which now also note waits, without a failure.",
+      "internals: it reads the documents in attempts, which now also note waits, without a failure.",
   },
   {
     since: "1.2.0",
@@ -129,7 +138,8 @@ const DIFFERENCES: readonly Difference[] = [
     since: "1.2.0",
     file: "integration/backbone/metrics",
     tests: ["which did not happen"],
-    reason: "insides: it lists the metrics without a value, and health.problems is new.",
+    reason:
+      "internals: it lists the metrics without a value, and health.problems is new.",
   },
   {
     since: "1.3.0",
@@ -141,14 +151,14 @@ const DIFFERENCES: readonly Difference[] = [
     since: "1.3.0",
     file: "integration/backbone/fewer-reads",
     tests: ["the relay reads a quiet outbox only when a row came, or if it can't know"],
-    reason: "insides: it builds the relay's BacklogMonitor, which is gone.",
+    reason: "internals: it builds the relay's BacklogMonitor, which is gone.",
   },
   {
     since: "1.3.0",
     file: "e2e/journey",
     tests: ["no invoice, no ledger, no audit, nothing that waits"],
     reason:
-      "insides: it lists the collections whose documents expire, and backbone.locks is one once a key was locked.",
+      "internals: it lists the collections whose documents expire, and backbone.locks is one once a key was locked.",
   },
   {
     since: "1.3.0",
@@ -195,14 +205,14 @@ const DIFFERENCES: readonly Difference[] = [
     file: "integration/backbone/transaction",
     tests: ["is not copied for each of its rows"],
     reason:
-      "insides: it counts reads of the input. Comparing it for each transaction is what keeps a second run right.",
+      "internals: it counts reads of the input. Comparing it for each transaction is what keeps a second run right.",
   },
   {
     since: "1.4.0",
     file: "integration/library/progress",
     tests: ["no slow work, and nothing after the remedy"],
     reason:
-      "corrects: a line behind one long job was the stall jobs_growing. It is the warning jobs_waiting, or jobs_stalled if the cause is certain.",
+      "corrects: a queue behind one long job was reported as the stall jobs_growing. It is the warning jobs_waiting, or jobs_stalled if the cause is certain.",
   },
   {
     since: "1.5.0",
@@ -222,7 +232,7 @@ const DIFFERENCES: readonly Difference[] = [
     since: "1.5.0",
     file: "integration/backbone/metrics",
     tests: ["payments and providers, which did not happen"],
-    reason: "insides: it lists the metrics without a value, and three are new.",
+    reason: "internals: it lists the metrics without a value, and three are new.",
   },
   {
     since: "1.5.0",
@@ -247,7 +257,7 @@ const DIFFERENCES: readonly Difference[] = [
     file: "integration/backbone/metrics",
     tests: ["payments and providers, which did not happen"],
     reason:
-      "insides: it lists the metrics without a value, and billing's new schedule gives one of them a value.",
+      "internals: it lists the metrics without a value, and billing's new schedule gives one of them a value.",
   },
   {
     since: "1.6.0",
@@ -256,12 +266,62 @@ const DIFFERENCES: readonly Difference[] = [
     reason:
       "accepts more: amqplib could not copy these headers, so the dead letter lost them. It now keeps them.",
   },
+  {
+    since: "1.7.0",
+    file: "integration/backbone/jobs",
+    tests: ["a run that is under way while its job is scheduled anew settles nothing"],
+    reason: "corrects: rescheduling a running job started a second run at the same time.",
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/authorization",
+    tests: ["has a row for every route, and no row without one"],
+    reason: "accepts more: there is a new route.",
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/tickets",
+    tests: [
+      "go both ways, are told to the other side, and internal ones stay with the staff",
+    ],
+    reason: TICKET_NOTIFICATIONS,
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/repairs",
+    tests: [
+      "is announced to the reporter and the assignee, in one notification, and again when it moves",
+    ],
+    reason: TICKET_NOTIFICATIONS,
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/desk-together",
+    tests: [
+      "leave the desk and take every step of the ticket that they follow, and their reporters hear of it",
+    ],
+    reason: TICKET_NOTIFICATIONS,
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/notifications",
+    tests: ["go to who gives a number and wants them, and to every browser"],
+    reason: TICKET_NOTIFICATIONS,
+  },
+  {
+    since: "1.7.0",
+    file: "e2e/journey",
+    tests: [
+      "assigned, worked on, resolved, closed, and an illegal step names the legal ones",
+    ],
+    reason: TICKET_NOTIFICATIONS,
+  },
 ];
 
 const isLater = (a: string, b: string): boolean =>
   a.localeCompare(b, "en", { numeric: true }) > 0;
 
-/** @returns the reason for which this test of this release may fail */
+/** Returns the reason why this test of this release may fail, or undefined if it must pass. */
 export const findDifference = (
   release: string,
   path: string,

@@ -1,4 +1,7 @@
-/** `npm run test:release -- <version> [pattern…]`: an earlier release's own library tests and REST journeys, on today's code. */
+/**
+ * Implements `npm run test:release -- <version> [pattern…]`, which runs an earlier release's library tests and
+ * end-to-end tests against today's code.
+ */
 import { globSync, mkdtempSync, realpathSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
@@ -11,7 +14,7 @@ import { withTestServers } from "../../scripts/testing/servers.ts";
 import { assembleCheckout } from "./checkout.ts";
 import { findDifference } from "./differences.ts";
 
-const TESTS = "test/{e2e,integration/{library,backbone,dead-letters}}/*.test.ts";
+const TEST_FILES = "test/{e2e,integration/{library,backbone,dead-letters}}/*.test.ts";
 
 interface Report {
   numPassedTests: number;
@@ -24,13 +27,13 @@ interface Report {
 }
 
 function selectFiles(folder: string, patterns: readonly string[]): string[] {
-  const files = globSync(TESTS, { cwd: folder }).sort();
+  const files = globSync(TEST_FILES, { cwd: folder }).sort();
   const selected = patterns.flatMap((pattern) => {
     const found = files.filter((file) => file.includes(pattern));
     if (found.length > 0) return found;
     throw new StartError(
       `No test file of that release has "${pattern}" in its path`,
-      `give a part of a path in ${TESTS}`,
+      `give a part of a path in ${TEST_FILES}`,
     );
   });
   return patterns.length > 0 ? [...new Set(selected)] : files;
@@ -64,7 +67,7 @@ async function runJest(folder: string, args: readonly string[]): Promise<Report>
   return report;
 }
 
-/** A file that fails outside its tests, such as in its set-up, counts as a test without a name. */
+/** Returns the failed tests. A file that fails outside its tests, such as in its set-up, counts as a test without a title. */
 function listFailures(folder: string, { testResults }: Report) {
   return testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = relative(folder, name);
@@ -79,7 +82,11 @@ function listFailures(folder: string, { testResults }: Report) {
   });
 }
 
-async function check(release: string, folder: string, args: string[]): Promise<boolean> {
+async function runReleaseTests(
+  release: string,
+  folder: string,
+  args: string[],
+): Promise<boolean> {
   const firstOption = args.findIndex((arg) => arg.startsWith("-"));
   const options = firstOption < 0 ? [] : args.splice(firstOption);
   const files = selectFiles(folder, args);
@@ -106,7 +113,7 @@ run(async () => {
   const hasPassed = await withCleanUp(
     () => {
       assembleCheckout(commit, folder);
-      return check(release, folder, args);
+      return runReleaseTests(release, folder, args);
     },
     () => rmSync(folder, { recursive: true, force: true }),
   );

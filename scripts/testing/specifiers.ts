@@ -35,7 +35,7 @@ export const parseImports = (from: string, source: string): Import[] =>
   }));
 
 /** Returns the file for an import path that begins with `#`, according to the field `imports` in package.json. */
-function resolveSubpathImport(specifier: string): string {
+export function resolveSubpathImport(specifier: string): string {
   const [name, ...rest] = specifier.split("/");
   const target = imports[specifier] ?? imports[`${name}/*`] ?? specifier;
   return join(target.replace("*", rest.join("/")));
