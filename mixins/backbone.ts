@@ -14,7 +14,7 @@ import { createInputRestorer } from "./compat/restore-input/input-restorer.ts";
 import { createRegistry, type Registry } from "./contracts/registry.ts";
 import { Declarations, isConfigurationError } from "./installation/declarations.ts";
 import { Pauses } from "./installation/pauses.ts";
-import { InstallationRecord } from "./installation/record.ts";
+import { ReleaseRegistry } from "./installation/record.ts";
 import { NodeReports } from "./installation/reports.ts";
 import type { SendWrites } from "./mongo/batching/write-buffer.ts";
 import { createMongoClient, wrapExternalClient } from "./mongo/client.ts";
@@ -77,7 +77,7 @@ export interface Backbone extends BackboneExtras {
    * The installation record: the list of all services of the application and their releases. It is stored in the
    * database of the relay, the service that publishes events.
    */
-  readonly record: InstallationRecord;
+  readonly record: ReleaseRegistry;
   /** Shares the state of this node's consumers and job runners with the other nodes. */
   readonly reports: NodeReports;
   /** The consumers and job types that an operator has paused. */
@@ -145,7 +145,7 @@ export function createBackbone(
   const metrics = options.metrics ?? createBrokerMetrics(broker, options.metricPrefix);
   samplePool(metrics, client);
   const amqp = { url: options.amqpUrl || "", logger: broker.getLogger("EVENTS") };
-  const record = new InstallationRecord(
+  const record = new ReleaseRegistry(
     client.db(settings.databaseOf("relay")),
     settings,
     clock,

@@ -4,7 +4,7 @@
  */
 
 import type { Service, ServiceSchema } from "moleculer";
-import { createCompensationJob, hasCompensation } from "./consumer/compensation.ts";
+import { createCompensationJob, hasOnDeadLetterHook } from "./consumer/compensation.ts";
 import { Consumer } from "./consumer/consumer.ts";
 import { listExtraDelays } from "./consumer/handler-options.ts";
 import { listHandledPatterns } from "./consumer/skipped-events.ts";
@@ -66,7 +66,7 @@ export function consumerMixin(...options: never[]): Partial<ServiceSchema> {
       const tools = createTools(this);
       this.consumer = new Consumer({ service, backbone, handlers, tools });
       const hasDeadLetterHook = (type: string): boolean =>
-        hasCompensation(handlers, type);
+        hasOnDeadLetterHook(handlers, type);
       this.archiver = new DeadLetterArchiver({
         service,
         backbone,

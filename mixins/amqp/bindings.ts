@@ -88,14 +88,15 @@ export function findStaleTopology(
   const queuesByName = new Map(queues.map((queue) => [queue.name, queue]));
   const declaredQueues = new Set(topology.queues.map(({ name }) => name));
   const declaredBindings = new Set(topology.bindings.map(toBindingKey));
-  const isOurs = (queue: string): boolean =>
-    declaredQueues.has(queue) || isAbandoned(queue, queuesByName);
+  const isOwnQueue = (queue: string): boolean =>
+    declaredQueues.has(queue) || isQueueOfRemovedService(queue, queuesByName);
   return {
     bindings: bindings.filter(
-      (binding) => isOurs(binding.queue) && !declaredBindings.has(toBindingKey(binding)),
+      (binding) =>
+        isOwnQueue(binding.queue) && !declaredBindings.has(toBindingKey(binding)),
     ),
     queues: [...queuesByName.keys()].filter(
-      (queue) => isOurs(queue) && !declaredQueues.has(queue),
+      (queue) => isOwnQueue(queue) && !declaredQueues.has(queue),
     ),
   };
 }
@@ -107,7 +108,7 @@ const toBindingKey = ({ queue, pattern }: BindingSpec): string => `${queue} ${pa
  * the name is no proof. All the service's queues must also have exactly the arguments that we declare, and no
  * consumers.
  */
-function isAbandoned(
+function isQueueOfRemovedService(
   queue: string,
   queuesByName: ReadonlyMap<string, FoundQueue>,
 ): boolean {

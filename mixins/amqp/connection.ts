@@ -55,7 +55,7 @@ export class EventConnection {
   #blocked = false;
   #model: ChannelModel | undefined;
   #deadlines: ReplyDeadlines | undefined;
-  #repairing: Promise<void> | undefined;
+  #runningRepair: Promise<void> | undefined;
 
   constructor(options: EventConnectionOptions) {
     this.#options = options;
@@ -93,11 +93,11 @@ export class EventConnection {
 
   async #keepConnected(loop: ConnectLoop, urls: readonly string[]): Promise<void> {
     let hasConnected = false;
-    for (let attempt = 0, failures = 0; this.#loop === loop; attempt++) {
+    for (let attempt = 0, failureCount = 0; this.#loop === loop; attempt++) {
       try {
         await this.#connectUntilClosed(loop, urls[attempt % urls.length] ?? "");
         hasConnected = true;
-        failures = 0;
+        failureCount = 0;
       } catch (error) {
         if (this.#loop !== loop) return;
         const fatalError = hasConnected ? undefined : this.#toFatalError(error as Error);
@@ -108,15 +108,19 @@ export class EventConnection {
       }
       // The pause has random jitter, so that the nodes don't all reconnect at the same moment.
       if (this.#loop === loop)
-        await loop.pause.wait(backOff(failures++, 100, 2_000) * (1 - Math.random() / 4));
+        await loop.pause.wait(
+          backOff(failureCount++, 100, 2_000) * (1 - Math.random() / 4),
+        );
     }
   }
 
   /** Returns the error with which `start` must reject, or undefined if a later attempt to connect may succeed. */
   #toFatalError(error: Error): Error | undefined {
-    const fault = explainTlsError(error, "AMQP_URL", AMQP_TLS);
-    if (fault)
-      return new Error(`${fault.reason}; remedy: ${fault.remedy}.`, { cause: error });
+    const tlsError = explainTlsError(error, "AMQP_URL", AMQP_TLS);
+    if (tlsError)
+      return new Error(`${tlsError.reason}; remedy: ${tlsError.remedy}.`, {
+        cause: error,
+      });
     return this.#options.isFinal?.(error) ? error : undefined;
   }
 
@@ -183,10 +187,10 @@ export class EventConnection {
    * share one run.
    */
   repair(): Promise<void> {
-    this.#repairing ??= this.#repair().finally(() => {
-      this.#repairing = undefined;
+    this.#runningRepair ??= this.#repair().finally(() => {
+      this.#runningRepair = undefined;
     });
-    return this.#repairing;
+    return this.#runningRepair;
   }
 
   async #repair(): Promise<void> {
@@ -218,12 +222,12 @@ export class EventConnection {
     return (await this.#waitForConnection()).createChannel();
   }
   /**
-   * Opens a confirm channel as soon as the connection is available. Rejects if `stop` is called first. It also waits
-   * until a running `repair` has recreated all bindings, because an event that is published earlier would reach only
-   * some of its queues.
+   * Opens a confirm channel as soon as the connection is available. Rejects if `stop` is called first. If `repair` is
+   * declaring the queues and bindings again, this waits for it, because an event that is published before all bindings
+   * exist would reach only some of its queues.
    */
   async createConfirmChannel(): Promise<ConfirmChannel> {
-    await this.#repairing;
+    await this.#runningRepair;
     return (await this.#waitForConnection()).createConfirmChannel();
   }
 

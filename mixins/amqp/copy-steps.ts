@@ -12,13 +12,16 @@ import type { OutgoingMessage } from "./message.ts";
 import type { Outcome } from "./unconfirmed.ts";
 
 /**
- * How often a queue may reject a copy before sending fails. With the pauses this takes 26 s, which outlasts a quorum
- * queue's leader election.
+ * How often a queue may reject a message's copy before sending fails. With the pauses in between, this takes 26 s,
+ * which is longer than a quorum queue needs to elect a new leader.
  */
 export const MAX_REFUSALS = 8;
 
 export type CopyStep =
-  /** Publishes the copy. The caller passes the `Outcome` back to the generator. */
+  /**
+   * Tells the code that runs the generator to publish the message's copy, and to pass RabbitMQ's response (an
+   * `Outcome`) back to the generator.
+   */
   | { do: "publish"; copy: OutgoingMessage }
   /** Declares the queue again because it was deleted, and then pauses before the next try. */
   | { do: "declare"; tries: number }

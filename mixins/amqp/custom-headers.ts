@@ -12,24 +12,24 @@ const LIBRARY_HEADERS = new Set<string>(Object.values(HEADER));
 const RABBITMQ_HEADERS = /^(B?CC$|x-death$|x-(first|last)-death-)/;
 
 /**
- * The limit for numbers with a fraction. amqplib tries to encode a larger number as an integer, which fails if it has a
- * fraction.
+ * A header's number may have decimal places only if it is below this limit. amqplib encodes every larger number as an
+ * integer, and throws if it is not one.
  */
-const MAX_FRACTIONAL = 2 ** 50;
+const MAX_FRACTIONAL_NUMBER = 2 ** 50;
 
 export const isSendableNumber = (value: number): boolean =>
-  Number.isSafeInteger(value) || Math.abs(value) < MAX_FRACTIONAL;
+  Number.isSafeInteger(value) || Math.abs(value) < MAX_FRACTIONAL_NUMBER;
 
-const isSimple = (value: unknown): value is string | number | boolean =>
+const isAllowedValue = (value: unknown): value is string | number | boolean =>
   typeof value === "number"
     ? isSendableNumber(value)
     : typeof value === "string" || typeof value === "boolean";
 
-function findFault(name: string, value: unknown): string | undefined {
+function findHeaderProblem(name: string, value: unknown): string | undefined {
   if (LIBRARY_HEADERS.has(name) || RABBITMQ_HEADERS.test(name)) return "is reserved";
   if (!VALID_HEADER_NAME.test(name))
     return "needs a name of at most 128 letters, digits and . _ - that begins with a letter";
-  return isSimple(value) ? undefined : "must be a text, a number or a boolean";
+  return isAllowedValue(value) ? undefined : "must be a text, a number or a boolean";
 }
 
 /**
@@ -44,9 +44,9 @@ export function pickCustomHeaders(
   let count = 0;
   const customHeaders = Object.entries(headers).filter(([name, value]) => {
     if (value === undefined || value === null) return false;
-    const fault = findFault(name, value);
-    if (fault) {
-      onRejected?.(name, fault);
+    const problem = findHeaderProblem(name, value);
+    if (problem) {
+      onRejected?.(name, problem);
       return false;
     }
     bytes += Buffer.byteLength(name + value);

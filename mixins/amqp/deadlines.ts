@@ -12,8 +12,8 @@ import type { Channel, ChannelModel } from "amqplib";
  */
 export const REPLY_TIMEOUT_MS = 30_000;
 /**
- * The timeout is counted in periodic checks instead of elapsed time, so that suspending this process does not cause a
- * timeout.
+ * The timeout ends after this many checks by an interval timer. Checks are counted instead of elapsed time, so that
+ * suspending this process does not cause a timeout.
  */
 const CHECKS_PER_TIMEOUT = 30;
 const STALLED_AFTER_CHECKS = 5;
@@ -78,10 +78,10 @@ export class ReplyDeadlines {
     return [...this.#pending].some(({ silentChecks }) => silentChecks > checks);
   }
 
-  #withDeadlines<C extends Channel>(open: () => Promise<C>): () => Promise<C> {
+  #withDeadlines<C extends Channel>(openChannel: () => Promise<C>): () => Promise<C> {
     return async () => {
       const pending: PendingRequests = { requests: 0, silentChecks: 0 };
-      const channel = await this.#awaitReply(pending, open());
+      const channel = await this.#awaitReply(pending, openChannel());
       // `close` is made to resolve when the channel closes, because amqplib's promise never settles if the connection
       // ends before the reply.
       const channelClosed = new Promise<void>((resolve) =>

@@ -47,8 +47,9 @@ export function readDeliveryState(message: ConsumeMessage): DeliveryState {
 }
 
 /**
- * Returns how often RabbitMQ has delivered the message before. Two headers are read, because since RabbitMQ 4.3 a
- * redelivery increases only `x-acquired-count`, unless the message was rejected.
+ * Returns how often RabbitMQ has delivered the message before. It takes the higher of two headers, because since
+ * RabbitMQ 4.3, `x-delivery-count` counts only some redeliveries, such as after a reject, while `x-acquired-count`
+ * counts all.
  */
 export const readDeliveryCount = ({
   properties: { headers = {} },
@@ -64,6 +65,7 @@ export interface Failure {
   firstFailedAt: string;
   code: string;
   message: string;
+  /** The file, line and column of the application's code that threw the error. */
   place?: string;
 }
 
@@ -88,7 +90,8 @@ export const failureHeaders = (failure: Failure): Record<string, unknown> => ({
   [HEADER.firstFailedAt]: failure.firstFailedAt,
   [HEADER.errorCode]: failure.code.slice(0, MAX_ERROR_LENGTH),
   [HEADER.errorMessage]: failure.message.slice(0, MAX_ERROR_LENGTH),
-  // This header is set even if it is empty, so that the copy does not keep the previous attempt's value.
+  // This header names the source location of the error. It is set even if it is empty, so that the copy does not keep
+  // the previous attempt's value.
   [HEADER.errorPlace]: failure.place ?? "",
 });
 

@@ -85,7 +85,7 @@ export type DecodeResult =
   | { ok: true; event: IncomingEvent }
   | { ok: false; refusal: Refusal };
 
-const refuse = (
+const buildRefusal = (
   code: RefusalCode,
   message: string,
   envelope: Partial<Envelope> = {},
@@ -113,7 +113,7 @@ export function decode(
   acceptsUnknownType?: UnknownTypeFilter,
 ): DecodeResult {
   if (content.length > MAX_BODY_BYTES)
-    return refuse(
+    return buildRefusal(
       "TOO_LARGE",
       `The body has ${content.length} bytes; the limit is ${MAX_BODY_BYTES}.`,
     );
@@ -121,20 +121,20 @@ export function decode(
   try {
     body = JSON.parse(decodeBodyText(content));
   } catch {
-    return refuse("NOT_JSON", "The body is not JSON.");
+    return buildRefusal("NOT_JSON", "The body is not JSON.");
   }
   if (typeof body !== "object" || body === null || Array.isArray(body))
-    return refuse("NO_ENVELOPE", "The body is not an object.");
+    return buildRefusal("NO_ENVELOPE", "The body is not an object.");
   const envelope = body as Partial<Envelope>;
   const time = parseTimestamp(envelope.timestamp);
-  const fault = findEnvelopeFault(envelope, time);
-  if (fault) return refuse("NO_ENVELOPE", fault, envelope);
+  const problem = findEnvelopeProblem(envelope, time);
+  if (problem) return buildRefusal("NO_ENVELOPE", problem, envelope);
   const { eventId, eventType, version, payload } = envelope as Envelope;
   const knownEvent = registry.event(eventType);
   if (!knownEvent && !acceptsUnknownType?.(envelope as Envelope, meta))
-    return refuse("UNKNOWN_TYPE", `No contract declares ${eventType}.`, envelope);
+    return buildRefusal("UNKNOWN_TYPE", `No contract declares ${eventType}.`, envelope);
   const result = knownEvent?.read(version, payload) ?? { ok: true, payload };
-  if (!result.ok) return refuse(result.code, result.message, envelope);
+  if (!result.ok) return buildRefusal(result.code, result.message, envelope);
   const event = {
     eventId: eventId.toLowerCase(),
     eventType: eventType as EventName,
@@ -146,7 +146,7 @@ export function decode(
   return { ok: true, event };
 }
 
-function findEnvelopeFault(
+function findEnvelopeProblem(
   envelope: Partial<Envelope>,
   time: Date | undefined,
 ): string | undefined {

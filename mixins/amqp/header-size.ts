@@ -12,7 +12,8 @@ const MAX_ENCODED_BYTES = 64 * 1024;
  */
 const MAX_PROPERTIES_BYTES = 2_400;
 /**
- * The bytes that are counted for every value in a header. They cover a string's type and length, or a complete number.
+ * The bytes that are added to the size estimate for every header value. AMQP needs at most this many for a string's
+ * type and length prefix, or for a whole number.
  */
 const VALUE_OVERHEAD_BYTES = 9;
 

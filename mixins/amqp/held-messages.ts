@@ -7,10 +7,16 @@
 import type { Logger } from "../contracts/tools.ts";
 import { type ManagementUrls, readVhost, request } from "./management.ts";
 
-/** Returns the number of held messages by queue name. Never rejects: if the numbers can't be read, the map is empty. */
+/**
+ * Returns, for each retry queue, the number of messages whose delay is over, but that RabbitMQ has not yet moved back
+ * to the main queue. Never rejects: if the numbers can't be read, the map is empty.
+ */
 export type HeldMessages = () => Promise<ReadonlyMap<string, number>>;
 
-/** If `managementUrl` is empty, no request is made and no messages are counted. */
+/**
+ * The options for counting messages through RabbitMQ's management API. If `managementUrl` is empty, no request is made
+ * and nothing is counted.
+ */
 export interface HeldMessagesOptions extends ManagementUrls {
   logger: Pick<Logger, "warn">;
 }

@@ -13,13 +13,14 @@ import {
 } from "./temporary-channel.ts";
 
 /**
- * The exchange that the probe deletes. The name ends with `.owner`, because our RabbitMQ user already needs permission
+ * The name of an exchange that does not exist. Deleting it tests the cluster, because RabbitMQ replies only if a
+ * majority of its servers is reachable. The name ends with `.owner`, because our RabbitMQ user already needs permission
  * for such names.
  */
 const PROBE_EXCHANGE = "majority-probe.owner";
 /**
- * How often the probe runs. With one host in the URL it runs less often, because that host is usually a single server,
- * though it may be a load balancer.
+ * How often to test that RabbitMQ's cluster has a majority. If the URL has only one host, the test runs less often,
+ * because there is usually no cluster. It still runs, because that host may be a load balancer.
  */
 const PROBE_INTERVAL_MS = { oneHost: 45_000, severalHosts: 10_000 };
 
@@ -35,8 +36,8 @@ export async function probeMajority(
 }
 
 /**
- * Regularly checks that the connected server can reach a majority of its cluster. If a check gets no reply, the
- * connection's `ReplyDeadlines` close the connection, and the reconnect goes to the next host.
+ * Regularly checks that the connected RabbitMQ server can reach a majority of its cluster. If it can't, the check gets
+ * no reply. The timeout for replies then closes the connection, and the node reconnects to the next host.
  */
 export function watchMajority(model: ChannelModel, hostCount: number): void {
   const intervalMs =

@@ -66,9 +66,9 @@ export async function request(
  * @throws SetupError if a URL is missing. The client's methods also throw a SetupError if a request fails.
  */
 export function openManagement(urls: ManagementUrls): ManagementApi {
-  const fail = (fault: string): never => {
+  const fail = (problem: string): never => {
     throw new SetupError(
-      `The option managementUrl ${fault}`,
+      `The option managementUrl ${problem}`,
       "give backbone() the management API of RabbitMQ, such as http://user:password@localhost:15672",
     );
   };

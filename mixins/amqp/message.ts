@@ -20,8 +20,8 @@ export interface SendableRow {
   body: string;
   meta: EventMeta;
   /**
-   * Set for a replay, which goes directly to this queue. Without it, the message goes to the events exchange, with the
-   * event type as its routing key.
+   * Set if the message must go directly to one queue, as when an operator replays a failed event. Otherwise the message
+   * goes to the events exchange, with the event type as its routing key.
    */
   target?: { queue: string; headers: Record<string, string | number> };
 }

@@ -7,8 +7,9 @@ import type { MessageFields } from "amqplib";
 import type { Refusal } from "./envelope.ts";
 
 /**
- * Returns the reason to reject a message whose routing key is not its event type. Retries and replays are exempt,
- * because they come through the default exchange, which restricted users can't publish to.
+ * Returns the reason to reject a message whose routing key differs from the event type in its body, because such an
+ * event may be forged. Retries and replays are not checked. They come through the default exchange, to which RabbitMQ
+ * users with restricted permissions can't publish.
  */
 export const findMisrouting = (
   { eventId, eventType }: { eventId: string; eventType: string },

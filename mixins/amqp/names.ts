@@ -26,8 +26,8 @@ export const DEAD_LETTER_LIMIT = 1_000;
  */
 export const PARKED_QUEUE = "parked.dlq";
 /**
- * Returns whether a queue should have a consumer. Retry queues and the parked queue have none, because their messages
- * wait for a delay or an operator.
+ * Returns whether a queue should have a consumer. Retry queues have none, because their messages only wait for a delay.
+ * `parked.dlq` has none, because it keeps the dead letters that could not be stored until an operator moves them.
  */
 export const needsConsumer = (queue: string): boolean =>
   !isParkedQueue(queue) && !queue.includes(".retry.");

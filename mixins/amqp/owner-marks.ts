@@ -14,7 +14,7 @@ import {
   withTemporaryChannel,
 } from "./temporary-channel.ts";
 
-export interface QueueClaim {
+export interface QueueOwnership {
   owner: string;
   queues: readonly string[];
   /** If true, queues that belong to another owner are taken over, provided that none of them has a consumer. */
@@ -24,7 +24,8 @@ export interface QueueClaim {
 const toMarkerName = (name: string): string => `${name}.owner`;
 
 /**
- * Marks the queue as belonging to `owner`.
+ * Marks the queue as belonging to `owner`, the name of an installation. The mark is an unused exchange with that name
+ * in an argument, so RabbitMQ rejects a second declaration with another name.
  * @returns the name of the current owner if the queue already belongs to a different one
  */
 async function markOwner(
@@ -53,7 +54,7 @@ async function markOwner(
   }
 }
 
-const foreignQueueError = (
+const createOtherOwnerError = (
   queue: string,
   otherOwner: string,
   owner: string,
@@ -64,9 +65,9 @@ const foreignQueueError = (
       "stop the other, and start once with takeOverQueues (TAKE_OVER_QUEUES=true)",
   );
 
-async function claim(
+async function markOrTakeOverQueues(
   source: ChannelSource,
-  { owner, queues, takeOver }: QueueClaim,
+  { owner, queues, takeOver }: QueueOwnership,
 ): Promise<true> {
   const otherOwners = await Promise.all(
     queues.map((queue) => markOwner(source, queue, owner)),
@@ -79,14 +80,14 @@ async function claim(
       channel.checkQueue(queue),
     ).catch(ignoreReplyCodes(REPLY_CODE.notFound));
     if (!takeOver || queueInfo?.consumerCount)
-      throw foreignQueueError(queue, otherOwner, owner);
+      throw createOtherOwnerError(queue, otherOwner, owner);
   }
   for (const { queue } of contestedQueues) {
     await withTemporaryChannel(source, (channel) =>
       channel.deleteExchange(toMarkerName(queue)),
     );
     const otherOwner = await markOwner(source, queue, owner);
-    if (otherOwner) throw foreignQueueError(queue, otherOwner, owner);
+    if (otherOwner) throw createOtherOwnerError(queue, otherOwner, owner);
   }
   return true;
 }
@@ -99,10 +100,11 @@ async function claim(
  */
 export async function claimQueues(
   source: ChannelSource,
-  queueClaim: QueueClaim,
+  ownership: QueueOwnership,
 ): Promise<boolean> {
   return (
-    (await claim(source, queueClaim).catch(ignoreReplyCodes(REPLY_CODE.accessRefused))) ??
-    false
+    (await markOrTakeOverQueues(source, ownership).catch(
+      ignoreReplyCodes(REPLY_CODE.accessRefused),
+    )) ?? false
   );
 }

@@ -11,7 +11,7 @@ export class PublishPacer {
   readonly #initialTimeoutMs: number;
   #lastProgressAt = 0;
   #timeoutsInARow = 0;
-  #limit = Number.POSITIVE_INFINITY;
+  #maxUnconfirmed = Number.POSITIVE_INFINITY;
 
   /** @param timeoutMs how long to wait for a confirm before the first timeout */
   constructor(timeoutMs: number) {
@@ -20,7 +20,7 @@ export class PublishPacer {
 
   /** The current maximum number of unconfirmed messages on the channel. */
   get limit(): number {
-    return this.#limit;
+    return this.#maxUnconfirmed;
   }
   get timeoutMs(): number {
     return Math.max(
@@ -40,9 +40,9 @@ export class PublishPacer {
   onConfirm(now: number): void {
     this.#lastProgressAt = now;
     this.#timeoutsInARow = 0;
-    // Each confirm raises the limit by one, so the limit doubles when a full set of messages is confirmed, as in TCP
-    // slow start.
-    this.#limit += 1;
+    // Each confirm allows one more unconfirmed message. So the limit doubles whenever all outstanding messages are
+    // confirmed, as in TCP slow start.
+    this.#maxUnconfirmed += 1;
   }
 
   isOverdue(now: number, timeoutMs = this.timeoutMs): boolean {
@@ -55,6 +55,6 @@ export class PublishPacer {
    */
   onTimeout(sentCount: number): void {
     this.#timeoutsInARow += 1;
-    this.#limit = Math.max(1, Math.floor(sentCount / 4));
+    this.#maxUnconfirmed = Math.max(1, Math.floor(sentCount / 4));
   }
 }

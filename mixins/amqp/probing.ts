@@ -10,10 +10,10 @@ import type { Delivery, Subscription } from "./subscription.ts";
 export type ConsumerState = "stopped" | "running" | "paused";
 
 /**
- * How long one message is retried during an outage before another message is tried, in case only the first message
- * fails. This is well below the 30 minutes after which RabbitMQ closes a channel with an unacknowledged message.
+ * How long one message is retried during an outage before a different message is tried, in case the fault lies in that
+ * message. This is well below the 30 minutes after which RabbitMQ closes a channel with an unacknowledged message.
  */
-const MAX_PROBE_MS = 60_000;
+const MAX_RETRY_PER_MESSAGE_MS = 60_000;
 
 export interface OutageProberOptions {
   subscription: Pick<Subscription, "isLive" | "giveBack" | "pause" | "resume" | "ack">;
@@ -37,7 +37,7 @@ export class OutageProber {
   readonly #options: OutageProberOptions;
   readonly #pause = new Pause();
   #state: ConsumerState = "stopped";
-  #probe: Delivery | undefined;
+  #probeDelivery: Delivery | undefined;
   #probeHeldSince = 0;
 
   constructor(options: OutageProberOptions) {
@@ -59,15 +59,15 @@ export class OutageProber {
   }
 
   /**
-   * Returns whether the caller may handle a new delivery. If not, the delivery has been requeued, or is kept to test
-   * whether the outage is over.
+   * Returns true if the consumer is running, so that the caller may handle this new delivery. Otherwise this method
+   * requeues the delivery, or keeps it as the one message that is retried to test whether the outage is over.
    */
   admit(delivery: Delivery): boolean {
     const { subscription } = this.#options;
     if (this.#state === "running") return true;
-    if (this.#state === "stopped" || this.#probe) subscription.giveBack(delivery);
+    if (this.#state === "stopped" || this.#probeDelivery) subscription.giveBack(delivery);
     else {
-      this.#probe = delivery;
+      this.#probeDelivery = delivery;
       void subscription.pause();
       this.#pause.wake();
     }
@@ -75,9 +75,9 @@ export class OutageProber {
   }
 
   /**
-   * Starts a pause after an outage has made these deliveries fail. The first delivery is kept for retries (the probe),
-   * and the others are requeued.
-   * @returns true if the consumer is now paused, in which case the caller must call `run`
+   * Pauses the consumer after an outage has made these deliveries fail. The first delivery is kept and retried to test
+   * whether the outage is over. The others are requeued.
+   * @returns true if the consumer is now paused, in which case the caller must call `run` to start the retries
    */
   async begin([
     firstDelivery,
@@ -91,7 +91,7 @@ export class OutageProber {
       return false;
     }
     this.#state = "paused";
-    this.#probe = firstDelivery;
+    this.#probeDelivery = firstDelivery;
     this.#probeHeldSince = performance.now();
     await subscription.pause();
     return true;
@@ -106,32 +106,33 @@ export class OutageProber {
     for (let tries = 0; this.#state === "paused"; tries++) {
       await this.#pause.wait(backOff(tries));
       if (this.#state !== "paused") break;
-      if (!this.#probe || !subscription.isLive(this.#probe)) {
-        // There is no message to retry, because it was moved or its channel has closed. So exactly one new message is
-        // fetched.
-        this.#probe = undefined;
+      if (!this.#probeDelivery || !subscription.isLive(this.#probeDelivery)) {
+        // The message that was being retried has been moved to the back of its queue, or its channel has closed. Fetch
+        // exactly one new message to retry instead.
+        this.#probeDelivery = undefined;
         this.#probeHeldSince = performance.now();
         subscription.resume(1);
-      } else if (await this.#tryProbe(this.#probe)) {
-        this.#probe = undefined;
+      } else if (await this.#tryProbe(this.#probeDelivery)) {
+        this.#probeDelivery = undefined;
         if (this.#state !== "paused") return;
         this.#state = "running";
         onResumed();
         return subscription.resume(prefetch);
       }
     }
-    if (this.#probe) subscription.giveBack(this.#probe);
-    this.#probe = undefined;
+    if (this.#probeDelivery) subscription.giveBack(this.#probeDelivery);
+    this.#probeDelivery = undefined;
   }
 
   async #tryProbe(probe: Delivery): Promise<boolean> {
     const { retry, moveToBack, onMoveFailed, subscription } = this.#options;
     if (await retry(probe)) return true;
-    if (performance.now() - this.#probeHeldSince <= MAX_PROBE_MS) return false;
+    if (performance.now() - this.#probeHeldSince <= MAX_RETRY_PER_MESSAGE_MS)
+      return false;
     try {
       await moveToBack(probe);
       subscription.ack(probe);
-      this.#probe = undefined;
+      this.#probeDelivery = undefined;
     } catch (error) {
       // The error is not rethrown, because that would leave the consumer paused for ever. The same message is retried
       // instead.

@@ -37,7 +37,7 @@ export interface PublisherOptions {
 }
 
 const TIMEOUT_CHECK_INTERVAL_MS = 250;
-/** After a nack, the channel is replaced if no confirm arrives within this share of the normal timeout. */
+/** After a nack, the channel is replaced if no confirm arrives within this fraction of the normal confirm timeout. */
 const TIMEOUT_SHARE_AFTER_NACK = 0.1;
 /**
  * The reply code with which RabbitMQ closes a channel because of a bad message, such as one that is too large or has a
@@ -62,15 +62,17 @@ export class ConfirmedPublisher {
   /** The `reject` functions of the pending calls of `publishAndWait`, which `stop` calls. */
   readonly #pendingRejections = new Set<(error: Error) => void>();
   /**
-   * Tracks the replacement of a channel after a nack, because a channel whose quorum queue has lost its leader sends a
-   * nack and then goes silent. At the next timeout check, `nacked` becomes `draining`, and the channel gets no new
-   * messages. It is closed when its remaining messages are confirmed, so that none is sent twice.
+   * A channel whose quorum queue has lost its leader sends a nack and then goes silent, so every channel is replaced
+   * after a nack. The states are:
+   * - `nacked`: a nack has arrived. The next timeout check changes the state to `draining`.
+   * - `draining`: the channel gets no new messages. It is closed once its sent messages are confirmed, so that none
+   *   is sent twice.
    */
   #channelState: "none" | "nacked" | "draining" = "none";
-  #opening = false;
-  #stopped = true;
+  #isOpening = false;
+  #isStopped = true;
   #timer: NodeJS.Timeout | undefined;
-  #failures = 0;
+  #failureCount = 0;
   readonly #capacityPause = new Pause();
 
   constructor(options: PublisherOptions) {
@@ -84,8 +86,8 @@ export class ConfirmedPublisher {
   }
 
   start(): void {
-    if (!this.#stopped) return;
-    this.#stopped = false;
+    if (!this.#isStopped) return;
+    this.#isStopped = false;
     void this.#open();
   }
 
@@ -94,7 +96,7 @@ export class ConfirmedPublisher {
    * `publishAndWait` reject.
    */
   async stop(): Promise<void> {
-    this.#stopped = true;
+    this.#isStopped = true;
     this.#stopChecks();
     this.#unconfirmed.clear();
     this.#backlog = [];
@@ -116,7 +118,7 @@ export class ConfirmedPublisher {
 
   /** Resolves when another message may be published, when the publisher is stopped, or when `wake` is called. */
   async waitForCapacity(): Promise<void> {
-    if (!this.hasCapacity && !this.#stopped) await this.#capacityPause.wait();
+    if (!this.hasCapacity && !this.#isStopped) await this.#capacityPause.wait();
   }
 
   /** Wakes all callers of `waitForCapacity`. They must check `hasCapacity` again. */
@@ -136,7 +138,7 @@ export class ConfirmedPublisher {
   /** Publishes one message and waits for the result. Rejects if the publisher is stopped first. */
   publishAndWait(message: OutgoingMessage): Promise<Outcome> {
     return new Promise((resolve, reject) => {
-      if (this.#stopped) return reject(new Error("The publisher is stopped."));
+      if (this.#isStopped) return reject(new Error("The publisher is stopped."));
       this.#pendingRejections.add(reject);
       this.publish(message, (outcome) => {
         this.#pendingRejections.delete(reject);
@@ -176,14 +178,14 @@ export class ConfirmedPublisher {
       channel.publish(exchange, routingKey, content, options, (error: Error | null) => {
         // When a channel closes, amqplib calls all pending callbacks with "channel closed". The channel's `close`
         // listener handles that case.
-        const answer = !error
+        const confirmResult = !error
           ? "ack"
           : error.message === "channel closed"
             ? "closed"
             : "nack";
-        const outcome = this.#unconfirmed.toOutcome(entry, channel, answer);
+        const outcome = this.#unconfirmed.toOutcome(entry, channel, confirmResult);
         if (outcome === "ignore") return;
-        if (answer === "nack" && this.#channelState === "none")
+        if (confirmResult === "nack" && this.#channelState === "none")
           this.#channelState = "nacked";
         this.#settle(entry, outcome);
         this.#replaceIfDrained();
@@ -199,7 +201,7 @@ export class ConfirmedPublisher {
 
   #settle(entry: InFlightMessage, outcome: Outcome): void {
     if (!this.#unconfirmed.settle(entry)) return;
-    this.#failures = 0;
+    this.#failureCount = 0;
     this.#pacer.onConfirm(performance.now());
     if (this.#backlog.length > 0) this.#sendBacklog();
     entry.onSettled(outcome);
@@ -246,7 +248,7 @@ export class ConfirmedPublisher {
   }
 
   #reopen(reason: string): void {
-    if (this.#stopped || !this.#unconfirmed.channel) return;
+    if (this.#isStopped || !this.#unconfirmed.channel) return;
     this.#options.logger.warn(
       `Publishing channel is re-opened: ${reason}; ${this.#unconfirmed.size} unconfirmed messages are sent again.`,
     );
@@ -255,28 +257,28 @@ export class ConfirmedPublisher {
   }
 
   async #open(): Promise<void> {
-    if (this.#opening) return;
-    this.#opening = true;
+    if (this.#isOpening) return;
+    this.#isOpening = true;
     try {
-      while (!this.#stopped && !this.#unconfirmed.channel) await this.#tryOpen();
+      while (!this.#isStopped && !this.#unconfirmed.channel) await this.#tryOpen();
     } finally {
-      this.#opening = false;
+      this.#isOpening = false;
     }
   }
 
   async #tryOpen(): Promise<void> {
-    if (this.#failures > 0)
-      await delay(backOff(this.#failures, FIRST_BACKOFF_MS, MAX_BACKOFF_MS));
-    this.#failures++;
+    if (this.#failureCount > 0)
+      await delay(backOff(this.#failureCount, FIRST_BACKOFF_MS, MAX_BACKOFF_MS));
+    this.#failureCount++;
     try {
       const channel = await this.#options.connection.createConfirmChannel();
-      if (this.#stopped) return void closeChannel(channel);
+      if (this.#isStopped) return void closeChannel(channel);
       this.#watch(channel);
       this.#channelState = "none";
       this.#backlog = this.#unconfirmed.onChannelOpen(channel);
       this.#sendBacklog();
     } catch (error) {
-      if (!this.#stopped)
+      if (!this.#isStopped)
         this.#options.logger.warn(`No publishing channel: ${messageOfError(error)}.`);
     }
   }
@@ -309,7 +311,7 @@ export class ConfirmedPublisher {
   }
 
   #onChannelLost(reason: string): void {
-    if (this.#stopped) return;
+    if (this.#isStopped) return;
     this.#options.logger.warn(
       `Publishing channel: ${reason}; ${this.#unconfirmed.size} unconfirmed messages will be sent again.`,
     );

@@ -18,8 +18,8 @@ type Connection = Pick<EventConnection, "createChannel" | "connected">;
 export interface QueueDepth {
   name: string;
   /**
-   * The number of messages that are ready for delivery, plus expired retries that RabbitMQ has not moved on yet. It is
-   * null if the queue does not exist.
+   * The number of messages that are ready for delivery, or null if the queue does not exist. For a retry queue, it
+   * includes the messages whose delay is over, but that RabbitMQ has not yet moved back to the main queue.
    */
   messages: number | null;
   consumers: number | null;

@@ -47,7 +47,7 @@ export class Subscription {
   #operationQueue: Promise<void> = Promise.resolve();
   #retryTimer: NodeJS.Timeout | undefined;
   /** The number of consecutive failures, which determines the pause before the next try. */
-  #failures = 0;
+  #failureCount = 0;
   /**
    * When the current subscription began, by `performance.now()`. It is NaN before the first subscription and after a
    * failure.
@@ -89,10 +89,10 @@ export class Subscription {
   }
 
   /**
-   * Returns the number of messages that are waiting in the queue. The request uses the consumer's channel, so all
-   * earlier deliveries have arrived when it returns.
-   * @returns undefined if there is no subscription, or NaN if the queue was too slow to answer. RabbitMQ then wrongly
-   * reports no messages and no consumers.
+   * Returns the number of messages that are waiting in the queue. The request uses the consumer's channel, so the
+   * messages that RabbitMQ sent before its reply have arrived when this returns.
+   * @returns undefined if there is no subscription. NaN if RabbitMQ reports no consumers despite our subscription,
+   * which means that the queue was too slow to answer.
    */
   async depth(): Promise<number | undefined> {
     if (this.#consumerTag === undefined) return undefined;
@@ -155,10 +155,11 @@ export class Subscription {
    */
   #scheduleRetry(): void {
     if (this.#retryTimer) return;
-    if (performance.now() - this.#consumingSince > STABLE_AFTER_MS) this.#failures = 0;
+    if (performance.now() - this.#consumingSince > STABLE_AFTER_MS)
+      this.#failureCount = 0;
     this.#consumingSince = Number.NaN;
-    const waitMs = this.#failures === 0 ? 0 : backOff(this.#failures - 1);
-    this.#failures++;
+    const waitMs = this.#failureCount === 0 ? 0 : backOff(this.#failureCount - 1);
+    this.#failureCount++;
     this.#retryTimer = setTimeout(() => this.#enqueueSubscribe(), waitMs);
   }
 
@@ -174,7 +175,7 @@ export class Subscription {
   }
 
   #logFailure(problem: string): void {
-    if (!this.#errorLog.isDue(this.#failures === 0)) return;
+    if (!this.#errorLog.isDue(this.#failureCount === 0)) return;
     this.#options.logger.warn(`${this.#options.queue}: ${problem}; trying again.`);
   }
 

@@ -53,7 +53,7 @@ const deadLetterTo = (queue: string) => ({
   "x-overflow": "reject-publish",
 });
 
-const SINGLE_ACTIVE = "x-single-active-consumer";
+const SINGLE_ACTIVE_CONSUMER = "x-single-active-consumer";
 export const QUORUM = { "x-queue-type": "quorum" };
 
 /**
@@ -82,7 +82,7 @@ export function buildQueueSpecs(
         ...QUORUM,
         "x-delivery-limit": DELIVERY_LIMIT,
         ...deadLetterTo(queues.deadLetters(service)),
-        ...(isOrdered && { [SINGLE_ACTIVE]: true }),
+        ...(isOrdered && { [SINGLE_ACTIVE_CONSUMER]: true }),
       },
     },
     ...[...new Set(delays)].map((seconds) => ({
@@ -106,8 +106,8 @@ export interface Subscriber {
    */
   readonly handles?: readonly string[];
   /**
-   * The event types and patterns under which the handlers are registered, such as `order.*`. If contracts declare the
-   * event types, `handles` lists the matching types instead of the pattern.
+   * The keys of the service's handlers as the application wrote them, such as `order.*`. In `handles`, such a pattern
+   * is expanded to the declared event types that it matches, such as `order.paid` and `order.shipped`.
    */
   readonly handlerKeys?: readonly string[];
   /**
@@ -138,8 +138,8 @@ export function buildTopology(
   return {
     exchange,
     queues: [
-      // The queue for dead letters that could not be stored. Like the retry queues, it has no consumer, and so needs no
-      // delivery limit.
+      // The "parked" queue receives the dead letters that could not be stored in MongoDB. It has no consumer, so it
+      // needs no delivery limit.
       ...(consumingServices.length > 0
         ? [{ name: queues.parked, arguments: QUORUM }]
         : []),
@@ -200,12 +200,16 @@ export async function assertTopology(
   model: ChannelModel,
   topology: Topology,
 ): Promise<string[]> {
-  const changedQueues = topology.queues.filter(({ earlier }) => earlier);
+  const queuesWithEarlierArguments = topology.queues.filter(
+    ({ earlier: earlierArguments }) => earlierArguments,
+  );
   const isOutdated = await Promise.all(
-    changedQueues.map((queue) => hasEarlierArguments(model, queue)),
+    queuesWithEarlierArguments.map((queue) => hasEarlierArguments(model, queue)),
   );
   await withTemporaryChannel(model, (channel) => declareAll(channel, topology));
-  return changedQueues.filter((_, index) => isOutdated[index]).map(({ name }) => name);
+  return queuesWithEarlierArguments
+    .filter((_, index) => isOutdated[index])
+    .map(({ name }) => name);
 }
 
 async function declareAll(
@@ -220,14 +224,16 @@ async function declareAll(
     }
   };
   // The queues are declared concurrently, because one round trip after the other would take seconds at the first start.
-  const queues = topology.queues.filter(({ earlier }) => !earlier);
+  const queues = topology.queues.filter(
+    ({ earlier: earlierArguments }) => !earlierArguments,
+  );
   await Promise.all(
     queues.map((queue) =>
       declare(queue.name, () => channel.assertQueue(queue.name, toAssertOptions(queue))),
     ),
   );
-  // The exchange is declared last, just before its bindings. An event that is published in between reaches only the
-  // queues that are already bound.
+  // Declare the exchange after the queues, so that it exists without its bindings only briefly. An event that is
+  // published in that moment reaches only the queues that are already bound.
   await declare(exchange, () =>
     channel.assertExchange(exchange, "topic", { durable: true }),
   );
@@ -239,11 +245,11 @@ async function declareAll(
 }
 
 /**
- * Declares the queues and bindings of other nodes' services that are not in `declaredTopology`. RabbitMQ's rejections
- * are ignored, so an existing queue keeps its arguments, and a queue that this user may not declare is left to its own
- * service.
+ * Declares the queues and bindings that the services on other nodes need, except those in `declaredTopology`, which
+ * this node has already declared. RabbitMQ's rejections are ignored. So an existing queue keeps its arguments, and a
+ * queue for which this RabbitMQ user lacks permission is left to the node that consumes it.
  */
-export async function completeTopology(
+export async function declareRemainingTopology(
   model: ChannelModel,
   { exchange, queues, bindings }: Topology,
   declaredTopology: Topology,
@@ -274,13 +280,14 @@ async function hasEarlierArguments(
   model: ChannelModel,
   queue: QueueSpec,
 ): Promise<boolean> {
-  const { name, earlier = {} } = queue;
+  const { name, earlier: earlierArguments = {} } = queue;
   const declareError = await tryDeclareQueue(model, queue);
   if (!declareError) return false;
   if (!(declareError instanceof TopologyMismatchError)) throw declareError;
   // If the earlier arguments don't match either, the first error is thrown, because it shows the difference from the
   // current arguments.
-  if (await tryDeclareQueue(model, { name, arguments: earlier })) throw declareError;
+  if (await tryDeclareQueue(model, { name, arguments: earlierArguments }))
+    throw declareError;
   return true;
 }
 
@@ -312,10 +319,12 @@ function toTopologyError(name: string, error: unknown): unknown {
       text,
     );
   if (!match)
-    return text.includes("PRECONDITION_FAILED") ? declareRefusedError(name, text) : error;
+    return text.includes("PRECONDITION_FAILED")
+      ? createDeclareRefusedError(name, text)
+      : error;
   const [, argument, conflictingName = name, difference = ""] = match;
   const cause =
-    argument === SINGLE_ACTIVE
+    argument === SINGLE_ACTIVE_CONSUMER
       ? "; it was declared under another list of ordered services"
       : "";
   return new TopologyMismatchError(
@@ -328,7 +337,7 @@ function toTopologyError(name: string, error: unknown): unknown {
  * Creates the error for a new queue that RabbitMQ rejects, for example because the vhost has reached its queue limit.
  * Unlike a `TopologyMismatchError`, it does not advise deleting a queue.
  */
-const declareRefusedError = (name: string, text: string): SetupError =>
+const createDeclareRefusedError = (name: string, text: string): SetupError =>
   new SetupError(
     `RabbitMQ refuses to declare ${name} (${text})`,
     /limit/.test(text)

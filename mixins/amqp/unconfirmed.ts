@@ -28,7 +28,7 @@ export interface InFlightMessage {
  * The response to a published message. `closed` is not from RabbitMQ: amqplib reports it for all pending messages when
  * their channel closes.
  */
-export type BrokerAnswer = "ack" | "nack" | "closed";
+export type ConfirmResult = "ack" | "nack" | "closed";
 
 export class UnconfirmedMessages<C> {
   /** All unconfirmed messages, in the order in which they were added. */
@@ -39,7 +39,7 @@ export class UnconfirmedMessages<C> {
    * The messages that were unconfirmed when RabbitMQ closed a channel because of a bad message. One of them is the
    * cause.
    */
-  readonly #suspects = new Set<InFlightMessage>();
+  readonly #suspectedMessages = new Set<InFlightMessage>();
   #channel: C | undefined;
   #bytes = 0;
 
@@ -80,7 +80,7 @@ export class UnconfirmedMessages<C> {
    * find out which one it was.
    */
   get maySend(): boolean {
-    return this.#suspects.size === 0 || this.#sent.size === 0;
+    return this.#suspectedMessages.size === 0 || this.#sent.size === 0;
   }
 
   markSent(entry: InFlightMessage): void {
@@ -95,13 +95,14 @@ export class UnconfirmedMessages<C> {
   findFaultyMessage(): InFlightMessage | undefined {
     const [onlyEntry] = this.#sent;
     if (this.#sent.size === 1) return onlyEntry;
-    for (const entry of this.#sent) this.#suspects.add(entry);
+    for (const entry of this.#sent) this.#suspectedMessages.add(entry);
     return undefined;
   }
 
   /**
-   * Records that RabbitMQ has returned a message as unroutable. Its confirm arrives afterwards. If the same message was
-   * sent twice, the first copy that is not marked yet gets the mark, because returns arrive in sending order.
+   * Records that RabbitMQ has returned a message as unroutable, so that the ack which follows does not count as a
+   * success. If two unconfirmed messages have the same id and routing key, the older unmarked one is marked, because
+   * RabbitMQ returns messages in the order of sending.
    */
   markReturned(routingKey: string, messageId: unknown): void {
     for (const entry of this.#inFlight) {
@@ -120,10 +121,10 @@ export class UnconfirmedMessages<C> {
   toOutcome(
     entry: InFlightMessage,
     channel: C,
-    answer: BrokerAnswer,
+    confirmResult: ConfirmResult,
   ): Outcome | "ignore" {
-    if (channel !== this.#channel || answer === "closed") return "ignore";
-    if (answer === "nack")
+    if (channel !== this.#channel || confirmResult === "closed") return "ignore";
+    if (confirmResult === "nack")
       return { kind: "refused", routingKey: entry.message.routingKey };
     return { kind: entry.returned ? "unroutable" : "routed" };
   }
@@ -132,7 +133,7 @@ export class UnconfirmedMessages<C> {
   settle(entry: InFlightMessage): boolean {
     if (!this.#inFlight.delete(entry)) return false;
     this.#sent.delete(entry);
-    this.#suspects.delete(entry);
+    this.#suspectedMessages.delete(entry);
     this.#bytes -= entry.message.content.length;
     return true;
   }
@@ -140,7 +141,7 @@ export class UnconfirmedMessages<C> {
   clear(): void {
     this.#inFlight.clear();
     this.#sent.clear();
-    this.#suspects.clear();
+    this.#suspectedMessages.clear();
     this.#bytes = 0;
   }
 }

@@ -2,7 +2,8 @@
 
 /**
  * The AMQP heartbeat interval, in seconds. A dead connection is noticed after 2.4 to 2.9 intervals (measured), which is
- * about 11 s. The node then reconnects before the watchdog of Moleculer's transporter declares the channel dead.
+ * about 11 s. That is short enough to reconnect before the separate timeout of Moleculer's transporter, which carries
+ * the calls between nodes, gives up on its channel.
  */
 const HEARTBEAT_S = 4;
 

@@ -31,7 +31,7 @@ import {
 } from "./delivery-steps.ts";
 import { handleEvents } from "./handle-events.ts";
 import { isFinalError } from "./handler.ts";
-import { mayWait } from "./retry-policy.ts";
+import { mayWaitForOutage } from "./retry-policy.ts";
 import type { RetryRouter } from "./retry-router.ts";
 import { traceForwarding, traceHandling } from "./tracing.ts";
 import type { ConsumerContext, WorkItem } from "./work-item.ts";
@@ -120,7 +120,8 @@ export class AttemptRunner {
   }
 
   /**
-   * Returns the items whose events are not yet recorded as handled in the inbox.
+   * Returns the items whose events are not yet in the inbox, the collection that records which events the service has
+   * handled.
    * @throws if the inbox can't be read
    */
   async #findUnprocessed(items: readonly WorkItem[]): Promise<readonly WorkItem[]> {
@@ -168,7 +169,7 @@ export class AttemptRunner {
           ),
         );
       case "hold":
-        return this.#hold(item, step);
+        return this.#delayInMemory(item, step);
       case "ack":
         return this.#ack(item, step.result);
     }
@@ -188,20 +189,21 @@ export class AttemptRunner {
       return { kind: "done" };
     } catch (error) {
       if (error instanceof LetterClosed)
-        return this.#dropClosedCopy(item, error.deadLetter);
+        return this.#dropCopyOfClosedDeadLetter(item, error.deadLetter);
       if (error instanceof EventClosedError)
         return { kind: "failed", error, isFinal: true };
       if (isInboxDuplicate(error, this.#options.context.db)) {
         if ((await this.#findUnprocessed([item])).length === 0)
           return { kind: "duplicate" };
-        // The duplicate key came from an inbox entry that is not majority-committed yet. That entry may still be rolled
-        // back, so the message must not be acknowledged.
+        // Another transaction has recorded this event as handled, which caused the duplicate key error. But that write
+        // has not reached a majority of the replica set and may still be rolled back, so the message must not be
+        // acknowledged.
         throw new BookkeepingError("The inbox's claim", error);
       }
       if (countsAsAttempt(error))
         return { kind: "failed", error, isFinal: isFinalError(item.handler, error) };
       if (
-        mayWait(item.state, this.#options.isOrdered) ||
+        mayWaitForOutage(item.state, this.#options.isOrdered) ||
         error instanceof BookkeepingError
       )
         throw error;
@@ -209,13 +211,13 @@ export class AttemptRunner {
     }
   }
 
-  async #dropClosedCopy(
+  async #dropCopyOfClosedDeadLetter(
     { event }: WorkItem,
     deadLetter: DeadLetter,
   ): Promise<AttemptResult> {
     const { context, logger } = this.#options;
-    const recording = recordDropped(context.db, deadLetter, context.backbone.clock());
-    await bookkeeping("The audit of dead letters", recording);
+    const auditWrite = recordDropped(context.db, deadLetter, context.backbone.clock());
+    await bookkeeping("The audit of dead letters", auditWrite);
     logger.info(
       `${context.service}: dropped a copy of ${event.eventType} ${event.eventId}, whose dead letter is closed.`,
     );
@@ -249,14 +251,14 @@ export class AttemptRunner {
     return router.recordFailure(item, attempt, error, context.backbone.clock());
   }
 
-  #hold(item: WorkItem, { seconds, state }: StepOfKind<"hold">): void {
-    const { context, meter, hold } = this.#options;
+  #delayInMemory(item: WorkItem, { seconds, state }: StepOfKind<"hold">): void {
+    const { context, meter, hold: delayInMemory } = this.#options;
     Object.assign(item.state, state);
     if (state.attempts) {
       item.state.firstFailedAt ??= context.backbone.clock().toISOString();
       meter.count("retried");
     }
-    hold(item, seconds);
+    delayInMemory(item, seconds);
   }
 
   async #forward(
@@ -269,26 +271,26 @@ export class AttemptRunner {
     logger.warn(
       `${context.service}: ${item.event.eventType} ${item.event.eventId}, next: ${destination}.`,
     );
-    const forwarding = traceForwarding(context, item, step, () =>
+    const copyConfirmed = traceForwarding(context, item, step, () =>
       router.forward(item, step, attempt, error, context.backbone.clock()),
     );
     if (step.kind === "dead-letter") {
-      await forwarding;
+      await copyConfirmed;
       meter.count("deadLettered");
       return undefined;
     }
-    const refusal = await this.#awaitRetryCopy(forwarding);
+    const refusal = await this.#awaitRetryCopy(copyConfirmed);
     if (!refusal) meter.count("retried");
     return refusal;
   }
 
-  async #awaitRetryCopy(sending: Promise<void>): Promise<"refused" | undefined> {
+  async #awaitRetryCopy(copyConfirmed: Promise<void>): Promise<"refused" | undefined> {
     const { context, logger, meter } = this.#options;
-    // The retry is counted before the confirm is awaited, because the copy may be delivered again before its confirm
-    // arrives.
+    // Increase the count of messages in retry queues before waiting for RabbitMQ's confirm. The copy may come back from
+    // the retry queue, and decrease the count, before that confirm arrives.
     meter.countRetry(1);
     try {
-      await sending;
+      await copyConfirmed;
     } catch (error) {
       meter.countRetry(-1);
       if (!(error instanceof CopyRefusedError)) throw error;

@@ -23,7 +23,7 @@ import type { Tx } from "../outbox/tx.ts";
 import { UnavailableError } from "../util/errors/errors.ts";
 import { acceptsEvent, findHandler, type Handlers } from "./handler.ts";
 
-export const hasCompensation = (handlers: Handlers, eventType: string): boolean =>
+export const hasOnDeadLetterHook = (handlers: Handlers, eventType: string): boolean =>
   findHandler(handlers, eventType)?.onDeadLetter !== undefined;
 
 export const createCompensationJob = (
@@ -35,10 +35,10 @@ export const createCompensationJob = (
     run:
       async ({ data }: JobDoc<{ id: string }>, tools) =>
       (tx: Tx) =>
-        compensate(archive, handlers, data.id, tx, tools),
+        runOnDeadLetterHook(archive, handlers, data.id, tx, tools),
   });
 
-async function compensate(
+async function runOnDeadLetterHook(
   { backbone, db }: Archive,
   handlers: Handlers,
   id: string,
@@ -62,16 +62,17 @@ async function compensate(
     backbone.registry,
     () => true,
   );
-  // An invalid message never reached a handler, so there is nothing to compensate.
+  // An invalid message never reached a handler, so its `onDeadLetter` hook is not called.
   if (!decoded.ok) return;
   const { event } = decoded;
   const handler = findHandler(handlers, event.eventType);
   if (!handler?.onDeadLetter || !acceptsEvent(handler, event)) return;
-  // If an operator starts to replay the dead letter at this moment, this update causes a write conflict, so only one of
-  // the two succeeds.
+  // Record that the `onDeadLetter` hook has run. If an operator replays the dead letter at the same moment, this update
+  // causes a write conflict, so the hook and the replay can't both commit.
   await deadLetters.updateOne({ _id: id }, { $set: { compensatedAt: tx.now } });
-  // Inserting and deleting the event's inbox entries causes a write conflict with any transaction that is handling a
-  // copy of the event. So the handler and the compensation can't commit at the same time.
+  // Another transaction may be handling a copy of the event right now, and inserts the event's id into the inbox (the
+  // record of handled events). Inserting and deleting the same id here causes a write conflict, so the handler and the
+  // `onDeadLetter` hook can't both commit.
   const inbox = libraryCollection<Doc>(tx, INBOX).later;
   inbox.insertMany(inboxKeys.map((_id) => ({ _id })));
   inbox.deleteMany({ _id: { $in: inboxKeys } });

@@ -5,8 +5,8 @@ import type { ConsumerReport } from "../util/process/activity.ts";
 import type { WorkItem } from "./work-item.ts";
 
 /**
- * An event that still waits for an unavailable service is postponed again within this time. It covers the retry delay
- * plus a call that times out.
+ * An event that is still waiting for an unavailable service is tried and postponed again within this time, which covers
+ * its retry delay plus a call that times out. So after this long without a postponement, no event counts as waiting.
  */
 const POSTPONE_WINDOW_MS = 30_000;
 
@@ -33,7 +33,7 @@ export class ConsumerMeter {
    * postponement. The series ends after `POSTPONE_WINDOW_MS` without a postponement.
    */
   #postponeStreak: { code: string; first: number; latest: number } | undefined;
-  #failures = 0;
+  #failureCount = 0;
   readonly counts = {
     handled: 0,
     duplicates: 0,
@@ -72,7 +72,8 @@ export class ConsumerMeter {
     const now = clock().getTime();
     const ageInSeconds = ({ event }: WorkItem): number =>
       Math.max(0, now - event.timestamp.getTime()) / 1000;
-    // Events without a handler don't count towards the lag, because they are delayed on purpose and have no effect.
+    // Events without a handler are left out of the lag metric, because the consumer delays them on purpose to batch
+    // them, and nobody waits for them.
     for (const item of items.filter(({ handler }) => handler))
       metrics.observe("consumer.lag.seconds", ageInSeconds(item), { consumer });
     this.count("handled", items.length);
@@ -109,7 +110,7 @@ export class ConsumerMeter {
     this.#backbone.activity.countRetry(this.#consumer, change);
   }
   onFailed(eventType: string): void {
-    this.#failures++;
+    this.#failureCount++;
     this.#backbone.activity.traffic.add(this.#consumer, "failed");
     const labels = { consumer: this.#consumer, event_type: eventType };
     this.#backbone.metrics.increment("consumer.attempts.failed.total", labels);
@@ -119,7 +120,8 @@ export class ConsumerMeter {
     const { handled, duplicates, postponed, deadLettered, refused } = this.counts;
     const streak = this.#currentStreak;
     return {
-      results: handled + duplicates + postponed + deadLettered + refused + this.#failures,
+      results:
+        handled + duplicates + postponed + deadLettered + refused + this.#failureCount,
       postponed: streak && { code: streak.code, forMs: streak.latest - streak.first },
     };
   }

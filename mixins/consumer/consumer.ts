@@ -85,13 +85,16 @@ const LIMITS: BatchLimits = {
 const UNBATCHED_LIMITS: BatchLimits = { ...LIMITS, maxBatchSize: 1, maxSharedBatches: 1 };
 /** How long `stop` waits for running handlers before it aborts their transactions. */
 const DRAIN_TIMEOUT_MS = 10_000;
-/** A transaction that runs longer than this counts as slow, and other messages stop waiting for it. */
+/**
+ * A transaction that runs longer than this counts as slow. It then stops counting towards the limit of concurrent
+ * batches, so that other messages can start.
+ */
 const SLOW_TRANSACTION_MS = 1_000;
 /**
  * How many seconds a service that handles events in order waits before it retries a message after an internal error,
  * such as a failure to record the attempt.
  */
-const HOLD_AFTER_FAULT_S = 10;
+const DELAY_AFTER_INTERNAL_ERROR_S = 10;
 
 export class Consumer implements Worker {
   readonly #options: ConsumerOptions;
@@ -100,7 +103,7 @@ export class Consumer implements Worker {
   readonly #publisher: ConfirmedPublisher;
   readonly #context: Required<ConsumerContext>;
   readonly #handlerCache = new Map<string, EventHandler | undefined>();
-  readonly #isForeign: UnknownTypeFilter;
+  readonly #isOtherTeamsEvent: UnknownTypeFilter;
   #buffer: WorkItem[] = [];
   /**
    * The number of running tasks, such as transactions and the dead-lettering of invalid messages. `stop` waits for
@@ -114,7 +117,7 @@ export class Consumer implements Worker {
   /** Detects MongoDB outages while the consumer runs. It is undefined while the consumer is stopped. */
   #outage: MongoOutage | undefined;
   readonly #backoff = new BatchBackoff();
-  readonly #idle = new Pause();
+  readonly #waitForIdle = new Pause();
   #stopSampling: (() => void) | undefined;
   readonly #meter: ConsumerMeter;
   readonly #isOrdered: boolean;
@@ -130,7 +133,7 @@ export class Consumer implements Worker {
     const { connection, consuming: consumerConnection } = backbone;
     const db = backbone.database(service);
     this.#options = options;
-    this.#isForeign = createForeignEventFilter(service, backbone.registry);
+    this.#isOtherTeamsEvent = createForeignEventFilter(service, backbone.registry);
     this.#meter = new ConsumerMeter(backbone, service);
     this.#isOrdered = backbone.settings.ordered.includes(service);
     this.#publisher = new ConfirmedPublisher({ connection, logger });
@@ -146,7 +149,7 @@ export class Consumer implements Worker {
       meter: this.#meter,
       ack: (delivery) => this.#subscription.ack(delivery),
       isOrdered: this.#isOrdered,
-      hold: (item, seconds) => this.#hold(item, seconds),
+      hold: (item, seconds) => this.#delayInMemory(item, seconds),
     });
     this.#subscription = new Subscription({
       connection: consumerConnection,
@@ -193,7 +196,7 @@ export class Consumer implements Worker {
       for (const { delivery } of this.#buffer.splice(0))
         this.#subscription.giveBack(delivery);
     }
-    if (this.#activeTasks > 0) await this.#idle.wait(DRAIN_TIMEOUT_MS);
+    if (this.#activeTasks > 0) await this.#waitForIdle.wait(DRAIN_TIMEOUT_MS);
     for (const transaction of this.#context.running)
       transaction.abort(new UnavailableError("The consumer has stopped."));
     await this.#subscription.close();
@@ -201,7 +204,7 @@ export class Consumer implements Worker {
     await this.#publisher.stop();
   }
 
-  /** Pauses or resumes this consumer if an operator has asked for that since the last call. */
+  /** Stops or resumes consuming if an operator has paused or resumed this service since the last call. */
   followPauses(): void {
     const { backbone, tools, service } = this.#options;
     const [previousPause, currentPause] = [
@@ -214,8 +217,8 @@ export class Consumer implements Worker {
       currentPause ? `${describePause(currentPause)}.` : `${service}: resumed.`,
     );
     if (!currentPause) this.#subscribe();
-    // The node publishes its status immediately, because the operator who paused it is told how many messages it still
-    // holds.
+    // After unsubscribing, write this node's status report to MongoDB immediately. The operator's pause command reads
+    // it to show how many unacknowledged messages the node still has.
     else if (!this.#isOrdered)
       void this.#subscription.pause().then(() => backbone.reports.beat());
     // A service that handles events in order stays subscribed while it holds messages, so that no other node gets the
@@ -297,16 +300,17 @@ export class Consumer implements Worker {
       readEventMeta(delivery.message, registry.contracts.length > 0),
       registry,
       (envelope, meta) =>
-        this.#isForeign(envelope, meta) ||
+        this.#isOtherTeamsEvent(envelope, meta) ||
         isForOtherRelease(this.#context, envelope.eventType),
     );
     if (!decoded.ok && decoded.refusal.code === "UNKNOWN_TYPE" && !hasReloadedReleases)
       return void this.#track(() => this.#reloadReleasesAndDecode(delivery, state));
     if (!decoded.ok)
-      return void this.#track(() => this.#refuse(delivery, decoded.refusal));
+      return void this.#track(() => this.#deadLetterInvalid(delivery, decoded.refusal));
     const { event } = decoded;
     const misrouting = findMisrouting(event, delivery.message.fields);
-    if (misrouting) return void this.#track(() => this.#refuse(delivery, misrouting));
+    if (misrouting)
+      return void this.#track(() => this.#deadLetterInvalid(delivery, misrouting));
     const receivedAt = performance.now();
     const item = {
       delivery,
@@ -324,14 +328,15 @@ export class Consumer implements Worker {
   }
 
   /**
-   * Reloads the list of running releases, and decodes the message again. A release that knows the unknown event type
-   * may just have started.
+   * Reloads from MongoDB which versions (releases) of the services are running, and decodes the message again. Its
+   * event type is unknown here, but a newer release that handles it may just have started.
    */
   async #reloadReleasesAndDecode(
     delivery: Delivery,
     state: WorkItem["state"],
   ): Promise<void> {
-    // An error is ignored, because the event then becomes a dead letter and is not lost.
+    // A failed reload is ignored. The event's type then stays unknown, so the event becomes a dead letter and is not
+    // lost.
     await this.#options.backbone.record.refresh().catch(() => {});
     if (this.#subscription.isLive(delivery)) this.#decodeAndBuffer(delivery, state, true);
   }
@@ -351,10 +356,11 @@ export class Consumer implements Worker {
 
   /**
    * Starts transactions for the buffered messages. The services of a node share a limited number of transaction slots.
-   * @param isOverdue if true, the first transaction starts even if all slots are taken
-   * @param mayLinger if false, messages don't wait for a larger batch
+   * @param isOverdue true if this consumer has waited too long for a slot. Its first transaction then starts even if
+   * all slots are taken.
+   * @param mayWaitForBatch if false, messages don't wait for a larger batch
    */
-  #dispatch(isOverdue = false, mayLinger = true): void {
+  #dispatch(isOverdue = false, mayWaitForBatch = true): void {
     const { slots, settings } = this.#options.backbone;
     const limits = settings.plain ? UNBATCHED_LIMITS : LIMITS;
     // RabbitMQ delivers at most `prefetch` unacknowledged messages, so a larger batch would never fill.
@@ -362,7 +368,7 @@ export class Consumer implements Worker {
     while (this.state === "running" && !this.#operatorPause && this.#buffer.length > 0) {
       const now = performance.now();
       const lingerMs = computeLingerMs(this.#buffer, fullBatchSize, now);
-      if (mayLinger && lingerMs > 0) return this.#dispatchAfter(lingerMs);
+      if (mayWaitForBatch && lingerMs > 0) return this.#dispatchAfter(lingerMs);
       const areSlotsTaken =
         slots.taken &&
         !isOverdue &&
@@ -402,10 +408,10 @@ export class Consumer implements Worker {
     try {
       await run();
     } catch (error) {
-      this.#logFault(error);
+      this.#logInternalError(error);
     } finally {
       this.#activeTasks--;
-      if (this.#activeTasks === 0) this.#idle.wake();
+      if (this.#activeTasks === 0) this.#waitForIdle.wake();
       this.#dispatch();
     }
   }
@@ -457,8 +463,8 @@ export class Consumer implements Worker {
           .catch((error: unknown) => this.#waitIfTransient(error, item)),
       );
     } catch (error) {
-      this.#logFault(error);
-      if (this.#isOrdered) this.#hold(item, HOLD_AFTER_FAULT_S);
+      this.#logInternalError(error);
+      if (this.#isOrdered) this.#delayInMemory(item, DELAY_AFTER_INTERNAL_ERROR_S);
       // The rejected message is requeued. RabbitMQ dead-letters it when it reaches the queue's delivery limit.
       else this.#subscription.reject(item.delivery);
     }
@@ -471,7 +477,8 @@ export class Consumer implements Worker {
    */
   async #waitIfTransient(error: unknown, item: WorkItem): Promise<void> {
     if (!isTransient(error)) throw error;
-    if ((await this.#isOutage(error)) || this.state === "stopped") this.#hold(item, 0);
+    if ((await this.#isOutage(error)) || this.state === "stopped")
+      this.#delayInMemory(item, 0);
     else if (this.#isLive(item)) await this.#attemptRunner.postpone(item, error);
   }
 
@@ -480,7 +487,7 @@ export class Consumer implements Worker {
     return mayBeMongo && (await this.#outage?.check()) === true;
   }
 
-  #hold(item: WorkItem, seconds: number): void {
+  #delayInMemory(item: WorkItem, seconds: number): void {
     item.dueAt = performance.now() + seconds * 1000;
     this.#returnToBuffer([item]);
   }
@@ -494,7 +501,7 @@ export class Consumer implements Worker {
     return this.#subscription.isLive(delivery);
   }
 
-  async #refuse(delivery: Delivery, refusal: Refusal): Promise<void> {
+  async #deadLetterInvalid(delivery: Delivery, refusal: Refusal): Promise<void> {
     try {
       await this.#attemptRunner.refuse(delivery, refusal);
     } catch (error) {
@@ -527,7 +534,7 @@ export class Consumer implements Worker {
     });
   }
 
-  #logFault(error: unknown): void {
+  #logInternalError(error: unknown): void {
     this.#options.tools.logger.error(
       `${this.#options.service}: consumer fault, ${messageOfError(error)}`,
     );
@@ -536,8 +543,9 @@ export class Consumer implements Worker {
   #onChannelLost(): void {
     // The buffer is dropped, because RabbitMQ requeues all unacknowledged messages of a closed channel.
     this.#buffer = [];
-    // A consumer that an operator has paused must not resubscribe. It would receive the messages again, and lose them
-    // at every consumer timeout of RabbitMQ.
+    // If an operator has paused this consumer, close the subscription so that it does not resubscribe. Otherwise it
+    // would receive the messages again without handling them, and RabbitMQ would requeue them at every consumer
+    // timeout.
     if (this.#operatorPause) void this.#subscription.close();
   }
 }

@@ -83,8 +83,8 @@ export function* deliverySteps(
   wasTriedBefore = false,
   { delays = RETRY_DELAYS_S, isOrdered = false }: RetryRules = {},
 ): DeliverySteps {
-  // The message's header may count too few attempts, so the stored count is read too. The process may have crashed
-  // before an ack, or there may be two copies of the event, whose failures count together.
+  // Also read the number of failed attempts from MongoDB, because the count in the message's header can be too low. A
+  // process may have crashed after a failed attempt, or a duplicate of the event may have failed too.
   const mayHaveMoreAttempts =
     attempts > 0 || deliveryCount > 0 || waitedMs > 0 || wasTriedBefore;
   const recordedAttempts = mayHaveMoreAttempts

@@ -29,7 +29,8 @@ export async function erasePerson(
   await eraseOutboxRows(tx, registry, personId);
   await eraseDeadLetters(tx, registry, personId);
   eraseFailedJobs(tx, personId);
-  // An error is ignored, because a periodic cleanup repeats this step.
+  // Erase the stored responses of idempotent requests after the commit. An error is ignored, because a periodic cleanup
+  // repeats this.
   tx.afterCommit(() => void eraseResponses(tx.db).catch(() => {}));
 }
 

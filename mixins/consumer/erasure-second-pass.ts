@@ -9,8 +9,8 @@ import type { Tx } from "../outbox/tx.ts";
 import { later } from "../util/time/clock.ts";
 
 /**
- * The delay before the second erasure. It exceeds the longest MongoDB transaction (60 s), and the time for which a job
- * that sends a message is locked.
+ * How long after a user's data were erased they are erased a second time, in case concurrent work has stored a copy.
+ * The delay exceeds the longest MongoDB transaction (60 s), and the lock time of a job that sends a message.
  */
 export const SECOND_ERASURE_DELAY_MS = 90_000;
 const ERASURE_JOB_KIND = "forget";

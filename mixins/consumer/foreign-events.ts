@@ -10,9 +10,10 @@ import { matches } from "./handler.ts";
 const MAX_NAME_LENGTH = 255;
 
 /**
- * Returns a filter that accepts an undeclared event type from another team, if it matches one of the service's wildcard
- * bindings. Other teams add event types without notice. An unknown type from one of our own services is not accepted,
- * because it comes from a newer release. That event becomes a dead letter, which an operator replays after the upgrade.
+ * Returns a filter that accepts an event whose type no contract declares, if another team has published it and it
+ * matches one of the service's wildcard bindings. Other teams add event types without notice, and those must not become
+ * dead letters. If one of our own services has published the unknown type, that service is newer than this node. The
+ * event is then rejected, and an operator replays it after the upgrade.
  */
 export function createForeignEventFilter(
   service: string,

@@ -3,7 +3,7 @@
  * inbox.
  */
 import { RolledBack } from "../mongo/guard-session.ts";
-import { tryDeferredClaim } from "./batching/deferred-claim.ts";
+import { tryWithDeferredInboxWrite } from "./batching/deferred-claim.ts";
 import { runInboxTransaction } from "./inbox-transaction.ts";
 import { runWithSkipRules } from "./skipped-events.ts";
 import type { ConsumerContext, TransactionItem } from "./work-item.ts";
@@ -26,7 +26,7 @@ export async function handleEvents<W extends TransactionItem>(
   const options = { attempt, abort };
   const handle = async (): Promise<void> => {
     try {
-      if (!(await tryDeferredClaim(context, items, options)))
+      if (!(await tryWithDeferredInboxWrite(context, items, options)))
         await runInboxTransaction(context, items, options);
     } catch (error) {
       if (!(error instanceof RolledBack) || items.length > 1) throw error;

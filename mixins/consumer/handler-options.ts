@@ -4,7 +4,7 @@ import { SetupError } from "../util/errors/setup-error.ts";
 import { warnOfUnknownOptions } from "../util/process/warnings.ts";
 import type { EventHandler, Handlers } from "./handler.ts";
 import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
-import { selectWaitDelays } from "./retry-policy.ts";
+import { selectOutageDelays } from "./retry-policy.ts";
 
 /**
  * The maximum sum of the retry delays in a service that handles events in order. Such a service keeps a failed message
@@ -99,7 +99,7 @@ export function listExtraDelays(
   const handlerDelays = Object.values(handlers).flatMap((handler) =>
     typeof handler === "function" ? [] : (handler.retryDelaysSeconds ?? []),
   );
-  return [...new Set([...handlerDelays, ...selectWaitDelays(defaultDelays)])].filter(
+  return [...new Set([...handlerDelays, ...selectOutageDelays(defaultDelays)])].filter(
     (seconds) => !defaultDelays.includes(seconds),
   );
 }

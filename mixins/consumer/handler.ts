@@ -83,7 +83,7 @@ export type Handle<K extends EventName = EventName, O extends string = string> =
  * One of the events that are passed to `handleAll`. An event that you publish through this `tx` records this `event` as
  * its cause.
  */
-export interface Arrival<K extends EventName, O extends string> {
+export interface EventWithTx<K extends EventName, O extends string> {
   readonly event: IncomingEvent<K>;
   readonly tx: Tx<O>;
 }
@@ -93,7 +93,7 @@ export interface Arrival<K extends EventName, O extends string> {
  * all belong to the same transaction. The function may run several times for the same events.
  */
 export type HandleAll<K extends EventName, O extends string> = (
-  arrivals: readonly [Arrival<K, O>, ...Arrival<K, O>[]],
+  eventsWithTx: readonly [EventWithTx<K, O>, ...EventWithTx<K, O>[]],
   tools: HandlerTools<O>,
 ) => Promise<void>;
 
@@ -127,8 +127,8 @@ export interface EventHandler<K extends EventName = EventName, O extends string 
 }
 
 /**
- * Makes `handle` optional for a handler that has only `handleAll`. It is `any` so that a call of `handle` still
- * compiles for a union of handlers.
+ * Makes the property `handle` optional, for a handler that has only `handleAll`. Its type is `any`, so that users' code
+ * which calls `handler.handle(…)` still compiles if `handler` may be of either form.
  */
 // biome-ignore lint/suspicious/noExplicitAny: with a narrower type, such a call would not compile
 export type WithoutHandle = { handle?: any };
@@ -147,10 +147,10 @@ export function acceptsEvent(
   { when }: EventHandler,
   { eventType, payload }: IncomingEvent,
 ): boolean {
-  const warnAndAccept = (fault: string): true => {
+  const warnAndAccept = (problem: string): true => {
     warnOnce(
       "BACKBONE_WRONG_RESULT",
-      `\`when\` has ${fault} for ${eventType}, so the event is handled; remedy: return true or false.`,
+      `\`when\` has ${problem} for ${eventType}, so the event is handled; remedy: return true or false.`,
     );
     return true;
   };

@@ -7,7 +7,10 @@ import { HANDLER_TIMEOUT_MS } from "./handler-timeout.ts";
 import type { BatchPlan } from "./next-batch.ts";
 import type { WorkItem } from "./work-item.ts";
 
-/** For each running transaction, the `performance.now()` time of the first heartbeat that saw it. */
+/**
+ * For each running transaction, the `performance.now()` time at which the node's periodic status report first saw it.
+ * This approximates the transaction's start.
+ */
 const firstSeenAt = new WeakMap<BatchPlan<WorkItem>, number>();
 
 export function buildHeartbeatReport(
@@ -20,13 +23,13 @@ export function buildHeartbeatReport(
     now - (firstSeenAt.get(plan) ?? now) < HANDLER_TIMEOUT_MS;
   const isDelayedOnPurpose = ({ dueAt = 0, receivedAt, handler }: WorkItem): boolean =>
     Math.max(dueAt, receivedAt + (handler?.lingerMs ?? 0)) > now;
-  const heldItems = [...buffer, ...running.flatMap(({ items }) => items)];
+  const unacknowledgedItems = [...buffer, ...running.flatMap(({ items }) => items)];
   // A redelivered message counts as infinitely old, because the time of its first delivery is unknown.
-  const ages = heldItems.map(({ delivery, receivedAt }) =>
+  const ages = unacknowledgedItems.map(({ delivery, receivedAt }) =>
     delivery.message.fields.redelivered ? Number.MAX_SAFE_INTEGER : now - receivedAt,
   );
   return {
-    held: heldItems.length,
+    held: unacknowledgedItems.length,
     holdsForMs: Math.max(0, ...ages),
     isWithinLimits: running.some(isWithinTimeout) || buffer.some(isDelayedOnPurpose),
   };

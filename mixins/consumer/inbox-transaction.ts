@@ -14,7 +14,8 @@ import { hasHandler } from "./skipped-events.ts";
 import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
 /**
- * Runs the handlers, and records their events in the inbox, in one transaction.
+ * Runs the events' handlers in one transaction, which also marks the events as handled by inserting their ids into the
+ * inbox collection.
  * @param items one delivered event with its handler, or a batch of them
  * @throws any error of a handler or of MongoDB, including a duplicate key error if an event was already handled
  */
@@ -37,8 +38,8 @@ export const runInboxTransaction = <W extends TransactionItem>(
   });
 
 /**
- * Runs `handle` in a transaction, so that the inbox entry and the handler's writes commit together or not at all. The
- * caller acknowledges the message only after this has resolved.
+ * Runs `handle` in a MongoDB transaction, so that the handler's writes and the inbox entry (the record that the event
+ * was handled) commit together or not at all. The caller acknowledges the message only after this has resolved.
  */
 export async function commitDelivery(
   { backbone: { client, clock, settings } }: ConsumerContext,
@@ -64,9 +65,9 @@ export interface InboxTransactionOptions<W extends TransactionItem> {
 }
 
 /**
- * Prevents a late duplicate from being handled after an operator has discarded the event's dead letter, or after
- * `onDeadLetter` has run for it.
- * @throws LetterClosed in those cases
+ * Stops a late duplicate of an event that has already been given up. That is the case if an operator has discarded the
+ * event's dead letter, or if the handler's `onDeadLetter` hook has run for it.
+ * @throws LetterClosed if the message is an exact copy of such an event
  */
 export function rejectClosedDeadLetters(
   { backbone, db, service }: ConsumerContext,

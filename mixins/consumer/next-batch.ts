@@ -14,10 +14,10 @@ import type { EventHandler } from "./handler.ts";
 export const SUSPECT_AFTER_DELIVERIES = 5;
 
 /**
- * How long an event without a handler may wait to share a transaction with other events. It has no effect, so the delay
- * does no harm.
+ * How long an event without a handler may wait to share a transaction with other events. Such an event is only recorded
+ * as received, so nobody notices the delay.
  */
-export const IGNORED_LINGER_MS = 500;
+export const NO_HANDLER_LINGER_MS = 500;
 
 /** The properties of a buffered message that decide when it is handled, and whether it can share a transaction. */
 export interface Candidate {
@@ -58,8 +58,8 @@ export interface BatchLimits {
   /** The maximum number of normal transactions (batches) that run at the same time. */
   readonly maxSharedBatches: number;
   /**
-   * The number of messages that a batch needs to start while another batch is running, or while the node has no free
-   * transaction slot.
+   * A batch needs at least this many messages to start while another batch is running, or while the node is at its
+   * limit of concurrent transactions.
    */
   readonly minParallelBatchSize: number;
   /** The maximum number of slow handlers that run at the same time, each in its own transaction. */
@@ -82,7 +82,7 @@ export function computeLingerMs(
     return 0;
   const dueTimes = buffer.map(
     ({ handler, receivedAt }) =>
-      receivedAt + (handler ? (handler.lingerMs ?? 0) : IGNORED_LINGER_MS),
+      receivedAt + (handler ? (handler.lingerMs ?? 0) : NO_HANDLER_LINGER_MS),
   );
   return Math.max(0, Math.min(...dueTimes) - now);
 }
@@ -105,7 +105,7 @@ export function computeLingerMs(
  */
 export function takeNextBatch<W extends Candidate>(
   buffer: W[],
-  running: readonly BatchPlan<W>[],
+  runningPlans: readonly BatchPlan<W>[],
   limits: BatchLimits,
   {
     taken: areSlotsTaken = false,
@@ -115,40 +115,46 @@ export function takeNextBatch<W extends Candidate>(
     backoff = new BatchBackoff(),
   } = {},
 ): BatchPlan<W> | undefined {
-  if (running.some(({ kind }) => kind === "suspect")) return undefined;
-  const canStartSingle =
-    running.filter(({ kind }) => kind === "single").length < limits.maxSingles;
+  if (runningPlans.some(({ kind }) => kind === "suspect")) return undefined;
+  const canStartSlowTransaction =
+    runningPlans.filter(({ kind }) => kind === "single").length < limits.maxSingles;
   const mustWait = (item: W): boolean =>
-    (item.dueAt ?? 0) > now || (!canStartSingle && isSlow(item));
-  const { healthyItems, suspects } = selectReady(buffer, running, mustWait, isOrdered);
+    (item.dueAt ?? 0) > now || (!canStartSlowTransaction && isSlow(item));
+  const { healthyItems, suspects: crashSuspects } = selectReady(
+    buffer,
+    runningPlans,
+    mustWait,
+    isOrdered,
+  );
   const [firstItem] = healthyItems;
   if (!firstItem) {
     const suspect =
-      running.length === 0 && suspects[Math.floor(random() * suspects.length)];
+      runningPlans.length === 0 &&
+      crashSuspects[Math.floor(random() * crashSuspects.length)];
     return suspect ? takeFromBuffer(buffer, [suspect], "suspect") : undefined;
   }
   if (isSlow(firstItem)) return takeFromBuffer(buffer, [firstItem], "single");
-  const runningShared = running.filter(({ kind }) => kind === "shared");
+  const runningBatches = runningPlans.filter(({ kind }) => kind === "shared");
   // Events that can't join a batch run one after the other, because they often write the same documents and would
   // conflict.
   if (needsOwnTransaction(firstItem, backoff))
-    return runningShared.length === 0
+    return runningBatches.length === 0
       ? takeFromBuffer(buffer, [firstItem], "shared")
       : undefined;
   if (
-    runningShared.length >= limits.maxSharedBatches ||
-    runningShared.some(({ items }) => items.some(hasHandleAll))
+    runningBatches.length >= limits.maxSharedBatches ||
+    runningBatches.some(({ items }) => items.some(hasHandleAll))
   )
     return undefined;
   const end = healthyItems.findIndex(
     (item) =>
       isSlow(item) ||
       needsOwnTransaction(item, backoff) ||
-      (runningShared.length > 0 && hasHandleAll(item)),
+      (runningBatches.length > 0 && hasHandleAll(item)),
   );
   const batchableItems = end === -1 ? healthyItems : healthyItems.slice(0, end);
   const items = fillBatch(batchableItems, limits.maxBatchSize, backoff, isOrdered);
-  const isOnlyBatch = runningShared.length === 0 && !areSlotsTaken;
+  const isOnlyBatch = runningBatches.length === 0 && !areSlotsTaken;
   return isOnlyBatch ||
     items.length >= limits.minParallelBatchSize ||
     items.some(isInteractive)
@@ -164,9 +170,9 @@ const findAggregate = ({ event }: Candidate, isOrdered: boolean): string | undef
   event.meta.aggregateId?.toLowerCase() ?? (isOrdered ? "" : undefined);
 
 /**
- * Returns the messages that can share one transaction. If an earlier handler call in the batch has the same
- * `aggregateId`, an event waits for the next batch, unless its handler is `pure`. Other handlers might read without
- * `tx`, and would not see the earlier call's writes.
+ * Returns the messages that can share one transaction. An event waits for the next transaction if an earlier handler
+ * call in this one concerns the same entity (`aggregateId`), because its handler might read without `tx` and miss the
+ * uncommitted writes. Handlers with the option `pure` read only through `tx`, so their events need not wait.
  */
 function fillBatch<W extends Candidate>(
   items: readonly W[],
@@ -194,7 +200,10 @@ function fillBatch<W extends Candidate>(
 class HandlerCalls {
   #count = 0;
   #lastHandler: Candidate["handler"];
-  /** For each `aggregateId`, the number of the first handler call that gets one of its events. */
+  /**
+   * For each entity (`aggregateId`), the position within the batch of the first handler call that gets an event about
+   * that entity.
+   */
   readonly #firstCallByAggregate = new Map<string | undefined, number>();
 
   exceeds({ handler }: Candidate, maxCalls: number): boolean {
@@ -206,8 +215,8 @@ class HandlerCalls {
   }
 
   /**
-   * Adds the event to the batch's handler calls. Returns false instead if an earlier call has the same `aggregateId`
-   * and must commit first.
+   * Counts the event's handler call as part of the batch, and returns true. Returns false without counting it if an
+   * earlier call in the batch concerns the same entity (`aggregate`) and must commit first.
    */
   add({ handler }: Candidate, aggregate: string | undefined): boolean {
     if (!handler) return true;
@@ -233,26 +242,26 @@ class HandlerCalls {
  */
 function selectReady<W extends Candidate>(
   buffer: readonly W[],
-  running: readonly BatchPlan<W>[],
+  runningPlans: readonly BatchPlan<W>[],
   mustWait: (item: W) => boolean,
   isOrdered: boolean,
 ): { healthyItems: W[]; suspects: W[] } {
   const toAggregate = (item: W): string | undefined => findAggregate(item, isOrdered);
   const blockedAggregates = new Set(
-    running.flatMap(({ items }) => items.map(toAggregate)),
+    runningPlans.flatMap(({ items }) => items.map(toAggregate)),
   );
   const healthyItems: W[] = [];
-  const suspects: W[] = [];
+  const crashSuspects: W[] = [];
   for (const item of buffer) {
     const aggregate = toAggregate(item);
     if (aggregate !== undefined && blockedAggregates.has(aggregate)) continue;
     if (mustWait(item)) blockedAggregates.add(aggregate);
-    else if (isSuspect(item)) {
-      suspects.push(item);
+    else if (mayHaveCrashedProcess(item)) {
+      crashSuspects.push(item);
       if (isOrdered) blockedAggregates.add(aggregate);
     } else healthyItems.push(item);
   }
-  return { healthyItems, suspects };
+  return { healthyItems, suspects: crashSuspects };
 }
 
 function takeFromBuffer<W extends Candidate>(
@@ -265,7 +274,7 @@ function takeFromBuffer<W extends Candidate>(
 }
 
 /** Returns whether the message has been redelivered so often that it may have crashed the process. */
-const isSuspect = ({ state }: Candidate): boolean =>
+const mayHaveCrashedProcess = ({ state }: Candidate): boolean =>
   state.deliveryCount >= SUSPECT_AFTER_DELIVERIES;
 
 const isInteractive = ({ handler }: Candidate): boolean => handler?.interactive === true;

@@ -31,14 +31,14 @@ export type NextStep =
   | { kind: "dead-letter" };
 
 /**
- * Returns whether an event may keep waiting for an unavailable service. It waits at most a day, because its call might
- * time out for ever. After that, every error counts as a failed attempt.
+ * Returns whether an event may keep waiting for an unavailable service without using up attempts. The limit is one day,
+ * because a call that always times out would otherwise be retried for ever.
  *
- * A service that handles events in order keeps the waiting message unacknowledged, so RabbitMQ redelivers it every 30
- * minutes. That wait ends shortly before the delivery limit, because RabbitMQ would then dead-letter the message
- * without its real error.
+ * A service that handles events in order has a second limit. It keeps the waiting message unacknowledged, so RabbitMQ
+ * redelivers it every 30 minutes. The waiting ends shortly before the queue's delivery limit, at which RabbitMQ would
+ * dead-letter the message without its real error.
  */
-export const mayWait = (
+export const mayWaitForOutage = (
   { waitedMs, deliveryCount }: Pick<DeliveryState, "waitedMs" | "deliveryCount">,
   isOrdered: boolean,
 ): boolean => waitedMs < DAY_MS && !(isOrdered && deliveryCount >= DELIVERY_LIMIT - 4);
@@ -53,7 +53,7 @@ const MAX_OUTAGE_DELAY_S = 10;
  * Returns the retry delays that events use during an outage: those of at most 10 seconds. If there are none, a delay of
  * 10 seconds is added.
  */
-export function selectWaitDelays(delays: readonly number[]): readonly number[] {
+export function selectOutageDelays(delays: readonly number[]): readonly number[] {
   const shortDelays = delays.filter((seconds) => seconds <= MAX_OUTAGE_DELAY_S);
   return shortDelays.length > 0 ? shortDelays : [MAX_OUTAGE_DELAY_S];
 }
@@ -66,7 +66,7 @@ export function nextOutageDelay(
   waitedMs: number,
   delays: readonly number[] = RETRY_DELAYS_S,
 ): number {
-  const outageDelays = selectWaitDelays(delays);
+  const outageDelays = selectOutageDelays(delays);
   return Math.max(
     Math.min(...outageDelays),
     ...outageDelays.filter((seconds) => seconds * 1000 <= waitedMs),

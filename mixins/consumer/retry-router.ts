@@ -117,7 +117,7 @@ export class RetryRouter {
     const failure = { attempt, episode: state.episode, at: now, ...toErrorReport(error) };
     const update = this.#attemptsCollection().findOneAndUpdate(
       { _id: inboxKey(this.#service, event.eventId) },
-      { ...this.#buildSeenUpdate(event, now), $push: { failures: failure } },
+      { ...this.#buildLastSeenUpdate(event, now), $push: { failures: failure } },
       {
         upsert: true,
         returnDocument: "after",
@@ -129,10 +129,10 @@ export class RetryRouter {
   }
 
   /**
-   * Returns the failures of the current retry cycle (`episode`), which began when the event arrived or was last
-   * replayed. If an operator has discarded the event's dead letter, earlier failures don't count, because a corrected
-   * event gets a full set of attempts.
-   * @param failuresInHeader the number of failures that this message has counted itself
+   * Returns the event's failed attempts since it arrived, or since an operator last replayed it (the current
+   * `episode`). If an operator has discarded the event's dead letter, the failures before that are left out, so that a
+   * corrected event with the same id gets a full set of attempts.
+   * @param failuresInHeader the number of failures according to this message's header
    */
   async #listFailures(
     entry: AttemptsEntry | null,
@@ -164,12 +164,12 @@ export class RetryRouter {
     waitedMs: number,
     now: Date,
   ): Promise<void> {
-    // Records that the event has arrived, so that the relay does not resend it as lost. An error is ignored, because it
-    // can only cause a harmless duplicate.
+    // Record in MongoDB that the event has arrived. Otherwise the relay, which looks for events that never reached
+    // their consumer, would send it again. An error is ignored, because it can only cause a harmless duplicate.
     void this.#attemptsCollection()
       .updateOne(
         { _id: inboxKey(this.#service, event.eventId) },
-        { ...this.#buildSeenUpdate(event, now), $setOnInsert: { failures: [] } },
+        { ...this.#buildLastSeenUpdate(event, now), $setOnInsert: { failures: [] } },
         { upsert: true },
       )
       .catch(() => {});
@@ -177,7 +177,7 @@ export class RetryRouter {
     await this.#sendCopy(queue, delivery.message, { [HEADER.waitedMs]: waitedMs });
   }
 
-  #buildSeenUpdate(
+  #buildLastSeenUpdate(
     { eventId, eventType }: WorkItem["event"],
     now: Date,
   ): UpdateFilter<AttemptsEntry> {

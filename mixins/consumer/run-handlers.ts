@@ -16,11 +16,11 @@ import { withSpan } from "../telemetry/span.ts";
 import { rethrowFromApplication } from "../util/errors/origin.ts";
 import { isolateContext } from "../util/process/async-context.ts";
 import { erasePerson } from "./erase-person.ts";
-import type { Arrival, EventHandler } from "./handler.ts";
+import type { EventHandler, EventWithTx } from "./handler.ts";
 import { HandlerTimeout } from "./handler-timeout.ts";
 import type { ConsumerContext, TransactionItem } from "./work-item.ts";
 
-type Arrivals = [Arrival<EventName, string>, ...Arrival<EventName, string>[]];
+type EventsWithTx = [EventWithTx<EventName, string>, ...EventWithTx<EventName, string>[]];
 
 interface RunHandlersOptions {
   attempt: TransactionAttempt;
@@ -45,10 +45,10 @@ export async function runHandlers(
     findErasedPersonId(registry.event(event.eventType)?.def, event.payload);
   const isShared = items.length > 1;
   const afterCommitHooks: (() => void)[] = [];
-  const toArrival = (
+  const toEventWithTx = (
     { event }: TransactionItem,
     run: CallbackRun,
-  ): Arrival<EventName, string> => {
+  ): EventWithTx<EventName, string> => {
     const cause = deriveEventMeta(event, service, settings.metaKeys);
     const options = Object.assign(backbone.transactionOptions(service, cause), { now });
     const { tx, runCommitHooks: onCommitted } = openTx(options, run);
@@ -70,9 +70,9 @@ export async function runHandlers(
       abort.signal.throwIfAborted();
       attempt.batch?.beginMember(firstItem.handler);
       const run = new CallbackRun(attempt);
-      const arrivals = group.map((item) => toArrival(item, run)) as Arrivals;
-      const [{ tx }] = arrivals;
-      const handle = () => runHandler(context, firstItem, arrivals, abort.signal);
+      const eventsWithTx = group.map((item) => toEventWithTx(item, run)) as EventsWithTx;
+      const [{ tx }] = eventsWithTx;
+      const handle = () => runHandler(context, firstItem, eventsWithTx, abort.signal);
       await isolateContext(() => runInScope({ tx, run }, handle)).catch(
         rethrowFromApplication,
       );
@@ -90,13 +90,14 @@ export async function runHandlers(
 async function runHandler(
   { backbone: { settings }, tools }: ConsumerContext,
   { event: { meta }, handler, span }: TransactionItem,
-  arrivals: Arrivals,
+  eventsWithTx: EventsWithTx,
   signal: AbortSignal,
 ): Promise<void> {
   // The events of one `handleAll` call come from different requests, so the call continues none of their request
   // contexts or traces.
-  if (arrivals.length > 1) return handler?.handleAll?.(arrivals, { ...tools, signal });
-  const [{ event, tx }] = arrivals;
+  if (eventsWithTx.length > 1)
+    return handler?.handleAll?.(eventsWithTx, { ...tools, signal });
+  const [{ event, tx }] = eventsWithTx;
   const call = continueRequest(tools.call, meta, settings.metaKeys);
   const handle = () =>
     continueTrace(settings.openTelemetry, meta, () =>

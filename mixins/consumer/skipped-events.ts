@@ -58,8 +58,9 @@ export const hasHandler = (context: ConsumerContext, item: ReceivedEvent): boole
   matchesAny(findLocalSubscriber(context)?.handles, item.event.eventType);
 
 /**
- * Returns whether another running release of the service has a more specific handler for the event type. It uses the
- * cached list of releases.
+ * Returns whether another running version (release) of this service has a more specific handler for the event type, as
+ * during a rolling deployment. For example, it handles `order.paid`, while this node handles only `order.*`. The list
+ * of releases comes from a cache.
  */
 export function isForOtherRelease(context: ConsumerContext, eventType: string): boolean {
   const localSubscriber = findLocalSubscriber(context);
@@ -77,8 +78,9 @@ export function isForOtherRelease(context: ConsumerContext, eventType: string): 
 }
 
 /**
- * Runs the transaction for these events, unless another release of the service should handle one of them. If an event
- * was skipped earlier and now has a handler, its inbox entry is deleted and the transaction runs again.
+ * Calls `runTransaction` for these events, unless another running version (release) of the service should handle one of
+ * them. An event may already be recorded as skipped, because it had no handler at an earlier delivery. If it has one
+ * now, that record is deleted and the transaction runs again.
  * @throws UnavailableError if another running release has a more specific handler, so that the event waits for that
  * release
  */
@@ -119,9 +121,9 @@ async function throwIfForOtherRelease(
   const { eventType } = item.event;
   const localSubscriber = findLocalSubscriber(context);
   if (localSubscriber?.handlerKeys?.includes(eventType)) return;
-  // A release is stored in MongoDB before it binds its queue, so a read after the event's arrival shows which release
-  // subscribed to it. Events that match this node's own bindings are too frequent for one read each, so they use the
-  // cached list of releases.
+  // Find out whether another version (release) of the service has subscribed to this event. A release registers in
+  // MongoDB before it binds the queue, so a list that was read after the event's arrival includes it. If this node has
+  // subscribed to the event itself, the cached list is used, because such events are too frequent for one read each.
   await bookkeeping(
     "Reading the record",
     matchesAny(localSubscriber?.consumes, eventType)
@@ -138,9 +140,10 @@ async function throwIfForOtherRelease(
 }
 
 /**
- * Deletes the inbox entries that mark these events as skipped, so that they can be handled now. This needs no
- * transaction, because RabbitMQ redelivers the unacknowledged messages if the process crashes.
- * @returns whether any entry was deleted
+ * Deletes the records that mark these events as skipped for lack of a handler, so that they don't count as duplicates
+ * and can be handled now. This needs no transaction, because RabbitMQ redelivers the unacknowledged messages if the
+ * process crashes.
+ * @returns whether any record was deleted
  */
 async function deleteSkippedEntries(
   { db, service }: ConsumerContext,

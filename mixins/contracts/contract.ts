@@ -73,8 +73,8 @@ export interface Personal {
 export interface EventOptions<P> {
   personal?: { of: Extract<keyof P, string>; blank: Partial<P> };
   /**
-   * Marks the event as reporting a deleted account, and names the payload field that holds the person's id. Every
-   * service that consumes the event then erases that person's data from its stored events.
+   * Set this on an event that reports a deleted account. The value is the name of the payload field with the person's
+   * id, such as `userId`. Every service that consumes the event then erases that person's data from its stored events.
    */
   erases?: Extract<keyof P, string>;
 }

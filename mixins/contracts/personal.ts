@@ -7,32 +7,33 @@ import type { Registry } from "./registry.ts";
 
 /** Returns the id of the person whose data the payload contains, or undefined if the event declares no personal data. */
 export function findPersonId(
-  def: EventDef | undefined,
+  definition: EventDef | undefined,
   payload: unknown,
 ): string | undefined {
-  const idField = def?.personal?.of;
+  const idField = definition?.personal?.of;
   const value = idField === undefined ? undefined : getField(payload, idField);
   return formatId(value);
 }
 
-export const blankPayload = (def: EventDef, payload: object): object => ({
+export const blankPayload = (definition: EventDef, payload: object): object => ({
   ...payload,
-  ...def.personal?.blank,
+  ...definition.personal?.blank,
 });
 
 /** Returns the event types whose contracts declare personal data. */
 export const listPersonalEventTypes = (registry: Registry): string[] =>
   registry
     .events()
-    .filter(({ def }) => def.personal !== undefined)
+    .filter(({ def: definition }) => definition.personal !== undefined)
     .map(({ type }) => type);
 
 /** Returns the id of the deleted person if the event reports a deleted account, and otherwise undefined. */
 export function findErasedPersonId(
-  def: EventDef | undefined,
+  definition: EventDef | undefined,
   payload: unknown,
 ): string | undefined {
-  const value = def?.erases === undefined ? undefined : getField(payload, def.erases);
+  const value =
+    definition?.erases === undefined ? undefined : getField(payload, definition.erases);
   return formatId(value);
 }
 
@@ -47,9 +48,9 @@ export function blankBody(body: string, registry: Registry): string {
       eventType: string;
       payload: object;
     };
-    const def = registry.event(envelopeFields.eventType)?.def;
-    return def?.personal && typeof payload === "object" && payload !== null
-      ? JSON.stringify({ ...envelopeFields, payload: blankPayload(def, payload) })
+    const definition = registry.event(envelopeFields.eventType)?.def;
+    return definition?.personal && typeof payload === "object" && payload !== null
+      ? JSON.stringify({ ...envelopeFields, payload: blankPayload(definition, payload) })
       : body;
   } catch {
     return "";
@@ -60,10 +61,10 @@ export function blankBody(body: string, registry: Registry): string {
  * Returns whether a JSON pointer into an event's body refers to personal data, such as `/payload/email`, or to the
  * whole payload or body.
  */
-export const isPersonalPath = (path: string, def: EventDef | undefined): boolean =>
+export const isPersonalPath = (path: string, definition: EventDef | undefined): boolean =>
   path === "" ||
   path === "/payload" ||
-  Object.keys(def?.personal?.blank ?? {}).some((field) => {
+  Object.keys(definition?.personal?.blank ?? {}).some((field) => {
     const pointer = `/payload/${field}`;
     return path === pointer || path.startsWith(`${pointer}/`);
   });

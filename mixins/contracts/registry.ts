@@ -30,8 +30,8 @@ export interface Registry {
 }
 
 /**
- * Returns whether the service needs an outbox. A service that only consumes needs one too, because failed events are
- * replayed through it.
+ * Returns whether the service needs an outbox collection. A service that only consumes events needs one too, because an
+ * operator's replay of a failed event is sent through the outbox.
  */
 export const hasOutbox = ({ consumes, events }: Contract): boolean =>
   consumes.length > 0 || Object.keys(events).length > 0;

@@ -32,12 +32,15 @@ import {
   parseIncoming,
 } from "./incoming.ts";
 
-/** What the functions of this folder need to work on one service's archive of dead letters. */
+/** The dependencies for reading and writing one service's stored dead letters (its archive). */
 export interface Archive {
   backbone: Backbone;
   db: Db;
   service: string;
-  /** Returns whether the handler of this event type has an `onDeadLetter` function, which compensates for the failure. */
+  /**
+   * Returns whether the handler of this event type has an `onDeadLetter` function, which runs after the event has
+   * failed permanently.
+   */
   isCompensated?: ((eventType: string) => boolean) | undefined;
 }
 
@@ -64,14 +67,20 @@ export async function archiveBatch(
   messages: readonly ConsumeMessage[],
   omitPropertiesReason?: string,
 ): Promise<ArchiveCounts> {
-  const { backbone, db, service, isCompensated } = archive;
+  const { backbone, db, service, isCompensated: hasOnDeadLetter } = archive;
   const now = backbone.clock();
   const queue = backbone.settings.queues.main(service);
   const incomingMessages = messages.map((amqpMessage) => {
-    const incoming = parseIncoming(amqpMessage, service, backbone.registry, now, queue);
-    if (omitPropertiesReason === undefined) return incoming;
-    const message = `${incoming.message} Kept without its properties: ${omitPropertiesReason}`;
-    return { ...incoming, properties: {}, message: message.slice(0, 500) };
+    const incomingDeadLetter = parseIncoming(
+      amqpMessage,
+      service,
+      backbone.registry,
+      now,
+      queue,
+    );
+    if (omitPropertiesReason === undefined) return incomingDeadLetter;
+    const message = `${incomingDeadLetter.message} Kept without its properties: ${omitPropertiesReason}`;
+    return { ...incomingDeadLetter, properties: {}, message: message.slice(0, 500) };
   });
   const { counts, hooks: afterCommitHooks } = await withTransaction(
     backbone.client,
@@ -79,18 +88,25 @@ export async function archiveBatch(
       const counts: ArchiveCounts = { archived: 0, reopened: 0, dropped: 0, known: 0 };
       const afterCommitHooks: (() => void)[] = [];
       // The messages are stored one after the other, because the batch may contain two copies of the same event.
-      for (const incoming of incomingMessages) {
-        const redacted = await redactIfErased(
+      for (const incomingDeadLetter of incomingMessages) {
+        const redactedDeadLetter = await redactIfErased(
           db,
           session,
-          incoming,
+          incomingDeadLetter,
           backbone.registry,
           now,
         );
-        const { outcome, isNew } = await archiveOne(archive, session, redacted, now);
+        const { outcome, isNew } = await archiveOne(
+          archive,
+          session,
+          redactedDeadLetter,
+          now,
+        );
         counts[outcome]++;
-        if (isNew && isCompensated?.(incoming.eventType))
-          afterCommitHooks.push(await scheduleCompensation(archive, incoming, run));
+        if (isNew && hasOnDeadLetter?.(incomingDeadLetter.eventType))
+          afterCommitHooks.push(
+            await scheduleOnDeadLetterJob(archive, incomingDeadLetter, run),
+          );
       }
       return { counts, hooks: afterCommitHooks };
     },
@@ -103,76 +119,85 @@ export async function archiveBatch(
  * Schedules the job that runs the handler's `onDeadLetter` function for a new dead letter.
  * @returns a function that the caller must run after the commit
  */
-async function scheduleCompensation(
+async function scheduleOnDeadLetterJob(
   { backbone, service }: Archive,
-  incoming: IncomingDeadLetter,
+  incomingDeadLetter: IncomingDeadLetter,
   run: CallbackRun,
 ): Promise<() => void> {
   const event = {
-    eventId: incoming.eventId,
-    meta: readEventMeta(incoming as unknown as ConsumeMessage),
+    eventId: incomingDeadLetter.eventId,
+    meta: readEventMeta(incomingDeadLetter as unknown as ConsumeMessage),
   };
   const cause = deriveEventMeta(event, service, backbone.settings.metaKeys);
   const options = backbone.transactionOptions(service, cause);
   const { tx, runCommitHooks } = openTx(options, run);
   await tx.schedule({
     kind: COMPENSATION_JOB,
-    key: incoming.id,
-    data: { id: incoming.id },
+    key: incomingDeadLetter.id,
+    data: { id: incomingDeadLetter.id },
   });
   return runCommitHooks;
 }
 
 /**
- * Stores one message, or drops it as a duplicate. In the result, `isNew` is true if this body has failed for the first
- * time and no `onDeadLetter` function has run for the event yet.
+ * Stores one message as a dead letter, or drops it as a duplicate. In the result, `isNew` tells the caller to schedule
+ * the handler's `onDeadLetter` function. It is true if this message body has failed for the first time, and that
+ * function has not run for the event yet.
  */
 async function archiveOne(
   { db, backbone }: Archive,
   session: ClientSession,
-  incoming: IncomingDeadLetter,
+  incomingDeadLetter: IncomingDeadLetter,
   now: Date,
 ): Promise<{ outcome: keyof ArchiveCounts; isNew?: boolean }> {
   const deadLetters = libraryCollection<DeadLetter>(db, DEAD_LETTERS);
-  const existing = await deadLetters.findOne({ _id: incoming.id }, { session });
-  const keys = [{ ...incoming, replayedAs: [] }, ...(existing ? [existing] : [])].flatMap(
-    listInboxKeys,
+  const storedDeadLetter = await deadLetters.findOne(
+    { _id: incomingDeadLetter.id },
+    { session },
   );
+  const keys = [
+    { ...incomingDeadLetter, replayedAs: [] },
+    ...(storedDeadLetter ? [storedDeadLetter] : []),
+  ].flatMap(listInboxKeys);
   const inbox = libraryCollection<InboxEntry>(db, INBOX);
   const isHandled = (await inbox.findOne({ _id: { $in: keys } }, { session })) !== null;
   const isCorrected =
-    existing !== null && (await isCorrection(db, existing, incoming, backbone.registry));
+    storedDeadLetter !== null &&
+    (await isCorrection(db, storedDeadLetter, incomingDeadLetter, backbone.registry));
   const decision = decideArchiving(
-    existing,
+    storedDeadLetter,
     isHandled,
-    incoming,
-    toStoredBody(incoming.content),
+    incomingDeadLetter,
+    toStoredBody(incomingDeadLetter.content),
     now,
     isCorrected,
   );
   if (decision.kind === "drop") {
-    if (existing?.status === "discarded" && !isHandled)
-      await recordDropped(db, existing, now, session);
+    if (storedDeadLetter?.status === "discarded" && !isHandled)
+      await recordDropped(db, storedDeadLetter, now, session);
     return { outcome: isHandled ? "dropped" : "known" };
   }
   const { document, audit, kind } = decision;
-  if (existing && isCorrected)
-    document.earlierBodies = await listBodyHashes(db, existing);
+  if (storedDeadLetter && isCorrected)
+    document.earlierBodies = await listBodyHashes(db, storedDeadLetter);
   if (kind === "insert") await deadLetters.insertOne(document, { session });
   else await deadLetters.replaceOne({ _id: document._id }, document, { session });
-  await writeChunks(db, session, document._id, incoming.content);
+  await writeChunks(db, session, document._id, incomingDeadLetter.content);
   await libraryCollection<AuditEntry>(db, DEAD_LETTER_AUDIT).insertOne(audit, {
     session,
   });
   return kind === "insert"
     ? { outcome: "archived", isNew: true }
-    : { outcome: "reopened", isNew: isCorrected && !existing?.compensatedAt };
+    : { outcome: "reopened", isNew: isCorrected && !storedDeadLetter?.compensatedAt };
 }
 
 /**
- * Returns whether the incoming message is a correction: an event with the dead letter's id, but a different body.
- * Sometimes the bodies can't be compared, because the original body is lost. The message then counts as a correction
- * only if the dead letter is discarded or compensated, which reopens it. An open dead letter keeps the operator's edit.
+ * Returns whether the sender has published a corrected event: one with the same event id as the stored dead letter, but
+ * a different body.
+ *
+ * If the original body is lost, the two can't be compared. The message then counts as a correction only if the dead
+ * letter was discarded or its `onDeadLetter` function has run. So the message does not overwrite an operator's edit of
+ * an open dead letter.
  */
 async function isCorrection(
   db: Db,
@@ -193,19 +218,24 @@ async function isCorrection(
 async function redactIfErased(
   db: Db,
   session: ClientSession,
-  incoming: IncomingDeadLetter,
+  incomingDeadLetter: IncomingDeadLetter,
   registry: Registry,
   now: Date,
 ): Promise<IncomingDeadLetter> {
-  const { def } = registry.event(incoming.eventType) ?? {};
-  const personId = findPersonId(def, parseEnvelopeFields(incoming.content).payload);
+  const { def } = registry.event(incomingDeadLetter.eventType) ?? {};
+  const personId = findPersonId(
+    def,
+    parseEnvelopeFields(incomingDeadLetter.content).payload,
+  );
   if (
     personId === undefined ||
     !(await checkErasedInTransaction(db, session, personId, now))
   )
-    return incoming;
+    return incomingDeadLetter;
   return {
-    ...incoming,
-    content: Buffer.from(blankBody(incoming.content.toString("utf8"), registry)),
+    ...incomingDeadLetter,
+    content: Buffer.from(
+      blankBody(incomingDeadLetter.content.toString("utf8"), registry),
+    ),
   };
 }

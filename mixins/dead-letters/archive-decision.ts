@@ -18,13 +18,13 @@ export type ArchiveDecision =
 export type StoredBody = Pick<DeadLetter, "body" | "bodyEncoding" | "bytes">;
 
 /**
- * Decides what to do with a message from a dead-letter queue.
- * @param existing the stored dead letter of the same consumer and event, or null
- * @param isHandled whether the consumer's inbox records the event as handled
- * @param isCorrected whether the message's body differs from every body that `existing` has had
+ * Decides whether a message from a dead-letter queue creates a new dead letter, reopens the stored one, or is dropped.
+ * @param storedDeadLetter the dead letter of the same consumer and event, or null
+ * @param isHandled whether the consumer has already handled the event successfully
+ * @param isCorrected whether the message's body differs from every body that `storedDeadLetter` has had
  */
 export function decideArchiving(
-  existing: DeadLetter | null,
+  storedDeadLetter: DeadLetter | null,
   isHandled: boolean,
   incoming: IncomingDeadLetter,
   storedBody: StoredBody,
@@ -32,22 +32,24 @@ export function decideArchiving(
   isCorrected = false,
 ): ArchiveDecision {
   if (isHandled) return { kind: "drop", because: "done" };
-  if (!existing)
+  if (!storedDeadLetter)
     return {
       kind: "insert",
       document: buildNewDeadLetter(incoming, storedBody, now),
       audit: buildAuditEntry(incoming, now, false),
     };
   const isReplay =
-    existing.status === "replaying" && incoming.episode >= existing.episode;
-  // The archive already has the failure of this retry cycle (`episode`). A second copy arrives if the message was
-  // duplicated, or if the archiver crashed between its write and its ack.
-  if (!isReplay && !isCorrected && incoming.episode <= existing.episode)
+    storedDeadLetter.status === "replaying" &&
+    incoming.episode >= storedDeadLetter.episode;
+  // Drop the message if its failure is already stored. `episode` numbers the event's retry cycles, and increases with
+  // each replay by an operator. A second copy arrives if the message was duplicated, or if the process crashed between
+  // storing and acknowledging it.
+  if (!isReplay && !isCorrected && incoming.episode <= storedDeadLetter.episode)
     return { kind: "drop", because: "known" };
   return {
     kind: "reopen",
-    document: buildReopened(existing, incoming, storedBody, now),
-    audit: { ...buildAuditEntry(incoming, now, true), eventId: existing.eventId },
+    document: buildReopenedDeadLetter(storedDeadLetter, incoming, storedBody, now),
+    audit: { ...buildAuditEntry(incoming, now, true), eventId: storedDeadLetter.eventId },
   };
 }
 
@@ -80,23 +82,27 @@ function buildNewDeadLetter(
  * Returns the existing dead letter, open again and with the latest failure and body. The time of its first failure is
  * kept.
  */
-function buildReopened(
-  existing: DeadLetter,
+function buildReopenedDeadLetter(
+  storedDeadLetter: DeadLetter,
   incoming: IncomingDeadLetter,
   storedBody: StoredBody,
   now: Date,
 ): DeadLetter {
   return {
-    ...existing,
+    ...storedDeadLetter,
     ...toFailureFields(incoming, now),
-    // The number of the retry cycle must not decrease. A corrected event arrives with the number 1, and after that a
-    // late duplicate of an old replay would look like a new failure.
-    episode: Math.max(existing.episode, incoming.episode),
-    fingerprint: buildFingerprint(existing.consumer, incoming.code, existing.eventType),
+    // `episode` numbers the event's retry cycles, and must not decrease. A corrected event from the sender starts again
+    // at 1. If that were stored, a late duplicate from cycle 2 would look like a new failure.
+    episode: Math.max(storedDeadLetter.episode, incoming.episode),
+    fingerprint: buildFingerprint(
+      storedDeadLetter.consumer,
+      incoming.code,
+      storedDeadLetter.eventType,
+    ),
     ...storedBody,
     status: "open",
     reason: null,
-    version: existing.version + 1,
+    version: storedDeadLetter.version + 1,
   };
 }
 

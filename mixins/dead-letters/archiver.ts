@@ -40,20 +40,23 @@ const PREFETCH = 50;
 /** The maximum total size of the bodies in one transaction, in bytes. A larger body gets its own transaction. */
 const MAX_BATCH_BYTES = 4 * 1024 * 1024;
 /**
- * After this many deliveries without a result, the archiver replaces a message by a fresh copy at the back of the
- * queue, which resets its delivery count. Otherwise RabbitMQ would drop the message at the queue's delivery limit.
- * Since RabbitMQ 4.0, that limit is 20 by default, even for queues that an older version declared.
+ * After this many deliveries of a message without an ack, it is replaced by a fresh copy at the back of the queue,
+ * which resets its delivery count. Otherwise RabbitMQ would drop the message at the queue's delivery limit. Since
+ * RabbitMQ 4.0, that limit is 20 by default, even for queues that an older version declared.
  */
 export const MOVE_AFTER_DELIVERIES = 8;
 /** How long `stop()` waits for the current batch. */
 const STOP_TIMEOUT_MS = 8_000;
 /**
- * How often the archiver looks up replayed dead letters in the inbox, to mark the handled ones as resolved. The same
- * timer also repeats any failed erasure of stored responses.
+ * How often the archiver checks whether the consumer has handled the replayed dead letters, to mark them as resolved.
+ * The same timer also retries a failed erasure of a deleted user's stored responses.
  */
 const RESOLVE_INTERVAL_MS = 30_000;
-/** Every 20th of these runs also looks up the open and the discarded dead letters. */
-const RUNS_PER_FULL_RESOLVE = 20;
+/**
+ * The periodic check for handled events normally covers only the dead letters that are being replayed. Every 20th check
+ * also covers the open and the discarded ones.
+ */
+const CHECKS_PER_FULL_CHECK = 20;
 
 export class DeadLetterArchiver implements Worker {
   readonly #options: ArchiverOptions;
@@ -62,11 +65,11 @@ export class DeadLetterArchiver implements Worker {
   readonly #publisher: ConfirmedPublisher;
   readonly #sendCopy: SendCopy;
   readonly #prober: OutageProber;
-  #pending: Delivery[] = [];
+  #pendingDeliveries: Delivery[] = [];
   #currentWork: Promise<void> | undefined;
   #resolveTimer: NodeJS.Timeout | undefined;
-  #resolveRunCount = 0;
-  #probeRun: Promise<void> | undefined;
+  #resolveCheckCount = 0;
+  #outageRetries: Promise<void> | undefined;
   /**
    * Counters for the metrics, since the archiver was created.
    * - `dropped`: messages whose event the consumer had already handled.
@@ -101,7 +104,7 @@ export class DeadLetterArchiver implements Worker {
       onDelivery: (delivery) => this.#receive(delivery),
       // RabbitMQ has put all unacknowledged messages back into the queue, so forget them here.
       onLost: () => {
-        this.#pending = [];
+        this.#pendingDeliveries = [];
       },
     });
     this.#prober = new OutageProber({
@@ -122,11 +125,11 @@ export class DeadLetterArchiver implements Worker {
     this.#publisher.start();
     this.#subscription.resume(PREFETCH);
     this.#resolveTimer = setInterval(
-      () => void this.#resolveHandled(),
+      () => void this.#resolveHandledDeadLetters(),
       RESOLVE_INTERVAL_MS,
     );
     this.#resolveTimer.unref();
-    void this.#resolveHandled();
+    void this.#resolveHandledDeadLetters();
   }
 
   /** Stops consuming and waits for the current batch. All other received messages go back to the queue. */
@@ -136,11 +139,11 @@ export class DeadLetterArchiver implements Worker {
     clearInterval(this.#resolveTimer);
     this.#prober.stop();
     await this.#subscription.pause();
-    this.#pending = [];
+    this.#pendingDeliveries = [];
     // The wait is limited, because a commit that gets no response is retried for 120 seconds. Giving up is safe:
     // unacknowledged messages are delivered again, and are then recognised as duplicates.
     await Promise.race([
-      Promise.all([this.#currentWork, this.#probeRun]),
+      Promise.all([this.#currentWork, this.#outageRetries]),
       delay(STOP_TIMEOUT_MS, undefined, { ref: false }),
     ]);
     await this.#subscription.close();
@@ -168,13 +171,13 @@ export class DeadLetterArchiver implements Worker {
     if (readDeliveryCount(delivery.message) >= MOVE_AFTER_DELIVERIES)
       return void this.#moveToBackAndAck(delivery);
     if (!this.#prober.admit(delivery)) return;
-    this.#pending.push(delivery);
+    this.#pendingDeliveries.push(delivery);
     // Start after `setImmediate`, so that all messages from the same read of the socket share one transaction.
     this.#currentWork ??= new Promise((resolve) => setImmediate(resolve))
       .then(() => this.#archivePending())
       .finally(() => {
         this.#currentWork = undefined;
-        const next = this.#isRunning && this.#pending.pop();
+        const next = this.#isRunning && this.#pendingDeliveries.pop();
         if (next) this.#receive(next);
       });
   }
@@ -206,7 +209,7 @@ export class DeadLetterArchiver implements Worker {
   }
 
   async #archivePending(): Promise<void> {
-    while (this.#isRunning && this.#pending.length > 0) {
+    while (this.#isRunning && this.#pendingDeliveries.length > 0) {
       const batch = this.#takeBatch();
       if (batch.length === 0) continue;
       const failure = await this.#write(batch);
@@ -215,11 +218,11 @@ export class DeadLetterArchiver implements Worker {
       // doesn't block the others.
       if (batch.length === 1 || affectsAllOperations(failure))
         await this.#pause(batch, failure);
-      else for (const delivery of batch) await this.#archiveAlone(delivery);
+      else for (const delivery of batch) await this.#archiveSingleMessage(delivery);
     }
   }
 
-  async #archiveAlone(delivery: Delivery): Promise<void> {
+  async #archiveSingleMessage(delivery: Delivery): Promise<void> {
     if (!this.#isRunning) return this.#subscription.giveBack(delivery);
     const failure = await this.#write([delivery]);
     if (failure) await this.#pause([delivery], failure);
@@ -267,33 +270,34 @@ export class DeadLetterArchiver implements Worker {
   #takeBatch(): Delivery[] {
     const batch: Delivery[] = [];
     let bytes = 0;
-    for (const delivery of this.#pending) {
+    for (const delivery of this.#pendingDeliveries) {
       bytes += delivery.message.content.length;
       if (batch.length > 0 && bytes > MAX_BATCH_BYTES) break;
       batch.push(delivery);
     }
-    this.#pending.splice(0, batch.length);
+    this.#pendingDeliveries.splice(0, batch.length);
     return batch.filter((delivery) => this.#subscription.isLive(delivery));
   }
 
   async #pause(deliveries: readonly Delivery[], error: unknown): Promise<void> {
     if (!(await this.#prober.begin(deliveries))) return;
     this.counts.outages++;
-    for (const delivery of this.#pending.splice(0)) this.#subscription.giveBack(delivery);
+    for (const delivery of this.#pendingDeliveries.splice(0))
+      this.#subscription.giveBack(delivery);
     this.#options.logger.warn(
       `${this.#options.service}: dead letters can't be archived (${messageOfError(error)}); trying again.`,
     );
-    this.#probeRun = this.#prober.run();
+    this.#outageRetries = this.#prober.run();
   }
 
-  async #resolveHandled(): Promise<void> {
+  async #resolveHandledDeadLetters(): Promise<void> {
     const { service, logger } = this.#options;
     try {
       await eraseResponses(this.#archive.db);
-      const isFullRun = this.#resolveRunCount++ % RUNS_PER_FULL_RESOLVE === 0;
-      const resolve = isFullRun ? resolveAllHandled : resolveReplays;
+      const isFullCheck = this.#resolveCheckCount++ % CHECKS_PER_FULL_CHECK === 0;
+      const resolve = isFullCheck ? resolveAllHandled : resolveReplays;
       this.counts.resolved += await resolve(this.#archive);
-      if (isFullRun) await deleteOrphanedChunks(this.#archive.db);
+      if (isFullCheck) await deleteOrphanedChunks(this.#archive.db);
     } catch (error) {
       logger.warn(
         `${service}: replays could not be looked up in the inbox (${messageOfError(error)}); trying again in ${RESOLVE_INTERVAL_MS / 1000} s.`,

@@ -6,7 +6,7 @@ import Type from "typebox";
 import { closed, Id, nullable, oneOf, Time } from "../contracts/schema/fields.ts";
 import { DeadLetterId, filterFields, replayFields, Status } from "./fields.ts";
 
-/** The maximum number of dead letters that one step of a bulk operation changes. */
+/** The maximum number of dead letters that a bulk operation replays, discards or restores in one call to a service. */
 export const MAX_STEP_SIZE = 100;
 /** The maximum number of dead letters in one page of a bulk operation's selection. */
 export const MAX_SELECTION_PAGE = 1_000;
@@ -15,8 +15,9 @@ export const BulkVerb = oneOf("replay", "discard", "restore");
 export const Filter = Type.Object(filterFields, closed);
 
 /**
- * A dead letter's id, with the number of its retry cycle (`episode`) at the time when it was selected. A higher number
- * later shows that somebody else has replayed it, so the bulk operation doesn't replay it again.
+ * A dead letter's id and its `episode` at the time when a bulk operation selected it. `episode` increases with every
+ * replay. If it is higher later, somebody else has replayed the dead letter, so the bulk operation doesn't replay it
+ * again.
  */
 const DeadLetterSnapshot = Type.Object({
   id: DeadLetterId,
@@ -60,7 +61,10 @@ export const bulkActionSchemas = {
     },
     result: SelectionPage,
   },
-  /** Returns each id with the current retry cycle of its dead letter, or with null if there is no such dead letter. */
+  /**
+   * Returns each id with its dead letter's current `episode`, a number that increases with every replay. The `episode`
+   * is null if there is no such dead letter.
+   */
   freeze: {
     params: { ids },
     result: Type.Object({ letters: Type.Array(DeadLetterSnapshot) }),

@@ -29,14 +29,14 @@ import { buildFilter } from "./read.ts";
 import { prepareReplay } from "./replay.ts";
 import { resolveByIds, resolveReplays } from "./resolve.ts";
 
-/** The number of transactions that a step runs at the same time, for the dead letters that it changes one by one. */
+/** The maximum number of concurrent transactions for the dead letters that a bulk operation must change one by one. */
 const MAX_PARALLEL_TRANSACTIONS = 8;
 /** Only dead letters with a body up to this size share a transaction, because it holds all their bodies in memory. */
 const MAX_BATCHED_BODY_BYTES = 16_384;
 const MAX_MESSAGE_LENGTH = 500;
 
-type BulkStep = DeadLetterParams<"bulk">;
-type Snapshot = BulkStep["letters"][number];
+type BulkChunk = DeadLetterParams<"bulk">;
+type Snapshot = BulkChunk["letters"][number];
 type Outcome = DeadLetterResult<"bulk">["outcomes"][number];
 
 const buildSelectionFilter = (
@@ -63,10 +63,10 @@ export async function countSelection(
  */
 export async function selectPage(
   archive: Archive,
-  { after, limit = 1_000, ...params }: DeadLetterParams<"select">,
+  { after: afterCursor, limit = 1_000, ...params }: DeadLetterParams<"select">,
 ): Promise<DeadLetterResult<"select">> {
-  if (!after) await resolveReplays(archive);
-  const position = after ? parsePosition(after) : undefined;
+  if (!afterCursor) await resolveReplays(archive);
+  const position = afterCursor ? parsePosition(afterCursor) : undefined;
   const afterPosition = position && {
     $or: [
       { deadAt: { $gt: position.deadAt } },
@@ -88,14 +88,14 @@ export async function selectPage(
   };
 }
 
-const parsePosition = (after: string): { deadAt: Date; id: string } => {
-  const [isoTime = "", id = ""] = after.split("|");
+const parsePosition = (afterCursor: string): { deadAt: Date; id: string } => {
+  const [isoTime = "", id = ""] = afterCursor.split("|");
   return { deadAt: new Date(isoTime), id };
 };
 
 /**
- * Returns each id with the current retry cycle (`episode`) of its dead letter. An unknown id gets null, and is reported
- * as refused when the bulk operation reaches it.
+ * Returns each id with its dead letter's current `episode`, a number that increases with every replay. An unknown id
+ * gets null, and is reported as refused when the bulk operation reaches it.
  */
 export async function loadSnapshots(
   { db }: Archive,
@@ -129,8 +129,8 @@ export async function countByStatus(
       { operationId, status, consumer: archive.service },
       limit ? { limit } : {},
     );
-  // Count `replaying` first. A replay that ends between these queries is then counted twice at worst, but is not
-  // missed.
+  // Count `replaying` first. If a replay ends between these queries, its dead letter moves to `open` or `resolved`. In
+  // this order it may be counted twice, but it can't be missed.
   return {
     replaying: await countWithStatus("replaying"),
     open: await countWithStatus("open"),
@@ -140,89 +140,97 @@ export async function countByStatus(
 }
 
 /**
- * Replays, discards or restores the dead letters of one step, and returns the outcome for each. The small dead letters
- * are changed in one transaction. The large ones get a transaction each, and so do all if that first transaction fails.
- * @throws if MongoDB is unavailable or a write keeps conflicting, so that the caller repeats the step
+ * Replays, discards or restores one chunk of a bulk operation's dead letters, and returns the outcome for each. Those
+ * with a small body share one transaction. The others get a transaction each, and so do the small ones if their shared
+ * transaction fails.
+ * @throws if MongoDB is unavailable or a write keeps conflicting, so that the caller repeats the chunk
  */
 export async function runBulkStep(
   archive: Archive,
   operator: Operator,
-  step: BulkStep,
+  chunk: BulkChunk,
 ): Promise<DeadLetterResult<"bulk">> {
   await resolveByIds(
     archive,
-    step.letters.map(({ id }) => id),
+    chunk.letters.map(({ id }) => id),
   );
-  const outcomes = await changeInTransaction(archive, operator, step, {
+  const outcomes = await changeInTransaction(archive, operator, chunk, {
     bytes: { $lte: MAX_BATCHED_BODY_BYTES },
   }).catch((error: unknown) =>
     isTransient(error) ? Promise.reject(error) : new Map<string, Outcome>(),
   );
-  const remaining = step.letters.filter(({ id }) => !outcomes.has(id));
+  const remainingSnapshots = chunk.letters.filter(({ id }) => !outcomes.has(id));
   const processRemaining = async (): Promise<void> => {
-    for (let snapshot = remaining.shift(); snapshot; snapshot = remaining.shift()) {
+    for (
+      let snapshot = remainingSnapshots.shift();
+      snapshot;
+      snapshot = remainingSnapshots.shift()
+    ) {
       const { id } = snapshot;
       const outcome = await changeInTransaction(archive, operator, {
-        ...step,
+        ...chunk,
         letters: [snapshot],
       }).then(
         (singleOutcome) =>
-          singleOutcome.get(id) ?? toRefusal(id, new DeadLetterNotFoundError(id)),
-        (error: unknown) => toRefusal(id, error),
+          singleOutcome.get(id) ?? toRefusedOutcome(id, new DeadLetterNotFoundError(id)),
+        (error: unknown) => toRefusedOutcome(id, error),
       );
       outcomes.set(id, outcome);
     }
   };
   await Promise.all(Array.from({ length: MAX_PARALLEL_TRANSACTIONS }, processRemaining));
-  if (step.verb === "discard" && !step.dryRun) await waitForCacheExpiry();
-  return { outcomes: step.letters.map(({ id }) => outcomes.get(id) as Outcome) };
+  if (chunk.verb === "discard" && !chunk.dryRun) await waitForCacheExpiry();
+  return { outcomes: chunk.letters.map(({ id }) => outcomes.get(id) as Outcome) };
 }
 
 /**
- * Changes the step's dead letters that match `filter` in one transaction. A dead letter that can't be changed, for
- * example because of its status, is skipped and gets the outcome `refused`.
- * @returns the outcomes by id, for the dead letters that were found or are already done
+ * Replays, discards or restores the chunk's dead letters that match `filter`, in one transaction. A dead letter that
+ * can't be changed, for example because of its status, is skipped and gets the outcome `refused`.
+ * @returns the outcomes by id, for the dead letters that were found or that this bulk operation has already changed
  */
 function changeInTransaction(
   archive: Archive,
   { actorId, correlationId }: Operator,
-  step: BulkStep,
+  chunk: BulkChunk,
   filter: Filter<DeadLetter> = {},
 ): Promise<Map<string, Outcome>> {
   const { backbone, service: consumer } = archive;
-  const { operationId } = step;
-  const ids = { $in: step.letters.map(({ id }) => id) };
+  const { operationId } = chunk;
+  const ids = { $in: chunk.letters.map(({ id }) => id) };
   return backbone
     .store(consumer, { actorId, correlationId })
     .inTransaction(async (tx) => {
-      // Skip the dead letters that this operation has already changed. An earlier run of the same step may have crashed
-      // after its commit, or may still be running.
+      // Skip the dead letters whose audit log shows that this bulk operation has already changed them. An earlier
+      // attempt at the same chunk may have crashed after its commit, or may still be running.
       const doneIds = await libraryCollection<AuditEntry>(tx, DEAD_LETTER_AUDIT).distinct(
         "deadLetterId",
         { deadLetterId: ids, "detail.operationId": operationId },
       );
-      const outcomes = new Map((doneIds as string[]).map((id) => [id, toDone(id)]));
+      const outcomes = new Map(
+        (doneIds as string[]).map((id) => [id, toDoneOutcome(id)]),
+      );
       const docs = await libraryCollection<DeadLetter>(tx, DEAD_LETTERS)
         .find({ ...filter, _id: ids, consumer })
         .toArray();
       const deadLetters = new Map(docs.map((deadLetter) => [deadLetter._id, deadLetter]));
       const changes: DeadLetterChange[] = [];
-      for (const snapshot of step.letters) {
+      for (const snapshot of chunk.letters) {
         const deadLetter = deadLetters.get(snapshot.id);
         if (!deadLetter || outcomes.has(snapshot.id)) continue;
-        // Collect the outbox rows first, because a replay can still be rejected after its row was built.
+        // Keep a replay's outbox row in a local list at first, because `decideChange` can still reject the replay after
+        // it has enqueued the row.
         const rows: OutboxRow[] = [];
         const enqueue = (row: OutboxRow): void => void rows.push(row);
-        const change = await decideChange(archive, step, snapshot, deadLetter, {
+        const change = await decideChange(archive, chunk, snapshot, deadLetter, {
           enqueue,
         }).catch(
           (error: unknown) =>
-            void outcomes.set(snapshot.id, toRefusal(snapshot.id, error)),
+            void outcomes.set(snapshot.id, toRefusedOutcome(snapshot.id, error)),
         );
         if (!change) continue;
-        outcomes.set(snapshot.id, toDone(snapshot.id));
-        if (step.dryRun) continue;
-        changes.push({ deadLetter, ...withOperationId(change, step) });
+        outcomes.set(snapshot.id, toDoneOutcome(snapshot.id));
+        if (chunk.dryRun) continue;
+        changes.push({ deadLetter, ...withOperationId(change, chunk) });
         for (const row of rows) tx.enqueue(row);
       }
       await writeChanges(tx, actorId, changes);
@@ -232,14 +240,14 @@ function changeInTransaction(
 
 const withOperationId = (
   { set, step, detail }: Change,
-  { operationId }: BulkStep,
+  { operationId }: BulkChunk,
 ): Change => ({
   set: { ...set, operationId },
   step,
   detail: { ...detail, operationId },
 });
 
-const toDone = (id: string): Outcome => ({
+const toDoneOutcome = (id: string): Outcome => ({
   id,
   outcome: "done",
   code: null,
@@ -251,19 +259,20 @@ const toDone = (id: string): Outcome => ({
  * letter.
  * @throws the error itself if it is an outage or a write conflict, which a later attempt can overcome
  */
-function toRefusal(id: string, error: unknown): Outcome {
+function toRefusedOutcome(id: string, error: unknown): Outcome {
   if (isTransient(error)) throw error;
   const message = messageOfError(error).slice(0, MAX_MESSAGE_LENGTH);
   return { id, outcome: "refused", code: getErrorCode(error), message };
 }
 
 /**
- * Returns how the step's verb changes one dead letter. For a replay, it also enqueues the outbox row.
+ * Returns the change that replays, discards or restores one dead letter, depending on `verb`. For a replay, it also
+ * enqueues the outbox row that sends the event again.
  * @throws an error that says why this dead letter can't be changed
  */
 async function decideChange(
   archive: Archive,
-  { verb, reason, newEventId, force }: BulkStep,
+  { verb, reason, newEventId, force }: BulkChunk,
   { episode }: Snapshot,
   deadLetter: DeadLetter,
   tx: Pick<Tx, "enqueue">,
@@ -274,8 +283,8 @@ async function decideChange(
     ...(newEventId && { newEventId }),
     ...(force && { force }),
   });
-  // A different retry cycle means that somebody else has replayed the dead letter since it was selected, so don't send
-  // it again.
+  // `episode` increases with every replay. If it has changed since the dead letter was selected, somebody else has
+  // replayed it, so don't send it again.
   if (deadLetter.episode !== episode) throw new SentMeanwhileError();
   return change;
 }

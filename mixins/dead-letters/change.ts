@@ -25,7 +25,10 @@ export interface Operator {
   expectedVersion?: number | undefined;
 }
 
-/** A change to a dead letter: the fields to set, and the `step` and `detail` of its audit entry. */
+/**
+ * A change to a dead letter. `set` has the fields to update. `step` (such as "replayed") and `detail` describe the
+ * change in the audit log.
+ */
 export interface Change {
   set: Partial<DeadLetter>;
   step: DeadLetterStep;

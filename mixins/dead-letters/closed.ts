@@ -25,10 +25,13 @@ import { EventClosedError } from "./errors.ts";
  * How long a consumer caches the answer to whether it has any unresolved dead letters. The cache is not used for events
  * whose handler has an `onDeadLetter` function.
  */
-const EMPTY_CHECK_CACHE_MS = 250;
+const EMPTY_ARCHIVE_CACHE_MS = 250;
 
 export class LetterClosed extends Error {
-  /** The discarded or compensated dead letter. The consumer drops the message, which is an exact copy of its event. */
+  /**
+   * The dead letter that an operator has discarded, or whose `onDeadLetter` function has run. The consumer drops the
+   * message, because it is an exact copy of that dead letter's event.
+   */
   readonly deadLetter: DeadLetter;
   constructor(deadLetter: DeadLetter) {
     super("The event's dead letter was compensated or discarded.");
@@ -44,21 +47,24 @@ interface IncomingEvent {
   readonly content?: Buffer | undefined;
 }
 
-const emptyChecks = new WeakMap<
+const emptyArchiveCache = new WeakMap<
   Db,
   { consumer: string; checkedAt: number; isEmpty: Promise<boolean> }
 >();
 
 /**
- * Waits until no node can have a cached "there are no dead letters" from before this call. Await it after committing a
- * discard, so that every node drops copies of the event once the operator has the response.
+ * Waits until every consumer's cached result "I have no dead letters" has expired. While that result is cached, a
+ * consumer does not check whether an event was discarded. Await this after committing a discard, so that all nodes drop
+ * copies of the event once the operator has the response.
  */
-export const waitForCacheExpiry = (): Promise<void> => delay(EMPTY_CHECK_CACHE_MS);
+export const waitForCacheExpiry = (): Promise<void> => delay(EMPTY_ARCHIVE_CACHE_MS);
 
 /**
- * Throws if one of the events must not be handled, because its dead letter is discarded or compensated. Call it after
- * the handler's transaction has written the events' inbox entries. A compensation writes the same entries, so it can't
- * commit between this check and the handler's commit.
+ * Throws if one of the events has been given up: an operator has discarded its dead letter, or the handler's
+ * `onDeadLetter` function has run for it.
+ *
+ * Call this after the handler's transaction has inserted the events' ids into the inbox collection. The transaction of
+ * `onDeadLetter` writes the same ids, so it can't commit between this check and the handler's commit.
  * @throws LetterClosed for an exact copy of such an event
  * @throws EventClosedError for a message with another body that an operator must decide on
  */
@@ -133,8 +139,8 @@ function blocksEvent(
 }
 
 function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
-  const [cached, now] = [emptyChecks.get(db), performance.now()];
-  if (cached?.consumer === consumer && now - cached.checkedAt < EMPTY_CHECK_CACHE_MS)
+  const [cached, now] = [emptyArchiveCache.get(db), performance.now()];
+  if (cached?.consumer === consumer && now - cached.checkedAt < EMPTY_ARCHIVE_CACHE_MS)
     return cached.isEmpty;
   const isEmpty = findWithLocalRead(db, {
     consumer,
@@ -147,13 +153,14 @@ function isArchiveEmpty(db: Db, consumer: string): Promise<boolean> {
       ({ length }) => length === 0,
       () => false,
     );
-  emptyChecks.set(db, { consumer, checkedAt: now, isEmpty });
+  emptyArchiveCache.set(db, { consumer, checkedAt: now, isEmpty });
   return isEmpty;
 }
 
 /**
- * Finds dead letters with read concern "local", to also see a compensation that has committed but has not reached a
- * majority yet. Such a compensation has released the event's inbox entry, so only this read can stop the handler.
+ * Finds dead letters with read concern "local", which also sees commits that have not reached a majority yet. If an
+ * `onDeadLetter` function has just committed, no write conflict stops the event's handler any more, so this read must
+ * see that commit.
  */
 const findWithLocalRead = (db: Db, filter: Filter<DeadLetter>) =>
   libraryCollection<DeadLetter>(db, DEAD_LETTERS).find(filter, { readConcern: "local" });

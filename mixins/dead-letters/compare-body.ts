@@ -13,8 +13,9 @@ import type { DeadLetter } from "./dead-letter.ts";
 import { parseEnvelopeFields } from "./incoming.ts";
 
 /**
- * The result is `unknown` if the original body is lost, so that nothing can be compared. That happens when personal
- * data are erased, or when a release before 1.4.0 has edited the body.
+ * Whether a message has the same body as a stored dead letter (`equal`) or a different one (`other`). The result is
+ * `unknown` if the dead letter's original body is lost, because personal data were erased, or because a release before
+ * 1.4.0 has edited it.
  */
 export type BodyComparison = "equal" | "other" | "unknown";
 
@@ -26,8 +27,8 @@ export async function compareBody(
 ): Promise<BodyComparison> {
   const storedContent = await loadContent(db, deadLetter);
   const knownHashes = [...(deadLetter.earlierBodies ?? []), ...hashBody(storedContent)];
-  // Release 1.4.0 included the timestamp in the hashes that it stored. To match those hashes, the message is also
-  // hashed with the stored body's timestamp, which editing the payload doesn't change.
+  // The message must match even if it was resent with a new timestamp. But the hashes that release 1.4.0 stored include
+  // the timestamp, so the message is also hashed with the stored body's timestamp in place of its own.
   const { timestamp } = parseEnvelopeFields(storedContent);
   // If the person's account was deleted, the stored body has lost its personal fields. So also compare the message
   // without those fields.
@@ -59,11 +60,11 @@ export const listBodyHashes = async (
 ];
 
 /**
- * Returns several hashes of a body. Two bodies count as the same event if they have a hash in common:
- * - The hash of the whole envelope. Release 1.4.0 compares only this hash.
+ * Returns up to three hashes of a message body. Two bodies count as the same event if they have a hash in common:
+ * - The hash of all fields except the event id. Release 1.4.0 compares only this hash.
  * - The hash of the type, version and payload, so that a different timestamp doesn't matter. It is left out if the
- *   body's timestamp is invalid, so that repairing the timestamp counts as a correction.
- * - The hash of the whole envelope with the given `timestamp` in place of its own.
+ *   body's timestamp is invalid, so that a message with a repaired timestamp counts as different.
+ * - The first hash again, but with the parameter `timestamp` in place of the body's own.
  */
 function hashBody(content: Buffer, timestamp?: unknown): string[] {
   const hash = (data: Buffer | string): string =>

@@ -43,9 +43,9 @@ export interface AttemptsEntry {
  * - `discarded`: an operator has given up the event. Restoring the dead letter makes it `open` again.
  * - `resolved`: the consumer has handled the event. This status is final.
  *
- * A successful handler writes only to the consumer's inbox, not to the archive. So the inbox is checked before dead
- * letters are read or changed. The archiver also checks it regularly, to store `resolved` before the inbox entry
- * expires.
+ * A successful handler does not update the dead letter. It only adds an entry to the inbox, the collection of handled
+ * events. So `resolved` is set from the inbox before dead letters are read or changed, and also regularly, before the
+ * inbox entry expires.
  */
 export type DeadLetterStatus = "open" | "replaying" | "resolved" | "discarded";
 
@@ -59,8 +59,8 @@ export interface DeadLetter {
   /** The event id of the original message, or null if it had none. Operators can't edit it. */
   eventId: string | null;
   /**
-   * The other event ids that this dead letter has got: from a replay with `newEventId`, or from an edit that repaired
-   * the envelope.
+   * Further event ids under which this dead letter's event is sent. An id is added when an operator replays it with the
+   * option `newEventId`, or edits a body that had no readable event id.
    */
   replayedAs: string[];
   eventType: string;
@@ -88,8 +88,9 @@ export interface DeadLetter {
   bytes: number;
   edited: boolean;
   /**
-   * The hashes of the previous bodies, which an edit or a corrected message has replaced. They let the consumer
-   * recognise late copies. Erasing personal data empties the list.
+   * The hashes of the bodies that this dead letter had before an operator edited it, or before the sender published a
+   * corrected event. With them, the consumer recognises a late copy of an old body. Erasing personal data empties the
+   * list.
    */
   earlierBodies?: string[];
   /** The message's AMQP properties and headers, converted to plain JSON. */
@@ -131,8 +132,8 @@ export type DeadLetterStep =
   | "discarded"
   | "restored"
   /**
-   * A copy of the event arrived after the dead letter was discarded or compensated, and was dropped. This is the only
-   * step that doesn't change the dead letter.
+   * A duplicate of the event was dropped, because the dead letter had been discarded or its `onDeadLetter` function had
+   * run. This is the only kind of audit entry for which the dead letter itself doesn't change.
    */
   | "dropped";
 
@@ -144,11 +145,11 @@ export interface AuditEntry {
   eventId: string | null;
   step: DeadLetterStep;
   at: Date;
-  /** Who acted: a user's id, `operator:<account>` for the REPL, or `system:<service>` for an automatic step. */
+  /** Who acted: a user's id, `operator:<account>` for the REPL, or `system:<service>` for an automatic change. */
   actorId: string;
   /**
-   * What the step did. An edit has the changed fields, a replay has the id of its outbox row, and a discard has the
-   * reason. A step of a bulk operation also has the operation's id.
+   * The details of the change: the changed fields of an edit, the outbox row's id of a replay, or the reason for a
+   * discard. If the change was part of a bulk operation, it also has the operation's id.
    */
   detail: Record<string, unknown>;
 }
@@ -162,7 +163,10 @@ export const buildFingerprint = (
 export const buildDeadLetterId = (consumer: string, eventId: string): string =>
   `${consumer}:${eventId}`;
 
-/** Returns the `_id` that each of the dead letter's event ids has in the collections `inbox` and `attempts`. */
+/**
+ * Returns the keys under which the dead letter's event is recorded in the collections `inbox` (handled events) and
+ * `attempts` (failed attempts). There is one key for the original event id, and one for each id in `replayedAs`.
+ */
 export const listInboxKeys = ({
   consumer,
   eventId,

@@ -124,9 +124,9 @@ function editBody(
 }
 
 /**
- * Checks that an edit doesn't move the event to another tenant, because the handler would then change that tenant's
- * data. An edit may set any tenant if the old body had none, or had a value that is neither a UUID nor allowed by the
- * event's schema.
+ * Checks that an operator's edit doesn't move the event to another tenant, because the handler would then change that
+ * tenant's data. The tenant may change only if the old body had none, or had an invalid one: a value that is not a UUID
+ * and that the event's schema rejects.
  * @param newEnvelope must already have been validated against its contract
  * @returns the tenant of the edited event
  */

@@ -41,8 +41,8 @@ const STATUS_TEXT: Record<DeadLetterStatus, string> = {
 };
 
 /**
- * The dead letter is older than the inbox's retention period. If its event was handled, the inbox may have forgotten
- * that, so a replay could make the event take effect twice.
+ * The dead letter is too old to be replayed safely. The inbox, which records the handled events, keeps its entries only
+ * for a limited time. If the event was handled and its entry has expired, a replay would make it take effect twice.
  */
 export const InboxExpiredError = conflict(
   "DEAD_LETTER_TOO_OLD",
@@ -82,8 +82,9 @@ export const SentMeanwhileError = conflict(
   "It has been replayed since it was selected, and has failed again. Select it again to replay it once more.",
 );
 /**
- * A message was not handled, because the dead letter with its event id is compensated or discarded. The dead letter is
- * opened again with the message's body, so that an operator can decide.
+ * A message was not handled, because an event with the same id has already been given up: its dead letter was
+ * discarded, or its `onDeadLetter` function has run. The dead letter is opened again with this message's body, so that
+ * an operator can decide.
  */
 export const EventClosedError = conflict(
   "DEAD_LETTER_CLOSED",

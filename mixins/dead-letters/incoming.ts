@@ -145,17 +145,17 @@ const BROKER_REASONS = new Map([
  * also has entries for the retry queues that the message has passed, and those are ignored.
  */
 function findBrokerCause(headers: SafeHeaders, queue: string): Cause | undefined {
-  const deaths = headers["x-death"];
-  const death = Array.isArray(deaths)
-    ? deaths.find((entry) => getField(entry, "queue") === queue)
+  const deathEntries = headers["x-death"];
+  const deathEntry = Array.isArray(deathEntries)
+    ? deathEntries.find((entry) => getField(entry, "queue") === queue)
     : undefined;
-  const code = toText(getField(death, "reason"));
+  const code = toText(getField(deathEntry, "reason"));
   if (!code) return undefined;
   return {
     code,
     message: BROKER_REASONS.get(code) ?? `RabbitMQ has dead-lettered it (${code}).`,
-    // Use the limit as the number of attempts, because RabbitMQ's delivery count also includes the deliveries from the
-    // dead-letter queue.
+    // For a message that has reached the delivery limit, report that limit as the number of attempts. RabbitMQ's
+    // delivery count would be too high, because it also includes the deliveries from the dead-letter queue.
     attempts:
       code === "delivery_limit"
         ? DELIVERY_LIMIT
@@ -164,9 +164,9 @@ function findBrokerCause(headers: SafeHeaders, queue: string): Cause | undefined
 }
 
 /**
- * Returns headers that preserve RabbitMQ's reason for dead-lettering a message. The archiver adds them when it copies
- * the message, because a copy loses the header `x-death`. Every message that has reached the delivery limit is copied,
- * since RabbitMQ 4 keeps its high delivery count in the dead-letter queue.
+ * Returns headers with RabbitMQ's reason for dead-lettering a message, to add to a copy of that message. They are
+ * needed because a copy loses the header `x-death`. A message that has reached the delivery limit is always copied,
+ * because RabbitMQ 4 keeps its high delivery count in the dead-letter queue, and only a copy resets it.
  */
 export function brokerCauseHeaders(
   { properties }: ConsumeMessage,

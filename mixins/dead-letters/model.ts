@@ -23,8 +23,8 @@ export const listAllowedVerbs = (status: DeadLetterStatus): Verb[] =>
   typedKeys(TRANSITIONS[status]);
 
 /**
- * Returns the status that a dead letter has after the verb, such as `replaying` after `replay`.
- * @throws DeadLetterStateError if the verb is not allowed in the current status
+ * Returns the status that a dead letter has after an operator's action (`verb`), such as `replaying` after `replay`.
+ * @throws DeadLetterStateError if the action is not allowed in the current status
  */
 export function nextStatus(status: DeadLetterStatus, verb: Verb): DeadLetterStatus {
   const newStatus = TRANSITIONS[status][verb];
@@ -41,8 +41,9 @@ export interface ReplayConditions {
   contract: ValidationResult;
   inboxRetentionDays: number;
   /**
-   * The operator has checked that an old event was not handled, which the inbox can't tell any more, or knows that the
-   * current replay was lost.
+   * If true, two kinds of replay are allowed that are otherwise rejected: of an event that is too old to tell whether
+   * it was handled, and of a dead letter whose previous replay has no result yet. The operator must have checked that
+   * this is safe.
    */
   force: boolean;
   newEventId: boolean;
@@ -51,8 +52,8 @@ export interface ReplayConditions {
 
 /**
  * Checks that a dead letter may be replayed, and returns its new status. With `force`, an operator can repeat a replay
- * that was lost, for example because its queue was purged. The event id must then stay the same, so that the inbox
- * prevents a second effect.
+ * that was lost, for example because its queue was purged. The event id must then stay the same, so that the consumer
+ * recognises a duplicate if both replays arrive.
  * @throws DeadLetterStateError, ReplayUnderWayError, NotReplayableError or InboxExpiredError if the replay is not
  * allowed
  */
@@ -73,8 +74,8 @@ export function decideReplay(
 }
 
 /**
- * Returns whether the dead letter first failed within the inbox's retention period. Only then is the inbox sure to know
- * whether the event has been handled since.
+ * Returns whether the dead letter first failed at most `days` ago. The inbox (the record of handled events) keeps its
+ * entries for that long, so for an older dead letter it can't tell whether the event has been handled since.
  */
 export const isWithinRetention = (
   { firstFailedAt }: Pick<DeadLetter, "firstFailedAt">,

@@ -70,8 +70,8 @@ export class DeadLetterOperations {
         backbone.registry,
       );
       const { diff, eventId, eventType, tenant } = editResult;
-      // An edit that repairs the envelope can introduce an event id. The dead letter keeps its own id, and records the
-      // new event id in `replayedAs`.
+      // If the original body had no readable event id, the edit supplies one. The dead letter keeps its `_id`, and adds
+      // the new event id to `replayedAs`, the list of its further event ids.
       const addedEventIds =
         eventId === deadLetter.eventId || deadLetter.replayedAs.includes(eventId)
           ? []

@@ -104,13 +104,13 @@ function parseCursor(cursor: string): { at: Date; id: string } {
   const [time = "", id = ""] = Buffer.from(cursor, "base64url")
     .toString("utf8")
     .split("|");
-  const at = new Date(time);
-  if (Number.isNaN(at.getTime()) || id === "") {
+  const deadAt = new Date(time);
+  if (Number.isNaN(deadAt.getTime()) || id === "") {
     throw new InvalidInputError("The cursor is invalid; use nextCursor.", {
       errors: [{ path: "/cursor", message: "is not a cursor" }],
     });
   }
-  return { at, id };
+  return { at: deadAt, id };
 }
 
 /**

@@ -39,10 +39,11 @@ async function resolveWhere(
 ): Promise<number> {
   let totalResolved = 0;
   for (;;) {
-    const handled = await findHandled(archive, filter);
-    const resolvedCount = await markResolved(archive, handled);
+    const handledDeadLetters = await findHandled(archive, filter);
+    const resolvedCount = await markResolved(archive, handledDeadLetters);
     totalResolved += resolvedCount;
-    if (handled.length < BATCH_SIZE || resolvedCount === 0) return totalResolved;
+    if (handledDeadLetters.length < BATCH_SIZE || resolvedCount === 0)
+      return totalResolved;
   }
 }
 
@@ -52,8 +53,8 @@ type HandledDeadLetter = DeadLetterChange["deadLetter"] & {
 };
 
 /**
- * Returns a batch of the dead letters that match the filter and have an inbox entry for one of their event ids. Those
- * inbox entries are in the field `done`.
+ * Returns a batch of the dead letters that match the filter and whose event has been handled in the meantime. Each has
+ * the matching entries of the inbox (the collection of handled events) in its field `done`.
  */
 function findHandled(
   { db, service }: Archive,
@@ -98,22 +99,24 @@ function findHandled(
  */
 async function markResolved(
   { backbone, service }: Archive,
-  handled: readonly HandledDeadLetter[],
+  handledDeadLetters: readonly HandledDeadLetter[],
 ): Promise<number> {
-  if (handled.length === 0) return 0;
+  if (handledDeadLetters.length === 0) return 0;
   const actorId = `system:${service}`;
   return backbone.store(service, { actorId }).inTransaction(async (tx) => {
     const currentDocs = await libraryCollection<DeadLetter>(tx, DEAD_LETTERS)
       .find(
-        { _id: { $in: handled.map(({ _id }) => _id) } },
+        { _id: { $in: handledDeadLetters.map(({ _id }) => _id) } },
         { projection: { version: 1 } },
       )
       .toArray();
     const versions = new Map(currentDocs.map(({ _id, version }) => [_id, version]));
     // Skip the dead letters that somebody has changed since they were found. The next check resolves them.
-    const unchanged = handled.filter(({ _id, version }) => versions.get(_id) === version);
-    await writeChanges(tx, actorId, unchanged.map(toChange));
-    return unchanged.length;
+    const unchangedDeadLetters = handledDeadLetters.filter(
+      ({ _id, version }) => versions.get(_id) === version,
+    );
+    await writeChanges(tx, actorId, unchangedDeadLetters.map(toChange));
+    return unchangedDeadLetters.length;
   });
 }
 

@@ -16,12 +16,14 @@ import { libraryCollection } from "../mongo/library-collection.ts";
 import { withTimedReads } from "../mongo/timed-reads.ts";
 import { UNROUTABLE_ROWS, WAITING_ROWS } from "../outbox/row.ts";
 import { countPendingRows, findOldestPendingTime } from "../outbox/waiting-rows.ts";
-import type { Figure, Rate } from "../util/process/traffic.ts";
+import type { Rate, TrafficMetric } from "../util/process/traffic.ts";
 import { later } from "../util/time/clock.ts";
 
 export type Flow = Awaited<ReturnType<typeof readFlow>>;
 
-/** An event that has been in an outbox or on a node for this long counts as waiting. */
+/**
+ * The flow diagram shows an event as waiting once it has been in an outbox, or unacknowledged on a node, for this long.
+ */
 const MIN_WAITING_MS = 2_000;
 
 /** The count of an outbox's waiting events stops at this number, to keep the query cheap. */
@@ -30,7 +32,7 @@ const MAX_COUNT = 100_000;
  * The filter for outbox rows that count as waiting. It leaves out optional events that RabbitMQ has returned because no
  * queue is bound for them, since nobody needs those.
  */
-const AWAITED_ROWS: typeof UNROUTABLE_ROWS = {
+const NEEDED_WAITING_ROWS: typeof UNROUTABLE_ROWS = {
   ...WAITING_ROWS,
   $nor: [{ ...UNROUTABLE_ROWS, optional: true }],
 };
@@ -101,9 +103,9 @@ async function countInOutboxes(
 ): Promise<number> {
   const count = async (name: string): Promise<number> => {
     const db = withTimedReads(client.db(name));
-    const oldest = await findOldestPendingTime(db, AWAITED_ROWS);
+    const oldest = await findOldestPendingTime(db, NEEDED_WAITING_ROWS);
     return oldest && later(oldest, MIN_WAITING_MS) < clock()
-      ? countPendingRows(db, MAX_COUNT, AWAITED_ROWS)
+      ? countPendingRows(db, MAX_COUNT, NEEDED_WAITING_ROWS)
       : 0;
   };
   return (await Promise.all([...databases].map(count))).reduce((a, b) => a + b, 0);
@@ -130,7 +132,7 @@ async function readQueues(
       .filter(({ name }) => queues.includes(name))
       .reduce((total, { messages }) => total + (messages ?? 0), 0);
   const readQueue = async ({ service, consumes }: Subscriber) => {
-    const sumFigure = (figure: Figure): number =>
+    const sumTrafficMetric = (figure: TrafficMetric): number =>
       sumRates(
         rates.filter((rate) => rate.service === service && rate.figure === figure),
       );
@@ -138,7 +140,8 @@ async function readQueues(
     const pause = backbone.pauses.find({ service });
     const consumerCount = depths.find((queue) => queue.name === name)?.consumers ?? 0;
     // Add the messages that nodes have prefetched, because RabbitMQ's queue depth leaves them out. If the queue has no
-    // consumer and no pause, those messages are already back in the queue.
+    // consumer and no operator has paused it, the nodes' reports are outdated: RabbitMQ has already requeued those
+    // messages.
     const prefetchedCount = (pause || consumerCount > 0 ? reports : [])
       .flatMap(({ workers }) => workers)
       .filter((worker) => "consumer" in worker)
@@ -162,10 +165,12 @@ async function readQueues(
         : null,
       waiting: countMessages([name]) + prefetchedCount,
       retrying: countMessages(listRetryQueues(service)),
-      perMinute: sumFigure("handled"),
-      failuresPerMinute: sumFigure("failed"),
+      perMinute: sumTrafficMetric("handled"),
+      failuresPerMinute: sumTrafficMetric("failed"),
       handlingMs:
-        sumFigure("handled") > 0 ? sumFigure("handlingMs") / sumFigure("handled") : null,
+        sumTrafficMetric("handled") > 0
+          ? sumTrafficMetric("handlingMs") / sumTrafficMetric("handled")
+          : null,
       deadLetters: await libraryCollection(db, DEAD_LETTERS).countDocuments(
         { consumer: service, status: "open" },
         { maxTimeMS: MAX_TIME_MS },

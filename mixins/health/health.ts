@@ -46,24 +46,25 @@ export async function checkHealth(
   const withinDeadline = <T>(probe: Promise<T>): Promise<T | undefined> =>
     Promise.race([probe.catch(() => undefined), deadline]);
   const { client, reports, pauses } = backbone;
-  const [pong, lease, activePauses = []] = await Promise.all([
+  const [pingReply, lease, activePauses = []] = await Promise.all([
     withinDeadline(client.db("admin").command({ ping: 1 })),
     withinDeadline(readLease(backbone)),
     withinDeadline(pauses.refresh()),
   ]);
-  // Test whether MongoDB confirms writes by sending this node's heartbeat. That is needless if a relay holds its lease
-  // (a lock that expires), because the lease's recent renewal was such a write.
+  // Test whether MongoDB confirms writes, by writing this node's status report. Skip the test if a relay holds its
+  // lease (a lock that expires within seconds), because its recent renewal proves that writes work.
   if (!lease) await withinDeadline(reports.beat());
-  const isStalled = !lease && reports.isUnconfirmed && (pong || reports.isPrimaryAlive);
+  const isStalled =
+    !lease && reports.isUnconfirmed && (pingReply || reports.isPrimaryAlive);
   const dependencies: Dependencies = {
-    mongodb: { state: isStalled ? "stalled" : pong ? "up" : "down" },
+    mongodb: { state: isStalled ? "stalled" : pingReply ? "up" : "down" },
     rabbitmq: { state: readRabbitState(backbone) },
     relay: toRelayState(lease),
     services: readServiceStates(broker),
   };
   const pauseProblems = activePauses.map((pause) => toProblem(backbone, pause));
-  // For anything that is paused, drop the problems that the relay has stored. The relay may have found them before the
-  // pause, or may run an earlier release that ignores pauses.
+  // Drop the relay's stored problems about a queue or job type that an operator has paused, because no progress is
+  // expected there. The relay may have found them before the pause, or may run an earlier release that ignores pauses.
   const relayProblems = (lease?.problems ?? []).filter(
     ({ subject }) => !pauseProblems.some((problem) => problem.subject === subject),
   );
@@ -105,8 +106,8 @@ export function sampleProblems(broker: ServiceBroker): void {
 }
 
 /**
- * Returns the states of the consuming services that are recorded in MongoDB, but have no contract on this node. An
- * example is a service that a later release has added.
+ * Returns whether each service is up or down that consumes events according to MongoDB's list of services, but that
+ * this node has no contract for. An example is a service that a later release has added.
  */
 function listUndeclaredServices({
   record,

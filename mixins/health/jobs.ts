@@ -16,16 +16,20 @@ import { DAY_MS, later, MINUTE_MS } from "../util/time/clock.ts";
 import { groupBy } from "../util/values/records.ts";
 import {
   type Finding,
-  GROWTH_GRACE,
-  GROWTH_WINDOW,
+  GROWTH_GRACE_PERIODS,
+  GROWTH_WINDOW_PERIODS,
   type Symptom,
   type Trend,
 } from "./symptom-tracker.ts";
-import { buildServedFilter, findOverdue, findUnclaimed } from "./unclaimed-jobs.ts";
+import {
+  buildRunnableJobsFilter,
+  findOverdueScheduleSymptoms,
+  findUnclaimedJobSymptoms,
+} from "./unclaimed-jobs.ts";
 
 /**
- * A job that has failed this often is reported. The default retries give up after half as many failures, so this
- * concerns jobs that are retried without a limit.
+ * The health check reports a job that has failed this often. The default retry policy gives up after half as many
+ * failures, so this concerns jobs that are retried without a limit.
  */
 export const TOO_MANY_FAILURES = 50;
 /** Jobs that keep failing are reported as a growing backlog only if there are at least this many. */
@@ -37,8 +41,8 @@ export interface JobCheckInput {
   subject: string;
   runners: readonly RunnerReport[];
   /**
-   * Whether one of these services runs on a node that sends no reports. Such a node could start and finish jobs
-   * unnoticed.
+   * Whether one of these services also runs on a node of an earlier release, which writes no status reports. That node
+   * could be running jobs without this check noticing.
    */
   hasUnreportingNode: boolean;
   /** The job types that an operator has paused, under the names that are stored in the jobs. */
@@ -50,7 +54,7 @@ export interface JobCheckInput {
   measure: (series: string, size: number) => Trend;
 }
 
-interface LaneCount {
+interface LaneJobCounts {
   _id: { kind: string; lane: string };
   /** The number of jobs that are not running, and are either due or postponed by an outage. */
   waiting: number;
@@ -62,31 +66,43 @@ interface LaneCount {
   /** The highest number of failures that any one of the jobs has. */
   failures: number;
   /**
-   * The latest time-out or outage error, which may explain why no job finishes. `dueAt` is when the job with that error
-   * is due again.
+   * The latest time-out or outage error among these jobs, which may explain why none finishes. `at` is when the error
+   * happened, and `dueAt` is when the failed job is retried.
    */
   cause: { at: Date; dueAt: Date; code: string } | null;
 }
 
-export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
-  const { db, subject, runners, hasUnreportingNode, paused, schedules, now } = jobs;
+export async function findJobSymptoms(input: JobCheckInput): Promise<Finding[]> {
+  const {
+    db,
+    subject,
+    runners,
+    hasUnreportingNode,
+    paused: pausedKinds,
+    schedules,
+    now,
+  } = input;
   const findings = hasUnreportingNode
     ? []
-    : await findUnclaimed(
+    : await findUnclaimedJobSymptoms(
         db,
         subject,
         runners,
-        paused,
+        pausedKinds,
         listObsoleteJobIds(schedules),
         now,
       );
   for (const schedule of schedules)
-    if (!paused.includes(schedule._id))
-      findings.push(...findOverdue(schedule, now), ...findFailedRun(schedule));
+    if (!pausedKinds.includes(schedule._id))
+      findings.push(
+        ...findOverdueScheduleSymptoms(schedule, now),
+        ...findFailedScheduleSymptoms(schedule),
+      );
   if (runners.length === 0)
     return [...findings, { uncheckedCodes: ["jobs_failing"], subject }];
   const counts = await countJobs(db, runners, now);
-  // A schedule's job is given up when the next one becomes due, so add up the failures of its consecutive jobs.
+  // Count the failures of scheduled job types. A schedule's failing job is given up when the next job becomes due, so
+  // add the failures of the schedule's earlier jobs to those of its current job.
   const failuresByKind = new Map(
     schedules
       .filter(({ state }) => state === "active")
@@ -95,16 +111,21 @@ export async function findJobSymptoms(jobs: JobCheckInput): Promise<Finding[]> {
   for (const [kind, kindCounts] of groupBy(counts, ({ _id }) => _id.kind)) {
     const maxFailures = Math.max(...kindCounts.map((count) => count.failures));
     failuresByKind.set(kind, Math.max(maxFailures, failuresByKind.get(kind) ?? 0));
-    if (!paused.includes(kind))
-      findings.push(...findKindSymptoms(jobs, kind, kindCounts, counts));
+    if (!pausedKinds.includes(kind))
+      findings.push(...findKindSymptoms(input, kind, kindCounts, counts));
   }
   for (const [kind, failures] of failuresByKind)
-    if (failures >= TOO_MANY_FAILURES && !paused.includes(kind))
+    if (failures >= TOO_MANY_FAILURES && !pausedKinds.includes(kind))
       findings.push(describeFailing(subject, kind, failures));
   return findings;
 }
 
-function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Symptom[] {
+function findFailedScheduleSymptoms({
+  service,
+  kind,
+  state,
+  lastRun,
+}: StoredSchedule): Symptom[] {
   if (state === "removed" || lastRun?.result !== "failed") return [];
   const message = `The last run of the schedule ${kind} of ${service} failed permanently at ${lastRun.endedAt.toISOString()}`;
   const remedy =
@@ -114,43 +135,40 @@ function findFailedRun({ service, kind, state, lastRun }: StoredSchedule): Sympt
 }
 
 /**
- * What is known about one job type: the counts of its lanes (waiting lines) that are not throttled, and how many of its
- * jobs each node has finished.
+ * The state of one job type (`kind`). `unthrottledLanes` has its job counts for each lane (a queue of jobs), except for
+ * lanes that an external service has asked to pause. `completions` says how many of its jobs each node has finished.
  */
-interface KindState {
+interface JobTypeState {
   kind: string;
-  unthrottledLanes: readonly (LaneCount & { isLimited: boolean })[];
+  unthrottledLanes: readonly (LaneJobCounts & { isLimited: boolean })[];
   completions: readonly { count: number; at: Date }[];
-  /**
-   * Returns whether a time is long enough ago that a job which was due then counts as delayed. A short backlog is
-   * worked off sooner.
-   */
+  /** Returns whether a job that became due at this time has waited unusually long, by default more than 50 seconds. */
   isOld: (time: Date | null) => boolean;
 }
 
 function findKindSymptoms(
-  jobs: JobCheckInput,
+  input: JobCheckInput,
   kind: string,
-  lanes: readonly LaneCount[],
-  allCounts: readonly LaneCount[],
+  lanes: readonly LaneJobCounts[],
+  allCounts: readonly LaneJobCounts[],
 ): Symptom[] {
-  const { subject, runners, hasUnreportingNode, now, leaseMs } = jobs;
+  const { subject, runners, hasUnreportingNode, now, leaseMs } = input;
   const kindRunners = runners.filter(({ kinds }) => kinds.includes(kind));
-  // Without every node's count of finished jobs, nothing can be concluded. Nodes before release 1.4.0 don't report that
-  // count.
+  // Report nothing unless every node reports how many jobs it has finished (`ended`), because progress can't be judged
+  // without that. Nodes before release 1.4.0 don't report it.
   if (hasUnreportingNode || kindRunners.some((runner) => !runner.ended)) return [];
   const completions = kindRunners.flatMap(
     (runner) => runner.ended?.find((entry) => entry.kind === kind) ?? [],
   );
-  const isOld = (time: Date | null): boolean =>
-    time !== null && later(time, GROWTH_WINDOW * leaseMs) < now;
-  const isListedAs = (list: "limited" | "throttled", { _id }: LaneCount): boolean =>
+  const isOverdue = (time: Date | null): boolean =>
+    time !== null && later(time, GROWTH_WINDOW_PERIODS * leaseMs) < now;
+  const isListedAs = (list: "limited" | "throttled", { _id }: LaneJobCounts): boolean =>
     kindRunners.some(
-      ({ [list]: listed }) =>
-        listed?.kinds.includes(kind) || listed?.lanes.includes(_id.lane),
+      ({ [list]: listedNames }) =>
+        listedNames?.kinds.includes(kind) || listedNames?.lanes.includes(_id.lane),
     );
-  // Jobs in a throttled lane wait because an external service has asked for a break. So they are reported only as
-  // waiting, whatever errors they have.
+  // A lane (a queue of jobs) is throttled if it has a rate limit and an external service has asked us to slow down. Its
+  // jobs are reported only as waiting, whatever errors they have.
   const throttledLanes = lanes.filter(
     (lane) => isListedAs("limited", lane) && isListedAs("throttled", lane),
   );
@@ -158,7 +176,7 @@ function findKindSymptoms(
     .filter((lane) => !throttledLanes.includes(lane))
     .map((lane) => ({ ...lane, isLimited: isListedAs("limited", lane) }));
   const lanesAtLimit = unthrottledLanes.filter(
-    (lane) => lane.isLimited && isOld(lane.oldest),
+    (lane) => lane.isLimited && isOverdue(lane.oldest),
   );
   const rateLimitedCount = sum(
     [...throttledLanes, ...lanesAtLimit],
@@ -168,74 +186,80 @@ function findKindSymptoms(
     formatWaiting(rateLimitedCount, kind),
     throttledLanes.length > 0,
   );
-  const state = { kind, unthrottledLanes, completions, isOld };
+  const state = { kind, unthrottledLanes, completions, isOld: isOverdue };
   return [
     ...(rateLimitedCount > 0
       ? [{ subject, source: `${kind} limit`, ...limitSymptom }]
       : []),
-    ...findGrowth(jobs, state),
-    ...findStandstill(subject, state, allCounts),
+    ...findGrowthSymptoms(input, state),
+    ...findStallSymptoms(subject, state, allCounts),
   ];
 }
 
-function findGrowth(
+function findGrowthSymptoms(
   { subject, measure }: JobCheckInput,
-  { kind, unthrottledLanes, completions, isOld }: KindState,
+  { kind, unthrottledLanes, completions, isOld: isOverdue }: JobTypeState,
 ): Symptom[] {
   const hasGrown = (series: string, size: number): boolean =>
     measure(`${subject} ${kind} ${series}`, size) === "growing";
   const endedCount = sum(completions, ({ count }) => count);
-  const waiting = sum(unthrottledLanes, (lane) => lane.waiting);
-  // Count the backlog in both ways, and take the larger. Jobs that fail slowly make the other jobs wait. Jobs that fail
-  // quickly are not due, but accumulate until their retries.
+  const waitingCount = sum(unthrottledLanes, (lane) => lane.waiting);
+  // The backlog of a lane (a queue of jobs) is the larger of two counts. If jobs fail slowly, the other jobs accumulate
+  // as `waiting`. If they fail quickly, none is waiting, but the failed jobs accumulate as `failing` until their
+  // retries are due.
   const backlog = sum(unthrottledLanes, (lane) =>
     Math.max(lane.failing, lane.isLimited ? 0 : lane.waiting),
   );
   const areJobsEnding = hasGrown("ended", endedCount);
-  const isGrowing = hasGrown("waiting", waiting);
-  const isPilingUp = hasGrown("pile", backlog) && backlog >= MIN_FAILING_BACKLOG;
-  const symptomBase = { subject, source: `${kind} growth`, gracePeriods: GROWTH_GRACE };
+  const isGrowing = hasGrown("waiting", waitingCount);
+  const isBacklogGrowing = hasGrown("pile", backlog) && backlog >= MIN_FAILING_BACKLOG;
+  const symptomBase = {
+    subject,
+    source: `${kind} growth`,
+    gracePeriods: GROWTH_GRACE_PERIODS,
+  };
   if (
     isGrowing &&
     areJobsEnding &&
-    unthrottledLanes.some((lane) => !lane.isLimited && isOld(lane.oldest))
+    unthrottledLanes.some((lane) => !lane.isLimited && isOverdue(lane.oldest))
   )
-    return [{ ...symptomBase, ...describeGrowth(formatWaiting(waiting, kind)) }];
+    return [{ ...symptomBase, ...describeGrowth(formatWaiting(waitingCount, kind)) }];
   const isFailing = unthrottledLanes.some(
     ({ failedAt }) => failedAt && completions.every(({ at }) => at < failedAt),
   );
-  if (isPilingUp && isFailing && !areJobsEnding)
-    return [{ ...symptomBase, ...describePileUp(formatWaiting(backlog, kind)) }];
+  if (isBacklogGrowing && isFailing && !areJobsEnding)
+    return [{ ...symptomBase, ...describeFailingBacklog(formatWaiting(backlog, kind)) }];
   return [];
 }
 
-function findStandstill(
+function findStallSymptoms(
   subject: string,
-  { kind, unthrottledLanes, completions, isOld }: KindState,
-  allCounts: readonly LaneCount[],
+  { kind, unthrottledLanes, completions, isOld: isOverdue }: JobTypeState,
+  allCounts: readonly LaneJobCounts[],
 ): Symptom[] {
   const waitingLanes = unthrottledLanes.filter((lane) => lane.waiting > 0);
-  const waiting = sum(waitingLanes, (lane) => lane.waiting);
-  if (waiting === 0) return [];
+  const waitingCount = sum(waitingLanes, (lane) => lane.waiting);
+  if (waitingCount === 0) return [];
   const symptomBase = {
     subject,
     source: kind,
     progressMarker: String(sum(completions, (completion) => completion.count)),
   };
-  const waitingText = formatWaiting(waiting, kind);
-  // Look for an error that explains why no job finishes. A job keeps its last error, so the error may be outdated. It
-  // is ignored if any job has finished since. If the job's retry has long been due, the error is also ignored in two
-  // cases: jobs are running again after an outage, or none is running because of a rate limit.
+  const waitingText = formatWaiting(waitingCount, kind);
+  // Look for a time-out or outage error (`cause`) that explains why no job finishes. A job keeps its last error, so
+  // outdated errors must be ignored. An error is outdated if any job has finished after it. An error whose retry is
+  // overdue is also outdated if jobs are running again after an outage, or if only a rate limit keeps them from
+  // running.
   const causeCode = unthrottledLanes.find(
-    ({ cause, running, isLimited }) =>
+    ({ cause, running, isLimited: isRateLimited }) =>
       cause &&
       completions.every(({ at }) => at <= cause.at) &&
-      (!isOld(cause.dueAt) ||
-        (running === 0 ? !isLimited : cause.code === JobTimeoutError.code)),
+      (!isOverdue(cause.dueAt) ||
+        (running === 0 ? !isRateLimited : cause.code === JobTimeoutError.code)),
   )?.cause?.code;
-  // Check whether the waiting jobs are queued behind a running job. In a pool's lane, that job can also be of another
-  // type.
-  const isBehindOthers = waitingLanes.some(({ _id: { lane } }) =>
+  // Check whether the waiting jobs are queued behind a running job in the same lane (a queue of jobs). In the default
+  // lane, only a job of the same type can block them. In other lanes, all types share the capacity.
+  const isBehindRunningJob = waitingLanes.some(({ _id: { lane } }) =>
     allCounts.some(
       ({ _id, running }) =>
         running > 0 && _id.lane === lane && (_id.kind === kind || lane !== DEFAULT_LANE),
@@ -244,19 +268,22 @@ function findStandstill(
   const warning = { ...symptomBase, ...describeWaiting(waitingText) };
   if (causeCode)
     return [warning, { ...symptomBase, ...describeStalled(waitingText, causeCode) }];
-  return isBehindOthers ? [warning] : [];
+  return isBehindRunningJob ? [warning] : [];
 }
 
 const sum = <T>(items: readonly T[], count: (item: T) => number): number =>
   items.reduce((total, item) => total + count(item), 0);
 
-/** Counts the jobs of each type and lane. Jobs that are due more than a day from now are not read. */
+/**
+ * Counts the waiting, running and failing jobs for each job type and lane (a queue of jobs). Jobs that are due more
+ * than a day from now are not read.
+ */
 function countJobs(
   db: Db,
   runners: readonly RunnerReport[],
   now: Date,
-): Promise<LaneCount[]> {
-  const { lane, kind } = buildServedFilter(runners);
+): Promise<LaneJobCounts[]> {
+  const { lane, kind } = buildRunnableJobsFilter(runners);
   const dueBy = { $cond: ["$awaySince", later(now, MINUTE_MS), now] };
   const isRunning = { $gt: ["$leasedUntil", "$$NOW"] };
   const isWaiting = { $and: [{ $lte: ["$dueAt", dueBy] }, { $not: [isRunning] }] };
@@ -282,7 +309,7 @@ function countJobs(
   ];
   return withDeadline(MAX_TIME_MS, (deadline) =>
     libraryCollection<JobDoc>(db, JOBS)
-      .aggregate<LaneCount>(pipeline, deadline)
+      .aggregate<LaneJobCounts>(pipeline, deadline)
       .toArray(),
   );
 }
@@ -303,7 +330,7 @@ const describeWaiting = (waitingText: string): Description => ({
 
 const describeStalled = (waitingText: string, code: string): Description => ({
   code: "jobs_stalled",
-  gracePeriods: GROWTH_GRACE,
+  gracePeriods: GROWTH_GRACE_PERIODS,
   message: `${waitingText}, and none ends, because ${code === JobTimeoutError.code ? "they pass their time limit" : `something that they need is unavailable (${code})`}`,
   remedy: "restore what the console names under Jobs; they then continue by themselves",
 });
@@ -322,7 +349,7 @@ const describeGrowth = (waitingText: string): Description => ({
   remedy: "raise the kind's concurrency, or run the service on more nodes",
 });
 
-const describePileUp = (waitingText: string): Description => ({
+const describeFailingBacklog = (waitingText: string): Description => ({
   code: "jobs_growing",
   message: `${waitingText}, because their runs fail while new ones arrive`,
   remedy: "remove the cause that the console shows under Jobs",

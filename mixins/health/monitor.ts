@@ -25,13 +25,13 @@ import { groupBy } from "../util/values/records.ts";
 import { findJobSymptoms } from "./jobs.ts";
 import { MongoMembers } from "./mongo-members.ts";
 import { findNodeSymptoms, listUnreportingNodes } from "./nodes.ts";
-import { findUnroutable } from "./outboxes.ts";
+import { findUnroutableSymptoms } from "./outboxes.ts";
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
-import { findParked, findQueueSymptoms, QUEUE_CODES } from "./queues.ts";
+import { findParkedQueueSymptoms, findQueueSymptoms, QUEUE_CODES } from "./queues.ts";
 import { findRelaySymptoms } from "./relay.ts";
-import { findReplicaSymptoms, type Membership, readMembership } from "./replicas.ts";
+import { findReplicaSymptoms, type QueueMembership, readMembership } from "./replicas.ts";
 import {
-  Backlogs,
+  BacklogTrends,
   type Finding,
   isSymptom,
   type Symptom,
@@ -39,22 +39,29 @@ import {
 } from "./symptom-tracker.ts";
 
 /**
- * How often the servers are checked while there is a symptom. Like the next three constants, it is measured in periods
- * of the relay's lease, which last 5 seconds by default.
+ * The interval between checks of MongoDB and RabbitMQ while something looks wrong. It is measured in periods of the
+ * relay's lease (its expiring lock), which last 5 seconds by default.
  */
-const CHECK_INTERVAL = 2;
-/** How many lease periods pass between checks of the servers while there is no symptom. */
-const QUIET_CHECK_INTERVAL = 6;
-/** How many lease periods pass between requests to RabbitMQ's management API. */
-const MEMBERSHIP_INTERVAL = 6;
+const CHECK_INTERVAL_PERIODS = 2;
 /**
- * If this relay's last check is more lease periods ago than this, another relay may have been active since. It then
- * starts from the stored problems instead of its own state.
+ * The interval between checks of MongoDB and RabbitMQ while nothing looks wrong, in lease periods (5 seconds by
+ * default).
  */
-const MAX_STATE_AGE = 12;
+const HEALTHY_CHECK_INTERVAL_PERIODS = 6;
 /**
- * The value stored as `problemsUntil`. Problems don't expire, because they last until a relay finds them gone. The
- * field is still written, because nodes of release 1.2.0 need it.
+ * The interval between requests for the queues' replicas to RabbitMQ's management API, in lease periods (5 seconds by
+ * default).
+ */
+const REPLICA_CHECK_INTERVAL_PERIODS = 6;
+/**
+ * If this relay has run no check for more than this many lease periods (5 seconds by default), another relay may have
+ * been active in between. This relay then discards its state in memory, and loads the problems that are stored in
+ * MongoDB.
+ */
+const MAX_STATE_AGE_PERIODS = 12;
+/**
+ * The value for `problemsUntil`, the time at which the stored health problems expire. They must not expire, because a
+ * problem lasts until a check finds it gone. The field is written only because nodes of release 1.2.0 need it.
  */
 const NEVER_EXPIRES = new Date("9999-01-01");
 
@@ -95,13 +102,13 @@ export class ProgressMonitor {
   readonly #relay: Relay;
   readonly #logger: Logger;
   readonly #mongoMembers: MongoMembers;
-  readonly #backlogs = new Backlogs();
+  readonly #backlogs = new BacklogTrends();
   readonly #failuresLog = new LogThrottle();
   #tracker = new SymptomTracker();
   /** The problems as they are currently stored in MongoDB. */
   #problems: readonly Problem[] = [];
   #savedInEpoch: number | undefined;
-  #membership: { at: number; result: Promise<Membership> } | undefined;
+  #membership: { at: number; result: Promise<QueueMembership> } | undefined;
   #lastCheckAt = Number.NEGATIVE_INFINITY;
   #serverCheckDueAt = 0;
   #isChecking = false;
@@ -136,14 +143,15 @@ export class ProgressMonitor {
 
   async #runChecks(): Promise<void> {
     const { leaseMs } = this.#backbone.settings.relay;
-    // The time in lease periods. It is rounded, so that a timer that fires slightly early doesn't delay a check by a
-    // whole period.
+    // The current time, in units of `leaseMs`, the interval of this method's timer. It is rounded, so that a timer that
+    // fires slightly early doesn't delay a check by a whole interval.
     const now = Math.round(performance.now() / leaseMs);
     const { term } = this.#relay;
     if (!term || this.#isChecking) return;
     this.#isChecking = true;
     try {
-      if (now - this.#lastCheckAt > MAX_STATE_AGE) await this.#loadStoredProblems();
+      if (now - this.#lastCheckAt > MAX_STATE_AGE_PERIODS)
+        await this.#loadStoredProblems();
       this.#lastCheckAt = now;
       const trend = this.#backlogs.measure("outboxes", term.oldestWaitingSeconds, now);
       const findings = [
@@ -190,15 +198,18 @@ export class ProgressMonitor {
       this.#check("nodes", allReports.then(findNodeSymptoms)),
       this.#check("queues", this.#checkQueues(runningReports, now)),
       this.#check("jobs", this.#checkJobs(runningReports, now)),
-      // Look for unroutable events only if RabbitMQ has returned any. The relay sends such events again regularly, so
-      // without a return there are none.
+      // Search the outboxes for unroutable events only if RabbitMQ has returned a message to this relay. The relay
+      // resends unroutable events regularly, so if nothing was returned, there are none.
       returnedCount > 0
-        ? this.#check("outboxes", this.#checkDatabases(findUnroutable))
+        ? this.#check("outboxes", this.#checkDatabases(findUnroutableSymptoms))
         : [],
       this.#check("replicas", this.#checkReplicas(now)),
     ]);
     this.#serverCheckDueAt =
-      now + (findings.flat().some(isSymptom) ? CHECK_INTERVAL : QUIET_CHECK_INTERVAL);
+      now +
+      (findings.flat().some(isSymptom)
+        ? CHECK_INTERVAL_PERIODS
+        : HEALTHY_CHECK_INTERVAL_PERIODS);
     return findings.flat();
   }
 
@@ -233,7 +244,7 @@ export class ProgressMonitor {
     const names = [...services.map(settings.queues.main), settings.queues.parked];
     return (await queueDepths(connection, names)).flatMap((queue, index) => {
       const service = services[index];
-      if (!service) return findParked(queue);
+      if (!service) return findParkedQueueSymptoms(queue);
       const isGrowing =
         this.#backlogs.measure(queue.name, queue.messages ?? 0, now) === "growing";
       const hasUnreportingNode =
@@ -299,7 +310,7 @@ export class ProgressMonitor {
   async #checkReplicas(now: number): Promise<Symptom[]> {
     const { settings, management, declarations } = this.#backbone;
     if (!settings.hasManagement) return [];
-    if (!this.#membership || now - this.#membership.at >= MEMBERSHIP_INTERVAL)
+    if (!this.#membership || now - this.#membership.at >= REPLICA_CHECK_INTERVAL_PERIODS)
       this.#membership = { at: now, result: readMembership(management()) };
     return findReplicaSymptoms(await this.#membership.result, declarations.queues);
   }
@@ -337,6 +348,7 @@ const withoutSuperseded = (problems: readonly Problem[]): Problem[] =>
     ({ code, subject }) =>
       code !== "jobs_waiting" ||
       !problems.some(
-        (other) => other.code === "jobs_stalled" && other.subject === subject,
+        (otherProblem) =>
+          otherProblem.code === "jobs_stalled" && otherProblem.subject === subject,
       ),
   );

@@ -5,15 +5,15 @@ import type { NodeReport } from "../installation/reports.ts";
 import type { Symptom } from "./symptom-tracker.ts";
 
 /**
- * How many periods of the relay's lease a node must be cut off before it is reported. Every node writes its report
- * twice in this time, so after a general outage, it has time to report that it is connected again.
+ * How long a node must be unable to reach a server before that is reported, in lease periods (5 seconds by default).
+ * Every node writes its status twice in this time, so after a general outage, it can report that it is connected again.
  */
-const CUT_OFF_GRACE = 4;
+const CUT_OFF_GRACE_PERIODS = 4;
 
 /**
- * Returns a symptom for each node that can't reach a server. A node reports a lost RabbitMQ connection itself. A lost
- * MongoDB connection shows only in that the node's report has expired (`isRunning` is false), although Moleculer still
- * sees the node.
+ * Returns a symptom for each node that can't reach RabbitMQ or MongoDB. A node without RabbitMQ says so in its status
+ * report. A node without MongoDB can't write that report, so the report expires (`isRunning` is false) while Moleculer
+ * still sees the node.
  */
 export const findNodeSymptoms = (reports: readonly NodeReport[]): Symptom[] =>
   reports.flatMap(({ node, isRunning, lacksRabbitmq }) => {
@@ -22,7 +22,7 @@ export const findNodeSymptoms = (reports: readonly NodeReport[]): Symptom[] =>
     return {
       code: "node_cut_off",
       subject: node,
-      gracePeriods: CUT_OFF_GRACE,
+      gracePeriods: CUT_OFF_GRACE_PERIODS,
       message: `The node ${node} runs, but does not reach ${server}`,
       remedy: `restore its network to ${server}, or stop it; its log has the error`,
     };

@@ -31,8 +31,10 @@ export interface Dependencies {
 }
 
 /**
- * Returns the current outages, together with the problems that the relay has found.
- * @param storedProblems the problems that the relay has found, and the pauses
+ * Returns the current outages, followed by `storedProblems`. If MongoDB or RabbitMQ has an outage, the other outages
+ * are left out, because they follow from it.
+ * @param storedProblems the problems that the relay's checks have found, and one problem for each consumer or job type
+ * that an operator has paused
  */
 export function listProblems(
   dependencies: Dependencies,

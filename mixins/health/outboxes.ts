@@ -6,7 +6,10 @@ import { libraryCollection } from "../mongo/library-collection.ts";
 import { OUTBOX, type OutboxRow, UNROUTABLE_ROWS } from "../outbox/row.ts";
 import type { Symptom } from "./symptom-tracker.ts";
 
-export async function findUnroutable(db: Db, subject: string): Promise<Symptom[]> {
+export async function findUnroutableSymptoms(
+  db: Db,
+  subject: string,
+): Promise<Symptom[]> {
   const row = await withDeadline(MAX_TIME_MS, (deadline) =>
     libraryCollection<OutboxRow>(db, OUTBOX).findOne(
       { ...UNROUTABLE_ROWS, optional: { $exists: false } },

@@ -55,8 +55,9 @@ export interface Problem {
 }
 
 /**
- * Returns whether a problem is an outage, a stall or a warning. An unknown code, which can come from a relay of a later
- * release, is a warning. So is a failed check of the queues' replicas, because that check can only find warnings.
+ * Returns whether a problem is an outage, a stall or a warning. An unknown code, which can come from a node with a
+ * later release, is a warning. A failed check of the queues' replicas is only a warning too, because the problems that
+ * it could have found are warnings.
  */
 export const classify = ({
   code,

@@ -7,16 +7,19 @@ import type { NodeReport } from "../installation/reports.ts";
 import type { ConsumerReport } from "../util/process/activity.ts";
 import type { ProblemCode } from "./problem.ts";
 import {
-  DEFAULT_GRACE,
+  DEFAULT_GRACE_PERIODS,
   type Finding,
-  GROWTH_GRACE,
+  GROWTH_GRACE_PERIODS,
   type Symptom,
 } from "./symptom-tracker.ts";
 
 export interface QueueState extends QueueDepth {
   service: string;
   isGrowing: boolean;
-  /** Whether the service also runs on a node that sends no reports. That node could be receiving the events unnoticed. */
+  /**
+   * Whether the service also runs on a node of an earlier release, which writes no status reports. That node could be
+   * consuming the events without this check noticing.
+   */
   hasUnreportingNode?: boolean;
 }
 
@@ -48,23 +51,25 @@ export function findQueueSymptoms(
         : [],
     ),
   );
-  const postponedSymptoms = findPostponed(queue, nodes, leaseMs);
+  const postponedSymptoms = findPostponedSymptoms(queue, nodes, leaseMs);
   // RabbitMQ also reports zero consumers and zero messages for a queue without a leader. So these numbers don't prove
   // that the queue's earlier problems are gone, and those problems are marked as unchecked.
   if (!queue.consumers)
     return [
       { uncheckedCodes: QUEUE_CODES, subject: queue.name },
       ...postponedSymptoms,
-      ...(queue.messages || nodes.length > 0 ? [describeUnconsumed(queue, nodes)] : []),
+      ...(queue.messages || nodes.length > 0
+        ? [describeMissingConsumer(queue, nodes)]
+        : []),
     ];
   return [
     ...postponedSymptoms,
-    ...findStalled(queue, nodes),
+    ...findStalledConsumers(queue, nodes),
     ...(queue.isGrowing ? [describeGrowth(queue)] : []),
   ];
 }
 
-function describeUnconsumed(
+function describeMissingConsumer(
   { name, service, messages }: QueueState,
   nodes: readonly NodeConsumerReport[],
 ): Symptom {
@@ -82,17 +87,18 @@ function describeUnconsumed(
           ];
   const verbPhrase = messages ? `holds ${formatEventCount(messages)} and has` : "has";
   const message = `${name} ${verbPhrase} no consumer, because ${cause}`;
-  // For an empty queue, wait twice as long before reporting. The only evidence is then a node's report, which stays
-  // valid for a while after the node has stopped.
-  const gracePeriods = messages ? DEFAULT_GRACE : 2 * DEFAULT_GRACE;
+  // If the queue is empty, wait twice as long before reporting the missing consumer. The only sign that it should have
+  // one is then a node's status report, and that report stays valid for a while after the node has stopped normally.
+  const gracePeriods = messages ? DEFAULT_GRACE_PERIODS : 2 * DEFAULT_GRACE_PERIODS;
   return { code: "no_consumer", subject: name, gracePeriods, message, remedy };
 }
 
 /**
- * Finds nodes that hold events but finish none, and queues whose events reach no node. A node that sends no reports
- * can't be judged here, so its stall shows only as a growing queue.
+ * Finds two kinds of stall: a node has unacknowledged events but finishes none, or the queue has events but delivers
+ * none to the service's nodes. The check relies on the nodes' status reports. If a node writes none, its stall shows
+ * only as a growing queue.
  */
-function findStalled(
+function findStalledConsumers(
   { name, service, messages, hasUnreportingNode }: QueueState,
   nodes: readonly NodeConsumerReport[],
 ): Symptom[] {
@@ -103,7 +109,7 @@ function findStalled(
       ...symptomBase,
       source: node,
       progressMarker: String(results),
-      gracePeriods: isWithinLimits ? Infinity : DEFAULT_GRACE,
+      gracePeriods: isWithinLimits ? Infinity : DEFAULT_GRACE_PERIODS,
       message: `${service} on ${node} holds events and finishes none, because ${isPaused ? PAUSED_CAUSE : "MongoDB or RabbitMQ does not confirm their results"}`,
       remedy: isPaused
         ? RESTORE_WRITES_REMEDY
@@ -120,16 +126,17 @@ function findStalled(
   ];
 }
 
-const findPostponed = (
+const findPostponedSymptoms = (
   { name, service }: QueueState,
   nodes: readonly NodeConsumerReport[],
   leaseMs: number,
 ): Symptom[] =>
   nodes.flatMap(({ postponed }) =>
-    postponed && postponed.forMs >= DEFAULT_GRACE * leaseMs
+    postponed && postponed.forMs >= DEFAULT_GRACE_PERIODS * leaseMs
       ? {
-          // Report it immediately, because the node has already measured the duration. A further delay could be filled
-          // by a report that is repeated after the postponing has ended.
+          // Report this without a grace time, because the node has already measured how long it has been postponing
+          // events (`forMs`). A grace time would prove nothing, because the node's last report may be read several
+          // times after the postponing has ended.
           gracePeriods: 0,
           code: "events_postponed",
           subject: name,
@@ -143,12 +150,12 @@ const findPostponed = (
 const describeGrowth = ({ name, service, messages }: QueueState): Symptom => ({
   code: "queue_growing",
   subject: name,
-  gracePeriods: GROWTH_GRACE,
+  gracePeriods: GROWTH_GRACE_PERIODS,
   message: `${name} holds ${formatEventCount(messages)} and keeps growing, because they arrive faster than ${service} handles them`,
   remedy: `run ${service} on more nodes, or find what makes its handlers slow`,
 });
 
-export const findParked = ({ name, messages }: QueueDepth): Symptom[] =>
+export const findParkedQueueSymptoms = ({ name, messages }: QueueDepth): Symptom[] =>
   messages
     ? [
         {

@@ -3,7 +3,7 @@ import type { TermSnapshot } from "../relay/relay.ts";
 import type { ProblemCode } from "./problem.ts";
 import {
   type Finding,
-  GROWTH_GRACE,
+  GROWTH_GRACE_PERIODS,
   type Symptom,
   type Trend,
 } from "./symptom-tracker.ts";
@@ -31,7 +31,7 @@ export function findRelaySymptoms(
     });
   if (trend === "growing")
     add("outbox_growing", {
-      gracePeriods: GROWTH_GRACE,
+      gracePeriods: GROWTH_GRACE_PERIODS,
       message: `The relay keeps falling behind: the oldest event has waited in its outbox for ${seconds} s`,
       remedy:
         "see the relay's log: either RabbitMQ confirms too slowly, or a service's database takes no writes",

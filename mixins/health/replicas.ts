@@ -8,7 +8,7 @@ import type { Symptom } from "./symptom-tracker.ts";
 /** The smallest number of members with which a quorum queue survives the loss of one broker. */
 const MIN_REPLICAS = 3;
 
-export interface Membership {
+export interface QueueMembership {
   /** The number of running brokers in the RabbitMQ cluster. */
   brokers: number;
   queues: readonly { name: string; members?: string[]; online?: string[] }[];
@@ -18,13 +18,16 @@ export interface Membership {
  * Reads the number of brokers and each queue's members from RabbitMQ's management API. The brokers are counted in the
  * vhost's `cluster_state`, because a user who has only the tag `management` may not list the nodes.
  */
-export async function readMembership(api: ManagementApi): Promise<Membership> {
+export async function readMembership(api: ManagementApi): Promise<QueueMembership> {
   const vhosts = await api.get<{ name: string; cluster_state?: object }[]>(["vhosts"]);
   const vhost = vhosts?.find(({ name }) => name === api.vhost);
   const brokers = Object.keys(vhost?.cluster_state ?? {}).length;
   const queues =
     brokers > 1 &&
-    (await api.get<Membership["queues"]>(["queues", api.vhost], "name,members,online"));
+    (await api.get<QueueMembership["queues"]>(
+      ["queues", api.vhost],
+      "name,members,online",
+    ));
   return { brokers, queues: queues || [] };
 }
 
@@ -34,21 +37,23 @@ export async function readMembership(api: ManagementApi): Promise<Membership> {
  * @param names the names of the application's queues
  */
 export function findReplicaSymptoms(
-  { brokers, queues }: Membership,
+  { brokers, queues }: QueueMembership,
   names: readonly string[],
 ): Symptom[] {
   const ownQueues = queues.filter(({ name }) => names.includes(name));
-  const count = (list: readonly string[] | undefined): number =>
+  const countMembers = (list: readonly string[] | undefined): number =>
     list?.length ?? MIN_REPLICAS;
   const underReplicated = ownQueues.filter(
-    ({ members }) => count(members) < MIN_REPLICAS,
+    ({ members }) => countMembers(members) < MIN_REPLICAS,
   );
   const withOfflineMember = ownQueues.filter(
-    ({ online }) => count(online) < MIN_REPLICAS,
+    ({ online }) => countMembers(online) < MIN_REPLICAS,
   );
   const symptom = { code: "too_few_replicas", subject: "rabbitmq" } as const;
   if (underReplicated.length > 0) {
-    const minMembers = Math.min(...underReplicated.map(({ members }) => count(members)));
+    const minMembers = Math.min(
+      ...underReplicated.map(({ members }) => countMembers(members)),
+    );
     const growRemedy = "for each broker, run rabbitmq-queues grow <its node name> all";
     return [
       {

@@ -8,30 +8,31 @@
 import { type Problem, type ProblemCode, toProblemKey } from "./problem.ts";
 
 /**
- * How many lease periods a symptom must last before it is reported, 40 seconds by default. That is longer than the
- * restart of a node, or the election of a new primary.
+ * How long a symptom, such as a queue without a consumer, must last before it is reported as a problem. The unit is the
+ * lease period (5 seconds by default), so this is 40 seconds. That is longer than the restart of a node, or the
+ * election of a new primary.
  */
-export const DEFAULT_GRACE = 8;
-/** A backlog counts as growing if it is larger now than this many lease periods ago. */
-export const GROWTH_WINDOW = 10;
+export const DEFAULT_GRACE_PERIODS = 8;
+/** A backlog counts as growing if it is larger now than this many lease periods (5 seconds each by default) ago. */
+export const GROWTH_WINDOW_PERIODS = 10;
 /**
- * How many lease periods a backlog must keep growing before it is reported. It exceeds `GROWTH_WINDOW`, because a
- * single burst looks like growth for that long.
+ * How many lease periods (5 seconds each by default) a backlog must keep growing before it is reported. This is longer
+ * than `GROWTH_WINDOW_PERIODS`, because after a single burst, the backlog counts as growing for that long.
  */
-export const GROWTH_GRACE = 15;
+export const GROWTH_GRACE_PERIODS = 15;
 
 export interface Symptom extends Problem {
   /**
-   * A value that changes whenever the work makes progress, such as the number of finished jobs. A change restarts the
-   * grace time.
+   * A value that changes whenever the work makes progress, such as the number of finished jobs. The symptom is reported
+   * only if this value stays the same for `gracePeriods`.
    */
   progressMarker?: string;
   /** Distinguishes several symptoms of the same problem, for example by the node that has each symptom. */
   source?: string;
   /**
-   * How many lease periods the symptom must last before it is reported. Default: `DEFAULT_GRACE`. Infinity means that
-   * the work is slow but still within its time limit. The symptom's duration is then measured, but the symptom is not
-   * reported.
+   * How many lease periods (5 seconds each by default) the symptom must last before it is reported. The default is
+   * `DEFAULT_GRACE_PERIODS`. With Infinity, its duration is tracked but it is not reported. That is used for work that
+   * is slow but still within its time limit.
    */
   gracePeriods?: number;
 }
@@ -40,14 +41,17 @@ export interface Symptom extends Problem {
  * Says that a check could not tell whether certain problems exist. Their symptoms then stay as they were after the
  * previous check.
  */
-export interface Inconclusive {
+export interface InconclusiveCheck {
   uncheckedCodes: readonly ProblemCode[];
-  /** `subject` and `source` restrict which symptoms are meant. Without them, all symptoms with these codes are meant. */
+  /**
+   * If `subject` or `source` is set, only the symptoms with that value were left unchecked. Otherwise all symptoms with
+   * the codes in `uncheckedCodes` were.
+   */
   subject?: string;
   source?: string;
 }
 
-export type Finding = Symptom | Inconclusive;
+export type Finding = Symptom | InconclusiveCheck;
 
 export const isSymptom = (finding: Finding): finding is Symptom => "code" in finding;
 
@@ -59,17 +63,20 @@ interface TrackedSymptom {
   isReported: boolean;
 }
 
-const covers = (
-  inconclusive: Inconclusive,
-  { problem: { code, subject }, source = inconclusive.source }: TrackedSymptom,
+const coversSymptom = (
+  inconclusiveCheck: InconclusiveCheck,
+  { problem: { code, subject }, source = inconclusiveCheck.source }: TrackedSymptom,
 ): boolean =>
-  inconclusive.uncheckedCodes.includes(code) &&
-  (inconclusive.subject ?? subject) === subject &&
-  (inconclusive.source ?? source) === source;
+  inconclusiveCheck.uncheckedCodes.includes(code) &&
+  (inconclusiveCheck.subject ?? subject) === subject &&
+  (inconclusiveCheck.source ?? source) === source;
 
 export class SymptomTracker {
-  /** The current symptoms, by problem and source. The key of a problem from the previous relay has no source. */
-  #tracked = new Map<string, TrackedSymptom>();
+  /**
+   * The current symptoms. The key consists of the problem's code and subject, and the symptom's `source`, such as a
+   * node. Problems that were taken over from the previously active relay have no `source` in their key.
+   */
+  #trackedSymptoms = new Map<string, TrackedSymptom>();
 
   /**
    * @param previousProblems the problems that the previous relay has reported. If the first check finds their symptoms
@@ -77,7 +84,7 @@ export class SymptomTracker {
    */
   constructor(previousProblems: readonly Problem[] = []) {
     for (const problem of previousProblems)
-      this.#tracked.set(toProblemKey(problem), {
+      this.#trackedSymptoms.set(toProblemKey(problem), {
         problem,
         since: Number.MIN_SAFE_INTEGER,
         isReported: true,
@@ -93,36 +100,38 @@ export class SymptomTracker {
     const inconclusiveFindings = findings.filter(
       (finding) => "uncheckedCodes" in finding,
     );
-    const tracked = new Map(
-      [...this.#tracked].filter(([, entry]) =>
-        inconclusiveFindings.some((inconclusive) => covers(inconclusive, entry)),
+    const trackedSymptoms = new Map(
+      [...this.#trackedSymptoms].filter(([, entry]) =>
+        inconclusiveFindings.some((inconclusiveCheck) =>
+          coversSymptom(inconclusiveCheck, entry),
+        ),
       ),
     );
     for (const symptom of findings.filter(isSymptom)) {
       const {
         progressMarker,
         source = "",
-        gracePeriods = DEFAULT_GRACE,
+        gracePeriods = DEFAULT_GRACE_PERIODS,
         ...problem
       } = symptom;
       const key = toProblemKey(problem);
-      const previous = this.#tracked.get(`${key} ${source}`);
-      const initialSince = this.#tracked.get(key)?.since ?? now;
-      const since =
-        previous && previous.progressMarker === progressMarker
-          ? previous.since
+      const previousSymptom = this.#trackedSymptoms.get(`${key} ${source}`);
+      const initialSince = this.#trackedSymptoms.get(key)?.since ?? now;
+      const unchangedSince =
+        previousSymptom && previousSymptom.progressMarker === progressMarker
+          ? previousSymptom.since
           : initialSince;
-      const isReported = now - since >= gracePeriods;
-      tracked.set(`${key} ${source}`, {
+      const isReported = now - unchangedSince >= gracePeriods;
+      trackedSymptoms.set(`${key} ${source}`, {
         problem,
         source,
-        since,
+        since: unchangedSince,
         progressMarker,
         isReported,
       });
     }
-    this.#tracked = tracked;
-    const problems = [...tracked.values()].flatMap((entry) =>
+    this.#trackedSymptoms = trackedSymptoms;
+    const problems = [...trackedSymptoms.values()].flatMap((entry) =>
       entry.isReported ? entry.problem : [],
     );
     return [
@@ -134,13 +143,13 @@ export class SymptomTracker {
 export type Trend = "growing" | "steady" | "shrinking";
 
 /** Remembers the recent sizes of several backlogs, to tell whether each one is growing. */
-export class Backlogs {
+export class BacklogTrends {
   readonly #samples = new Map<string, { at: number; size: number }[]>();
 
   /** Records the current size of a backlog, and returns its trend. A backlog that was empty before counts as growing. */
   measure(name: string, size: number, now: number): Trend {
     const recentSamples = (this.#samples.get(name) ?? []).filter(
-      ({ at }) => now - at <= GROWTH_WINDOW,
+      ({ at }) => now - at <= GROWTH_WINDOW_PERIODS,
     );
     this.#samples.set(name, size === 0 ? [] : [...recentSamples, { at: now, size }]);
     const oldestSize = recentSamples[0]?.size ?? 0;

@@ -18,15 +18,15 @@ const projection = { kind: 1, lane: 1, leasedUntil: 1 };
 const IS_ABANDONED = { $lte: ["$leasedUntil", { $add: ["$$NOW", LEASE_MS / 2] }] };
 
 /**
- * Returns a symptom if a job is due, and no node runs jobs of its type and lane.
- * @param paused the job types that an operator has paused, which are ignored
+ * Returns a symptom if a job is due, but no node runs jobs of its type or of its lane (a named queue of jobs).
+ * @param pausedKinds the job types that an operator has paused, which are ignored
  * @param orphanedJobIds the jobs whose schedule was removed, which are ignored too
  */
-export async function findUnclaimed(
+export async function findUnclaimedJobSymptoms(
   db: Db,
   subject: string,
   runners: readonly RunnerReport[],
-  paused: readonly string[],
+  pausedKinds: readonly string[],
   orphanedJobIds: readonly string[],
   now: Date,
 ): Promise<Finding[]> {
@@ -34,20 +34,23 @@ export async function findUnclaimed(
     withDeadline(MAX_TIME_MS, (deadline) =>
       libraryCollection<JobDoc>(db, JOBS).findOne(filter, { projection, ...deadline }),
     );
-  // If no node runs jobs in this database, a collection named `jobs` may belong to the application instead. So check it
-  // only if a document has our field `leasedUntil`.
+  // If no node runs jobs in this database, its collection `jobs` may be the application's own and not the library's.
+  // Skip the check unless the first document has the library's field `leasedUntil`.
   if (runners.length === 0 && !(await findJob({}))?.leasedUntil) return [];
-  const unservedFilter = { $or: buildUnservedFilters(runners, now), $expr: IS_ABANDONED };
-  const excludedKinds = [...paused];
+  const unrunnableFilter = {
+    $or: buildUnrunnableJobsFilters(runners, now),
+    $expr: IS_ABANDONED,
+  };
+  const excludedKinds = [...pausedKinds];
   for (;;) {
     const job = await findJob({
-      ...unservedFilter,
+      ...unrunnableFilter,
       kind: { $nin: excludedKinds },
       _id: { $nin: orphanedJobIds },
     });
     if (!job) return [];
-    // A node that sends no reports may be running this job type. It would be renewing the lease of some job, so look
-    // for such a job first.
+    // A node that writes no status reports may be running this job type. Such a node keeps renewing the lock of the job
+    // that it runs, so report the type only if no job of it has a fresh lock.
     const { kind, lane = null } = job;
     const runningFilter = { lane: lane as string, kind, $expr: { $not: [IS_ABANDONED] } };
     if (!(await findJob(runningFilter)))
@@ -56,7 +59,7 @@ export async function findUnclaimed(
   }
 }
 
-export function findOverdue(
+export function findOverdueScheduleSymptoms(
   { service, kind, state, nextAt }: StoredSchedule,
   now: Date,
 ): Symptom[] {
@@ -76,8 +79,9 @@ function describeUnclaimed(
   return { code: "jobs_unclaimed", subject, progressMarker: job._id, message, remedy };
 }
 
-export const buildServedFilter = (runners: readonly RunnerReport[]) => ({
-  // null matches the jobs in the default lane, which have no field `lane`.
+export const buildRunnableJobsFilter = (runners: readonly RunnerReport[]) => ({
+  // A job's `lane` names the queue in which it waits. null matches the jobs in the default queue, which have no such
+  // field.
   lane: {
     $in: [null, ...new Set(runners.flatMap((runner) => runner.lanes))] as string[],
   },
@@ -85,14 +89,14 @@ export const buildServedFilter = (runners: readonly RunnerReport[]) => ({
 });
 
 /**
- * Returns two filters that together match the due jobs whose type or lane no working runner serves. Both filters can
- * use index bounds, so MongoDB doesn't read the jobs that are being served.
+ * Returns two filters for the due jobs that no healthy job runner would start: one for unknown job types, and one for
+ * unknown lanes (queues of jobs). Both filters can use index bounds, so MongoDB doesn't read the other jobs.
  */
-function buildUnservedFilters(
+function buildUnrunnableJobsFilters(
   runners: readonly RunnerReport[],
   now: Date,
 ): Filter<JobDoc>[] {
-  const { lane, kind } = buildServedFilter(runners.filter(({ fault }) => !fault));
+  const { lane, kind } = buildRunnableJobsFilter(runners.filter(({ fault }) => !fault));
   const dueAt = { $lte: now };
   return [
     { lane, kind: { $nin: kind.$in }, dueAt },

@@ -17,8 +17,8 @@ interface ServiceDoc {
   _id: string;
   database?: string;
   /**
-   * The name of the database in which this entry was written. If it differs from the current name, the entry comes from
-   * a backup that was restored under other names, and `database` is ignored.
+   * The name of the relay's database at the time when this entry was written. If that database has another name now, a
+   * backup was restored under new database names. The field `database` is then outdated, and is ignored.
    */
   home?: string;
   /** Set if the service has ever had a scheduled job, so that the health check knows to read its schedules. */
@@ -29,7 +29,7 @@ interface ServiceDoc {
   pauseEffects?: { kind: string; effect: string }[];
 }
 
-/** The parts of the node's shared state that the functions in this file need. */
+/** The parts of the node's shared state that are needed to store and look up the services' databases. */
 interface NodeContext {
   readonly client: MongoClient;
   database(service: string): Db;
@@ -43,17 +43,22 @@ interface NodeContext {
 export async function recordDatabase(node: NodeContext, service: string): Promise<void> {
   const relayDb = node.database("relay");
   const services = libraryCollection<ServiceDoc>(relayDb, SERVICES);
-  const [home, database] = [relayDb.databaseName, node.database(service).databaseName];
-  const recordedDatabase = (await services.findOne({ _id: service, home }))?.database;
+  const [relayDatabaseName, database] = [
+    relayDb.databaseName,
+    node.database(service).databaseName,
+  ];
+  const recordedDatabase = (
+    await services.findOne({ _id: service, home: relayDatabaseName })
+  )?.database;
   if (recordedDatabase === database) return;
   if (recordedDatabase && (await hasOutbox(node.client.db(recordedDatabase))))
     throw new SetupError(
-      `By the record in ${home}, ${service} has the database ${recordedDatabase}, but this node gives it ${database}`,
+      `By the record in ${relayDatabaseName}, ${service} has the database ${recordedDatabase}, but this node gives it ${database}`,
       `correct the option \`database\`; if you have moved its data, delete { _id: "${service}" } from ${services.namespace}`,
     );
   await services.updateOne(
     { _id: service },
-    { $set: { database, home } },
+    { $set: { database, home: relayDatabaseName } },
     { upsert: true },
   );
 }

@@ -8,7 +8,7 @@ import { claimQueues } from "../amqp/owner-marks.ts";
 import {
   assertTopology,
   buildTopology,
-  completeTopology,
+  declareRemainingTopology,
   describeQueueUpgrade,
   type Subscriber,
   type Topology,
@@ -16,7 +16,7 @@ import {
 } from "../amqp/topology.ts";
 import type { Settings } from "../options.ts";
 import { SetupError } from "../util/errors/setup-error.ts";
-import type { InstallationRecord } from "./record.ts";
+import type { ReleaseRegistry } from "./record.ts";
 
 const OWNER_PERMISSION_WARNING =
   "RabbitMQ: this login may not mark the queues as this installation's, so a second one on the vhost would take their " +
@@ -49,19 +49,19 @@ export class Declarations {
   readonly #loggedWarnings = new Set<string>();
   readonly #contracts: readonly Subscriber[];
   readonly #settings: Settings;
-  readonly #record: InstallationRecord;
+  readonly #releaseRegistry: ReleaseRegistry;
   readonly #logger: ConnectionLogger;
 
   constructor(
     contracts: readonly Subscriber[],
     settings: Settings,
-    record: InstallationRecord,
+    releaseRegistry: ReleaseRegistry,
     logger: ConnectionLogger,
   ) {
     this.#services = contracts;
     this.#contracts = contracts;
     this.#settings = settings;
-    this.#record = record;
+    this.#releaseRegistry = releaseRegistry;
     this.#logger = logger;
   }
 
@@ -78,7 +78,7 @@ export class Declarations {
   get queues(): string[] {
     const { queues } = this.#toTopology([
       ...this.#withoutStopped(this.#services),
-      ...this.#record.subscribers,
+      ...this.#releaseRegistry.subscribers,
     ]);
     return [...new Set(queues.map(({ name }) => name))];
   }
@@ -88,7 +88,7 @@ export class Declarations {
    * the default delays.
    */
   listDelays(name: string): number[] {
-    const subscriber = [...this.#services, ...this.#record.subscribers].find(
+    const subscriber = [...this.#services, ...this.#releaseRegistry.subscribers].find(
       ({ service }) => service === name,
     );
     return [...this.#settings.retryDelaysSeconds, ...(subscriber?.extraDelays ?? [])];
@@ -112,7 +112,7 @@ export class Declarations {
    */
   leave(service: string): void {
     this.#stoppedServices.add(service);
-    this.#record.leave(service);
+    this.#releaseRegistry.leave(service);
   }
 
   get hasBegun(): boolean {
@@ -140,17 +140,18 @@ export class Declarations {
     this.#failure = undefined;
     try {
       if (services === this.#declaredServices) {
-        // An error is ignored, because reconnecting to RabbitMQ must not depend on MongoDB. If a new binding is missed
-        // as a result, the relay notices the undelivered events and resends them.
-        await this.#record.refresh().catch(() => {});
+        // Reload the other nodes' subscriptions from MongoDB. An error is ignored, because reconnecting to RabbitMQ
+        // must not depend on MongoDB. If a new binding is missed as a result, the relay notices the undelivered events
+        // and resends them.
+        await this.#releaseRegistry.refresh().catch(() => {});
         await this.#claimQueues(model, services, false);
       } else await this.#register(model, services);
       const localTopology = this.#toTopology(this.#withoutStopped(services));
       const outdatedQueues = await assertTopology(model, localTopology);
       if (outdatedQueues.length > 0) this.#warnOnce(describeQueueUpgrade(outdatedQueues));
-      await completeTopology(
+      await declareRemainingTopology(
         model,
-        this.#toTopology(this.#record.subscribers),
+        this.#toTopology(this.#releaseRegistry.subscribers),
         localTopology,
       );
     } catch (error) {
@@ -166,7 +167,8 @@ export class Declarations {
    * @throws TopologyMismatchError, SetupError, or an error of MongoDB
    */
   async catchUp(connection: EventConnection): Promise<void> {
-    // There are two tries, because the first `repair` may join a run that began before the service was added.
+    // `repair` declares the queues again. Try it twice, because the first call may only wait for a declaration that
+    // began before the service was added.
     for (let tries = 0; tries < 2 && this.#declaredServices !== this.#services; tries++) {
       await connection.repair();
       const failure = this.#failure;
@@ -176,17 +178,17 @@ export class Declarations {
   }
 
   /**
-   * Checks this node's configuration, and registers its services in MongoDB. This must happen before any queue is
-   * bound. A misconfigured node must not route events, and older nodes must know which release has subscribed to a new
-   * event type.
+   * Checks this node's configuration, and registers its services in MongoDB. Both must happen before any queue is
+   * bound. Otherwise a misconfigured node could route events to the wrong queues, and older nodes could get a new event
+   * type without knowing that a newer node handles it.
    */
   async #register(model: ChannelModel, services: readonly Subscriber[]): Promise<void> {
-    await this.#record.refresh();
-    this.#record.refuseOtherLayout();
+    await this.#releaseRegistry.refresh();
+    this.#releaseRegistry.refuseOtherLayout();
     await this.#claimQueues(model, services, this.#settings.takeOverQueues);
-    // Only services that consume on this node or have a contract are registered. For any other service, this node can't
-    // tell what it consumes elsewhere.
-    await this.#record.join(
+    // Register only the services that consume on this node (`handles`) or have a contract. Any other service may
+    // consume events on another node, and this node doesn't know which.
+    await this.#releaseRegistry.join(
       this.#withoutStopped(services).filter(
         (subscriber) => subscriber.handles || this.#contracts.includes(subscriber),
       ),
@@ -201,9 +203,9 @@ export class Declarations {
     const localConsumers = this.#withoutStopped(services).flatMap(
       ({ service, handles }) => (handles ? service : []),
     );
-    const queues = [...new Set([...localConsumers, ...this.#record.consumers])].map(
-      this.#settings.queues.main,
-    );
+    const queues = [
+      ...new Set([...localConsumers, ...this.#releaseRegistry.consumers]),
+    ].map(this.#settings.queues.main);
     if (!(await claimQueues(model, { owner: this.#owner, queues, takeOver })))
       this.#warnOnce(OWNER_PERMISSION_WARNING);
   }

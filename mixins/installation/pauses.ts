@@ -31,8 +31,8 @@ export interface PauseTarget {
 }
 
 /**
- * An operator's pause of a consumer or a job type. After it has ended, it is kept as an audit record, with its `id` as
- * the `_id`.
+ * Records that an operator has paused a consumer or a job type. While the pause is active, its `_id` names the paused
+ * target. After it has ended, it is kept for the audit log, with its `id` as the `_id`.
  */
 export interface PauseDoc {
   _id: string;
@@ -165,8 +165,8 @@ export class Pauses {
   }
 
   /**
-   * Returns the latest active and ended pauses, newest first. Active pauses sort first in the query whatever their age,
-   * so the query's limit is raised by their number.
+   * Returns the newest `limit` pauses, whether active or ended. The query sorts by `_id`, which puts all active pauses
+   * first however old they are. So it fetches that many more, and the result is sorted again by the time-ordered `id`.
    */
   async listAll(limit: number): Promise<PauseDoc[]> {
     const activePauses = await this.refresh();

@@ -22,13 +22,13 @@ import {
 } from "./releases.ts";
 
 /**
- * A release counts as running for this many heartbeat intervals after its last heartbeat, so that its events wait for
- * it during a restart.
+ * A release (a deployed version of a service) counts as running for this many heartbeat intervals after its last
+ * heartbeat. So during a restart, other releases still leave its events to it.
  */
 const GRACE_HEARTBEATS = 4;
 /**
- * A release that starts again after this long counts as new. The events that were skipped in the meantime are not
- * resent to it.
+ * If a release (a deployed version of a service) starts again after being down for this long, it counts as new. The
+ * events that the service skipped in the meantime, because only this release handles them, are then not resent.
  */
 const RELEASE_EXPIRY_MS = DAY_MS;
 /** How long `refreshIfStale` uses the cached list of releases before it reads the list again. */
@@ -66,13 +66,13 @@ export async function retireService(db: Db, service: string): Promise<boolean> {
   return (await releases.deleteMany({ service })).deletedCount > 0;
 }
 
-export class InstallationRecord {
+export class ReleaseRegistry {
   readonly #db: Db;
   readonly #collection: Collection<Release>;
-  readonly #naming: Pick<Release, "home" | "exchange" | "queuePrefix">;
+  readonly #installationNames: Pick<Release, "home" | "exchange" | "queuePrefix">;
   readonly #clock: Clock;
   readonly #heartbeatMs: number;
-  /** The releases that this node runs, by service name. */
+  /** The releases (deployed versions of services) that this node runs, by service name. */
   #localReleases = new Map<string, Subscriber & { _id: string }>();
   #storedReleases: readonly Release[] = [];
   /** When the query that loaded `#storedReleases` began, by `performance.now()`. */
@@ -82,18 +82,23 @@ export class InstallationRecord {
   constructor(db: Db, { exchange, queues, relay }: Settings, clock: Clock) {
     this.#db = db;
     this.#collection = libraryCollection(db, RELEASES);
-    this.#naming = { home: db.databaseName, exchange, queuePrefix: queues.prefix };
+    this.#installationNames = {
+      home: db.databaseName,
+      exchange,
+      queuePrefix: queues.prefix,
+    };
     this.#clock = clock;
     this.#heartbeatMs = 2 * relay.leaseMs;
   }
 
   /**
-   * The releases of all services of this installation. The list is cached, and is normally at most one heartbeat
-   * interval old.
+   * The releases (deployed versions) of all services that use this node's relay database, exchange and queue prefix.
+   * The list is cached, and is normally at most one heartbeat interval old.
    */
   get releases(): readonly Release[] {
     return this.#storedReleases.filter(
-      (release) => release.home === this.#naming.home && this.#hasSameNames(release),
+      (release) =>
+        release.home === this.#installationNames.home && this.#hasSameNames(release),
     );
   }
 
@@ -102,8 +107,8 @@ export class InstallationRecord {
   }
 
   /**
-   * The names of the services that have consumed from our queues. If this installation was restored from another's
-   * backup, that includes the original's services.
+   * The names of the services that have run as consumers with this node's exchange and queue prefix. If the database
+   * was restored from another installation's backup, this includes that installation's services.
    */
   get consumers(): string[] {
     return this.#storedReleases.flatMap((release) =>
@@ -133,20 +138,23 @@ export class InstallationRecord {
    * @throws SetupError if a running node uses other names
    */
   refuseOtherLayout(): void {
-    const { home } = this.#naming;
+    const { home: relayDatabaseName } = this.#installationNames;
     const conflictingRelease = this.#storedReleases.find(
       (release) =>
-        release.home === home && release.isRunning && !this.#hasSameNames(release),
+        release.home === relayDatabaseName &&
+        release.isRunning &&
+        !this.#hasSameNames(release),
     );
     if (conflictingRelease)
       throw new SetupError(
-        `By the record in ${home}, ${conflictingRelease.service} runs with the exchange ${conflictingRelease.exchange} and the queuePrefix "${conflictingRelease.queuePrefix}", which are not this node's`,
+        `By the record in ${relayDatabaseName}, ${conflictingRelease.service} runs with the exchange ${conflictingRelease.exchange} and the queuePrefix "${conflictingRelease.queuePrefix}", which are not this node's`,
         `use the same, or give another application a \`database\` of its own; to change them, stop all nodes for ${(GRACE_HEARTBEATS * this.#heartbeatMs) / 1000} s`,
       );
   }
 
   /**
-   * Stores the releases that this node runs. Heartbeats keep them marked as running until `leave` or `stop` is called.
+   * Stores which version (release) of each of these services this node runs. Heartbeats keep the releases marked as
+   * running until `removeLocalRelease` or `stop` is called.
    */
   async join(services: readonly Subscriber[]): Promise<void> {
     this.#localReleases = new Map(
@@ -162,8 +170,9 @@ export class InstallationRecord {
       ),
     );
     await this.#writeHeartbeat({ isStart: true });
-    // Waits until the other nodes' cached lists of releases have expired. Otherwise their wildcard handlers could take
-    // an event for which this release has a more specific handler.
+    // Wait until the other nodes' cached lists of running releases have expired, so that they know about this one.
+    // Otherwise an older release could pass an event to its handler for `order.*`, although this release has one for
+    // `order.paid`.
     if (services.some((subscriber) => mayOverrideWildcard(subscriber, this.releases)))
       await delay(CACHE_MS);
   }
@@ -222,13 +231,16 @@ export class InstallationRecord {
       extraDelays,
       ...(handles && { handles }),
       ...(handlerKeys && { handlerKeys }),
-      ...this.#naming,
+      ...this.#installationNames,
     };
     const hash = createHash("sha256").update(canonicalJson(release)).digest("hex");
     return { _id: `${service}/${hash.slice(0, 16)}`, ...release };
   }
 
   #hasSameNames({ exchange, queuePrefix }: Release): boolean {
-    return exchange === this.#naming.exchange && queuePrefix === this.#naming.queuePrefix;
+    return (
+      exchange === this.#installationNames.exchange &&
+      queuePrefix === this.#installationNames.queuePrefix
+    );
   }
 }

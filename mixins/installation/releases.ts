@@ -16,15 +16,15 @@ export const RELEASES = "service_releases";
 export interface Release extends Subscriber {
   readonly _id: string;
   /**
-   * The name of the relay's database when this entry was written. It differs from the current name if a backup was
-   * restored under other names.
+   * The name of the relay's database when this entry was written. If that database has another name now, the entry
+   * comes from a backup that was restored under new database names.
    */
   readonly home: string;
   readonly exchange: string;
   readonly queuePrefix: string;
   /**
-   * When the release first started, by the node's clock. The same clock dates the records of handled and skipped
-   * events.
+   * When the release first started. The time comes from the node's clock instead of MongoDB's, because it is compared
+   * with the times at which nodes have skipped events.
    */
   readonly since: Date;
   /** When a node with this release last started, by MongoDB's clock. */
@@ -39,8 +39,8 @@ export interface Release extends Subscriber {
 }
 
 /**
- * Returns each service with the combined subscriptions of its running releases. If none is running, the releases that
- * stopped within `windowMs` of its last release are used.
+ * Returns each service with the combined subscriptions of its running releases (deployed versions). For a service that
+ * is down, it combines the release that stopped last with those that stopped less than `windowMs` earlier.
  */
 export function mergeReleases(
   releases: readonly Release[],
@@ -70,8 +70,9 @@ export function mergeReleases(
 }
 
 /**
- * Returns whether the service has a new handler, while another running release has a wildcard handler that might take
- * the same events.
+ * Returns whether `subscriber` has a handler that a running release (deployed version) of the same service lacks, while
+ * that release has a wildcard handler such as `order.*`. The wildcard handler might then take events that are meant for
+ * the new handler.
  */
 export const mayOverrideWildcard = (
   subscriber: Subscriber,
@@ -86,9 +87,9 @@ export const mayOverrideWildcard = (
   );
 
 /**
- * Returns the event patterns that the running releases of a service handle, each with the time since which the service
- * has subscribed to it. That time can be before the handler first ran, because any node with the service's new contract
- * binds the queue.
+ * Maps each event pattern that a running release (deployed version) of the service handles to the time when the service
+ * subscribed to it. That time can be before the handler was deployed, because any node that has the service's new
+ * contract already binds the service's queue.
  */
 export function findHandledPatterns(
   releases: readonly Release[],
@@ -99,12 +100,12 @@ export function findHandledPatterns(
     const bindingReleases = serviceReleases.filter(({ consumes }) =>
       consumes.includes(pattern),
     );
-    const cameWithHandler = bindingReleases.every(
+    const wasAlwaysBoundWithHandler = bindingReleases.every(
       ({ handles }) => handles?.includes(pattern) ?? true,
     );
     const subscribedReleases = [
       ...serviceReleases.filter(({ handles }) => handles?.includes(pattern)),
-      ...(cameWithHandler ? bindingReleases : []),
+      ...(wasAlwaysBoundWithHandler ? bindingReleases : []),
     ];
     return new Date(Math.min(...subscribedReleases.map(({ since }) => since.getTime())));
   };

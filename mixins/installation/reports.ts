@@ -50,14 +50,14 @@ const IS_EXPIRED = { $lt: ["$runsUntil", { $subtract: ["$$NOW", DAY_MS] }] };
 
 export class NodeReports {
   readonly #collection: Collection<NodeReport>;
-  readonly #describe: DescribeNode;
+  readonly #describeNode: DescribeNode;
   readonly #activity: Activity;
   readonly #heartbeatMs: number;
   #heartbeat: NodeJS.Timeout | undefined;
   #pendingWrite: Promise<void> | undefined;
   /**
-   * When the first heartbeat write after the last successful one began, by `performance.now()`. It is undefined while
-   * none is outstanding.
+   * Since when this node has been trying to write its heartbeat without success, by `performance.now()`. It is
+   * undefined if the latest write has succeeded.
    */
   #unconfirmedSince: number | undefined;
   #primaryRespondedAt = Number.NEGATIVE_INFINITY;
@@ -71,13 +71,13 @@ export class NodeReports {
   constructor(
     client: MongoClient,
     db: Db,
-    describe: DescribeNode,
+    describeNode: DescribeNode,
     activity: Activity,
     leaseMs: number,
   ) {
     this.#client = client;
     this.#collection = libraryCollection(db, REPORTS);
-    this.#describe = describe;
+    this.#describeNode = describeNode;
     this.#activity = activity;
     this.#heartbeatMs = 2 * leaseMs;
   }
@@ -102,7 +102,7 @@ export class NodeReports {
    */
   async readRunners(database: string): Promise<RunnerReport[]> {
     const otherReports = (await this.read()).filter(
-      ({ _id }) => _id !== this.#describe()._id,
+      ({ _id }) => _id !== this.#describeNode()._id,
     );
     return [
       ...this.#listWorkers(),
@@ -132,15 +132,16 @@ export class NodeReports {
   }
 
   /**
-   * Whether the primary has responded to the driver's monitoring since the writes began to hang. A ping can't show
-   * this, because commits that wait for a majority soon occupy all pooled connections.
+   * Whether MongoDB's primary has recently answered the driver's monitoring requests, and has done so after this node's
+   * writes began to hang. A ping can't test this, because commits that wait for a majority soon occupy all pooled
+   * connections.
    */
   get isPrimaryAlive(): boolean {
-    const since = Math.max(
+    const earliestResponseAt = Math.max(
       this.#unconfirmedSince ?? 0,
       performance.now() - PRIMARY_SILENCE_MS,
     );
-    return this.#primaryRespondedAt > since;
+    return this.#primaryRespondedAt > earliestResponseAt;
   }
 
   /** Writes this node's status report, its heartbeat. Concurrent callers share one write. Never rejects. */
@@ -180,7 +181,7 @@ export class NodeReports {
 
   async #write(): Promise<void> {
     const workers = this.#listWorkers();
-    const report = { ...this.#describe(), traffic: this.#activity.traffic.measure() };
+    const report = { ...this.#describeNode(), traffic: this.#activity.traffic.measure() };
     const times = {
       at: "$$NOW",
       runsUntil: { $add: ["$$NOW", GRACE_HEARTBEATS * this.#heartbeatMs] },

@@ -77,8 +77,8 @@ export class BacklogAge {
       performance.now() - this.#lastFullReadAt >= FULL_READ_INTERVAL_MS;
     if (isFullRead) this.#lastFullReadAt = performance.now();
     const readOldest = async (database: string): Promise<Date | null> => {
-      // The database counts as active until its outbox is found empty, so that it is read again if this read fails or
-      // hangs.
+      // Keep the database in the set that the next `refresh` reads until its outbox is found empty. So it is read again
+      // if this read fails or hangs.
       this.#activeDatabases.add(database);
       const waitingSince = await findOldestPendingTime(
         client.db(database),

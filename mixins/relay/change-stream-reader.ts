@@ -48,13 +48,12 @@ export interface ChangeStreamReaderOptions {
 }
 
 /**
- * Selects the change events that look like the insert of an outbox row. `isOutboxInsert` checks the namespace
- * afterwards.
+ * The change stream's filter for inserts of outbox rows. It tests fields instead of the collection name, because
+ * MongoDB applies it to every oplog entry. Testing fields takes 5 µs per entry, while a filter on `ns` becomes about
+ * forty regular expressions (22 µs). `isOutboxInsert` checks the collection name afterwards.
  *
- * MongoDB tests this filter on every oplog entry, so it compares fields (5 µs per entry). A filter on `ns` would become
- * about forty regular expressions (22 µs). The filter requires three fields that only our rows have together, because
- * another application's 16 MiB document would end the stream if it matched. Most documents already fail the test for
- * the first field.
+ * The filter requires three fields that only our rows have together, because another application's 16 MiB document
+ * would end the stream if it matched. Most documents already fail the test for the first field.
  */
 export const OUTBOX_ROW_FILTER = {
   operationType: "insert",
@@ -72,9 +71,9 @@ export const isOutboxInsert = (
   outbox = OUTBOX,
 ): boolean => ns?.coll === outbox && databases.includes(ns.db);
 /**
- * Returns whether the row was inserted by restoring a backup. A restored row keeps its original insert time, `arrived`,
- * so it is older than any transaction can last. Rows of earlier releases have no `arrived`, and count as restored if
- * already published.
+ * Returns whether an outbox row was inserted by restoring a backup. `arrived` is the time of the row's original insert.
+ * If that is longer before this commit than any transaction can last, the row was restored. Rows of earlier releases
+ * have no `arrived`, and count as restored if they are already published.
  */
 export const isFromBackup = ({ clusterTime, fullDocument: row }: InsertEvent): boolean =>
   row.arrived
@@ -114,7 +113,10 @@ export class ChangeStreamReader {
   readonly #options: ChangeStreamReaderOptions;
   readonly #buffer = new ReadAheadBuffer<InsertEvent>(READ_AHEAD_LIMITS);
   #stream: ChangeStream<OutboxRow, InsertEvent> | undefined;
-  /** The resume token of the last event that was read, or of a later position up to which MongoDB has found no event. */
+  /**
+   * The resume token up to which the stream has been read. It belongs to the last event, or to a later position if
+   * MongoDB has reported no events since.
+   */
   #readToken: ResumeToken | undefined;
   readonly #position = new StreamPosition<ResumeToken>();
   #pipeline: Document[] = [];
@@ -231,8 +233,8 @@ export class ChangeStreamReader {
   }
 
   /**
-   * Records the stream's position after a response from MongoDB. After a failure, an empty response counts as progress
-   * only if the position has moved. Otherwise the oplog entry that caused the failure may still lie ahead.
+   * Stores the stream's resume token after a response from MongoDB. The count of failures is reset only if an event has
+   * arrived or the token has moved. Otherwise the oplog entry that caused the last failure may still lie ahead.
    */
   #recordPosition(token: ResumeToken | undefined, isEvent: boolean): void {
     if (isEvent || !isSamePosition(token, this.#readToken)) this.#position.onProgress();

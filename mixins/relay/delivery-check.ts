@@ -36,12 +36,12 @@ import { type LeaderTaskContext, resendToQueue } from "./resend-to-queue.ts";
  * How long consumers get to finish their messages before an event can count as missing, in multiples of the setting
  * `leaseMs`. A fixed wait is needed because nodes before release 1.2.0 don't report their unfinished messages.
  */
-const MIN_WAIT_LEASES = 8;
+const MIN_WAIT_PERIODS = 8;
 /**
  * How long the check for missing events waits for the dead letter queue to empty, in multiples of the setting
  * `leaseMs`. The check waits because it can search only the dead letters that are already stored in MongoDB.
  */
-const MAX_DLQ_WAIT_LEASES = 120;
+const MAX_DLQ_WAIT_PERIODS = 120;
 /** The number of receipts that are read at once. A receipt is a document that lists up to 1,000 published events. */
 const RECEIPTS_PER_PAGE = 20;
 
@@ -61,7 +61,7 @@ export function listExpectedEvents(
 }
 
 /** Returns the ids of the events that the consumer has neither processed nor stored as a dead letter. */
-async function findMissing(
+async function findMissingEventIds(
   db: Db,
   consumer: string,
   eventIds: readonly string[],
@@ -85,18 +85,18 @@ async function findMissing(
 
 /**
  * Returns the ids of the events that may still be in one of the consumer's retry queues.
- * @param since only events that have failed or begun to wait after this time are returned
+ * @param failedAfter only events that have failed or were postponed after this time are returned
  */
-async function findRetrying(
+async function findRetryingEventIds(
   db: Db,
   consumer: string,
   eventIds: readonly string[],
-  since: Date,
+  failedAfter: Date,
 ): Promise<string[]> {
   if (eventIds.length === 0) return [];
   return libraryCollection<AttemptsEntry>(db, ATTEMPTS).distinct("eventId", {
     _id: { $in: eventIds.map((eventId) => inboxKey(consumer, eventId)) },
-    $expr: { $gte: [{ $ifNull: ["$seenAt", "$at"] }, since] },
+    $expr: { $gte: [{ $ifNull: ["$seenAt", "$at"] }, failedAfter] },
   });
 }
 
@@ -106,15 +106,18 @@ export class DeliveryCheck {
    * When each service's queue was seen empty. `serverTime` is MongoDB's time, and `monotonicMs` is this process's
    * `performance.now()`.
    */
-  readonly #queueSeenEmpty = new Map<string, { serverTime: Date; monotonicMs: number }>();
+  readonly #emptyObservations = new Map<
+    string,
+    { serverTime: Date; monotonicMs: number }
+  >();
 
   constructor(options: LeaderTaskContext) {
     this.#options = options;
   }
 
   /**
-   * Returns the databases with published events whose arrival at a consumer has not been checked yet. On an idle system
-   * there are none, so the check needs no further reads.
+   * Returns the databases whose outbox has published events that are not yet known to have reached their consumers. On
+   * an idle system there are none, so the caller can skip the search for lost events.
    */
   async findUncheckedOutboxes(onError: (error: unknown) => undefined): Promise<string[]> {
     const { backbone, databases } = this.#options;
@@ -126,7 +129,7 @@ export class DeliveryCheck {
           .catch(onError),
       ),
     );
-    if (!receipts.some(Boolean)) this.#queueSeenEmpty.clear();
+    if (!receipts.some(Boolean)) this.#emptyObservations.clear();
     return databases.filter((_, index) => receipts[index]);
   }
 
@@ -141,13 +144,18 @@ export class DeliveryCheck {
     // handled events.
     if (outboxes.length === 0 || !backbone.record.consumers.includes(service)) return;
     const queue = backbone.settings.queues.main(service);
-    const seenEmpty = this.#queueSeenEmpty.get(service);
-    if (seenEmpty && !this.#hasRestarted(service, seenEmpty.serverTime)) {
-      if (!(await this.#isDue(service, seenEmpty))) return;
+    const emptyObservation = this.#emptyObservations.get(service);
+    if (emptyObservation && !this.#hasRestarted(service, emptyObservation.serverTime)) {
+      if (!(await this.#isReadyForCheck(service, emptyObservation))) return;
       let sentCount = 0;
       for (const outbox of outboxes)
-        sentCount += await this.#resendMissing(service, db, outbox, seenEmpty.serverTime);
-      this.#queueSeenEmpty.delete(service);
+        sentCount += await this.#resendMissing(
+          service,
+          db,
+          outbox,
+          emptyObservation.serverTime,
+        );
+      this.#emptyObservations.delete(service);
       if (sentCount > 0)
         logger.warn(
           `Relay: sent ${service} ${sentCount} events again that had not reached it. One of its queues was deleted or purged, or ${queue} was unbound.`,
@@ -155,13 +163,16 @@ export class DeliveryCheck {
     }
     const { localTime: serverTime } = await db.command({ hello: 1 });
     if (await this.#areEmpty([queue]))
-      this.#queueSeenEmpty.set(service, { serverTime, monotonicMs: performance.now() });
+      this.#emptyObservations.set(service, {
+        serverTime,
+        monotonicMs: performance.now(),
+      });
   }
 
   /**
-   * Returns whether a node of the service has started after the given time, which postpones the check for missing
-   * events. RabbitMQ redelivers a crashed node's messages anyway. If one of them caused the crash, a second copy would
-   * double the crashes.
+   * Returns whether a node of the service has started after the given time. The caller then delays its search for lost
+   * events, because the node may have crashed. RabbitMQ redelivers a crashed node's messages anyway, and resending a
+   * message that caused the crash would double the crashes.
    */
   #hasRestarted(name: string, after: Date): boolean {
     return this.#options.backbone.record.releases.some(
@@ -170,14 +181,14 @@ export class DeliveryCheck {
     );
   }
 
-  async #isDue(
+  async #isReadyForCheck(
     service: string,
     { serverTime, monotonicMs }: { serverTime: Date; monotonicMs: number },
   ): Promise<boolean> {
     const { settings, reports } = this.#options.backbone;
     const { queues, relay } = settings;
-    const elapsedLeases = (performance.now() - monotonicMs) / relay.leaseMs;
-    if (elapsedLeases < MIN_WAIT_LEASES) return false;
+    const elapsedPeriods = (performance.now() - monotonicMs) / relay.leaseMs;
+    if (elapsedPeriods < MIN_WAIT_PERIODS) return false;
     // A message may have been on its way to a node when the queue was seen empty, so allow `leaseMs` for it to arrive.
     const arrivedBy = serverTime.getTime() + relay.leaseMs;
     const isStillProcessing = (await reports.read()).some((node) =>
@@ -191,7 +202,7 @@ export class DeliveryCheck {
     // The main queue is checked again, because a node may have requeued a message since the queue was seen empty.
     const queueNames = [
       queues.main(service),
-      ...(elapsedLeases < MAX_DLQ_WAIT_LEASES ? [queues.deadLetters(service)] : []),
+      ...(elapsedPeriods < MAX_DLQ_WAIT_PERIODS ? [queues.deadLetters(service)] : []),
     ];
     return !isStillProcessing && this.#areEmpty(queueNames);
   }
@@ -221,9 +232,11 @@ export class DeliveryCheck {
     const { backbone, shouldContinue } = this.#options;
     const { client, connection, settings, declarations } = backbone;
     const receipts = libraryCollection<Receipt>(client.db(outbox), RECEIPTS);
-    // The inbox forgets handled events after its retention period, so resending an old event could make it take effect
-    // twice. Events that were published more than half that period ago, as in an old backup, are therefore not checked.
-    const oldestAllowed = before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
+    // A consumer recognises a duplicate only for `inboxDays` after it has handled the event, so resending an old event
+    // could make it take effect twice. Events that were published more than half that time ago, as in an old backup,
+    // are therefore not checked.
+    const oldestAllowedMs =
+      before.getTime() - (settings.retention.inboxDays * DAY_MS) / 2;
     const delayMs = 1_000 * Math.max(0, ...declarations.listDelays(service));
     const retryingSince = new Date(before.getTime() - delayMs - settings.relay.leaseMs);
     let sentCount = 0;
@@ -246,26 +259,29 @@ export class DeliveryCheck {
         .toArray();
       if (page.length === 0) break;
       const listIds = (receipt: (typeof page)[number]): string[] =>
-        +receipt.at > oldestAllowed
+        +receipt.at > oldestAllowedMs
           ? receipt.expected.flatMap(({ eventIds }) => eventIds)
           : [];
-      const unprocessedIds = await findMissing(db, service, [
+      const unprocessedIds = await findMissingEventIds(db, service, [
         ...new Set(page.flatMap(listIds)),
       ]);
-      const retrying = new Set(
-        await findRetrying(db, service, unprocessedIds, retryingSince),
+      const retryingIds = new Set(
+        await findRetryingEventIds(db, service, unprocessedIds, retryingSince),
       );
-      const missingIds = unprocessedIds.filter((eventId) => !retrying.has(eventId));
+      const missingIds = unprocessedIds.filter((eventId) => !retryingIds.has(eventId));
       if (missingIds.length > 0 && sentCount === 0) await connection.repair();
       const outboxContext = { ...this.#options, databases: [outbox] };
       const queue = settings.queues.main(service);
-      const resent = await resendToQueue(outboxContext, missingIds, queue);
-      sentCount += resent.sentIds.size;
-      // An event that could not be sent stays in its receipt too, so that the next check tries it again.
-      const pending = new Set([...retrying, ...resent.failedIds]);
+      const resendResult = await resendToQueue(outboxContext, missingIds, queue);
+      sentCount += resendResult.sentIds.size;
+      // Keep the events that wait for a retry or could not be resent in their receipt (the stored list of published
+      // events), so that the next check looks at them again.
+      const unresolvedIds = new Set([...retryingIds, ...resendResult.failedIds]);
       await receipts.bulkWrite(
         page.map((receipt) => {
-          const pendingIds = listIds(receipt).filter((eventId) => pending.has(eventId));
+          const pendingIds = listIds(receipt).filter((eventId) =>
+            unresolvedIds.has(eventId),
+          );
           if (pendingIds.length > 0) deferredReceiptIds.push(receipt._id);
           const update =
             pendingIds.length > 0

@@ -13,8 +13,8 @@ import { OUTBOX, type OutboxRow, STREAMED_ROWS } from "../outbox/row.ts";
 /** The number of outbox rows that are read at once. With the largest events, this is 25 MB. */
 const ROWS_PER_READ = 100;
 /**
- * The maximum number of row ids that are queued for one outbox. Further ids are dropped, and the change stream delivers
- * those rows.
+ * The maximum number of announced row ids that may wait to be read from one outbox. Further ids are dropped, which is
+ * safe because the change stream also delivers those rows.
  */
 const MAX_QUEUED_IDS = 20_000;
 /**
@@ -38,8 +38,8 @@ export class HintedRowPublisher {
    * down delays no other shard.
    */
   readonly #queuedIds = new Map<string, string[]>();
-  #recentClaims = new Set<string>();
-  #olderClaims = new Set<string>();
+  #recentRowIds = new Set<string>();
+  #olderRowIds = new Set<string>();
 
   constructor(options: HintedRowPublisherOptions) {
     this.#options = options;
@@ -53,14 +53,15 @@ export class HintedRowPublisher {
   }
 
   /**
-   * Returns true if the caller is the first to see this row, and must publish it. A row normally arrives twice, in
-   * either order: from the change stream, and from a hint (a node's message about its new rows).
+   * Records that the row has been seen. Returns true if this is the first time, in which case the caller must publish
+   * it. A row normally arrives twice, in either order: from the change stream, and in a message from the node that
+   * committed it.
    */
   claim(id: string): boolean {
-    if (this.#recentClaims.delete(id) || this.#olderClaims.delete(id)) return false;
-    if (this.#recentClaims.size >= MIN_REMEMBERED_IDS)
-      [this.#olderClaims, this.#recentClaims] = [this.#recentClaims, new Set()];
-    this.#recentClaims.add(id);
+    if (this.#recentRowIds.delete(id) || this.#olderRowIds.delete(id)) return false;
+    if (this.#recentRowIds.size >= MIN_REMEMBERED_IDS)
+      [this.#olderRowIds, this.#recentRowIds] = [this.#recentRowIds, new Set()];
+    this.#recentRowIds.add(id);
     return true;
   }
 

@@ -44,7 +44,10 @@ export interface LeaderTermStatus {
   inFlight: number;
   /** The number of rows whose publishing result is known, but is not yet stored in MongoDB. */
   unmarked: number;
-  /** The number of change events that were read, and that the saved resume token can't move past yet. */
+  /**
+   * The number of change events that were read, but that lie beyond the resume token that is safe to save, because they
+   * or an earlier event are not finished.
+   */
   pending: number;
   /** The number of rows that were published successfully since this relay became the leader. */
   published: number;
@@ -73,8 +76,9 @@ const CHECKPOINT_INTERVAL_MS = 250;
 /** How often the age of the oldest unpublished row is measured. */
 const BACKLOG_CHECK_INTERVAL_MS = 5_000;
 /**
- * How long a leader that stops waits for outstanding confirms and for storing their results. This is shorter than the
- * default lease.
+ * When this relay stops being the leader, it waits this long for outstanding confirms, and for their results to be
+ * stored. The time is shorter than the default lease (the leader's expiring lock), so the lease still covers those
+ * writes.
  */
 const DRAIN_TIMEOUT_MS = 3_000;
 
@@ -87,10 +91,10 @@ export class LeaderTerm {
   readonly #options: LeaderTermOptions;
   readonly #rowPublisher: RowPublisher;
   readonly #sweepScheduler: SweepScheduler;
-  readonly #barriers = new SweepBarriers(() => this.#stream.stalledMs);
+  readonly #markerWaits = new SweepBarriers(() => this.#stream.stalledMs);
   readonly #backlog: BacklogAge;
   readonly #stream: ChangeStreamReader;
-  #ended = false;
+  #hasEnded = false;
   readonly #endSignal = deferred<void>();
   /** The resume token that `#saveCheckpoint` saved last. */
   #savedToken: ResumeToken | undefined;
@@ -142,7 +146,7 @@ export class LeaderTerm {
       logger,
       range: this.#sweepRange,
       onRow: (database) => this.#backlog.markActive(database),
-      waitForBarrier: (id) => this.#barriers.wait(id),
+      waitForBarrier: (id) => this.#markerWaits.wait(id),
       shouldContinue,
     });
   }
@@ -185,9 +189,9 @@ export class LeaderTerm {
   }
 
   end(): void {
-    this.#ended = true;
+    this.#hasEnded = true;
     this.#endSignal.resolve();
-    this.#barriers.close("the term ended");
+    this.#markerWaits.close("the term ended");
     this.#stream.close();
     this.#rowPublisher.window.end();
   }
@@ -219,8 +223,8 @@ export class LeaderTerm {
    * Whether this relay is still the leader. If its lease has expired, reading this property also stops the publishing.
    */
   get #isActive(): boolean {
-    if (!this.#ended && !this.#options.lease.valid) this.end();
-    return !this.#ended;
+    if (!this.#hasEnded && !this.#options.lease.valid) this.end();
+    return !this.#hasEnded;
   }
 
   /** Whether the change stream has caught up: no event is buffered, and the stream has made progress recently. */
@@ -234,7 +238,7 @@ export class LeaderTerm {
   #onInsert(change: InsertEvent): void {
     const { _id: token, fullDocument: row, ns } = change;
     if (row.fence) {
-      this.#barriers.markRead(row._id);
+      this.#markerWaits.markRead(row._id);
       return this.#rowPublisher.pipeline.skipEvent(token);
     }
     // Rows from a restored backup are skipped, because most were published already. The sweep, which searches the
@@ -248,8 +252,8 @@ export class LeaderTerm {
     this.#backlog.markActive(database);
     if (this.#rowPublisher.window.isThrottled(database))
       return this.#rowPublisher.pipeline.deferToSweep();
-    const wasHinted = this.hints?.claim(row._id) === false;
-    if (wasHinted && !this.#rowPublisher.pipeline.isInProgress(row._id))
+    const wasAlreadySeen = this.hints?.claim(row._id) === false;
+    if (wasAlreadySeen && !this.#rowPublisher.pipeline.isInProgress(row._id))
       return this.#rowPublisher.pipeline.skipEvent(token);
     this.#rowPublisher.execute(
       this.#rowPublisher.pipeline.onStreamRow(token, row._id),
@@ -262,9 +266,9 @@ export class LeaderTerm {
     this.#rowPublisher.pipeline.openGap();
     this.#sweepRange.startOver();
     await this.#options.lease.forgetToken();
-    // A running sweep may be waiting for its barrier, a marker row. The restarted stream would never deliver that row,
-    // so the wait is rejected.
-    this.#barriers.rejectPending("the change stream starts again");
+    // A running sweep (the search for unpublished rows) may be waiting for the change stream to deliver its marker row.
+    // The restarted stream begins after that row and would never deliver it, so the wait is rejected.
+    this.#markerWaits.rejectPending("the change stream starts again");
     void this.#sweepScheduler.runNext();
   }
 
@@ -317,8 +321,8 @@ export class LeaderTerm {
       await delay(20);
     }
     const finishedToken = this.#rowPublisher.pipeline.finishedToken;
-    // The same token is not saved twice, because it could overwrite a later position that was saved while the stream
-    // was idle.
+    // Don't save the token if it was saved before. A lease renewal may have saved a later position while the stream was
+    // idle, and this write would overwrite it.
     if (lease.valid && finishedToken && finishedToken !== this.#savedToken)
       await lease.renew(finishedToken).catch(() => {});
     await this.#rowPublisher.publisher.stop();

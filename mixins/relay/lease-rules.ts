@@ -36,7 +36,7 @@ const IMPLAUSIBLE_EXPIRY_MS = 120_000;
  * MongoDB's clock. The filter also matches if the expiry is implausibly far ahead. The clock has then been set back,
  * and a running holder would have corrected the expiry with its next renewal.
  */
-export const acquireFilter = (holder: string) => ({
+export const buildAcquireFilter = (holder: string) => ({
   _id: LEASE_ID,
   $or: [
     { holder },
@@ -45,7 +45,7 @@ export const acquireFilter = (holder: string) => ({
   ],
 });
 
-export const acquireUpdate = (holder: string, leaseMs: number) => [
+export const buildAcquireUpdate = (holder: string, leaseMs: number) => [
   {
     $set: {
       holder: { $literal: holder },
@@ -59,7 +59,7 @@ export const acquireUpdate = (holder: string, leaseMs: number) => [
  * Builds a filter that matches the lease only if nobody has acquired it since `epoch`, so that a former holder's writes
  * have no effect.
  */
-export const holderFilter = (holder: string, epoch: number) => ({
+export const buildHolderFilter = (holder: string, epoch: number) => ({
   _id: LEASE_ID,
   holder,
   epoch,
@@ -69,7 +69,7 @@ export const holderFilter = (holder: string, epoch: number) => ({
  * Builds the update that extends the lease. It also saves the change stream's resume token, so that only the lease's
  * holder can save one.
  */
-export const renewUpdate = (
+export const buildRenewUpdate = (
   leaseMs: number,
   token: ResumeToken | undefined,
   report?: RelayReport,
@@ -86,15 +86,18 @@ export const renewUpdate = (
 export const FORGET_TOKEN_UPDATE = { $unset: { token: "" as const } };
 export const RELEASE_UPDATE = [{ $set: { expiresAt: "$$NOW" } }];
 
-/** The limit up to which a lease is lengthened. A longer lease would delay the takeover from a crashed relay too much. */
+/**
+ * The maximum duration of a lease. The duration doubles whenever a lease expires without being renewed, but a longer
+ * lease would delay the takeover from a crashed relay too much.
+ */
 export const LONGEST_LEASE_MS = 30_000;
 /** If a relay has held the lease for this long, its next lease has the default length again. */
 const STABLE_TERM_MS = 60_000;
 
 /**
- * Chooses the length of the next lease, and doubles it whenever a lease has expired. On an overloaded machine, renewals
- * come too late. A new holder must first find its position in the change stream, so with very short leases it would
- * never publish anything.
+ * Chooses the duration of the relay's next lease (its expiring lock), and doubles it whenever a lease has expired. On
+ * an overloaded machine, renewals come too late. After each expiry, the relay must reopen the change stream, so with
+ * short leases it might never get to publish anything.
  */
 export class LeaseLength {
   readonly #defaultMs: number;

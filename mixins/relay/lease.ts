@@ -18,10 +18,11 @@ import { withDeadline } from "../mongo/deadline.ts";
 import { libraryCollection } from "../mongo/library-collection.ts";
 import { isDuplicateKey } from "../util/errors/failure.ts";
 import {
-  acquireFilter,
-  acquireUpdate,
+  buildAcquireFilter,
+  buildAcquireUpdate,
+  buildHolderFilter,
+  buildRenewUpdate,
   FORGET_TOKEN_UPDATE,
-  holderFilter,
   LEASE_ID,
   type LeaseDoc,
   LeaseLength,
@@ -29,7 +30,6 @@ import {
   LocalLease,
   RELEASE_UPDATE,
   type RelayReport,
-  renewUpdate,
 } from "./lease-rules.ts";
 
 export interface LeaseOptions {
@@ -84,12 +84,12 @@ export class Lease {
     const { holder } = this.#options;
     await this.#ensureDocument();
     const requestedAt = performance.now();
-    // The timeout is long, so that even a slow MongoDB can grant the lease. Leases get longer only after a granted
-    // lease has expired.
+    // Wait up to the longest lease duration, so that even a slow MongoDB can grant a lease. With a short timeout, the
+    // relay might never get one, because the duration grows only after a granted lease has expired.
     const doc = await withDeadline(Math.max(this.ms, LONGEST_LEASE_MS), (deadline) =>
       this.#collection.findOneAndUpdate(
-        acquireFilter(holder),
-        acquireUpdate(holder, this.ms),
+        buildAcquireFilter(holder),
+        buildAcquireUpdate(holder, this.ms),
         {
           returnDocument: "after",
           ...deadline,
@@ -128,7 +128,7 @@ export class Lease {
   async renew(token: ResumeToken | undefined, report?: RelayReport): Promise<boolean> {
     const requestedAt = performance.now();
     const { matchedCount } = await this.#updateIfHolder(
-      renewUpdate(this.ms, token, report),
+      buildRenewUpdate(this.ms, token, report),
     );
     if (matchedCount === 1)
       this.#localLease.onRenewed(requestedAt, performance.now(), this.ms);
@@ -149,7 +149,7 @@ export class Lease {
   }
 
   #updateIfHolder(update: UpdateFilter<LeaseDoc> | Document[]): Promise<UpdateResult> {
-    const filter = holderFilter(this.#options.holder, this.epoch);
+    const filter = buildHolderFilter(this.#options.holder, this.epoch);
     return withDeadline(this.ms, (deadline) =>
       this.#collection.updateOne(filter, update, deadline),
     );

@@ -21,8 +21,9 @@ export async function listQueues(backbone: Backbone): Promise<{ items: QueueDept
 }
 
 /**
- * Returns the names of the services that consume events. No subscriptions are recorded for a service that an operator
- * has removed, or that runs release 1.0.0. Such a service counts as a consumer if it has a dead letter queue.
+ * Returns the names of the services that consume events, according to their subscriptions in MongoDB. A service has no
+ * stored subscriptions if an operator has removed it, or if it runs release 1.0.0 of the library. Such a service counts
+ * as a consumer if its dead letter queue exists.
  */
 async function findConsumers(backbone: Backbone): Promise<string[]> {
   await backbone.record.refresh();

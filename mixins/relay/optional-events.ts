@@ -71,8 +71,11 @@ export class OptionalEvents {
       this.#logger.info(
         `Relay: nobody consumes ${eventType}. After an hour without a consumer, such events count as published.`,
       );
-    const since = Math.min(typeUnroutableSince ?? now, returnedAt?.getTime() ?? now);
-    this.#unroutableSince.set(eventType, since);
-    return now - since >= DROP_AFTER_MS;
+    const unroutableSince = Math.min(
+      typeUnroutableSince ?? now,
+      returnedAt?.getTime() ?? now,
+    );
+    this.#unroutableSince.set(eventType, unroutableSince);
+    return now - unroutableSince >= DROP_AFTER_MS;
   }
 }

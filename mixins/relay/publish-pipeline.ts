@@ -10,15 +10,15 @@ import { Watermark, type WatermarkEntry } from "./watermark.ts";
 
 export type PipelineCommand = { do: "publish" } | ReceiptCommand;
 /**
- * Tells the caller to store a receipt, which records that the row was published. After a failure, the reason is stored
- * in the row instead.
+ * Tells the caller to store the result of publishing a row. For a published row, that is a receipt, a document that
+ * lists published rows. After a failure, the reason is stored in the row itself.
  */
 export interface ReceiptCommand {
   do: "write-receipt";
   outcome: Outcome;
 }
 
-const isClosed = ({ isSwept, pendingRowIds }: Gap<unknown>): boolean =>
+const isGapClosed = ({ isSwept, pendingRowIds }: StreamGap<unknown>): boolean =>
   isSwept && pendingRowIds.size === 0;
 
 const NO_COMMANDS: readonly PipelineCommand[] = [];
@@ -29,11 +29,12 @@ const PUBLISH_COMMANDS: readonly PipelineCommand[] = [{ do: "publish" }];
  * token. The sweep, a search for unpublished rows, must publish them. Until it has, the saved resume token must not
  * move past the gap.
  */
-interface Gap<T> {
+interface StreamGap<T> {
   entry: WatermarkEntry<T | undefined>;
   /**
-   * The rows that must finish before the gap closes: those in progress when the gap opened, and those that the sweep
-   * has found since.
+   * The ids of the outbox rows whose results must be stored before the resume token may move past this gap in the
+   * change stream. These are the rows that were being published when the gap opened, and those that the search for
+   * skipped rows has found since.
    */
   pendingRowIds: Set<string>;
   isSwept: boolean;
@@ -45,23 +46,23 @@ interface Gap<T> {
  */
 export class PublishPipeline<T> {
   readonly #watermark = new Watermark<T | undefined>();
-  #gaps: Gap<T>[] = [];
+  #gaps: StreamGap<T>[] = [];
   /**
    * The ids of the rows being published, each with its positions in the change stream. A row that only the sweep (a
    * search for unpublished rows) has found has no position.
    */
   readonly #inProgress = new Map<string, WatermarkEntry<T | undefined>[]>();
   /**
-   * The ids of the rows that finished while the sweep was publishing. The sweep may have read them earlier, and must
-   * not send them again.
+   * The ids of the rows whose results were stored while the sweep (the search for unpublished rows) was publishing. The
+   * sweep may have loaded them while they were still unpublished, and must not send them again.
    */
   readonly #finishedDuringSweep = new Set<string>();
   #isSweepPublishing = false;
 
   /**
-   * Opens a gap, which holds back the saved resume token until a sweep has searched the outboxes for older unpublished
-   * rows. Call it before the change stream starts without a token. If no event was read since the last gap opened, that
-   * gap is reused.
+   * Keeps the saved resume token from advancing until a sweep (a search of the outboxes for unpublished rows) has
+   * finished. Call it before the change stream starts without a token, because the stream then skips older rows. It
+   * records a gap at the current position, or reuses the last gap if no event was read since.
    */
   openGap(): void {
     const lastGap = this.#gaps.at(-1);
@@ -76,8 +77,9 @@ export class PublishPipeline<T> {
   }
 
   /**
-   * Call it when a row from the change stream is left to the sweep, the periodic search for unpublished rows. The saved
-   * resume token is held back until a later sweep has finished. All such rows share one gap.
+   * Call it when a row from the change stream is not published now, but left to the sweep (the periodic search for
+   * unpublished rows). The saved resume token then does not move past the row until a later sweep has finished. If the
+   * token is already waiting for a sweep, that wait is extended.
    */
   deferToSweep(): void {
     const lastGap = this.#gaps.at(-1);
@@ -86,20 +88,20 @@ export class PublishPipeline<T> {
   }
 
   /**
-   * Returns the gaps (ranges that the change stream has skipped) that the starting sweep will cover. A gap that opens
-   * later needs another sweep.
+   * Returns the gaps, the parts of the change stream that were skipped so far. Call it when a search for unpublished
+   * rows (a sweep) starts, and pass the result to `onSweepEnd`. A gap that opens later needs another sweep.
    */
-  onSweepStart(): readonly Gap<T>[] {
+  onSweepStart(): readonly StreamGap<T>[] {
     return [...this.#gaps];
   }
-  onSweepEnd(gaps: readonly Gap<T>[]): void {
+  onSweepEnd(gaps: readonly StreamGap<T>[]): void {
     for (const gap of gaps) gap.isSwept = true;
     this.#closeGaps();
   }
 
   #closeGaps(): void {
-    for (const { entry } of this.#gaps.filter(isClosed)) this.#watermark.done(entry);
-    this.#gaps = this.#gaps.filter((gap) => !isClosed(gap));
+    for (const { entry } of this.#gaps.filter(isGapClosed)) this.#watermark.done(entry);
+    this.#gaps = this.#gaps.filter((gap) => !isGapClosed(gap));
   }
 
   /**
@@ -177,17 +179,22 @@ export class PublishPipeline<T> {
   get size(): number {
     return this.#inProgress.size;
   }
-  /** The number of change events that were read from the oldest unfinished event on. */
+  /**
+   * The number of change events from the oldest unfinished event to the latest one read, including the finished events
+   * in between.
+   */
   get pending(): number {
     return this.#watermark.pending;
   }
-  /** The resume token of the latest change event that is finished together with all events before it. */
+  /**
+   * The resume token up to which all change events are finished, which means that the results of their rows are stored.
+   */
   get finishedToken(): T | undefined {
     return this.#watermark.token;
   }
   /**
-   * Returns the resume token that can be saved without losing a row. If no event is pending, that is the idle stream's
-   * current position.
+   * Returns the resume token that can be saved without losing a row. While change events are unfinished, it is the
+   * token just before the oldest of them. Otherwise it is `idleToken`, the stream's current position, if that is given.
    */
   safeToken(idleToken: T | undefined): T | undefined {
     return this.#watermark.pending > 0

@@ -29,7 +29,7 @@ export class PublishWindow {
   readonly #unfinishedRows: { readonly size: number };
   /** The callers of `waitForCapacity` that are waiting until more published rows have been recorded in MongoDB. */
   readonly #receiptWaiters: (() => void)[] = [];
-  #ended = false;
+  #hasEnded = false;
 
   constructor(
     options: PublishWindowOptions,
@@ -43,9 +43,9 @@ export class PublishWindow {
   }
 
   /**
-   * Whether another row may be published. Unconfirmed rows are limited, and so are confirmed rows without a receipt
-   * (the stored record of their publication), because both are sent again after a crash. Rows of a database whose
-   * writes fail are counted separately, so that the other databases can continue.
+   * Whether another row may be published. Two numbers are limited, because those rows would be sent again after a
+   * crash: the rows that RabbitMQ has not confirmed, and the confirmed rows that are not yet recorded as published in
+   * MongoDB. The second number leaves out databases whose writes fail, so that the other databases can continue.
    */
   get hasCapacity(): boolean {
     const awaitingReceiptCount =
@@ -57,8 +57,8 @@ export class PublishWindow {
   }
 
   /**
-   * Returns whether new rows of this database must wait. That is the case if its writes fail, and too many published
-   * rows can't be recorded.
+   * Returns whether new rows of this database must wait. They must if writes to the database are failing, and the
+   * number of sent rows whose results can't be stored has reached the limit `relay.window`.
    */
   isThrottled(database: string): boolean {
     return (
@@ -72,7 +72,7 @@ export class PublishWindow {
    * check again afterwards.
    */
   waitForCapacity(): Promise<void> {
-    if (this.hasCapacity || this.#ended) return Promise.resolve();
+    if (this.hasCapacity || this.#hasEnded) return Promise.resolve();
     if (!this.#publisher.hasCapacity) return this.#publisher.waitForCapacity();
     return new Promise((resolve) => this.#receiptWaiters.push(resolve));
   }
@@ -83,7 +83,7 @@ export class PublishWindow {
 
   /** Wakes all callers of `waitForCapacity`. Call it when this relay stops being the leader. */
   end(): void {
-    this.#ended = true;
+    this.#hasEnded = true;
     this.#publisher.wake();
     this.#wake();
   }
@@ -99,14 +99,14 @@ export class PublishWindow {
     return new ReceiptWriter({
       client,
       epoch: () => lease.epoch,
-      // The lease is still valid while the leader is stopping, so the last confirmed rows are still recorded as
-      // published.
+      // Results may be written while this relay holds its lease (the leader's lock). That includes the time while it is
+      // stopping, so the last confirmed rows are still recorded as published.
       mayWrite: () => lease.valid,
       // Receipts (the records of published rows) are normally collected into larger batches. They are written sooner if
       // the leader is stopping or has just started, if many are waiting, or if a test may be waiting for them with
       // `settled()`.
       mayLinger: () =>
-        !this.#ended &&
+        !this.#hasEnded &&
         performance.now() - leaderSince > NEW_LEADER_PERIOD_MS &&
         this.receipts.pending < settings.relay.window / 8 &&
         !backbone.activity.rows,
@@ -118,8 +118,8 @@ export class PublishWindow {
         logger.warn(
           `Relay: receipts of ${database} are tried again (${messageOfError(error)}).`,
         );
-        // This database's rows don't count towards the limit while its writes fail, so rows of other databases may now
-        // be published.
+        // While a database's writes fail, its rows don't count towards the limit of rows in progress. So wake the
+        // waiting callers, because rows of other databases may fit now.
         this.#wake();
       },
     });

@@ -28,8 +28,8 @@ const LINGER_MS = 50;
  */
 const EXTRA_LINGER_MS = 200;
 /**
- * A batch of this size is written immediately. The size is well below the default of `relay.window`, the limit at which
- * publishing pauses.
+ * A batch with the results of this many rows is written without waiting for more. The size is well below the default of
+ * `relay.window`, the number of unrecorded rows at which the relay pauses publishing.
  */
 const FLUSH_SIZE = 200;
 const FIRST_RETRY_MS = 200;
@@ -70,9 +70,9 @@ export interface ReceiptWriterOptions {
 export class ReceiptBatches {
   readonly #options: ReceiptWriterOptions;
   readonly #db: Db;
-  #pending: PendingReceipt[] = [];
-  #running = false;
-  #failures = 0;
+  #pendingReceipts: PendingReceipt[] = [];
+  #isRunning = false;
+  #failureCount = 0;
   readonly #errorLog = new LogThrottle();
   readonly #lingerPause = new Pause();
 
@@ -82,36 +82,37 @@ export class ReceiptBatches {
   }
 
   get pending(): number {
-    return this.#pending.length;
+    return this.#pendingReceipts.length;
   }
   /** Whether the last write to this database has failed. */
   get isStuck(): boolean {
-    return this.#failures > 0;
+    return this.#failureCount > 0;
   }
 
   add(receipt: PendingReceipt): void {
-    this.#pending.push(receipt);
-    if (this.#pending.length >= FLUSH_SIZE) this.#lingerPause.wake();
-    if (!this.#running) void this.#run();
+    this.#pendingReceipts.push(receipt);
+    if (this.#pendingReceipts.length >= FLUSH_SIZE) this.#lingerPause.wake();
+    if (!this.#isRunning) void this.#run();
   }
 
   clear(): void {
-    this.#pending = [];
+    this.#pendingReceipts = [];
     this.#lingerPause.wake();
   }
 
   async #run(): Promise<void> {
-    this.#running = true;
-    while (this.#pending.length > 0) {
-      if (this.#pending.length < FLUSH_SIZE) await this.#lingerPause.wait(LINGER_MS);
-      if (this.#pending.length < FLUSH_SIZE && this.#options.mayLinger?.())
+    this.#isRunning = true;
+    while (this.#pendingReceipts.length > 0) {
+      if (this.#pendingReceipts.length < FLUSH_SIZE)
+        await this.#lingerPause.wait(LINGER_MS);
+      if (this.#pendingReceipts.length < FLUSH_SIZE && this.#options.mayLinger?.())
         await this.#lingerPause.wait(EXTRA_LINGER_MS);
       if (!this.#options.mayWrite()) break;
-      await this.#write(this.#pending.slice(0, MAX_BATCH_SIZE));
+      await this.#write(this.#pendingReceipts.slice(0, MAX_BATCH_SIZE));
       if (this.isStuck)
-        await delay(backOff(this.#failures - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS));
+        await delay(backOff(this.#failureCount - 1, FIRST_RETRY_MS, LONGEST_RETRY_MS));
     }
-    this.#running = false;
+    this.#isRunning = false;
   }
 
   /**
@@ -126,15 +127,16 @@ export class ReceiptBatches {
       return this.#onWriteError(error);
     }
     crashPoint("relay.after-mark");
-    this.#failures = 0;
+    this.#failureCount = 0;
     // Removes the batch from the pending list, unless `clear` has emptied that list during the write.
-    if (this.#pending[0] === batch[0]) this.#pending.splice(0, batch.length);
+    if (this.#pendingReceipts[0] === batch[0])
+      this.#pendingReceipts.splice(0, batch.length);
     for (const receipt of batch) receipt.onWritten();
   }
 
   #onWriteError(error: unknown): void {
     const shouldLog = this.#errorLog.isDue(!this.isStuck);
-    this.#failures++;
+    this.#failureCount++;
     if (shouldLog) this.#options.onError(error, this.#db.databaseName);
   }
 
@@ -144,8 +146,8 @@ export class ReceiptBatches {
       .map(({ row }) => row);
     if (publishedRows.length > 0) await this.#writeReceipt(publishedRows);
     const changes = [
-      ...publishedRows.flatMap(({ _id, waits }) =>
-        waits ? buildPublishedUpdate(_id, waits) : [],
+      ...publishedRows.flatMap(({ _id, waits: waitingSince }) =>
+        waitingSince ? buildPublishedUpdate(_id, waitingSince) : [],
       ),
       ...receipts.flatMap(({ row, outcome }) =>
         outcome.kind === "routed"
@@ -165,7 +167,7 @@ export class ReceiptBatches {
     const fields = {
       epoch: this.#options.epoch(),
       rows: rows.map(({ _id }) => _id),
-      upTo: computeLatestArrival(rows),
+      upTo: computeLatestInsertTime(rows),
       ...(expectedEvents.length > 0 && { expected: expectedEvents }),
     };
     // This is an upsert instead of an insert, because only an update can set a field to the server's time
@@ -182,7 +184,7 @@ export class ReceiptBatches {
  * Returns the latest insert time (`arrived`) of the rows. Rows that an earlier release wrote lack that field, and are
  * ignored.
  */
-const computeLatestArrival = (rows: readonly ReceiptRow[]): Timestamp =>
+const computeLatestInsertTime = (rows: readonly ReceiptRow[]): Timestamp =>
   rows.reduce(
     (latest, { arrived }) => (arrived?.greaterThan(latest) ? arrived : latest),
     SET_BY_SERVER,

@@ -33,8 +33,9 @@ export const computeBackoffMs = (refusalCount: number): number =>
   backOff(refusalCount - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
 
 /**
- * A refused row fails permanently after this share of the time for which consumers remember handled events, such as 27
- * of 30 days. The remaining time lets consumers recognise the last copy as a duplicate.
+ * The relay stops retrying a row that RabbitMQ keeps refusing after this fraction of the time for which consumers
+ * remember handled events, such as 27 of 30 days. Each retry gives the other queues a duplicate, and their consumers
+ * must still be able to recognise the last one.
  */
 const MAX_SHARE_OF_RETENTION = 0.9;
 
@@ -42,16 +43,21 @@ export const REFUSED_TOO_LONG =
   "A queue has refused it for so long that consumers which have handled it may not recognise another copy.";
 
 /**
- * Returns whether a refused row is too old to be retried. Consumers that got an earlier copy recognise a duplicate only
- * until their inbox entry for the event expires.
+ * Returns whether a row that RabbitMQ keeps refusing is too old to be retried. Each retry gives the queues that are not
+ * full a duplicate, and their consumers remember a handled event only for `inboxRetentionMs`.
  */
 export function isRefusedTooLong(
-  { refused, arrived, timestamp }: Pick<OutboxRow, "refused" | "arrived" | "timestamp">,
+  {
+    refused,
+    arrived: insertedAt,
+    timestamp,
+  }: Pick<OutboxRow, "refused" | "arrived" | "timestamp">,
   now: number,
   inboxRetentionMs: number,
 ): boolean {
-  // Rows that an earlier release wrote have no insert time (`arrived`), so the event's timestamp is used instead.
-  const writtenAt = arrived ? arrived.t * 1_000 : timestamp.getTime();
+  // Rows that an earlier release wrote have no insert time (the field `arrived`), so the event's timestamp is used
+  // instead.
+  const writtenAt = insertedAt ? insertedAt.t * 1_000 : timestamp.getTime();
   return (
     refused !== undefined && now - writtenAt > inboxRetentionMs * MAX_SHARE_OF_RETENTION
   );
@@ -71,8 +77,8 @@ export interface RefusedKey {
 export class RefusalBackoff {
   #dueAt = new Map<string, number>();
   /**
-   * The routing keys that were refused after the current sweep began. That sweep may have missed their rows, so the
-   * keys stay scheduled.
+   * The routing keys that RabbitMQ has refused since the current sweep (the search for unpublished rows) began. That
+   * sweep may not have seen their rows, so these keys stay scheduled for a retry when it ends.
    */
   readonly #recentKeys = new Set<string>();
 
@@ -100,10 +106,12 @@ export class RefusalBackoff {
   }
 
   onSweepEnd(refusedKeys: readonly RefusedKey[], now: number): void {
-    const soonestLast = refusedKeys.toSorted((a, b) => b.waitMs - a.waitMs);
+    const keysByDescendingWait = refusedKeys.toSorted((a, b) => b.waitMs - a.waitMs);
     this.#dueAt = new Map([
       ...[...this.#recentKeys].map((key) => [key, now + FIRST_PAUSE_MS] as const),
-      ...soonestLast.map(({ routingKey, waitMs }) => [routingKey, now + waitMs] as const),
+      ...keysByDescendingWait.map(
+        ({ routingKey, waitMs }) => [routingKey, now + waitMs] as const,
+      ),
     ]);
   }
 }

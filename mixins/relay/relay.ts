@@ -43,7 +43,7 @@ export type TermSnapshot = { epoch: number } & LeaderTermStatus &
 export class Relay {
   readonly #options: RelayOptions;
   readonly #lease: Lease;
-  #running = false;
+  #isRunning = false;
   #loop: Promise<void> = Promise.resolve();
   #term: LeaderTerm | undefined;
   readonly #pause = new Pause();
@@ -66,14 +66,14 @@ export class Relay {
    * of times.
    */
   start(): void {
-    if (this.#running) return;
-    this.#running = true;
+    if (this.#isRunning) return;
+    this.#isRunning = true;
     this.#loop = this.#loop.then(() => this.#run());
   }
 
   /** Stops publishing cleanly, and releases the lease so that another relay can take over. */
   async stop(): Promise<void> {
-    this.#running = false;
+    this.#isRunning = false;
     this.#term?.end();
     this.#pause.wake();
     await this.#loop;
@@ -100,7 +100,7 @@ export class Relay {
 
   async status(): Promise<RelayStatus> {
     const lease = await this.#lease.read();
-    const state = !this.#running ? "stopped" : this.#term ? "holder" : "standby";
+    const state = !this.#isRunning ? "stopped" : this.#term ? "holder" : "standby";
     return {
       state,
       holder: lease?.holder ?? null,
@@ -112,14 +112,15 @@ export class Relay {
 
   async #run(): Promise<void> {
     const { backbone, logger } = this.#options;
-    while (this.#running) {
+    while (this.#isRunning) {
       try {
-        const acquired = backbone.connection.connected && (await this.#lease.acquire());
-        if (acquired) await this.#runAsLeader(acquired.token);
+        const acquiredLease =
+          backbone.connection.connected && (await this.#lease.acquire());
+        if (acquiredLease) await this.#runAsLeader(acquiredLease.token);
       } catch (error) {
         logger.warn(`Relay: ${messageOfError(error)}; trying again.`);
       }
-      if (this.#running) await this.#pause.wait(backbone.settings.relay.leaseMs / 4);
+      if (this.#isRunning) await this.#pause.wait(backbone.settings.relay.leaseMs / 4);
     }
   }
 
@@ -160,8 +161,8 @@ export class Relay {
   }
 
   /**
-   * Publishes as the leader until the term ends.
-   * @returns true if the term has ended because a new outbox has appeared, which the next term must watch
+   * Publishes as the leader for one term, which lasts until this relay stops, loses its lease, or must restart.
+   * @returns true if the term has ended because a new service's outbox has appeared, which the next term must watch
    */
   async #runTerm(token: unknown): Promise<boolean> {
     const { backbone, logger } = this.#options;
@@ -177,7 +178,7 @@ export class Relay {
     }, backbone.settings.relay.leaseMs / 2);
     const connectionWatch = this.#watchConnection(term);
     try {
-      if (this.#running) await term.run();
+      if (this.#isRunning) await term.run();
       return isOutdated;
     } finally {
       clearInterval(outboxWatch);
@@ -194,7 +195,7 @@ export class Relay {
       // without a holder.
       while (acquiredLease && (await this.#runTerm(acquiredLease.token)))
         acquiredLease =
-          this.#running && this.#lease.valid && (await this.#lease.acquire());
+          this.#isRunning && this.#lease.valid && (await this.#lease.acquire());
     } finally {
       const hasExpired = !this.#lease.valid;
       const releasePromise = this.#lease.release().catch(() => {});

@@ -12,9 +12,9 @@ export interface RowChange {
 }
 
 /**
- * Builds the update for a row that was waiting for a retry, and has now been published. If an operator has asked to
- * republish the row in the meantime, its field `waits` has changed. The filter then does not match, so the operator's
- * request is not lost.
+ * Builds the update that removes the retry marks from a row that has now been published. The row's field `waits` says
+ * since when it has been waiting to be sent again. If an operator has asked to republish the row in the meantime,
+ * `waits` has changed and the filter does not match, so that request is not lost.
  * @param waitingSince the value of `waits` when the relay read the row
  */
 export const buildPublishedUpdate = (id: string, waitingSince: Date): RowChange => ({

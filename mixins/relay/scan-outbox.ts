@@ -29,9 +29,9 @@ interface PositionDoc {
 type RowKey = Pick<OutboxRow, "_id" | "arrived">;
 
 /**
- * Returns the cluster's current time. Call it before scanning an outbox. Rows that are written after the scan then get
- * a later time, even on a shard whose clock lags, because the router passes this time to the shard with its next
- * command.
+ * Returns MongoDB's current cluster time. Call it before scanning an outbox by insert time. In a sharded cluster,
+ * mongos passes this time to the shard with its next command, which advances the shard's clock. So rows that are
+ * written after the scan get a later time, even if that clock was behind.
  */
 export async function readClusterTime(client: MongoClient): Promise<bigint> {
   const { operationTime } = await client.db("admin").command({ ping: 1 });
@@ -85,7 +85,7 @@ export async function scanOutbox(
   const ids: string[] = [];
   let upTo = after;
   for await (const page of inPages(rows, PAGE_SIZE)) {
-    const unfinishedIds = await findUnfinished(db, page);
+    const unfinishedIds = await findUnfinishedIds(db, page);
     if (ids.length === 0)
       upTo = computeFinishedUpTo(
         upTo,
@@ -103,7 +103,7 @@ export async function scanOutbox(
 /**
  * Returns the ids of the rows that are not published, not failed and not waiting for a retry, in the order of the page.
  */
-async function findUnfinished(
+async function findUnfinishedIds(
   db: Db,
   page: readonly RowKey[],
 ): Promise<ReadonlySet<string>> {

@@ -31,18 +31,18 @@ const MAX_CLOCK_SKEW_MS = 60_000;
  * by the prefix `order`.
  */
 function toTypeFilter(pattern: string): string | RegExp {
-  const wildcard = pattern.search(/\.?[*#]/);
-  return wildcard < 0
+  const wildcardIndex = pattern.search(/\.?[*#]/);
+  return wildcardIndex < 0
     ? pattern
-    : new RegExp(`^${pattern.slice(0, wildcard).replaceAll(".", "\\.")}`);
+    : new RegExp(`^${pattern.slice(0, wildcardIndex).replaceAll(".", "\\.")}`);
 }
 
-async function* readSkipped(
+async function* readSkippedEntries(
   inbox: Collection<InboxEntry>,
   consumer: string,
-  sinceByPattern: ReadonlyMap<string, Date>,
+  subscribedAtByPattern: ReadonlyMap<string, Date>,
 ): AsyncGenerator<InboxEntry> {
-  for (const [since, group] of groupBy([...sinceByPattern], ([, date]) =>
+  for (const [subscribedAtMs, group] of groupBy([...subscribedAtByPattern], ([, date]) =>
     date.getTime(),
   )) {
     const patterns = group.map(([pattern]) => pattern);
@@ -50,7 +50,7 @@ async function* readSkipped(
       ...RECOVERABLE_FILTER,
       consumer,
       eventType: { $in: patterns.map(toTypeFilter) },
-      at: { $gte: new Date(since - MAX_CLOCK_SKEW_MS) },
+      at: { $gte: new Date(subscribedAtMs - MAX_CLOCK_SKEW_MS) },
     };
     for await (const entry of inbox.find(filter))
       if (patterns.some((pattern) => matches(pattern, entry.eventType))) yield entry;
@@ -80,8 +80,8 @@ export class SkippedResender {
     };
     const databaseByService =
       (await readDatabases(backbone).catch(warn)) ?? new Map<string, string>();
-    // Uses the current list of outboxes, because the leader's list may lack a new service. An event that is found in no
-    // outbox is never resent.
+    // Search all current outboxes, because the list from when this relay became the leader may lack a new service. A
+    // skipped event that is found in none of them is marked as unrecoverable, and is never resent.
     const outboxes = [...new Set(databaseByService.values())];
     const uncheckedOutboxes = await this.#deliveryCheck.findUncheckedOutboxes(warn);
     for (const [service, database] of databaseByService) {
@@ -97,7 +97,7 @@ export class SkippedResender {
     const { record, settings } = backbone;
     const inbox = libraryCollection<InboxEntry>(db, INBOX);
     const queue = settings.queues.main(service);
-    const skippedEntries = readSkipped(
+    const skippedEntries = readSkippedEntries(
       inbox,
       service,
       findHandledPatterns(record.releases, service),
@@ -125,8 +125,8 @@ export class SkippedResender {
   }
 
   /**
-   * Returns whether the queue is long or has no consumer. Nothing is resent to such a queue, because it may still hold
-   * the last run's copies.
+   * Returns whether the queue is long or has no consumer. Skipped events are not resent to such a queue, because it may
+   * still contain the copies that were resent last time.
    */
   async #hasBacklog(queue: string): Promise<boolean> {
     const { messageCount, consumerCount } = await withTemporaryChannel(

@@ -7,8 +7,8 @@ import { isServerUnreachable } from "../util/errors/failure.ts";
 import { backOff } from "../util/time/back-off.ts";
 
 /**
- * With `open again`, the stream resumes at its position. With `lost`, it restarts at the current time, and the outboxes
- * are searched for skipped rows.
+ * How the change stream continues after an error. With `open again`, it resumes at its position. With `lost`, it
+ * restarts at the current time, and the outboxes are searched for the rows that it has skipped.
  */
 export type StreamRecovery = "open again" | "lost";
 
@@ -29,21 +29,21 @@ export const isTokenLost = (error: unknown): boolean =>
  */
 export class StreamPosition<T> {
   #lastFailure: { token: T | undefined } | undefined;
-  #failures = 0;
+  #failureCount = 0;
 
   /** The number of consecutive failures since the stream last made progress. */
   get failures(): number {
-    return this.#failures;
+    return this.#failureCount;
   }
 
   /** Delay before reopening the stream, in milliseconds. */
   get pauseMs(): number {
-    return backOff(this.#failures - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
+    return backOff(this.#failureCount - 1, FIRST_PAUSE_MS, LONGEST_PAUSE_MS);
   }
 
   /** Resets the count of failures. Call it when the stream has advanced. */
   onProgress(): void {
-    this.#failures = 0;
+    this.#failureCount = 0;
     this.#lastFailure = undefined;
   }
 
@@ -53,7 +53,7 @@ export class StreamPosition<T> {
    * @param token the stream's resume token, or undefined if the stream was started at the current time
    */
   onFailure(error: unknown, token: T | undefined): StreamRecovery {
-    this.#failures += 1;
+    this.#failureCount += 1;
     if (isTokenLost(error)) return "lost";
     // A connection error is not caused by the stream's position, so the stream is reopened at the same position.
     if (isServerUnreachable(error)) return "open again";

@@ -13,9 +13,9 @@
 export const LONGEST_TRANSACTION_MS = 120_000;
 
 /**
- * Tracks the horizon: the latest cluster time before which no more rows can be committed. This is the cluster time of
- * about two minutes ago. The two minutes are measured on the process's monotonic clock, so that a jump of MongoDB's
- * clock can't move the horizon too far.
+ * Computes the horizon: a MongoDB cluster time so old that every transaction which inserted a row before it has ended.
+ * That is the cluster time of about two minutes ago. The two minutes are measured on the process's monotonic clock, so
+ * that a jump of MongoDB's clock can't move the horizon too far.
  */
 export class CommitHorizon {
   readonly #longestTransactionMs: number;
@@ -53,8 +53,8 @@ export class SweepRange {
   readonly #horizon: CommitHorizon;
   readonly #monotonicClock: () => number;
   /**
-   * The databases whose outbox was scanned since the last call of `startOver`. It is undefined if `startOver` was never
-   * called.
+   * The databases whose outbox was scanned since the last call of `requestRescan`. It is undefined if `requestRescan`
+   * was never called.
    */
   #rescannedDatabases: Set<string> | undefined;
 
@@ -69,8 +69,9 @@ export class SweepRange {
   }
 
   /**
-   * Makes the next scan of each outbox reread all rows that are not yet verified as finished. Call it when a backup was
-   * restored, or when the change stream has lost its position and may have missed transactions that were still open.
+   * Makes the next scan of each outbox also reread the recent rows that the previous scan has already read. Call it
+   * when a backup was restored, or when the change stream has lost its position. In both cases, unpublished rows may
+   * have appeared before the point at which that scan stopped.
    */
   startOver(): void {
     this.#rescannedDatabases = new Set();
@@ -80,8 +81,9 @@ export class SweepRange {
     return this.#horizon.advance(this.#monotonicClock(), time);
   }
   /**
-   * Returns the time after which the outbox must be scanned, which is never before `earliestTime`. Call the returned
-   * `done` after the scan. That call has no effect if `startOver` was called in between.
+   * Returns `after`, the insert time from which the outbox must be scanned. It is `lastReadTime`, or `earliestTime` if
+   * that is later or a rescan is due. Call the returned `done` after the scan, to record that the outbox was rescanned.
+   * That has no effect if `requestRescan` was called again in between.
    * @param lastReadTime the time up to which the previous scan has read
    */
   begin(database: string, lastReadTime: bigint, earliestTime: bigint): ScanStart {
@@ -101,8 +103,9 @@ export interface ScannedRow {
 }
 
 /**
- * Returns the insert time up to which all rows are finished, or `after` if the first row is unfinished. For example,
- * for rows with the times 5 (finished), 6 (unfinished) and 7 (finished), the result is 5.
+ * Returns the insert time up to which no row still has to be published. For example, for rows with the times 5
+ * (finished), 6 (unfinished) and 7 (finished), the result is 5. If the first row is unfinished, the result is `after`,
+ * the start of the scanned range.
  * @param rows the rows, ordered by their insert time `arrived`
  */
 export function computeFinishedUpTo(after: bigint, rows: readonly ScannedRow[]): bigint {

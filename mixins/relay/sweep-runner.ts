@@ -27,7 +27,8 @@ export interface SweepRunnerOptions extends SweepContext {
   /** The name of the relay's database, such as `app_relay`. */
   relayDatabase: string;
   /**
-   * Called with true before the sweep loads the rows that it will publish, and with false after it has published them.
+   * Called with true before the sweep (the search for unpublished rows) loads the rows that it will publish, and with
+   * false after it has published them.
    */
   publishing: (on: boolean) => void;
   /**
@@ -110,8 +111,8 @@ export class SweepRunner {
     // Prevents an unhandled rejection, because the promise is never awaited if one of the writes below fails.
     barrierRead.catch(() => {});
     const barriers = libraryCollection<BarrierRow>(client.db(relayDatabase), OUTBOX);
-    // Deletes the previous barrier, a marker row with `fence: true`. It is not needed any more, even if the change
-    // stream has not read it.
+    // Delete the marker row (`fence: true`) that was inserted last time to see when the change stream has caught up.
+    // Nobody waits for it any more, even if the stream has not read it.
     await barriers.deleteMany({ fence: true });
     // The marker row needs empty `eventId`, `meta` and `body` fields, because the change stream's filter selects only
     // documents with these fields.
@@ -128,7 +129,10 @@ export class SweepRunner {
       .sort({ _id: 1 })
       .toArray();
     const publishedAt = await readPublicationTimes(this.#db(database), ids);
-    return rows.filter(({ _id, waits }) => waits !== undefined || !publishedAt.has(_id));
+    return rows.filter(
+      ({ _id, waits: waitingSince }) =>
+        waitingSince !== undefined || !publishedAt.has(_id),
+    );
   }
 
   /**

@@ -38,14 +38,17 @@ export interface BarrierRow {
 }
 
 /**
- * The maximum number of unpublished rows that one query collects from an outbox. It must exceed the number of rows
- * being published, or the query might find only those rows. At most 20,000 rows are being published, twice the maximum
- * of the setting `RELAY_WINDOW`.
+ * The maximum number of unpublished rows that one query collects from an outbox. Rows that are being published right
+ * now also look unpublished, so the limit must exceed their number, or the query might find only those. That number is
+ * at most 20,000, twice the maximum of the setting `RELAY_WINDOW`.
  */
 const MAX_CANDIDATES = 25_000;
 /** The number of complete outbox rows that are read at once. With the largest events, this is 12 MB. */
 const ROWS_PER_READ = 50;
-/** The maximum number of refused (nacked) rows that are resent before the relay waits for RabbitMQ's response. */
+/**
+ * When rows that RabbitMQ has refused (nacked) are retried, at most this many are sent before the relay waits for
+ * RabbitMQ's response.
+ */
 const MAX_BURST_SIZE = 64;
 
 /** How far an outbox has been searched for unpublished rows. Both values are MongoDB cluster times. */
@@ -97,8 +100,8 @@ interface StepResults {
   /** Inserts a marker row, and waits until the change stream has read it or has stalled. */
   barrier: undefined;
   /**
-   * Marks the start or end of the sweep's publishing. A row that the change stream finishes in between must not be sent
-   * again.
+   * Marks the start or end of the phase in which the found rows are published. If the change stream publishes one of
+   * those rows during this phase, it is not sent again.
    */
   publishing: undefined;
   /**
@@ -132,8 +135,8 @@ export interface SweepContext {
   databases: readonly string[];
   range: SweepRange;
   /**
-   * Returns whether the row must be skipped, because it is being published or has finished since the sweep began to
-   * publish.
+   * Returns whether the search for unpublished rows must skip this row. That is the case if the row is being published
+   * right now, or if its result was stored after the search began to publish.
    */
   isKnown: (id: string) => boolean;
   shouldContinue: () => boolean;
@@ -158,8 +161,8 @@ function* runStep<K extends SweepStep["do"]>(
 export function* sweep(options: SweepContext): SweepSteps {
   let sentCount = 0;
   let isComplete = true;
-  // After this function has returned false once, it always returns false, so that an interrupted search never counts as
-  // complete.
+  // Wraps `shouldContinue` so that it keeps returning false once it has done so. An interrupted search then never
+  // counts as complete.
   const shouldContinue = (): boolean => {
     isComplete &&= options.shouldContinue();
     return isComplete;
@@ -176,14 +179,14 @@ export function* sweep(options: SweepContext): SweepSteps {
     if (publishedCount === 0 || !shouldContinue()) break;
   }
   const databases = yield* findDatabasesToRetry(context);
-  sentCount += yield* retryReturned({ ...context, databases });
+  sentCount += yield* retryUnroutableRows({ ...context, databases });
   const refusedKeys: RefusedKey[] = [];
   for (const database of databases)
     for (const routingKey of yield* runStep<"refused keys">({
       do: "refused keys",
       database,
     })) {
-      const { published: publishedCount, waitMs } = yield* retryRefused(
+      const { published: publishedCount, waitMs } = yield* retryRefusedRows(
         context,
         database,
         routingKey,
@@ -208,14 +211,16 @@ function* findCandidates({
   const time = yield* runStep<"time">({ do: "time" });
   const horizon = range.advanceHorizon(time);
   for (const database of databases) {
-    const requestedIds = yield* runStep<"ids">({
+    const republishRequestedIds = yield* runStep<"ids">({
       do: "ids",
       database,
       filter: REPUBLISHED_ROWS,
       limit: MAX_CANDIDATES,
     });
     const missedIds = yield* findMissedRows(range, database, time, horizon);
-    const candidateIds = [...requestedIds, ...missedIds].filter((id) => !isKnown(id));
+    const candidateIds = [...republishRequestedIds, ...missedIds].filter(
+      (id) => !isKnown(id),
+    );
     if (candidateIds.length > 0) candidates.push({ database, ids: candidateIds });
   }
   return candidates;
@@ -233,21 +238,22 @@ function* findMissedRows(
 ): Generator<SweepStep, string[], unknown> {
   const position = yield* runStep<"position">({ do: "position", database });
   // A stored position in the future is ignored. It comes from a backup of another cluster, whose clock was ahead.
-  const { verified, read } = position.verified > time ? START_POSITION : position;
+  const { verified: verifiedUpTo, read: readUpTo } =
+    position.verified > time ? START_POSITION : position;
   const olderIds: string[] = [];
-  if (horizon !== undefined && horizon > verified) {
-    const olderRange = { after: verified, until: horizon, limit: MAX_CANDIDATES };
+  if (horizon !== undefined && horizon > verifiedUpTo) {
+    const olderRange = { after: verifiedUpTo, until: horizon, limit: MAX_CANDIDATES };
     const { ids, upTo } = yield* runStep<"scan">({ do: "scan", database, ...olderRange });
-    if (upTo > verified)
+    if (upTo > verifiedUpTo)
       yield* runStep<"save">({ do: "save", database, position: { verified: upTo } });
     if (ids.length >= MAX_CANDIDATES) return ids;
     olderIds.push(...ids);
   }
-  const { after, done } = range.begin(database, read, horizon ?? verified);
+  const { after, done } = range.begin(database, readUpTo, horizon ?? verifiedUpTo);
   const recentRange = { after, limit: MAX_CANDIDATES };
   const { ids, upTo } = yield* runStep<"scan">({ do: "scan", database, ...recentRange });
   // The position is saved only if it has changed, so that an idle outbox causes no writes.
-  if (upTo > after || upTo < read)
+  if (upTo > after || upTo < readUpTo)
     yield* runStep<"save">({ do: "save", database, position: { read: upTo } });
   done();
   return [...olderIds, ...ids];
@@ -295,7 +301,9 @@ function* findDatabasesToRetry({
  * Retries the rows that RabbitMQ returned as unroutable. One row of each event type is tried first, and the rest follow
  * only if it reaches a queue.
  */
-function* retryReturned(context: SweepContext): Generator<SweepStep, number, unknown> {
+function* retryUnroutableRows(
+  context: SweepContext,
+): Generator<SweepStep, number, unknown> {
   let publishedCount = 0;
   for (const database of context.databases) {
     const types = yield* runStep<"types">({
@@ -339,7 +347,7 @@ function* retryEventType(
  * full queue would give the other queues a duplicate of each row.
  * @returns the number of rows sent, and the pause before the next retry if rows remain
  */
-function* retryRefused(
+function* retryRefusedRows(
   context: SweepContext,
   database: string,
   routingKey: string,
@@ -352,12 +360,14 @@ function* retryRefused(
     const isFirst = publishedCount === 0;
     const waitMs = isFirst ? computeWaitMs(row, yield* runStep<"now">({ do: "now" })) : 0;
     if (waitMs > 0) return { published: publishedCount, waitMs };
-    const state = yield* resendRow(database, row, burstRemaining-- <= 0);
-    if (state === "left")
+    const resendResult = yield* resendRow(database, row, burstRemaining-- <= 0);
+    if (resendResult === "left")
       return { published: publishedCount, waitMs: computeNextPauseMs(row, isFirst) };
-    // A row that has failed permanently does not show whether the queue has space, so it does not start a burst.
-    if (state === "given up") continue;
-    if (state === "taken") burstRemaining = Math.min(publishedCount, MAX_BURST_SIZE - 1);
+    // A row that can't be sent at all does not show whether the full queue has space again. So it doesn't allow the
+    // next rows to be sent without waiting for their responses.
+    if (resendResult === "given up") continue;
+    if (resendResult === "taken")
+      burstRemaining = Math.min(publishedCount, MAX_BURST_SIZE - 1);
     publishedCount++;
   }
 }
@@ -377,8 +387,8 @@ function* resendRow(
 }
 
 /**
- * Returns the pause after RabbitMQ has refused a row again. The pause is short if earlier rows were just accepted,
- * because the queue is then draining.
+ * Returns the pause before the next retry after RabbitMQ has refused a row again. If it was the first row of this
+ * retry, the pause doubles. Otherwise the queue has just accepted other rows and is draining, so the pause is short.
  */
 const computeNextPauseMs = ({ refused }: OutboxRow, isFirst: boolean): number =>
   isFirst ? computeBackoffMs((refused?.count ?? 0) + 1) : FIRST_PAUSE_MS;

@@ -55,15 +55,15 @@ export class Watermark<T> {
     return entry === this.#tail;
   }
 
-  /**
-   * The resume token of the latest event that is finished together with all events before it, or undefined if there is
-   * none yet.
-   */
+  /** The resume token up to which all change events are finished, or undefined if the first event is not finished yet. */
   get token(): T | undefined {
     return this.#finishedToken;
   }
 
-  /** The number of events that were added from the oldest unfinished event on. */
+  /**
+   * The number of events from the oldest unfinished event to the latest one added, including the finished events in
+   * between.
+   */
   get pending(): number {
     return this.#head ? this.#addedCount - this.#head.index : 0;
   }

@@ -4,9 +4,9 @@
 import type { Service } from "moleculer";
 import type { IncomingEvent } from "../amqp/envelope.ts";
 import {
-  type Arrival,
   type DeadLetterTools,
   type EventHandler,
+  type EventWithTx,
   type Handlers,
   type HandlerTools,
   matches,
@@ -38,7 +38,7 @@ export type Consume<K extends EventName = EventName, This = Service> = (
  */
 export type ConsumeAll<K extends EventName = EventName, This = Service> = (
   this: This,
-  arrivals: readonly [Arrival<K, string>, ...Arrival<K, string>[]],
+  arrivals: readonly [EventWithTx<K, string>, ...EventWithTx<K, string>[]],
   tools: HandlerTools,
 ) => unknown;
 

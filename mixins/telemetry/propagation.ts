@@ -40,8 +40,9 @@ export function continueTrace<R>(
 }
 
 /**
- * Returns a JSON copy of the given keys of `meta`, or undefined if none is set. Consumers also apply it to a received
- * event, because another publisher could have put any key into the header.
+ * Returns a JSON copy of `meta` with only the given keys, or undefined if none of them is set. Consumers also filter a
+ * received event's context with this function, because another publisher could have put any key into the message's
+ * header.
  */
 export function pickContext(
   meta: object | undefined,

@@ -57,8 +57,8 @@ const storage = new AsyncLocalStorage<Span>();
 export const activeSpan = (): Span | undefined => storage.getStore();
 
 /**
- * Returns `cause` with the `traceparent` of the active span, if there is one, because that span is the more specific
- * parent.
+ * Returns a copy of `cause` (the metadata for new events and jobs) whose `traceparent` names the active span, so that
+ * they appear under that span in the trace. If no span is active, it returns `cause` unchanged.
  */
 export function inActiveTrace<C extends { traceparent?: string }>(cause: C): C {
   const span = activeSpan();

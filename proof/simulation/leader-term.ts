@@ -7,10 +7,10 @@ import { FORGET_TOKEN_UPDATE } from "#backbone/operations";
 import type { Outcome } from "../../mixins/amqp/unconfirmed.ts";
 import { type OutboxRow, REJECTED_ROWS } from "../../mixins/outbox/row.ts";
 import {
-  holderFilter,
+  buildHolderFilter,
+  buildRenewUpdate,
   type LocalLease,
   RELEASE_UPDATE,
-  renewUpdate,
 } from "../../mixins/relay/lease-rules.ts";
 import type {
   PipelineCommand,
@@ -204,7 +204,7 @@ export class LeaderTerm {
       caller,
       () =>
         world.store.updateLease(
-          holderFilter(holder, localLease.epoch),
+          buildHolderFilter(holder, localLease.epoch),
           FORGET_TOKEN_UPDATE,
         ),
       () => {},
@@ -288,8 +288,8 @@ export class LeaderTerm {
       caller,
       () =>
         world.store.updateLease(
-          holderFilter(holder, localLease.epoch),
-          renewUpdate(LEASE_MS, token as never),
+          buildHolderFilter(holder, localLease.epoch),
+          buildRenewUpdate(LEASE_MS, token as never),
         ) !== undefined,
       (isStillHolder) => {
         this.#isRenewing = false;
@@ -318,12 +318,15 @@ export class LeaderTerm {
   #endTerm(): void {
     const { world, caller, holder, localLease, onEnd } = this.#options;
     const finishedToken = this.#pipeline.finishedToken;
-    const filter = holderFilter(holder, localLease.epoch);
+    const filter = buildHolderFilter(holder, localLease.epoch);
     if (this.#isLeaseValid && finishedToken !== undefined)
       world.network.request(
         caller,
         () =>
-          world.store.updateLease(filter, renewUpdate(LEASE_MS, finishedToken as never)),
+          world.store.updateLease(
+            filter,
+            buildRenewUpdate(LEASE_MS, finishedToken as never),
+          ),
         () => {},
       );
     world.network.request(

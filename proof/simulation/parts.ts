@@ -8,7 +8,7 @@ import { type CopySteps, copySteps } from "../../mixins/amqp/copy-steps.ts";
 import { buildCopy } from "../../mixins/amqp/delivery.ts";
 import { toAmqpMessage } from "../../mixins/amqp/message.ts";
 import {
-  type BrokerAnswer,
+  type ConfirmResult,
   type InFlightMessage,
   UnconfirmedMessages,
 } from "../../mixins/amqp/unconfirmed.ts";
@@ -96,7 +96,7 @@ class AlwaysReopensStream extends StreamPosition<Position> {
 }
 
 class NackTreatedAsAck extends UnconfirmedMessages<object> {
-  override toOutcome(entry: InFlightMessage, channel: object, answer: BrokerAnswer) {
+  override toOutcome(entry: InFlightMessage, channel: object, answer: ConfirmResult) {
     return super.toOutcome(entry, channel, answer === "nack" ? "ack" : answer);
   }
 }

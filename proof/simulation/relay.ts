@@ -3,8 +3,8 @@
  * production code.
  */
 import {
-  acquireFilter,
-  acquireUpdate,
+  buildAcquireFilter,
+  buildAcquireUpdate,
   LocalLease,
 } from "../../mixins/relay/lease-rules.ts";
 import { LEASE_MS, LeaderTerm } from "./leader-term.ts";
@@ -85,7 +85,10 @@ export class SimRelay implements Caller {
       this,
       () =>
         structuredClone(
-          store.updateLease(acquireFilter(holder), acquireUpdate(holder, LEASE_MS)),
+          store.updateLease(
+            buildAcquireFilter(holder),
+            buildAcquireUpdate(holder, LEASE_MS),
+          ),
         ),
       (lease) => {
         this.#isAcquiring = false;

@@ -5,8 +5,9 @@
 import type { BatchEnded } from "../../mongo/batching/batch.ts";
 
 /**
- * Each commit multiplies the limit of handler calls in a batch by this factor. If all events write the same documents,
- * one transaction in 25 is then aborted. If few do, batches reach their full size again after 140 commits.
+ * An aborted batch (several events in one transaction) lowers the limit of handler calls per batch. Each commit then
+ * raises the limit again by this factor. If all events write the same documents, about one transaction in 25 is
+ * aborted. If few do, batches are back at their full size after 140 commits.
  */
 const GROWTH_FACTOR = 1.03;
 const MAX_CALLS = 1_000;

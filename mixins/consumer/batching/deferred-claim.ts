@@ -15,10 +15,12 @@ import { runHandlers } from "../run-handlers.ts";
 import type { ConsumerContext, TransactionItem } from "../work-item.ts";
 
 /**
- * Handles the events with the optimised transaction, if all their handlers allow it.
+ * Handles the events in a transaction that saves one MongoDB command: the inbox entries, which mark the events as
+ * handled, are sent together with the handlers' writes instead of before them. This requires a first attempt, and
+ * handlers with the option `pure` and without `onDeadLetter`.
  * @returns false if nothing was committed, and the caller must run the normal transaction
  */
-export async function tryDeferredClaim<W extends TransactionItem>(
+export async function tryWithDeferredInboxWrite<W extends TransactionItem>(
   context: ConsumerContext,
   items: readonly W[],
   { attempt, abort }: InboxTransactionOptions<W>,
@@ -42,14 +44,14 @@ export async function tryDeferredClaim<W extends TransactionItem>(
     });
     return true;
   } catch (error) {
-    const isConclusive =
+    const wouldFailAgain =
       isInboxDuplicate(error, context.db) ||
       affectsAllOperations(error) ||
       isWriteConflict(error);
-    // A failed batch needs no second run here, because the caller retries its events one by one.
-    if (isConclusive || abort.signal.aborted || items.length > 1) throw error;
-    // The handler may have failed only because the event is a duplicate. The caller's normal transaction checks for
-    // that first.
+    // The error of a batch is always rethrown, because the consumer then retries its events one by one.
+    if (wouldFailAgain || abort.signal.aborted || items.length > 1) throw error;
+    // The handler may have failed only because it has already handled this event. Return false, so that the caller runs
+    // the normal transaction, which checks for a duplicate before it calls the handler.
     return false;
   }
 }

@@ -52,9 +52,9 @@ export function checkedAction<S extends TSchema>(
 }
 
 /**
- * Returns the `meta` for calling an action on behalf of an operator who is already authorized. `$operator` takes
- * precedence over the application's option `actorOf`. `user` is for nodes with release 1.0.0, which read only that
- * field.
+ * Returns the Moleculer `meta` for calling an action on behalf of an operator who is already authorized. The action
+ * takes the operator's id from `$operator`, instead of asking the application's function `actorOf`. The id is repeated
+ * in `user`, because nodes with release 1.0.0 of the library read only that field.
  */
 export const buildOperatorMeta = (id: string): object => ({
   $operator: id,

@@ -17,7 +17,7 @@ interface SchemaNode {
   allOf?: TSchema[];
 }
 
-const unchanged: Decode = (value) => value;
+const keepValue: Decode = (value) => value;
 const isObject = (value: unknown): value is Record<string, unknown> =>
   typeof value === "object" && value !== null && !Array.isArray(value);
 
@@ -32,16 +32,16 @@ export function compileDecode(schema: TSchema): Decode {
     additionalProperties,
   } = schema as SchemaNode;
   const decoders = [
-    format === undefined ? unchanged : compileStringDecoder(format),
-    properties ? compileFieldsDecoder(properties) : unchanged,
-    items && !Array.isArray(items) ? compileArrayDecoder(items) : unchanged,
+    format === undefined ? keepValue : compileStringDecoder(format),
+    properties ? compileFieldsDecoder(properties) : keepValue,
+    items && !Array.isArray(items) ? compileArrayDecoder(items) : keepValue,
     compileRecordDecoder(
       [...Object.values(patternProperties ?? {}), additionalProperties],
       Object.keys(properties ?? {}),
     ),
     ...[...(anyOf ?? []), ...(allOf ?? [])].map(compileDecode),
-  ].filter((decoder) => decoder !== unchanged);
-  if (decoders.length < 2) return decoders[0] ?? unchanged;
+  ].filter((decoder) => decoder !== keepValue);
+  if (decoders.length < 2) return decoders[0] ?? keepValue;
   return (value) => decoders.reduce((decoded, decoder) => decoder(decoded), value);
 }
 
@@ -49,14 +49,14 @@ function compileStringDecoder(format: string): Decode {
   const canonical = FORMATS[format]?.canonical;
   return canonical
     ? (value) => (typeof value === "string" ? canonical(value) : value)
-    : unchanged;
+    : keepValue;
 }
 
 function compileFieldsDecoder(properties: Record<string, TSchema>): Decode {
   const fields = Object.entries(properties)
     .map(([name, schema]) => [name, compileDecode(schema)] as const)
-    .filter(([, decode]) => decode !== unchanged);
-  if (fields.length === 0) return unchanged;
+    .filter(([, decode]) => decode !== keepValue);
+  if (fields.length === 0) return keepValue;
   return (value) => {
     if (!isObject(value)) return value;
     let result = value;
@@ -81,8 +81,8 @@ function compileRecordDecoder(
   const decoders = schemas
     .filter((schema): schema is TSchema => typeof schema === "object")
     .map(compileDecode)
-    .filter((decode) => decode !== unchanged);
-  if (decoders.length === 0) return unchanged;
+    .filter((decode) => decode !== keepValue);
+  if (decoders.length === 0) return keepValue;
   const decode: Decode = (value) =>
     decoders.reduce((decoded, decoder) => decoder(decoded), value);
   return (value) => {
@@ -99,7 +99,7 @@ function compileRecordDecoder(
 
 function compileArrayDecoder(items: TSchema): Decode {
   const decode = compileDecode(items);
-  if (decode === unchanged) return unchanged;
+  if (decode === keepValue) return keepValue;
   return (value) => {
     if (!Array.isArray(value)) return value;
     const decodedItems = value.map(decode);

@@ -75,19 +75,19 @@ function describeError(schema: TSchema, value: unknown, error: RawError): FieldE
     allowedValues?: unknown[];
   };
   if (params.allowedValues)
-    return [{ path: instancePath, message: enumFault(params.allowedValues) }];
+    return [{ path: instancePath, message: formatEnumMessage(params.allowedValues) }];
   if (keyword === "format")
     return [
       {
         path: instancePath,
-        message: formatFault(params.format, readPointer(value, instancePath)),
+        message: findFormatMessage(params.format, readPointer(value, instancePath)),
       },
     ];
   if (keyword === "pattern")
     return [
       {
         path: instancePath,
-        message: patternFault(readPointer(schema, error.schemaPath)),
+        message: findPatternMessage(readPointer(schema, error.schemaPath)),
       },
     ];
   const names = params.requiredProperties ?? params.additionalProperties;
@@ -96,20 +96,20 @@ function describeError(schema: TSchema, value: unknown, error: RawError): FieldE
   return names.map((name) => ({ path: `${instancePath}/${name}`, message }));
 }
 
-function enumFault(values: readonly unknown[]): string {
+function formatEnumMessage(values: readonly unknown[]): string {
   const listedValues = values.slice(0, MAX_LISTED_VALUES).map(String).join(", ");
   const omittedCount = values.length - MAX_LISTED_VALUES;
   return `must be one of ${listedValues}${omittedCount > 0 ? ` and ${omittedCount} more` : ""}`;
 }
 
 const GENERIC_MESSAGE = "has an invalid format";
-const formatFault = (format: string | undefined, text: unknown): string =>
+const findFormatMessage = (format: string | undefined, text: unknown): string =>
   FORMATS[format ?? ""]?.fault(String(text)) ?? GENERIC_MESSAGE;
 /**
  * Returns the message for a string that does not match its `pattern`: the schema's `errorMessage`, or else a generic
  * message.
  */
-const patternFault = (schema: unknown): string =>
+const findPatternMessage = (schema: unknown): string =>
   String(getField(schema, "errorMessage") ?? GENERIC_MESSAGE);
 
 /** Reads the value at a JSON pointer. */

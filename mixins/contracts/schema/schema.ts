@@ -27,7 +27,7 @@ export function compileLazily(schema: TSchema): () => ReturnType<typeof Compile>
  * strings such as UUIDs first.
  */
 export function compileCheck(schema: TSchema): Check {
-  const validate = compileSteps(schema, () => (value) => value);
+  const validate = compileValidationPipeline(schema, () => (value) => value);
   return (value) => validate(value).errors;
 }
 
@@ -38,14 +38,14 @@ export type ValidationResult = { errors: FieldError[]; value: unknown };
  * lower case.
  */
 export function compileValidator(schema: TSchema): (value: unknown) => ValidationResult {
-  return compileSteps(schema, compileDecode);
+  return compileValidationPipeline(schema, compileDecode);
 }
 
 /**
  * Returns a function that checks a value's size, normalises it and validates it. The size comes first, so that the
  * slower steps never get an oversized value.
  */
-function compileSteps(
+function compileValidationPipeline(
   schema: TSchema,
   createDecoder: (schema: TSchema) => Decode,
 ): (value: unknown) => ValidationResult {

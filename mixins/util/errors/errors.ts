@@ -157,20 +157,23 @@ export const CommitUnknownError = unavailable(
   "The change may or may not have been saved. Repeat the request only with the idempotency key that it had, or check first whether it took effect.",
   { tellReason: true },
 );
-/** `tx` was used after the transaction's function had ended, usually because a promise was not awaited. */
+/** `tx` was used after the transaction's callback had returned, usually because a promise was not awaited. */
 export const TransactionEndedError = errorsOf(500)(
   "TRANSACTION_ENDED",
   "tx was used outside of its transaction, whose function had ended; remedy: await all work that uses tx, with for…of or Promise.all instead of forEach.",
 );
 /**
- * A transaction keeps conflicting with its own side effect: in every attempt it calls an action that commits
- * separately, and then gets a write conflict.
+ * A transaction keeps conflicting with its own side effect. Each time its callback runs, it calls a Moleculer action
+ * that commits in a separate transaction, and then gets a write conflict.
  */
 export const SelfConflictError = errorsOf(500)(
   "TRANSACTION_SELF_CONFLICT",
   "A transaction keeps conflicting, and calls an action that commits by itself in every attempt; remedy: do that action's work through tx, in a method, or after the transaction.",
 );
-/** Two parallel branches of one transaction, for example in `Promise.all`, hold the same lock at the same time. */
+/**
+ * Two concurrent tasks within one transaction, for example in `Promise.all`, have taken the same lock. A lock belongs
+ * to the whole transaction, so it can't keep them apart.
+ */
 export const LockSharedError = errorsOf(500)(
   "TRANSACTION_LOCK_SHARED",
   (key: string) =>

@@ -122,8 +122,9 @@ function listErrorCodes(error: MongoServerError): unknown[] {
 }
 
 /**
- * The library could not read or write its own records, such as the inbox, the attempts or the dead letters. That is
- * never the event's fault, so the consumer treats it as an outage and waits, whatever the error's code.
+ * The library could not read or write one of its own collections, such as those for handled events, failed attempts or
+ * dead letters. That is never the event's fault, so the consumer treats it as an outage and waits, whatever the error's
+ * code.
  */
 export class BookkeepingError extends Error {
   readonly code: string;
@@ -142,9 +143,9 @@ export async function bookkeeping<T>(operation: string, work: Promise<T>): Promi
   try {
     return await work;
   } catch (error) {
-    const isPassedOn = isTransient(error) || isDuplicateKey(error);
+    const isHandledByCaller = isTransient(error) || isDuplicateKey(error);
     return rethrowFromBackbone(
-      isPassedOn ? error : new BookkeepingError(operation, error),
+      isHandledByCaller ? error : new BookkeepingError(operation, error),
     );
   }
 }
@@ -222,8 +223,8 @@ const OVERLOAD_CODES: readonly unknown[] = [24, 202, 262, 365, 462];
 
 /**
  * Returns whether a handler's error uses up one of the event's attempts. Outages and write conflicts don't. An unknown
- * MongoDB code does, because MongoDB has thousands of codes for rejecting a document. If such a code is an outage after
- * all, recording the attempt fails too, so no attempt is lost.
+ * MongoDB error code does, because most of MongoDB's thousands of codes reject a document. If the code does mean an
+ * outage, storing the failed attempt in MongoDB fails too, so the attempt is not counted.
  */
 export function countsAsAttempt(error: unknown): boolean {
   if (!isTransient(error)) return true;

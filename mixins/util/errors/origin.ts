@@ -21,8 +21,9 @@ export const rethrowFromBackbone = (error: unknown): never =>
   markAndThrow(error, "backbone");
 
 /**
- * Rethrows an error that the application's code has thrown, and records that origin. A declared error (an AppError) is
- * recorded as the library's instead, so that an UnavailableError still counts as an outage.
+ * Rethrows an error from the application's code, and marks it so that it is not mistaken for an outage of MongoDB or a
+ * service. An AppError is marked as the library's (`backbone`) instead, so that the application can report an outage on
+ * purpose by throwing an UnavailableError.
  */
 export const rethrowFromApplication = (error: unknown): never =>
   markAndThrow(error, error instanceof AppError ? "backbone" : "program");

@@ -8,8 +8,8 @@ import { messageOfError } from "./failure.ts";
 const FRAME_PREFIX = "    at ";
 const PACKAGE_PATH = "/@residents/backbone/";
 /**
- * Stack frames in these packages are skipped. The stack of their errors may contain no application code at all, and
- * must then give no location.
+ * Matches the stack frames of the library's peer dependencies, which must never be reported as the application's code.
+ * They are excluded explicitly, because the stack of their errors may contain no application frame at all.
  */
 const PEER_DEPENDENCIES = /\/node_modules\/(mongodb|bson|mongoose|amqplib|moleculer)\//;
 const MAX_LENGTH = 300;

@@ -55,16 +55,19 @@ export interface RunnerReport {
    * before release 1.4.0 don't report it.
    */
   ended?: { kind: string; count: number; at: Date }[];
-  /** The job types and the lanes that have a rate limit (`perSecond`). Nodes before release 1.4.0 don't report them. */
+  /**
+   * The job types (`kinds`) and the lanes (named queues of jobs) that have a rate limit. Nodes before release 1.4.0
+   * don't report them.
+   */
   limited?: { kinds: string[]; lanes: string[] };
   /**
-   * The rate-limited job types and lanes that are currently waiting because a job has called `throttle`. Nodes before
-   * release 1.5.0 don't report them.
+   * The rate-limited job types (`kinds`) and lanes (named queues of jobs) that are currently paused, because a job has
+   * called `throttle` to slow down for an external service. Nodes before release 1.5.0 don't report them.
    */
   throttled?: { kinds: string[]; lanes: string[] };
   /** The job types that have a schedule (`repeat`). Nodes before release 1.5.0 don't report them. */
   schedules?: string[];
-  /** The error's code if the runner's last attempt to claim due jobs has failed. */
+  /** The error's code if the runner's last attempt to fetch and lock due jobs in MongoDB has failed. */
   fault?: string | undefined;
 }
 
@@ -86,8 +89,8 @@ export interface RetryCount {
   /** The number of messages that this node has sent to a retry queue, minus those that have come back. */
   waiting: number;
   /**
-   * The number of retried messages that arrived while this node expected none, for example because another node sent
-   * them.
+   * The number of messages that came back from a retry queue while this node was waiting for none, for example because
+   * another node had sent them there.
    */
   fromElsewhere: number;
 }

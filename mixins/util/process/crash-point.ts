@@ -30,7 +30,7 @@ export const CRASH_POINTS = [
 ] as const;
 export type CrashPoint = (typeof CRASH_POINTS)[number];
 
-let armed: { point: string; remainingHits: number } | undefined;
+let enabledCrashPoint: { point: string; remainingHits: number } | undefined;
 
 /**
  * Enables one crash point, or disables crashing if `spec` is empty.
@@ -38,7 +38,8 @@ let armed: { point: string; remainingHits: number } | undefined;
  */
 export function armCrashPoint(spec: string): void {
   const [point = "", hitCount = "1"] = spec.split(":");
-  armed = point === "" ? undefined : { point, remainingHits: Number(hitCount) };
+  enabledCrashPoint =
+    point === "" ? undefined : { point, remainingHits: Number(hitCount) };
 }
 
 export const isCrashSpec = (spec: string): boolean => {
@@ -51,6 +52,6 @@ export const isCrashSpec = (spec: string): boolean => {
 };
 
 export function crashPoint(point: CrashPoint): void {
-  if (armed?.point !== point || --armed.remainingHits > 0) return;
+  if (enabledCrashPoint?.point !== point || --enabledCrashPoint.remainingHits > 0) return;
   process.kill(process.pid, "SIGKILL");
 }

@@ -5,8 +5,8 @@
 import { MINUTE_MS } from "../time/clock.ts";
 
 /**
- * Limits the number of counters, so that the heartbeat stays small even if an application without contracts has many
- * event types. Further types are counted together, without their names.
+ * The maximum number of counters, which keeps the node's status report small even if the application publishes very
+ * many event types. Beyond this limit, a service's new event types share one counter without a type name.
  */
 const MAX_COUNTERS = 1_000;
 
@@ -14,11 +14,11 @@ const MAX_COUNTERS = 1_000;
  * What a counter measures. The first three are numbers of events. `handlingMs` is the sum of the transaction times of
  * the handled events.
  */
-export type Figure = "published" | "handled" | "failed" | "handlingMs";
+export type TrafficMetric = "published" | "handled" | "failed" | "handlingMs";
 
 export interface Rate {
   service: string;
-  figure: Figure;
+  figure: TrafficMetric;
   /** The event type if `figure` is `published`, and otherwise an empty string. */
   eventType: string;
   perMinute: number;
@@ -27,12 +27,13 @@ export interface Rate {
 export class Traffic {
   readonly #totals = new Map<string, Omit<Rate, "perMinute"> & { total: number }>();
   /**
-   * The totals at earlier heartbeats, with times from `performance.now()`. The first entry is the newest one that is at
-   * least a minute old, and the rates are measured from it.
+   * Earlier values of the counters, each with its `performance.now()` time, oldest first. The rates are measured from
+   * the first entry. That entry is removed when the second one is a minute old, so the rates cover about the last
+   * minute.
    */
   readonly #snapshots = [{ at: performance.now(), totals: [] as number[] }];
 
-  add(service: string, figure: Figure, amount = 1, eventType = ""): void {
+  add(service: string, figure: TrafficMetric, amount = 1, eventType = ""): void {
     const key = `${service} ${figure} ${eventType}`;
     const counter = this.#totals.get(key);
     if (counter) counter.total += amount;

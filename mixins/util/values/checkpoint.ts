@@ -4,7 +4,7 @@
  */
 import { isDate, isMap, isSet } from "node:util/types";
 
-type Members = Record<string, unknown>;
+type Properties = Record<string, unknown>;
 
 /**
  * Returns whether an object is a plain object. It also recognises plain objects from another realm, such as a `vm`
@@ -16,8 +16,8 @@ export function isPlainObject(value: object): boolean {
 }
 
 /**
- * A hook that saves instances of classes which Checkpoint doesn't know. It returns the nested values that must be saved
- * too, or undefined if it doesn't handle this value.
+ * A hook that lets `Checkpoint` save and restore instances of other classes than its built-in ones, such as arrays and
+ * maps. It returns the nested values that must be saved too, or undefined if it doesn't handle this value.
  */
 type SaveInstance = (value: object, checkpoint: Checkpoint) => unknown[] | undefined;
 
@@ -26,11 +26,11 @@ export class Checkpoint {
 
   /** Saves `root`, with all plain objects, arrays, dates, maps and sets that it contains at any depth. */
   constructor(root: unknown, saveInstance?: SaveInstance) {
-    const seen = new Set([root]);
-    for (const value of seen)
+    const visitedValues = new Set([root]);
+    for (const value of visitedValues)
       if (typeof value === "object" && value !== null)
         for (const part of saveInstance?.(value, this) ?? this.#save(value))
-          if (typeof part === "object") seen.add(part);
+          if (typeof part === "object") visitedValues.add(part);
   }
 
   restore(): void {
@@ -45,16 +45,16 @@ export class Checkpoint {
    * Saves the properties of an object or array, but not the content of nested objects. Returns the properties' values.
    */
   saveMembers(target: object): unknown[] {
-    const current = target as Members;
-    const saved: Members = { ...target };
+    const liveObject = target as Properties;
+    const savedProperties: Properties = { ...target };
     const length = Array.isArray(target) ? target.length : undefined;
-    return this.#register(Object.values(saved), () => {
-      for (const key of Object.keys(current))
-        if (!Object.hasOwn(saved, key)) delete current[key];
-      for (const [key, member] of Object.entries(saved))
-        if (!Object.hasOwn(current, key) || !Object.is(current[key], member))
-          Reflect.set(current, key, member);
-      if (length !== undefined) Reflect.set(current, "length", length);
+    return this.#register(Object.values(savedProperties), () => {
+      for (const key of Object.keys(liveObject))
+        if (!Object.hasOwn(savedProperties, key)) delete liveObject[key];
+      for (const [key, member] of Object.entries(savedProperties))
+        if (!Object.hasOwn(liveObject, key) || !Object.is(liveObject[key], member))
+          Reflect.set(liveObject, key, member);
+      if (length !== undefined) Reflect.set(liveObject, "length", length);
     });
   }
 

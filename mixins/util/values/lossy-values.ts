@@ -47,8 +47,8 @@ const LOSS_RULES: Record<Format, readonly LossRule[]> = {
       "give Object.fromEntries(map)",
     ],
     [
-      // An example is a URL object. BSON stores only an object's own fields and ignores `toJSON`, so it would store
-      // `{}`.
+      // Matches an object, such as a URL, that has `toJSON` but no fields of its own. BSON ignores `toJSON`, so it
+      // would store `{}`.
       (value) => "toJSON" in value && !types.isDate(value) && hasNoFields(value),
       "an object without fields of its own",
       "give its toJSON()",

@@ -98,7 +98,8 @@ export const checkMultiline = (text: string): string | undefined =>
 
 const BIDI_OPENER = /[\u202a\u202b\u2066-\u2068]/u;
 const BIDI_OVERRIDE = /[\u202d\u202e]/u;
-const findCloser = (opener: string): string => (opener < "\u2066" ? "\u202c" : "\u2069");
+const findClosingCharacter = (opener: string): string =>
+  opener < "\u2066" ? "\u202c" : "\u2069";
 
 /**
  * Checks the characters that control the writing direction. Marks (U+200E, U+200F, U+061C), embeddings and isolates are
@@ -123,7 +124,7 @@ function checkBidiPairs(line: string): string | undefined {
     if (BIDI_OPENER.test(character)) openers.push(character);
     if (character !== "\u202c" && character !== "\u2069") continue;
     const opener = openers.pop();
-    if (opener === undefined || findCloser(opener) !== character)
+    if (opener === undefined || findClosingCharacter(opener) !== character)
       return `contains ${describeCharacter(character)} without an opening character; remove it`;
   }
   const [unclosed] = openers;

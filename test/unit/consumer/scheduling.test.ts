@@ -10,13 +10,13 @@ import {
   type BatchPlan,
   type Candidate,
   computeLingerMs,
-  IGNORED_LINGER_MS,
+  NO_HANDLER_LINGER_MS,
   SUSPECT_AFTER_DELIVERIES,
   takeNextBatch,
 } from "../../../mixins/consumer/next-batch.ts";
 import {
   MAX_ATTEMPTS,
-  mayWait,
+  mayWaitForOutage,
   nextOutageDelay,
   nextStep,
 } from "../../../mixins/consumer/retry-policy.ts";
@@ -256,7 +256,7 @@ describe("batching", () => {
 
   it("events without a handler wait longest, but don't delay other events", () => {
     const ignored = { handler: undefined, receivedAt: 0 };
-    expect(computeLingerMs([ignored], 64, 60)).toBe(IGNORED_LINGER_MS - 60);
+    expect(computeLingerMs([ignored], 64, 60)).toBe(NO_HANDLER_LINGER_MS - 60);
     expect(computeLingerMs([ignored, { handler: {}, receivedAt: 50 }], 64, 60)).toBe(0);
   });
 });
@@ -328,7 +328,10 @@ describe("retry delays", () => {
 
   it("an ordered service stops waiting before RabbitMQ's delivery limit is reached", () => {
     const state = { waitedMs: 0, deliveryCount: 16 };
-    expect([mayWait(state, false), mayWait(state, true)]).toEqual([true, false]);
+    expect([mayWaitForOutage(state, false), mayWaitForOutage(state, true)]).toEqual([
+      true,
+      false,
+    ]);
   });
 
   it("the backoff during an outage grows from 250 ms to at most 10 s", () => {

@@ -8,7 +8,7 @@ import { listProblems } from "../../../mixins/health/outages.ts";
 import { findQueueSymptoms, QUEUE_CODES } from "../../../mixins/health/queues.ts";
 import { findRelaySymptoms } from "../../../mixins/health/relay.ts";
 import { findReplicaSymptoms } from "../../../mixins/health/replicas.ts";
-import { Backlogs, SymptomTracker } from "../../../mixins/health/symptom-tracker.ts";
+import { BacklogTrends, SymptomTracker } from "../../../mixins/health/symptom-tracker.ts";
 
 const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false };
 
@@ -17,7 +17,7 @@ const IDLE = { holdsForMs: 0, results: 0, isWithinLimits: false, isPaused: false
  * last problem's message.
  */
 function observe(stateAt, tracker = new SymptomTracker()) {
-  const backlogs = new Backlogs();
+  const backlogs = new BacklogTrends();
   const changes = [];
   let [last, message] = ["", ""];
   for (let seconds = 0; seconds <= 300; seconds += 10) {
