@@ -9,7 +9,8 @@ import { runTransactionAs } from "../installation/transaction.ts";
 
 /**
  * Returns the ids of the users whose accounts were deleted since `backupTime`. Call it before the restore replaces the
- * databases. Documents whose id begins with `meeting:` only serve as locks, so they are skipped.
+ * databases. The collection of deleted accounts also holds lock documents, whose ids begin with `meeting:`. These are
+ * not users, so they are skipped.
  */
 export async function findUsersDeletedSince(
   client: MongoClient,

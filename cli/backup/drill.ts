@@ -14,15 +14,15 @@ import { stopLeftovers } from "../system/leftovers.ts";
 import { claimRandomPort } from "../system/ports.ts";
 import { onInterrupt } from "../terminal/interrupt.ts";
 import { Report } from "../terminal/report.ts";
-import { StartError, say, seconds } from "../terminal/say.ts";
+import { formatElapsed, StartError, say } from "../terminal/say.ts";
 import { checkRestored } from "./check-restored.ts";
 import { computeTotals, listStoredFiles, type Manifest } from "./manifest.ts";
 import { formatBytes } from "./progress.ts";
 import { restoreServices } from "./restore.ts";
 
 /**
- * The disk space that a drill needs in addition to the data: for the temporary server's journal, and for the live
- * servers on the same disk.
+ * The disk space that a drill (a test restore into a temporary MongoDB) needs in addition to the data. It covers the
+ * temporary server's journal, and leaves room for the live servers on the same disk.
  */
 const RESERVE_BYTES = 2e9;
 
@@ -75,7 +75,7 @@ export async function runDrill(
       "keep the earlier backups, and try them with --at",
     );
   say(
-    `the backup of ${manifest.at} has passed the drill in ${seconds(startedAt)}; the copy is deleted`,
+    `the backup of ${manifest.at} has passed the drill in ${formatElapsed(startedAt)}; the copy is deleted`,
   );
 }
 

@@ -9,7 +9,10 @@ import { isUnauthorized } from "#backbone/support";
 import { say } from "../terminal/say.ts";
 
 const PARAMETER = "minSnapshotHistoryWindowInSeconds";
-/** Each time the history window is raised, it is set to the backup's duration so far plus this margin. */
+/**
+ * MongoDB's history window is the time for which it keeps a snapshot readable. The backup regularly sets that window to
+ * its own duration so far plus this margin.
+ */
 const MARGIN_SECONDS = 600;
 const RAISE_INTERVAL_MS = 60_000;
 
@@ -45,8 +48,8 @@ export class HistoryWindow {
   }
 
   /**
-   * The maximum duration of the backup. It is undefined if there is no limit, because the history window keeps being
-   * raised.
+   * The maximum duration of the backup, which is the time for which MongoDB keeps the snapshot readable. It is
+   * undefined if there is no limit, because this object keeps extending that time.
    */
   get limitSeconds(): number | undefined {
     return this.#isRaised ? undefined : this.#originalSeconds;

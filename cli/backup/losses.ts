@@ -1,7 +1,7 @@
 /**
- * Prints what a restore is about to delete: the invoices and the numbers of events since the backup. Operators need
- * this list, because people and other systems already know about these changes. The list is read from the databases
- * that will be replaced.
+ * Prints what a restore is about to delete: the invoices issued since the backup, and the number of events of each type
+ * since then. Operators need this list, because residents and external systems already know about these changes. The
+ * list is read from the databases that will be replaced.
  */
 import { events as eventLog } from "../../services/analytics/repository.ts";
 import type { Databases } from "../installation/transaction.ts";

@@ -12,8 +12,8 @@ import { say } from "../terminal/say.ts";
 
 const SERVICES_WITH_COUNTERS = ["billing", "tickets"];
 /**
- * How many numbers are skipped if the last issued number is unknown. This is more than one building issues between a
- * backup and its restore.
+ * How many invoice and ticket numbers a restore skips if the last issued number is unknown. It is more than any one
+ * building would issue between a backup and its restore, so no number is used twice.
  */
 const DEFAULT_SKIP_COUNT = 10_000;
 
@@ -78,8 +78,9 @@ export async function preventNumberReuse(
 }
 
 /**
- * Raises the restored counters to the values that they had before the restore. Returns false if a counter in the backup
- * is higher, because the previous counters then don't show the last issued numbers.
+ * Raises each restored counter of invoice or ticket numbers to the value that it had just before the restore. Returns
+ * false if any restored counter is higher than its value before the restore. The replaced database was then behind the
+ * backup, so the last issued numbers are unknown.
  */
 async function mergeCounters(
   target: RestoreTarget,
@@ -119,8 +120,9 @@ async function skipNumbers(
   now: Date,
 ): Promise<void> {
   const collection = counters(target, service);
-  // Around New Year, the current year depends on a building's time zone, so both possible years get a starting value
-  // for new invoice series.
+  // Invoice numbers start anew each year. A year's restore counter holds the starting value for series that don't exist
+  // yet, so that they skip numbers too. Around New Year, the current year depends on a building's time zone, so both
+  // possible years get such a counter.
   const firstYear = new Date(now.getTime() - DAY_MS).getUTCFullYear();
   const lastYear = new Date(now.getTime() + DAY_MS).getUTCFullYear();
   for (const year of service === "billing" ? [firstYear, lastYear] : [])

@@ -1,6 +1,6 @@
 /**
- * Tells the operator how a restore has changed which services and jobs are paused. Pauses are stored in the relay's
- * database, so a restore replaces the current pauses with those in the backup.
+ * Tells the operator how a restore has changed which services and jobs are paused. Operators' pauses are stored in the
+ * database of the `relay` service, so a restore replaces the current pauses with those in the backup.
  */
 import { describePause, type PauseDoc } from "#backbone/operations";
 

@@ -25,8 +25,9 @@ export function removeOldBackups(backupsDir: string, keepCount: number): void {
 }
 
 /**
- * Frees disk space while a backup is being written, by deleting the oldest backups until the reserve is free again. The
- * latest complete backup is never deleted. Nothing is deleted if the new backup is unlikely to fit even then.
+ * Frees disk space while a backup is being written, by deleting the oldest backups until RESERVE_BYTES (or a quarter of
+ * a small disk) are free again. The latest complete backup is never deleted. If the new backup is unlikely to fit even
+ * without the older backups, none is deleted and the function throws.
  * @param mayDelete whether the user has allowed old backups to be deleted, with `--keep`
  * @throws StartError if not enough space can be freed
  */

@@ -41,13 +41,13 @@ export const findUnreadQueues = (
   queues: readonly string[],
 ): Promise<string[]> =>
   withConnection(amqpUrl, async (connection) => {
-    const unread: string[] = [];
+    const unreadQueues: string[] = [];
     for (const queue of queues) {
       const state = await withChannel(connection, (channel) => channel.checkQueue(queue));
       if (state && state.messageCount > 0 && state.consumerCount === 0)
-        unread.push(queue);
+        unreadQueues.push(queue);
     }
-    return unread;
+    return unreadQueues;
   });
 
 /**

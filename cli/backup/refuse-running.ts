@@ -20,8 +20,8 @@ export interface RestoreTarget {
 }
 
 /**
- * Checks that none of the services to restore is running. A running service is recognised by a consumer on its queues,
- * and the relay by its unexpired lock in MongoDB.
+ * Checks that none of the services to restore is running. A service is running if one of its queues has a consumer. The
+ * relay, which publishes the outboxes, is running if it holds an unexpired lock in MongoDB.
  * @throws StartError if a service is running
  */
 export async function assertServicesStopped(target: RestoreTarget): Promise<void> {

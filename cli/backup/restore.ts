@@ -12,7 +12,7 @@ import {
 } from "#shared/mongo/unfinished-restore";
 import { skipPositions } from "../../services/stream/repository.ts";
 import { findPauses } from "../installation/find-pauses.ts";
-import { StartError, say, seconds } from "../terminal/say.ts";
+import { formatElapsed, StartError, say } from "../terminal/say.ts";
 import { listCollections } from "./catalog.ts";
 import { findUsersDeletedSince, scheduleAccountDeletions } from "./deleted-accounts.ts";
 import { loadFile } from "./load-collection.ts";
@@ -93,7 +93,7 @@ export async function restoreServices(options: RestoreOptions): Promise<string[]
   await options.beforeFinish();
   await restoreRecords.drop(DURABLE);
   say(
-    `restore: ${documents} documents, ${formatBytes(bytes)}, ${seconds(startedAt)}: ${services.join(", ")}`,
+    `restore: ${documents} documents, ${formatBytes(bytes)}, ${formatElapsed(startedAt)}: ${services.join(", ")}`,
   );
   return services.includes("relay")
     ? describePauseChanges(pauses, await findPauses(options))
@@ -101,9 +101,9 @@ export async function restoreServices(options: RestoreOptions): Promise<string[]
 }
 
 /**
- * Deletes the relay's resume token for MongoDB's change stream. The oplog still has the changes made after the backup,
- * so with the restored token the relay would publish their events again. Without a token, the relay starts at the
- * current time and finds unpublished events by scanning the outboxes.
+ * Deletes the resume token of the change stream with which the relay (the outbox publisher) watches MongoDB. The oplog
+ * still has the changes made after the backup, so with the restored token the relay would publish their events again.
+ * Without a token, the relay starts at the current time and finds unpublished events by scanning the outboxes.
  */
 const deleteResumeToken = async (client: MongoClient, prefix: string): Promise<void> =>
   void (await client

@@ -14,7 +14,7 @@ import {
 } from "mongodb";
 import { assertNoUnfinishedRestore } from "#shared/mongo/unfinished-restore";
 import { makeFolder } from "../system/make-folder.ts";
-import { StartError, say, seconds, warn } from "../terminal/say.ts";
+import { formatElapsed, StartError, say, warn } from "../terminal/say.ts";
 import {
   type CatalogEntry,
   findDroppedCollections,
@@ -73,7 +73,7 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
   const { client, prefix, backupsDir } = options;
   await assertNoUnfinishedRestore(client, prefix);
   const unfinishedDir = join(backupsDir, getUnfinishedName());
-  const window = await HistoryWindow.open(client.db("admin"));
+  const historyWindow = await HistoryWindow.open(client.db("admin"));
   try {
     removeUnfinished(backupsDir);
     makeFolder(backupsDir);
@@ -85,7 +85,7 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
       } catch (error) {
         rmSync(unfinishedDir, { recursive: true, force: true });
         if (attempt === MAX_ATTEMPTS || !isCollectionChange(error))
-          throw toUserError(error, backupsDir, window);
+          throw toUserError(error, backupsDir, historyWindow);
         warn(
           `collections have changed during the backup (${getErrorMessage(error)}); starting again`,
         );
@@ -93,7 +93,7 @@ export async function takeBackup(options: BackupOptions): Promise<Backup> {
       }
     }
   } finally {
-    await window.close();
+    await historyWindow.close();
   }
 }
 
@@ -148,7 +148,7 @@ async function dumpAll(options: BackupOptions, unfinishedDir: string): Promise<B
       listStoredFiles(Object.values(services).flat()),
     );
     say(
-      `backup: ${documents} documents, ${formatBytes(bytes)} in ${formatBytes(storedBytes)}, ${seconds(startedAt)}: ${folder}`,
+      `backup: ${documents} documents, ${formatBytes(bytes)} in ${formatBytes(storedBytes)}, ${formatElapsed(startedAt)}: ${folder}`,
     );
     return { folder, manifest };
   } finally {
@@ -157,8 +157,9 @@ async function dumpAll(options: BackupOptions, unfinishedDir: string): Promise<B
 }
 
 /**
- * Fixes the session's snapshot with a first read, and returns the snapshot's time and list of collections. MongoDB
- * can't list collections as of a snapshot, so the list is read before and after that read, and must be the same.
+ * Opens the backup's snapshot, and returns the snapshot's time and its list of collections. The session's first read
+ * determines the snapshot's time. MongoDB can't list collections as of a snapshot, so the list is read before and after
+ * that first read, and the function throws if the two lists differ.
  */
 async function openSnapshot(client: MongoClient, prefix: string, session: ClientSession) {
   const catalog = await readCatalog(client, prefix);

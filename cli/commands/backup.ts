@@ -65,8 +65,8 @@ async function backUp(
     );
   } catch (error) {
     const failure = { at: new Date(), reason: describeFailure(error) };
-    // A failure to record the error is ignored, because monitoring also raises an alarm when the latest backup gets too
-    // old.
+    // If the backup's failure can't be recorded, that second error is ignored. Monitoring still raises an alarm later,
+    // when the latest backup gets too old.
     if (!signal.aborted) await recordBackupFailure(opsDb, failure).catch(() => {});
     throw error;
   } finally {

@@ -86,8 +86,8 @@ async function listStale(
 type ServiceList = readonly { service: string }[];
 
 /**
- * Retires the services that the installation has recorded but no longer runs. Otherwise the relay would bind their
- * queues again.
+ * Unregisters the services that the installation has run before but no longer runs. The relay (the outbox publisher)
+ * binds the queue of every registered service, so it would otherwise restore the removed bindings.
  */
 async function retireRemovedServices(
   relayDb: Db,

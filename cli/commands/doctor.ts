@@ -76,7 +76,8 @@ run(async () => {
     `http://${toClientHost(env.HOST)}:${env.PORT}`;
   const readiness = await fetchReadiness(url);
   await report.check("service", () => checkService(env, url, runFile, readiness));
-  // Pauses are left out here, because `checkServers` reports them separately.
+  // Problems that only say that an operator has paused some work are left out here, because `checkServers` reports them
+  // separately.
   const problems = listProblems(readiness).filter(({ code }) => code !== "paused");
   for (const { message, remedy } of problems)
     await report.check("progress", () => {

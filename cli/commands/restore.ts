@@ -168,13 +168,13 @@ function printNextSteps(
 
 function checkVersion({ product }: Manifest): void {
   if (product === VERSION) return;
-  const sentence = `The backup was created by version ${product}, this is ${VERSION}`;
+  const versionMessage = `The backup was created by version ${product}, this is ${VERSION}`;
   if (isLater(product, VERSION))
     throw new StartError(
-      sentence,
+      versionMessage,
       `restore it with version ${product} or later, or choose a backup from before the upgrade with --at TIME`,
     );
-  say(`${sentence}: the next start upgrades the data (docs/operators/upgrades.md)`);
+  say(`${versionMessage}: the next start upgrades the data (docs/operators/upgrades.md)`);
 }
 
 function selectServices(

@@ -31,7 +31,7 @@ import { ensureSecret, generatePassword } from "../installation/secrets.ts";
 import { printIfModelMissing } from "../model/folder.ts";
 import { reportBadSettings } from "../self-check/bad-settings.ts";
 import { type Endpoints, SelfCheck } from "../self-check/self-check.ts";
-import { findStreamRefusal } from "../servers/mongo-check.ts";
+import { findChangeStreamProblem } from "../servers/mongo-check.ts";
 import { type Servers, startServers, stopStartingServers } from "../servers/servers.ts";
 import { updatePrograms } from "../servers/updates.ts";
 import {
@@ -49,7 +49,7 @@ import { reloadOnSave } from "../supervisor/reload.ts";
 import { startSandboxIfNeeded } from "../supervisor/sandbox.ts";
 import { startLogRotation } from "../system/logs.ts";
 import { claimPorts } from "../system/ports.ts";
-import { run, say, seconds } from "../terminal/say.ts";
+import { formatElapsed, run, say } from "../terminal/say.ts";
 
 /**
  * How long a node may take to shut down before it is killed, which loses no data. MongoDB and RabbitMQ get another 6 s
@@ -90,8 +90,8 @@ async function loadSettingsOrReport(): Promise<Env> {
     await loadFirm(env);
     return env;
   } catch (error) {
-    // E-mails the error to the administrators. If the settings are too broken even for that, the mail's failure is
-    // ignored so that the settings error is shown.
+    // E-mails the settings error to the administrators. If the mail can't be sent, perhaps because of the same
+    // settings, that failure is ignored so that the original error is shown.
     await reportBadSettings(WORK_DIR, error).catch(() => {});
     throw error;
   }
@@ -193,7 +193,8 @@ async function supervise(
     nodes.start();
     if (process.argv.includes("--watch"))
       stopWatching = reloadOnSave({
-        // The services are assigned to the nodes again, because the developer may have added a service.
+        // `makePlan` assigns the services to the nodes again at each restart, because the developer may have added a
+        // service.
         restartNodes: () => nodes.restart(makePlan()),
         waitUntilReady: () => waitUntilReady(endpoints),
       });
@@ -267,7 +268,7 @@ async function findRelayFault(
 ): Promise<string | undefined> {
   if (!services.includes("relay")) return undefined;
   await using client = new MongoClient(mongoUrl, loadMongoTlsFiles(mongoUrl));
-  return await findStreamRefusal(client);
+  return await findChangeStreamProblem(client);
 }
 
 /** Stops the servers and exits. It is called when SIGINT or SIGTERM arrives while the servers are still starting. */
@@ -313,8 +314,9 @@ function buildNodeEnv(
     METRICS_PORT: String(node.metricsPort),
     MONGO_URL: servers.mongoUrl,
     AMQP_URL: servers.amqpUrl,
-    // A RabbitMQ that we start ourselves serves only this data directory, so the nodes may always take over its queues.
-    // Otherwise a new MongoDB port would make the queues look like those of another installation.
+    // The nodes normally refuse RabbitMQ queues that belong to another installation. A RabbitMQ that we start ourselves
+    // serves only this data directory, so that check is turned off. Otherwise a new MongoDB port would make our own
+    // queues look foreign.
     ...(!process.env.AMQP_URL && { TAKE_OVER_QUEUES: "true" }),
     TRANSPORTER_URL: servers.transporterUrl,
     RABBITMQ_MANAGEMENT_URL: servers.managementUrl ?? "",
@@ -349,5 +351,5 @@ function printLinks(
     say(
       `this is a trial with development settings; \`${commandLine("init")}\` sets up production`,
     );
-  say(`started in ${seconds(startedAt)}; Ctrl-C stops it`);
+  say(`started in ${formatElapsed(startedAt)}; Ctrl-C stops it`);
 }

@@ -41,8 +41,8 @@ export interface RegistrationContext {
 }
 
 /**
- * Registers an account and verifies its e-mail address. It skips what an earlier run has done, because these routes
- * don't support idempotency keys.
+ * Registers an account and verifies its e-mail address. If an interrupted attempt to create the demo has already done
+ * either step, that step is skipped, because these routes don't support idempotency keys.
  * @returns the account's id
  */
 export async function register(

@@ -34,8 +34,8 @@ export interface Backdater extends AsyncDisposable {
 }
 
 /**
- * Removes a service's Moleculer event handlers, so that `$broker.started` does not start its job workers. Otherwise
- * they would run the installation's real jobs with the backdated clock.
+ * Returns a copy of a service's schema without its Moleculer event handlers. The handler of `$broker.started` would
+ * start the service's job workers, which would then run the installation's real jobs with the backdated clock.
  */
 const withoutWorkers = <S extends Partial<ServiceSchema>>(schema: S): S => ({
   ...schema,

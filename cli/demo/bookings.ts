@@ -73,7 +73,7 @@ async function createResource(
   return id;
 }
 
-const book = (
+const createBooking = (
   account: Account,
   resourceId: string,
   from: string,
@@ -86,7 +86,12 @@ const book = (
  */
 export async function seedCourt(demo: DemoContext): Promise<void> {
   const id = await createResource(demo, COURT, "court");
-  await book(demo.neighbour, id, `${dateInDays(3)}T10:00`, `${dateInDays(3)}T11:00`);
+  await createBooking(
+    demo.neighbour,
+    id,
+    `${dateInDays(3)}T10:00`,
+    `${dateInDays(3)}T11:00`,
+  );
 }
 
 export async function seedBookings(demo: DemoContext): Promise<void> {
@@ -94,8 +99,13 @@ export async function seedBookings(demo: DemoContext): Promise<void> {
   const sauna = await createResource(demo, RESOURCES.sauna, "sauna");
   const partyRoom = await createResource(demo, RESOURCES.partyRoom, "party");
   const desks = await createResource(demo, RESOURCES.desks, "desks");
-  await book(resident, sauna, `${dateInDays(1)}T18:00`, `${dateInDays(1)}T20:00`);
-  const earlyBooking = await book(
+  await createBooking(
+    resident,
+    sauna,
+    `${dateInDays(1)}T18:00`,
+    `${dateInDays(1)}T20:00`,
+  );
+  const earlyBooking = await createBooking(
     neighbour,
     sauna,
     `${dateInDays(2)}T09:00`,
@@ -104,15 +114,25 @@ export async function seedBookings(demo: DemoContext): Promise<void> {
   await neighbour.call("POST", `/bookings/${earlyBooking.id}/cancel`, {
     reason: "Visitors.",
   });
-  await book(resident, partyRoom, `${dateInDays(5)}T15:00`, `${dateInDays(5)}T22:00`);
-  const brunch = await book(
+  await createBooking(
+    resident,
+    partyRoom,
+    `${dateInDays(5)}T15:00`,
+    `${dateInDays(5)}T22:00`,
+  );
+  const brunch = await createBooking(
     neighbour,
     partyRoom,
     `${dateInDays(6)}T09:00`,
     `${dateInDays(6)}T15:00`,
   );
   await manager.call("POST", `/bookings/${brunch.id}/approve`);
-  await book(neighbour, desks, `${dateInDays(1)}T07:00`, `${dateInDays(3)}T20:00`);
+  await createBooking(
+    neighbour,
+    desks,
+    `${dateInDays(1)}T07:00`,
+    `${dateInDays(3)}T20:00`,
+  );
   await neighbour.call("POST", `/resources/${sauna}/waiting`, {
     from: `${dateInDays(1)}T18:00`,
     to: `${dateInDays(1)}T20:00`,

@@ -58,8 +58,8 @@ function createRequest(method: string, path: string, body?: object): Request {
 }
 
 /**
- * Returns a name that identifies a POST request within a step of the demo. Uploaded files and timestamps are left out,
- * because the name must be the same when the step runs again.
+ * Returns a name that identifies a POST request, from which its idempotency key is derived. Uploaded files and
+ * timestamps are left out, because the name must be the same when an interrupted demo sends the request again.
  */
 const buildCommandName = (email: string, { path, headers, body }: Request): string =>
   `${email} ${path} ${headers["content-type"] ? String(body).replace(TIMESTAMP_PATTERN, "") : ""}`;

@@ -10,7 +10,8 @@ export interface DemoContext extends RegistrationContext, People {
   /** The id of the main demo building, Linden Court. */
   buildingId: string;
   /**
-   * The ids of all demo buildings. There is only one if the demo has no history, or was started by an earlier release.
+   * The ids of all demo buildings. The second building is missing if the demo was created without its three months of
+   * history, or by an earlier release.
    */
   buildingIds: ReadonlyMap<House, string>;
   /** The time at which the demo was first started, in the buildings' time zone. */

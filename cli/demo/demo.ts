@@ -41,8 +41,8 @@ export interface DemoOptions {
   /** The optional services that the installation runs. By default, all of them are assumed to run. */
   services?: readonly string[];
   /**
-   * Whether the demo gets a second building and three months of history. The history needs `backdater`; without that, a
-   * later call creates it.
+   * Whether the demo gets a second building and three months of past data (its history). The past data can only be
+   * created with a `backdater`. If none is given, a later call of `seedDemo` with a `backdater` creates them.
    */
   hasHistory?: boolean;
   backdater?: Backdater;

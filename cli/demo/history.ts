@@ -39,8 +39,8 @@ async function importHouse(
 }
 
 /**
- * Marks the demo users' notifications as read, because real users would have read those of the past months. New ones
- * may still be arriving, so it repeats until none has arrived for 1.5 s, at most 20 times.
+ * Marks the demo users' notifications as read, because real users would have read those of the past months. Further
+ * notifications may still be arriving, so this is repeated until none has arrived for 1.5 s, at most 20 times.
  */
 export async function readNotifications({
   manager,

@@ -30,8 +30,8 @@ export const LINDEN: House = {
     address: "12 Linden Street, 10969 Berlin",
     ...SHARED_FIELDS,
   },
-  // A 1.01 and A 2.01 are missing here, because other steps create their owners. Those steps also give A 1.02 and A
-  // 2.02 their tenants.
+  // The flats A 1.01 and A 2.01 are missing from this list, because other steps of the demo create them with their
+  // owners. Those steps also add tenants to A 1.02 and A 2.02.
   owners: [
     ["A 0.01", 280, "Helga Brandt"],
     ["A 0.02", 170, "Yusuf Demir"],

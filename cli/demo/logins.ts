@@ -11,9 +11,9 @@ export interface Login {
 }
 
 /**
- * Tries to log in with each demo account, and writes the usable ones to the file. An account that failed at an earlier
- * start is not tried again, because repeated failed logins lock an e-mail address.
- * @param isChanged true if the demo may have created accounts since then, so that all accounts are tried
+ * Tries to log in with each demo account, and writes the usable accounts to the file. An account that failed at an
+ * earlier start is not tried again, because repeated failed logins lock an e-mail address.
+ * @param isChanged true if the demo may have created accounts since the file was written. All accounts are then tried.
  */
 export async function updateLoginsFile(
   client: Client,

@@ -45,7 +45,7 @@ export async function seedMoney({
   today,
 }: DemoContext & { backdater: Backdater }): Promise<void> {
   for (const [house, buildingId] of buildingIds)
-    await seedBooks({ backdater, manager, house, buildingId }, today);
+    await seedAccounting({ backdater, manager, house, buildingId }, today);
 }
 
 /**
@@ -69,10 +69,13 @@ export async function startReminders({
 }
 
 /**
- * Charges a building's fees and imports a bank statement for each month. It skips what an interrupted run has already
- * created.
+ * Charges a building's monthly fees and imports a bank statement for each month. It skips what an interrupted attempt
+ * to create the demo has already done.
  */
-async function seedBooks(context: BookkeepingContext, today: DateTime): Promise<void> {
+async function seedAccounting(
+  context: BookkeepingContext,
+  today: DateTime,
+): Promise<void> {
   const { backdater, manager, house, buildingId } = context;
   const buildingPath = `/buildings/${buildingId}`;
   const firstMonth = today.startOf("month").minus({ months: 2 });
@@ -150,8 +153,8 @@ async function ensurePlan(
 }
 
 /**
- * Creates one month's invoices, dated on the first of that month. They are issued one by one, because issuing a whole
- * run is a background job, which would give them today's date.
+ * Creates one month's fee invoices, dated on the first of that month. The invoices are issued one by one. Issuing the
+ * whole fee run (the month's batch of invoices) would use a background job, which would give them today's date.
  */
 async function chargeFees(
   { backdater, manager, buildingId }: BookkeepingContext,
@@ -159,7 +162,7 @@ async function chargeFees(
   month: DateTime,
 ): Promise<Invoice[]> {
   const callOptions = { at: month.plus({ hours: 9 }), by: manager };
-  const run = await backdater.call(callOptions, "billing.createRun", {
+  const feeRun = await backdater.call(callOptions, "billing.createRun", {
     id: planId,
     period: month.toFormat("yyyy-MM"),
   });
@@ -167,7 +170,7 @@ async function chargeFees(
     (
       await manager.call(
         "GET",
-        `/invoices?buildingId=${buildingId}&runId=${run.id}&limit=100`,
+        `/invoices?buildingId=${buildingId}&runId=${feeRun.id}&limit=100`,
       )
     ).items;
   for (const { id, status } of (await listInvoices()).toReversed())

@@ -6,7 +6,7 @@
 import { hash } from "node:crypto";
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 
-interface Command {
+interface RecordedRequest {
   /**
    * The request's body in base64. A retry must send exactly these bytes, because the API rejects a known idempotency
    * key with a different body, such as one with a newer date.
@@ -29,7 +29,7 @@ export interface ProgressRecord {
   /** The names of the completed steps. */
   done: string[];
   /** The POST requests of the unfinished step, by idempotency key. */
-  commands: Record<string, Command>;
+  commands: Record<string, RecordedRequest>;
 }
 
 export const readProgress = (file: string | undefined): ProgressRecord | undefined =>
@@ -49,8 +49,8 @@ export class Progress {
   readonly #file: string | undefined;
   #step = "";
   /**
-   * How often the current run of the step has sent each request, by name. The count gives identical requests different
-   * idempotency keys.
+   * How often the current attempt of the demo step has sent each request, by the request's name. The count is part of
+   * the idempotency key, so that two identical requests get different keys.
    */
   readonly #counts = new Map<string, number>();
 
@@ -80,9 +80,9 @@ export class Progress {
   }
 
   /**
-   * Sends a request with an idempotency key and records the response. If an earlier run of the step has recorded a
-   * response, it returns that instead.
-   * @param name identifies the request, and must be the same in each run of the step
+   * Sends a request with an idempotency key and records the response. If an earlier attempt of the current demo step
+   * has recorded a response, that response is returned and nothing is sent.
+   * @param name identifies the request, and must be the same in each attempt of the step
    * @param isPermanentRejection returns whether an error of `send` proves that the request had no effect
    */
   async sendOnce(
@@ -104,8 +104,8 @@ export class Progress {
       command.outcome = { answer: response };
       return response;
     } catch (error) {
-      // Forgets a rejected request, so that the next run sends a fresh body. The dates in the recorded body may be in
-      // the past by then.
+      // Deletes the record of a rejected request, so that the next attempt sends a new body instead of the recorded
+      // body. The dates in the recorded body may be in the past by then.
       if (isPermanentRejection(error)) delete commands[key];
       throw error;
     } finally {

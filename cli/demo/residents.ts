@@ -22,8 +22,8 @@ async function moveIn(
   relation: string,
 ): Promise<string> {
   const { id } = await manager.call("POST", `/buildings/${buildingId}/units`, unit);
-  // The API shows a flat's join code only once. If an interrupted run has lost the response, the call returns
-  // undefined, and a new code is requested.
+  // The API shows a flat's join code only once. If an interrupted attempt to create the demo has lost that response,
+  // the repeated call returns undefined, and `waitForValue` requests a new code.
   const { code } = await waitForValue("A code", () =>
     manager.call("POST", `/units/${id}/codes`, {}),
   );

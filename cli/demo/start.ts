@@ -32,7 +32,7 @@ export interface DemoStartOptions {
   adminPassword: string;
   /**
    * The Node.js flags and the environment with which the cluster's nodes are started. The child process that creates
-   * the history uses them to reach the same servers.
+   * the demo's past data gets them too, so that it reaches the same MongoDB and RabbitMQ.
    */
   node: { flags: readonly string[]; env: NodeJS.ProcessEnv | undefined };
   /** Aborted when the user presses Ctrl-C. */
@@ -40,8 +40,10 @@ export interface DemoStartOptions {
 }
 
 /**
- * Runs the demo's remaining steps. A failure only prints a warning, because Residents works without the demo.
- * @param onReady called before the slow history is created, with one printable row for each usable account
+ * Creates the demo data that are still missing. A failure only prints a warning, because Residents works without the
+ * demo.
+ * @param onReady called with one printable row for each usable account, before the slow creation of the demo's past
+ * data begins
  */
 export async function runDemo(
   options: DemoStartOptions,

@@ -14,7 +14,10 @@ import { seedTickets } from "./tickets.ts";
 import { seedTodaysTickets } from "./today.ts";
 
 export interface Step<S = DemoContext> {
-  /** The progress file stores this name, so renaming a step would make it run again. */
+  /**
+   * The step's name, under which the progress file records it as done. Renaming a step would therefore make it run
+   * again.
+   */
   name: string;
   /** The optional services that the step needs. If one is missing, the step is skipped until a later start has it. */
   needs?: readonly string[];

@@ -19,8 +19,8 @@ interface Ticket {
 }
 
 /**
- * Creates the tickets, oldest first, and moves each to its final status. It skips what an interrupted run has already
- * done.
+ * Creates the demo's past tickets, oldest first, and moves each to its final status. It skips what an interrupted
+ * attempt has already done.
  */
 export async function seedTickets(
   demo: DemoContext & { backdater: Backdater },

@@ -11,10 +11,10 @@ import { teamCollection } from "../../services/ops/teams/team.ts";
 import { findRunningServices, findUnreadQueues } from "../backup/queues.ts";
 import { commandLine } from "../installation/command-line.ts";
 import { type Databases, runTransactionAs } from "../installation/transaction.ts";
-import { findStreamRefusal } from "../servers/mongo-check.ts";
+import { findChangeStreamProblem } from "../servers/mongo-check.ts";
 import { waitUntilReady } from "../system/wait-until-ready.ts";
 import { Advice } from "../terminal/report.ts";
-import { StartError, seconds } from "../terminal/say.ts";
+import { formatElapsed, StartError } from "../terminal/say.ts";
 import { listPausedConsumers } from "./pauses.ts";
 
 const ARRIVAL_TIMEOUT_MS = 15_000;
@@ -53,7 +53,7 @@ export async function checkRights(
       );
   }
   if (!runsRelay) return "MongoDB's user may write all databases";
-  const rejection = await findStreamRefusal(client);
+  const rejection = await findChangeStreamProblem(client);
   if (rejection) throw new StartError(rejection, remedy);
   return "MongoDB's user may write all databases and follow their changes";
 }
@@ -81,7 +81,7 @@ export async function checkDelivery(databases: Databases): Promise<string> {
       async () => (await eventLog.findOne({ _id: eventId })) !== null,
     )
   )
-    return `a test event has passed outbox, relay, RabbitMQ and consumer in ${seconds(startedAt)}`;
+    return `a test event has passed outbox, relay, RabbitMQ and consumer in ${formatElapsed(startedAt)}`;
   throw new StartError(
     `A test event has not arrived within ${ARRIVAL_TIMEOUT_MS / 1_000} s`,
     `\`event ${eventId}\` in \`${commandLine("repl")}\` shows where it waits, and why`,
@@ -89,8 +89,8 @@ export async function checkDelivery(databases: Databases): Promise<string> {
 }
 
 /**
- * Checks that each service's queue has a consumer, unless the service is paused. The enabled optional services are read
- * from the database, because the nodes may run with different settings than this command.
+ * Checks that each service's queue has a consumer, unless an operator has paused the service. Which optional services
+ * are installed is read from the database, because the nodes may run with other settings than this command.
  */
 export async function checkConsumers(
   amqpUrl: string,

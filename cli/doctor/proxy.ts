@@ -118,8 +118,8 @@ function checkAddress(firstChunk: string, { TRUST_PROXY }: Env): string {
 }
 
 /**
- * Checks that the proxy allows the largest upload. The request only announces that size with `Expect: 100-continue`,
- * because no route accepts such a file without a login.
+ * Checks that the proxy accepts a request as large as the largest upload. No route accepts such a file without a login,
+ * so no body is sent. The request only announces the size, with `Expect: 100-continue`.
  */
 async function checkUpload(url: string): Promise<string> {
   const uploadRequest = request(`${url}/health/live`, {

@@ -1,4 +1,7 @@
-/** The phrases in the doctor's advice that depend on whether Residents runs under systemd or in containers. */
+/**
+ * Parts of the advice that `residents doctor` prints, for an installation under systemd. CONTAINER_REMEDIES has the
+ * same parts for containers.
+ */
 const SYSTEMD_REMEDIES = {
   logs: "journalctl -u residents",
   backupLogs: "journalctl -u residents-backup",

@@ -4,7 +4,7 @@ import { findPatch, LATEST, type Program } from "../servers/versions.ts";
 import { Advice } from "../terminal/report.ts";
 
 /**
- * Warns if a server is older than the latest patch that this release knows.
+ * Warns if MongoDB or RabbitMQ is older than the latest patch version that this release of Residents knows.
  * @param runningVersions the version of each server that has responded
  * @param updates the pending updates of the servers that Residents has downloaded itself
  */

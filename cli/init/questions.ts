@@ -20,8 +20,9 @@ export const SETTING_OPTIONS = {
   amqp: stringOption,
 };
 /**
- * The upper limit for `--keep`. Deletions of user accounts are remembered for 30 days, so restoring an older nightly
- * backup would bring deleted accounts back.
+ * The upper limit for `--keep`, the number of nightly backups. A restore deletes again the accounts that were deleted
+ * after the backup, but these deletions are recorded for only 30 days. Restoring an older backup would bring deleted
+ * accounts back.
  */
 const MAX_KEPT_BACKUPS = 30;
 

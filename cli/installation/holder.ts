@@ -8,7 +8,7 @@ import { identifyProcess } from "../system/lock.mjs";
 import { isAlive } from "../system/processes.ts";
 
 /** The process that is currently using a data directory. */
-export interface Holder {
+export interface DataDirHolder {
   pid: number;
   /** The command that the process runs, such as `start` or `backup`. */
   command: string;
@@ -23,8 +23,9 @@ const DATA_COMMAND_PATTERN = /(?:scripts|commands)\/(start|admin|backup|restore)
 
 const PID_FILE = "supervisor.pid";
 /**
- * The file with the process's pid, boot id and start time, which reveal a reused pid. It may be missing, because
- * releases up to 1.1.0 write only the pid file.
+ * The file that identifies the process which uses the data directory, by its pid, the boot id and its start time. It
+ * reveals if another process has since got the same pid. It may be missing, because releases up to 1.1.0 write only the
+ * pid file.
  */
 const IDENTITY_FILE = "supervisor.id";
 
@@ -40,7 +41,7 @@ export function recordHolder(dataDir: string): void {
 export function findHolder(
   dataDir: string,
   pid = Number(tryReadFile(join(dataDir, PID_FILE))),
-): Holder | undefined {
+): DataDirHolder | undefined {
   const identity = tryReadFile(join(dataDir, IDENTITY_FILE));
   if (identity?.startsWith(`${pid}-`) && identity !== identifyProcess(pid))
     return undefined;

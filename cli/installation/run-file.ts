@@ -8,7 +8,7 @@ import { withLock } from "../system/lock.mjs";
 import { makeFolder } from "../system/make-folder.ts";
 import { stopProcess } from "../system/processes.ts";
 import { StartError, say, warnOnce } from "../terminal/say.ts";
-import { findHolder, type Holder, recordHolder } from "./holder.ts";
+import { type DataDirHolder, findHolder, recordHolder } from "./holder.ts";
 
 export interface RunFile {
   url: string;
@@ -86,8 +86,8 @@ export const CANCEL_BACKUP_SIGNAL = "SIGUSR2";
 const CANCEL_BACKUP_TIMEOUT_MS = 15_000;
 
 /**
- * Reserves the data directory for this process. Without the reservation, a second `start` would mistake the processes
- * of the first for leftovers of a crash, and stop them.
+ * Reserves the data directory for this process. Without the reservation, a second `start` command would mistake the
+ * first command's servers for leftovers of a crash, and stop them.
  * @param stopsBackup whether to cancel a backup that is using the directory, because a backup can be repeated and must
  * not keep the service down
  * @throws StartError if another command is using the data directory
@@ -109,7 +109,10 @@ export async function claimDataDir(
   });
 }
 
-const createInUseError = ({ pid, command }: Holder, runFile?: RunFile): StartError =>
+const createInUseError = (
+  { pid, command }: DataDirHolder,
+  runFile?: RunFile,
+): StartError =>
   command === "start"
     ? new StartError(
         `It is already running: pid ${pid}, ${runFile?.url ?? "still starting"}`,

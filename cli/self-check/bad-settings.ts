@@ -25,9 +25,8 @@ export async function reportBadSettings(root: string, error: unknown): Promise<v
   for (const name of MAIL_SETTINGS) env[name] = source[name]?.trim() || defaults[name];
   if (!URL.canParse(env.PUBLIC_URL)) env.PUBLIC_URL = defaults.PUBLIC_URL;
   const dataDir = resolve(root, env.DATA_DIR);
-  // Only failures of the production service are reported. Nothing is sent if the self-check's state file is missing or
-  // belongs to another user, or if the service is already running, because somebody has then started this process by
-  // hand.
+  // Only failed starts of the production service are e-mailed, and not starts by hand. A start counts as by hand if the
+  // self-check's state file is missing or belongs to another user, or if the service is already running.
   const ownerUid = statSync(join(dataDir, STATE_FILE), { throwIfNoEntry: false })?.uid;
   if (ownerUid !== process.getuid?.() || findStartTime(dataDir)) return;
   const machine = source.NODE_ID?.trim();

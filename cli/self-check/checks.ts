@@ -122,9 +122,9 @@ const isServerProblem = ({ subject }: Problem): boolean =>
   ["mongodb", "rabbitmq"].includes(subject);
 
 /**
- * Converts an outage into a `not_ready` fault, which is reported only after a grace period, because outages often end
- * without help. Other problems need no grace period here, because the health report lists them only after they have
- * lasted a while.
+ * Converts an outage into a `not_ready` fault. Faults with that code are e-mailed only after a grace period, because
+ * outages often end without help. Other kinds of problem get no grace period, because the health report lists them only
+ * after they have lasted a while.
  */
 const toOutageFault = (problem: Problem): Fault => toFault("not_ready", problem);
 
@@ -152,8 +152,9 @@ export function findOutageFaults(health: Health): Fault[] | undefined {
 }
 
 /**
- * Returns faults for work that is stalled or paused. The relay service measures the progress, so the result is
- * undefined (unknown) while it is down. Failing jobs are left out, because the check "failed work" reports them.
+ * Returns faults for events or jobs that are stalled or paused. The `relay` service measures this progress, so the
+ * result is undefined (unknown) while that service is down. Failing jobs are left out, because the check "failed work"
+ * reports them.
  */
 export const findProgressFaults = (health: Health): Fault[] | undefined =>
   health.dependencies.relay.state === "down"

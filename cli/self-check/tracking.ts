@@ -20,13 +20,13 @@ const GRACE_MS: Partial<Record<FaultCode, number>> = {
  */
 const ENDED_AFTER_MS = 10 * MINUTE_MS;
 /**
- * If a fault keeps disappearing and returning, the administrators are e-mailed about a further return only if it lasts
- * this long.
+ * A fault that was e-mailed as begun may disappear and return before its end is e-mailed. The administrators are
+ * e-mailed about such a return (a relapse) only if it lasts this long.
  */
 const MIN_RELAPSE_MS = 15 * MINUTE_MS;
 /**
- * A fault that has not been reported yet is forgotten after it has been absent for this long. Until then its durations
- * add up, so two outages of 50 s exceed a grace period of 90 s.
+ * A fault that has not been e-mailed yet is forgotten after it has been absent for this long. Until then its durations
+ * add up, so two outages of 50 s together exceed a grace period of 90 s and are e-mailed.
  */
 const FORGET_UNREPORTED_MS = HOUR_MS;
 
@@ -46,8 +46,8 @@ export interface TrackedFault {
   told?: "begun" | "ended";
   hasReturned?: true;
   /**
-   * When the fault returned after an absence of at least ten minutes, if the administrators had not yet been e-mailed
-   * that it had ended.
+   * The time at which the fault returned after an absence of at least ten minutes. It is set only if the fault's
+   * beginning has been e-mailed, but not yet its end.
    */
   relapsedAt?: number | undefined;
 }
@@ -92,15 +92,16 @@ function markPresent(
   const absentMs = now - (absentSince ?? now);
   if (entry.told === "ended")
     return { check: entry.check, fault, since: now, hasReturned: true };
-  // `since` moves forward by the time for which the fault was absent, so that this time does not count towards the
-  // grace period.
+  // The fault has not been e-mailed yet (`told`). Its start time (`since`) moves forward by the time for which it was
+  // absent, so that the absence does not count towards the grace period before the e-mail.
   if (!entry.told) return { ...entry, fault, since: entry.since + absentMs };
   return { ...entry, fault, ...(absentMs >= ENDED_AFTER_MS && { relapsedAt: now }) };
 }
 
 /**
- * Marks a fault as absent, or returns an empty list if it can be forgotten. A fault that was reported as ended is kept
- * for a day, so that its return is recognised.
+ * Returns a list with a copy of the tracked fault, marked as absent, or an empty list if the fault can be forgotten.
+ * `told` says what the administrators were last e-mailed. A fault that was e-mailed as ended is kept for a day, so that
+ * its return is recognised.
  */
 function markAbsent(
   { absentSince, ...entry }: TrackedFault,
@@ -117,8 +118,8 @@ export const listActiveFaults = (
   now: number,
 ): TrackedFault[] =>
   trackedFaults.filter(
-    ({ fault, since, absentSince }) =>
-      absentSince === undefined && now - since >= (GRACE_MS[fault.code] ?? 0),
+    ({ fault, since: startedAt, absentSince }) =>
+      absentSince === undefined && now - startedAt >= (GRACE_MS[fault.code] ?? 0),
   );
 
 export const findUnreportedChanges = (
@@ -127,12 +128,14 @@ export const findUnreportedChanges = (
 ): FaultChanges => ({
   // `mail_failed` is left out, because it can't be reported by e-mail. Only the portal shows that fault.
   newFaults: listActiveFaults(trackedFaults, now).filter(
-    ({ told, fault, relapsedAt = now }) =>
-      (!told || now - relapsedAt >= MIN_RELAPSE_MS) && fault.code !== "mail_failed",
+    ({ told: lastEmailed, fault, relapsedAt = now }) =>
+      (!lastEmailed || now - relapsedAt >= MIN_RELAPSE_MS) &&
+      fault.code !== "mail_failed",
   ),
   endedFaults: trackedFaults.filter(
-    ({ told, absentSince = now, hasReturned }) =>
-      told === "begun" && now - absentSince >= (hasReturned ? DAY_MS : ENDED_AFTER_MS),
+    ({ told: lastEmailed, absentSince = now, hasReturned }) =>
+      lastEmailed === "begun" &&
+      now - absentSince >= (hasReturned ? DAY_MS : ENDED_AFTER_MS),
   ),
 });
 

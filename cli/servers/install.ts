@@ -10,7 +10,7 @@ import { say } from "../terminal/say.ts";
 
 /**
  * The time limit for a download. It is shorter than the 15 minutes for which other processes wait for the installation
- * lock.
+ * lock, so that a download fails before those processes give up.
  */
 export const DOWNLOAD_TIMEOUT_MS = 600_000;
 
@@ -37,8 +37,9 @@ export const withInstallLock = <T>(
   });
 
 /**
- * Returns the downloaded file or folder that `link` points into, which is an entry of the link's own directory. Returns
- * undefined if the link is broken or points outside that directory.
+ * Returns the download that the symlink `link` points into. Downloads lie next to their link, so for `bin/mongod`
+ * pointing to `bin/mongod.a/bin/mongod`, the result is `bin/mongod.a`. Returns undefined if the link is broken or
+ * points outside its own directory.
  */
 export function findDownload(link: string): string | undefined {
   if (!existsSync(link)) return undefined;
@@ -50,9 +51,9 @@ export function findDownload(link: string): string | undefined {
 const remove = (path: string): void => rmSync(path, { recursive: true, force: true });
 
 /**
- * Installs a program next to its current version, and then switches the symlink to it. So the link points to a complete
- * program even if a step fails. The versions alternate between the folders `.a` and `.b` and are not renamed, because
- * conda-forge's programs contain their own path.
+ * Installs a program next to its current version, and then switches the symlink `link` to it. So the link points to a
+ * complete program even if a step fails. Installations alternate between the folders `<link>.a` and `<link>.b`. They
+ * can't be built elsewhere and then renamed, because conda-forge's programs contain their own path.
  * @param install fills the folder, tests the program, and returns the path that the link should point to
  */
 export async function installAtomically(

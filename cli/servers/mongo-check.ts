@@ -15,7 +15,7 @@ export interface MongoServerInfo {
   isMongos: boolean;
 }
 
-export type Verdict =
+export type Assessment =
   | { ok: true; warning?: string }
   | { ok: false; reason: string; remedy: string };
 
@@ -24,7 +24,7 @@ export type Verdict =
  * because transactions and change streams need that. A version older than production requires (7.0.32 or 8.0.21) gives
  * a warning.
  */
-export function assessMongo({ version, setName, isMongos }: MongoServerInfo): Verdict {
+export function assessMongo({ version, setName, isMongos }: MongoServerInfo): Assessment {
   const [major = 0, minor = 0, patch = 0] = version.split(/[.-]/).map(Number);
   if (major < 6)
     return {
@@ -71,10 +71,10 @@ export async function checkMongo(
     });
     try {
       const serverInfo = await fetchServerInfo(client);
-      const verdict = assessMongo(serverInfo);
-      if (!verdict.ok)
-        throw new StartError(`${verdict.reason} (${name})`, verdict.remedy);
-      if (verdict.warning) warn(verdict.warning);
+      const assessment = assessMongo(serverInfo);
+      if (!assessment.ok)
+        throw new StartError(`${assessment.reason} (${name})`, assessment.remedy);
+      if (assessment.warning) warn(assessment.warning);
       return serverInfo;
     } catch (error) {
       const fatalError = toFatalError(error, name);
@@ -98,10 +98,10 @@ export async function checkMongo(
 }
 
 /**
- * Returns an error message if the MongoDB user may not open the cluster-wide change stream that the relay needs, and
- * otherwise undefined.
+ * Returns an error message if the MongoDB user may not open a cluster-wide change stream, and otherwise undefined. The
+ * relay needs that stream to notice new outbox events.
  */
-export async function findStreamRefusal(
+export async function findChangeStreamProblem(
   client: MongoClient,
 ): Promise<string | undefined> {
   const changes = client.watch([], { maxAwaitTimeMS: 1 });
@@ -144,8 +144,9 @@ async function assertNotStandalone(url: string, name: string): Promise<void> {
   });
   try {
     const serverInfo = await fetchServerInfo(client);
-    const verdict = assessMongo(serverInfo);
-    if (!verdict.ok) throw new StartError(`${verdict.reason} (${name})`, verdict.remedy);
+    const assessment = assessMongo(serverInfo);
+    if (!assessment.ok)
+      throw new StartError(`${assessment.reason} (${name})`, assessment.remedy);
     if (serverInfo.isMongos && directUrl !== url)
       throw new StartError(
         `MongoDB is the router of a sharded cluster, but ${name} names a replica set`,

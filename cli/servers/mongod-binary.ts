@@ -54,8 +54,8 @@ export async function findMongod(binDir: string, dbPath?: string): Promise<strin
     );
   const link = join(binDir, "mongod");
   const downloadedPath = existsSync(link) ? link : undefined;
-  // For existing data, a downloaded mongod is preferred. It was downloaded only because PATH had no mongod, so it must
-  // have written these data.
+  // For existing data, a mongod that Residents has downloaded is preferred over the mongod in PATH. Residents downloads
+  // mongod only if PATH has none, so the downloaded program must have written these data.
   const installedPath = existingDataDir
     ? (downloadedPath ?? which("mongod"))
     : (which("mongod") ?? downloadedPath);

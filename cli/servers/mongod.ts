@@ -13,7 +13,7 @@ import { claimPort, isListening } from "../system/ports.ts";
 import { isAlive, readLastLines, startServer } from "../system/processes.ts";
 import { SupervisedProcess } from "../system/supervised-process.ts";
 import { waitUntilReady } from "../system/wait-until-ready.ts";
-import { StartError, say, seconds } from "../terminal/say.ts";
+import { formatElapsed, StartError, say } from "../terminal/say.ts";
 import { findMongod, hasMongoData, recordSeries } from "./mongod-binary.ts";
 import { type MongodLogin, prepareLogin } from "./mongod-login.ts";
 import { readMongodVersion } from "./mongod-program.ts";
@@ -24,8 +24,8 @@ import { readMongodVersion } from "./mongod-program.ts";
  */
 const MEMORY_BYTES = Math.min(totalmem(), process.constrainedMemory() || Infinity);
 /**
- * The size of MongoDB's cache. MongoDB stalls writers once changed data fill a fifth of the cache, and importing the
- * largest bank statement takes 200 MB, so the cache has at least 1 GB.
+ * The size of MongoDB's cache, in GB. MongoDB stalls writers once modified data fill a fifth of the cache. Importing
+ * the largest allowed bank statement modifies 200 MB, so the cache must have at least 1 GB.
  */
 const CACHE_GB = MEMORY_BYTES > 6 * 2 ** 30 ? 2 : 1;
 
@@ -108,7 +108,7 @@ export async function startMongod({
     throw error;
   }
   say(
-    `mongod: ready on port ${port}, ${seconds(startedAt)} (version ${version}, ${binary})`,
+    `mongod: ready on port ${port}, ${formatElapsed(startedAt)} (version ${version}, ${binary})`,
   );
   return {
     url: `mongodb://${login?.userInfo ?? ""}127.0.0.1:${port}/?replicaSet=rs0`,
@@ -142,9 +142,9 @@ export interface MongodSpec {
 }
 
 /**
- * Raises the thresholds for WiredTiger's cache eviction. By default, eviction starts when updates occupy 2.5 % of the
- * cache, which a small cache reaches within half a minute. The eviction thread then scans many small trees without
- * evicting anything, and uses a third of mongod's CPU time.
+ * Raises the thresholds at which WiredTiger, MongoDB's storage engine, evicts data from its cache. By default, eviction
+ * starts when updates occupy 2.5 % of the cache, which a small cache reaches within half a minute. The eviction thread
+ * then scans many small collections and indexes without evicting anything, and uses a third of mongod's CPU time.
  */
 const EVICTION_CONFIG =
   "eviction_updates_target=10,eviction_updates_trigger=20,eviction_dirty_target=10";
@@ -157,8 +157,7 @@ const TEST_PARAMETERS = [
   // Turns off diagnostic statistics, which the tests don't need and which cost 1.4 % of a CPU core.
   "diagnosticDataCollectionEnabled=false",
   // Allows more concurrent operations than the few that MongoDB admits on two cores. Otherwise a test file that creates
-  // its collections blocks the open transactions of other test files, which in turn slow down the creation until they
-  // expire.
+  // its collections and the open transactions of other test files block each other, until those transactions expire.
   "storageEngineConcurrentWriteTransactions=128",
   "storageEngineConcurrentReadTransactions=128",
   // Keeps aggregations in memory. conda-forge's mongod is a debug build, which creates a table on disk for even the

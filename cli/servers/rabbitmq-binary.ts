@@ -33,7 +33,10 @@ export interface RabbitData {
  * this machine.
  */
 export interface RabbitSources {
-  /** Returns the RabbitMQ in PATH, unless that is the system's package, which `system` returns. */
+  /**
+   * Returns the RabbitMQ in PATH. Returns undefined if that is the operating system's package, because the source
+   * `system` returns that package.
+   */
   path: () => RabbitProgram | undefined;
   system: () => RabbitProgram | undefined;
   unpacked: () => RabbitProgram | undefined;

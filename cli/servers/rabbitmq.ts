@@ -8,7 +8,7 @@ import { ensureSecret } from "../installation/secrets.ts";
 import { stopLeftovers } from "../system/leftovers.ts";
 import { claimPort } from "../system/ports.ts";
 import { SupervisedProcess } from "../system/supervised-process.ts";
-import { StartError, say, seconds } from "../terminal/say.ts";
+import { formatElapsed, StartError, say } from "../terminal/say.ts";
 import { type RunningServer, SERVER_STOP_TIMEOUT_MS } from "./mongod.ts";
 import { checkRabbit } from "./rabbit-check.ts";
 import { findRabbit, type RabbitData } from "./rabbitmq-binary.ts";
@@ -113,7 +113,7 @@ export async function startRabbit({
   const version = await checkRabbit(`${url}/events`);
   writeFileSync(getVersionPath(dir), version);
   say(
-    `RabbitMQ: ready on port ${ports.amqp}, ${seconds(startedAt)} (version ${version})`,
+    `RabbitMQ: ready on port ${ports.amqp}, ${formatElapsed(startedAt)} (version ${version})`,
   );
   return {
     url: `${url}/events`,

@@ -31,9 +31,9 @@ export interface NodesOptions {
 const GATEWAY = "gateway";
 
 /**
- * Node.js flags that limit the memory of a process with many services. V8 sizes its young generation by the machine's
- * memory, so on a large machine an idle node kept 105 MB for it. A limit of 4 MB was too low, because garbage
- * collection then took a fifth of a search's time. The rest of the heap is limited by the node itself at run time.
+ * The Node.js flags for each node. They limit V8's young generation (the semi-space) to 16 MB, because V8 sizes it by
+ * the machine's memory, and an idle node on a large machine kept 105 MB for it. With 4 MB, garbage collection took a
+ * fifth of a search request's time. The node limits the rest of its heap itself, at run time.
  */
 export const NODE_FLAGS = [
   "--disable-warning=ExperimentalWarning",

@@ -12,7 +12,7 @@ const POLL_INTERVAL_MS = 200;
 const REQUEST_TIMEOUT_MS = 30_000;
 /**
  * How long the cluster may be degraded during a start before a warning is printed. A short delay is normal after a
- * crash, because the new relay must wait for the old relay's lock to expire.
+ * crash, because the new relay (the outbox publisher) must wait for the lock of the crashed relay to expire.
  */
 const DEGRADED_WARNING_DELAY_MS = 15_000;
 
@@ -105,9 +105,9 @@ async function checkStart(
 }
 
 /**
- * Waits until the cluster is ready. A machine without a gateway is ready when its nodes are. Once this machine's own
- * processes work, there is no time limit: a cluster whose events are not flowing, or whose other machines are missing,
- * only causes a warning.
+ * Waits until the cluster is ready. A machine without a gateway is ready when its nodes are. The time limit applies
+ * only until this machine's own processes work. After that, the function keeps waiting and prints warnings, for example
+ * while other machines are missing.
  * @param findFault is called once the health report looks good, to find a fault that the report would show only seconds
  * later
  * @throws StartError if this machine's processes don't work within three minutes

@@ -1,7 +1,7 @@
 /** Restarts the nodes or rebuilds the portal when a file is saved during `npm run dev`. */
 import { ROOT } from "../installation/folders.ts";
 import { runProgram } from "../system/processes.ts";
-import { say, seconds, warn } from "../terminal/say.ts";
+import { formatElapsed, say, warn } from "../terminal/say.ts";
 import { watchFolders } from "./watch-folders.ts";
 
 type Part = "nodes" | "portal" | "settings";
@@ -43,7 +43,8 @@ export function reloadOnSave({
       // This is not awaited, because faulty code never becomes ready, and the next save must be able to restart the
       // nodes at once.
       waitUntilReady().then(
-        () => startedAt === lastRestartAt && say(`ready again, ${seconds(startedAt)}`),
+        () =>
+          startedAt === lastRestartAt && say(`ready again, ${formatElapsed(startedAt)}`),
         (error: Error) => startedAt === lastRestartAt && warn(error.message),
       );
     },

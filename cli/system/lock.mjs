@@ -36,8 +36,9 @@ export async function withLock(file, work, onWait = () => {}) {
     if (holder === undefined) continue;
     const pid = Number.parseInt(holder, 10);
     if (!isHolding(pid, holder, file)) {
-      // The holder has died, so its lock is removed. The removal takes a second lock, because another waiting process
-      // could otherwise remove the lock that this process has just acquired.
+      // The lock's holder has died, so its lock is removed. Several waiting processes may notice that at once, so the
+      // removal is guarded by a second lock. Otherwise a slower process could remove the new lock that a faster process
+      // has just acquired.
       await withLock(`${file}.${holder}`, () => {
         if (readHolder(file) === holder && !heldLocks.has(file)) rmSync(file);
       });
@@ -80,8 +81,8 @@ function readHolder(file) {
 }
 
 function isHolding(pid, holder, file) {
-  // A lock with our own pid may be left from an earlier run, because in a container every start may get the same pid.
-  // So the in-memory set decides.
+  // A lock with our own pid may be left from a previous process, because in a container every start may get the same
+  // pid. So `heldLocks`, which is in memory, decides whether this process really holds the lock.
   if (pid === process.pid) return heldLocks.has(file);
   const identity = identifyProcess(pid);
   if (identity !== holder && ![identity, holder].includes(String(pid))) return false;

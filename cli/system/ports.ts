@@ -38,19 +38,19 @@ export async function findFreePort(
   throw new Error(`No free port from ${firstPort} to ${firstPort + 500}.`);
 }
 
-const claims = new Map<number, Promise<boolean>>();
+const portReservations = new Map<number, Promise<boolean>>();
 
 /**
- * Reserves a TCP port number for this process by binding the UDP port with the same number. A server binds its port
- * many seconds after we have chosen it, and another start could choose the same port meanwhile. The UDP socket doesn't
- * hinder the server, and is released when this process ends.
+ * Reserves a TCP port number for this process by binding the UDP port with the same number. A server binds its TCP port
+ * many seconds after we have chosen it, and another Residents process could choose the same port meanwhile. The UDP
+ * socket doesn't hinder the server, and is released when this process ends.
  * @returns false if another process has reserved the port
  */
 export async function tryClaimPort(port: number): Promise<boolean> {
-  const attempt = claims.get(port) ?? bindUdp(port);
-  claims.set(port, attempt);
+  const attempt = portReservations.get(port) ?? bindUdp(port);
+  portReservations.set(port, attempt);
   const isClaimed = await attempt;
-  if (!isClaimed) claims.delete(port);
+  if (!isClaimed) portReservations.delete(port);
   return isClaimed;
 }
 
@@ -86,7 +86,7 @@ export async function claimPort(
 export async function claimRandomPort(): Promise<number> {
   for (;;) {
     const port = await findFreePort(randomInt(10_000, 20_000));
-    if (!claims.has(port) && (await tryClaimPort(port))) return port;
+    if (!portReservations.has(port) && (await tryClaimPort(port))) return port;
   }
 }
 

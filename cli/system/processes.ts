@@ -44,10 +44,10 @@ export function isAlive(pid: number): boolean {
 }
 
 /**
- * Returns whether `pid` belongs to a thread or a zombie, both of which accept signals although they are not running
- * processes. Threads get their ids from the same range as processes, and in a container without an init process,
- * orphans stay zombies forever. A zombie counts only once its other threads have ended, because they may hold its ports
- * for some more milliseconds.
+ * Returns whether `pid` belongs to a thread or a zombie. Both accept signals, so `process.kill(pid, 0)` would mistake
+ * them for running processes. A thread can reuse a former process's id, and in a container without an init process,
+ * orphans stay zombies forever. A zombie counts only once all its threads have ended, because they may still hold its
+ * ports for some milliseconds.
  */
 function isZombieOrThread(pid: number): boolean {
   try {

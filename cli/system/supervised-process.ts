@@ -1,6 +1,6 @@
 /** Keeps a child process running. When it exits, its last log lines are printed and it is restarted with back-off. */
 import type { ChildProcess } from "node:child_process";
-import { say, seconds, warn } from "../terminal/say.ts";
+import { formatElapsed, say, warn } from "../terminal/say.ts";
 import { isAlive, readLastLines, stopProcess } from "./processes.ts";
 
 export interface SupervisedProcessOptions {
@@ -113,7 +113,7 @@ export class SupervisedProcess {
     // A rejection is ignored. If the process has died, its exit is reported anyway, and if it is only slow, the nodes
     // report that it is unavailable.
     waitUntilReady(pid).then(
-      () => this.pid === pid && say(`${name}: ready again, ${seconds(startedAt)}`),
+      () => this.pid === pid && say(`${name}: ready again, ${formatElapsed(startedAt)}`),
       () => {},
     );
   }

@@ -93,8 +93,9 @@ export function buildTeamPlan(team: Team, registry: Registry): TeamPlan {
   return {
     queues: [
       { name: PARKED_QUEUE, arguments: QUORUM },
-      // All teams share this queue. It has the arguments of a dead-letter queue, so a message that keeps failing is
-      // moved to the parked queue.
+      // All teams share this queue, through which the `ops` service learns of deleted users and of dead letters that a
+      // team has handled. It has the same arguments as a dead-letter queue, so a message that keeps failing is moved to
+      // the parked queue, where it waits for an operator.
       { name: TEAMS_QUEUE, arguments: (teamQueues[0] as QueueSpec).arguments },
       // `x-team` marks these queues as a team's, so that `npm run bindings` does not treat them as leftovers of an
       // earlier release.

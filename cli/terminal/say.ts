@@ -29,7 +29,7 @@ export const warnOnce = (line: string): void =>
 export const fail = (line: string): void => console.error(`✗ ${line}`);
 
 /** Formats the time since `startedAt`, a value of `performance.now()`, such as `1.5 s`. */
-export const seconds = (startedAt: number): string =>
+export const formatElapsed = (startedAt: number): string =>
   `${((performance.now() - startedAt) / 1000).toFixed(1)} s`;
 
 export function describeFailure(error: unknown): string {

@@ -11,7 +11,7 @@
 import { startOwnServers } from "#harness/own-servers";
 import { createRegistry } from "#shared/domain/registry";
 import { onInterrupt } from "../../cli/terminal/interrupt.ts";
-import { run, say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, run, say } from "../../cli/terminal/say.ts";
 import { contracts } from "../../services/contracts.ts";
 import { type FuzzArguments, type FuzzerName, readArguments } from "./arguments.ts";
 import { fuzzConsumer } from "./consumer.ts";
@@ -31,7 +31,7 @@ const registry = createRegistry(contracts);
 let progress = "nothing yet";
 const reportProgress = (line: string): void => {
   progress = line;
-  say(`${line}, ${seconds(startedAt)}`);
+  say(`${line}, ${formatElapsed(startedAt)}`);
 };
 
 run(async () => {
@@ -45,7 +45,7 @@ run(async () => {
     : 0;
   const productParts = parts.filter((part) => part !== "decoder");
   if (productParts.length > 0) findingCount += await fuzzProduct(productParts, args);
-  say(`${findingCount} findings, ${seconds(startedAt)}`);
+  say(`${findingCount} findings, ${formatElapsed(startedAt)}`);
   process.exit(findingCount > 0 ? 1 : 0);
 });
 

@@ -7,7 +7,7 @@
  *   npm run simulate -- --mutant "no mandatory"   inserts a deliberate bug, which the simulation must detect
  */
 import { parseArgs } from "node:util";
-import { run, StartError, say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, run, StartError, say } from "../../cli/terminal/say.ts";
 import { mutants } from "./parts.ts";
 import { simulate } from "./simulate.ts";
 
@@ -22,13 +22,13 @@ run(async () => {
     seed,
     ...(mutant !== undefined && { parts: mutants[mutant] ?? {} }),
     onProgress: (done) =>
-      done % 10_000 === 0 && say(`${done} runs, ${seconds(startedAt)}`),
+      done % 10_000 === 0 && say(`${done} runs, ${formatElapsed(startedAt)}`),
   });
   const { failure, actionCounts } = report;
   if (failure) {
     console.log(`${failure.fault}\n  ${failure.trace.join("\n  ")}`);
     say(
-      `broken after ${report.runs} runs, ${seconds(startedAt)}; repeat with: npm run simulate -- --runs ${runs} --seed ${seed}`,
+      `broken after ${report.runs} runs, ${formatElapsed(startedAt)}; repeat with: npm run simulate -- --runs ${runs} --seed ${seed}`,
     );
     process.exit(1);
   }
@@ -38,7 +38,9 @@ run(async () => {
       .map(([name, count]) => `${name} ${count}`)
       .join(", ")}`,
   );
-  say(`${report.runs} runs, seed ${seed}, no invariant broken, ${seconds(startedAt)}`);
+  say(
+    `${report.runs} runs, seed ${seed}, no invariant broken, ${formatElapsed(startedAt)}`,
+  );
 });
 
 function readArguments(): { runs: number; seed: number; mutant: string | undefined } {

@@ -3,11 +3,11 @@
  * without a restart.
  */
 
-import { run, say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, run, say } from "../../cli/terminal/say.ts";
 import { buildPortal } from "./portal.ts";
 
 run(async () => {
   const startedAt = performance.now();
   await buildPortal();
-  say(`portal: built, ${seconds(startedAt)}`);
+  say(`portal: built, ${formatElapsed(startedAt)}`);
 });

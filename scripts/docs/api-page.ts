@@ -6,7 +6,7 @@ import type { Access, Contract } from "#shared/contract";
 import {
   API_PREFIX,
   buildRoutes,
-  honoursIfMatch,
+  supportsIfMatch,
 } from "../../services/gateway/routes.ts";
 import { GENERATED_NOTICE, inlineCode, renderTable } from "./domain-page.ts";
 
@@ -25,7 +25,7 @@ export function renderApiPage(contracts: readonly Contract[]): string {
     const routes = buildRoutes([contract]).map((route) => [
       inlineCode(`${route.method} ${route.path}`),
       ACCESS_LABELS[route.def.access],
-      honoursIfMatch(route) ? "yes" : "",
+      supportsIfMatch(route) ? "yes" : "",
       route.def.summary,
       inlineCode(route.action),
     ]);

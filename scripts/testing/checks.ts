@@ -1,7 +1,7 @@
 /** Runs the linter and all type checks as a part of a test run. */
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, say } from "../../cli/terminal/say.ts";
 import { execute } from "./programs.ts";
 import type { TestResult } from "./results.ts";
 
@@ -22,7 +22,7 @@ export async function runChecks(): Promise<TestResult> {
     const name = `${label}: ${program} ${args.join(" ")}`;
     const startedAt = performance.now();
     const ok = (await execute(join(ROOT, "node_modules/.bin", program), args)) === 0;
-    say(`${name}: ${ok ? "passed" : "FAILED"}, ${seconds(startedAt)}`);
+    say(`${name}: ${ok ? "passed" : "FAILED"}, ${formatElapsed(startedAt)}`);
     if (!ok) failures.push(name);
   }
   return { passed: CHECKS.length - failures.length, failures };

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { aptInstall } from "../../cli/system/apt.ts";
 import { which } from "../../cli/system/processes.ts";
-import { say, seconds, warn } from "../../cli/terminal/say.ts";
+import { formatElapsed, say, warn } from "../../cli/terminal/say.ts";
 
 /** Returns the path of Chromium's executable, or undefined if Chromium is not installed. */
 export const chromiumPath = (): string | undefined =>
@@ -27,6 +27,6 @@ export async function ensureChromium(): Promise<void> {
   say(`Chromium: not installed, apt-get install ${PACKAGE} (about a minute)`);
   const startedAt = performance.now();
   const reason = await aptInstall(PACKAGE);
-  if (reason === undefined) say(`Chromium: installed, ${seconds(startedAt)}`);
+  if (reason === undefined) say(`Chromium: installed, ${formatElapsed(startedAt)}`);
   else warn(`Chromium: apt-get could not install it (${reason}): ${SKIPPED_NOTICE}`);
 }

@@ -9,7 +9,7 @@ import {
 import { cpus } from "node:os";
 import { join, relative } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, say } from "../../cli/terminal/say.ts";
 
 const MAX_PRINTED_FILES = 10;
 const FOLDER = join(ROOT, ".data", "test-costs");
@@ -81,7 +81,7 @@ export function measureCosts(suite: string): () => void {
     }
     const cpuSeconds = Math.round((readMachineMs() - cpuMsBefore) / 1000);
     say(
-      `${seconds(startedAt)} on the clock, ${cpuSeconds} s of processor time on the whole machine`,
+      `${formatElapsed(startedAt)} on the clock, ${cpuSeconds} s of processor time on the whole machine`,
     );
   };
 }

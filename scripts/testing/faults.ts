@@ -4,7 +4,7 @@
  */
 import { join } from "node:path";
 import { ROOT } from "../../cli/installation/folders.ts";
-import { say, seconds } from "../../cli/terminal/say.ts";
+import { formatElapsed, say } from "../../cli/terminal/say.ts";
 import { execute, withReport } from "./programs.ts";
 import type { TestResult } from "./results.ts";
 
@@ -26,7 +26,7 @@ export async function runFaults(): Promise<TestResult> {
   );
   const passed = results.length - failures.length;
   say(
-    `faults, short form: ${passed} of ${results.length} scenarios passed, ${seconds(startedAt)}`,
+    `faults, short form: ${passed} of ${results.length} scenarios passed, ${formatElapsed(startedAt)}`,
   );
   return { passed, failures };
 }

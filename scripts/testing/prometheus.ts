@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { lastLine, runProgram, which } from "../../cli/system/processes.ts";
-import { say, seconds, warn } from "../../cli/terminal/say.ts";
+import { formatElapsed, say, warn } from "../../cli/terminal/say.ts";
 
 const getInstallFolder = (binDir: string): string => join(binDir, "prometheus");
 
@@ -53,6 +53,6 @@ async function unpackInto(folder: string): Promise<string | undefined> {
   if (result.code !== 0 || file === undefined) return lastLine(result.output);
   const unpackResult = await runProgram("dpkg-deb", ["-x", join(folder, file), folder]);
   if (unpackResult.code !== 0) return lastLine(unpackResult.output);
-  say(`Prometheus: unpacked, ${seconds(startedAt)}`);
+  say(`Prometheus: unpacked, ${formatElapsed(startedAt)}`);
   return undefined;
 }

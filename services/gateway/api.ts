@@ -64,7 +64,7 @@ export function createPathHandler(
     ]),
   );
   const allowedMethods = listAllowedMethods(group);
-  const admitCaller = async (req: ApiRequest, route: Route): Promise<Caller> => {
+  const authorizeCaller = async (req: ApiRequest, route: Route): Promise<Caller> => {
     const { trustProxy, limits } = settings;
     const clientIp = getClientIp(req.socket.remoteAddress, req.headers, trustProxy);
     enforceIpLimits(limiter, settings, route, clientIp);
@@ -80,7 +80,7 @@ export function createPathHandler(
     const route = findRoute(group, method);
     const reader = route && readers.get(route);
     if (!reader) throw new MethodNotAllowedError(method, allowedMethods);
-    const caller = await admitCaller(req, route);
+    const caller = await authorizeCaller(req, route);
     // The headers are checked first, so that an invalid request is rejected before its possibly long body is read.
     const meta = buildCallMeta(req, route, caller);
     const { rawParams, file } = await reader.read(req, res);

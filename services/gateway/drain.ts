@@ -11,7 +11,7 @@ const REQUEST_GRACE_MS = 500;
 const POLL_INTERVAL_MS = 20;
 
 /** Tracks running requests. */
-export class InFlight {
+export class InFlightRequests {
   readonly #responses = new Set<ServerResponse>();
   #stopping = false;
   #onIdle: (() => void) | undefined;
@@ -53,14 +53,15 @@ export class InFlight {
 }
 
 /**
- * Closes the server after answering the requests on all established connections, even if the event loop is lagging. New
- * connections are still accepted for `noticeMs`. Requests that are still running `deadlineMs` after that are cut off.
- * The function can safely be called again.
+ * Shuts the server down gracefully. The server first keeps accepting connections for `noticeMs`, so that load balancers
+ * can switch away. It then closes its port and answers the requests on all established connections, even if the event
+ * loop is lagging. Requests that are still running after a further `deadlineMs` are cut off. Calling the function twice
+ * is safe.
  * @returns the number of requests that were cut off
  */
 export async function drain(
   server: Server,
-  inFlight: InFlight,
+  inFlight: InFlightRequests,
   { noticeMs, deadlineMs }: { noticeMs: number; deadlineMs: number },
 ): Promise<number> {
   inFlight.stop();
@@ -78,7 +79,10 @@ export async function drain(
   return interruptedCount;
 }
 
-async function finishAllRequests(server: Server, inFlight: InFlight): Promise<void> {
+async function finishAllRequests(
+  server: Server,
+  inFlight: InFlightRequests,
+): Promise<void> {
   do await inFlight.waitUntilIdle();
   while (await waitForNewRequest(server, inFlight));
 }
@@ -107,7 +111,10 @@ async function acceptPendingConnections(
  * Waits briefly for a request on the connections that are still open, because a client may be about to send one, or
  * Node may not have read it yet. Returns true if a request has arrived.
  */
-async function waitForNewRequest(server: Server, inFlight: InFlight): Promise<boolean> {
+async function waitForNewRequest(
+  server: Server,
+  inFlight: InFlightRequests,
+): Promise<boolean> {
   const graceEnd = performance.now() + REQUEST_GRACE_MS;
   do {
     await waitForFullLoopTurn();

@@ -20,7 +20,7 @@ import { SESSION_CHANGED } from "../iam/contract.ts";
 import { ENTRIES_ADDED } from "../stream/contract.ts";
 import { type CounterDoc, RateLimiter } from "./access/rate-limit.ts";
 import { createPathHandler, type PathHandler } from "./api.ts";
-import { drain, InFlight } from "./drain.ts";
+import { drain, InFlightRequests } from "./drain.ts";
 import { logUnexpected } from "./log.ts";
 import { buildPages, createPageHandler } from "./pages/pages.ts";
 import type { ApiRequest } from "./requests/api-request.ts";
@@ -44,7 +44,7 @@ interface GatewayService extends Service {
   server: Server;
   gateway: GatewaySettings;
   limiter: RateLimiter;
-  inFlight: InFlight;
+  inFlight: InFlightRequests;
   streams: StreamHub;
   overview: OverviewHub;
   stopSampling: () => void;
@@ -67,10 +67,10 @@ const ROUTE_OPTIONS = {
 export default asServiceSchema("api", {
   mixins: [ApiGateway],
   settings: {
-    // Null instead of an empty list, with which moleculer-web would expose every action. Our route is added in
+    // `routes` must be null, because with an empty list moleculer-web would expose every action. Our route is added in
     // `created()`.
     routes: null,
-    // Keeps the aliases in our order, in which `/users/me` comes before `/users/:id`.
+    // Stops moleculer-web from reordering the paths, because `/users/me` must be matched before `/users/:id`.
     optimizeOrder: false,
     logRequest: null,
     logResponse: null,
@@ -124,7 +124,7 @@ export default asServiceSchema("api", {
     this.gateway = readGatewaySettings(broker.backbone.env);
     Object.assign(this.settings, { port: this.gateway.port, ip: this.gateway.host });
     this.server.keepAliveTimeout = KEEP_ALIVE_TIMEOUT_MS;
-    this.inFlight = new InFlight();
+    this.inFlight = new InFlightRequests();
     const collection = broker.backbone
       .database("gateway")
       .collection<CounterDoc>("rate_limits");
@@ -207,7 +207,8 @@ function buildAliases(
   const handlers: [string, PathHandler][] = [
     ...buildPages({ broker, isStopping: () => inFlight.stopping }),
   ].map(([path, page]) => [path, createPageHandler(page, gateway) as PathHandler]);
-  // Services that this installation runs without also get their routes, so that a request is told why it is rejected.
+  // Optional services that are not installed (`omitted`) also get their routes. A request to them then gets the error
+  // SERVICE_NOT_INSTALLED instead of a plain 404.
   const { contracts, omitted } = broker.backbone.registry;
   for (const group of groupByPath(buildRoutes([...contracts, ...omitted]))) {
     handlers.push([

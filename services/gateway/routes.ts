@@ -94,14 +94,14 @@ function buildRoute(service: string, name: string, def: ActionDef, rest: RestDef
     eventStream,
     headers = {},
   } = rest;
-  const speciallySourcedFields = new Set([
+  const nonJsonFields = new Set([
     textBody?.field,
     textBody?.otherBytes?.field,
     upload && "sha256",
     ...Object.keys(headers),
   ]);
   const inBody = nonPathFields.filter(
-    (field) => !inQuery.includes(field) && !speciallySourcedFields.has(field),
+    (field) => !inQuery.includes(field) && !nonJsonFields.has(field),
   );
   return {
     action,
@@ -125,9 +125,9 @@ function buildRoute(service: string, name: string, def: ActionDef, rest: RestDef
 }
 
 /**
- * Returns true if the route accepts an `Idempotency-Key`, as POST routes with a login do. Downloads don't, because a
- * file can't be stored for a repeated request. The exception is a download that contains a secret (`shownOnce`), whose
- * response is not stored anyway.
+ * Returns true if the route accepts an `Idempotency-Key`. POST routes that need a login accept it, except for
+ * downloads, because a file can't be stored and sent again for a repeated request. A download that contains a secret
+ * (`shownOnce`) does accept the key, because its response is never stored.
  */
 export const supportsIdempotencyKey = ({
   method,
@@ -153,7 +153,7 @@ export function isVersioned({
  * Returns true if the route supports `If-Match`, which means that it changes an existing resource and returns its new
  * version.
  */
-export const honoursIfMatch = (route: Route): boolean =>
+export const supportsIfMatch = (route: Route): boolean =>
   route.method !== "GET" &&
   route.status === 200 &&
   route.def.access !== "public" &&

@@ -6,8 +6,9 @@ import type { ApiRequest } from "./requests/api-request.ts";
 import { parseTraceparent } from "./requests/request.ts";
 
 /**
- * Starts the span of a request. If the gateway generated the request id, a new trace gets the same id. Clients can then
- * find the trace from `X-Request-Id`, and operators from any event's correlation id.
+ * Starts the tracing span of a request. If the gateway generated the request id, a new trace uses that id as its trace
+ * id. Clients can then find the trace by `X-Request-Id`, and operators by the correlation id of any event that the
+ * request caused.
  * @param route the path's pattern. The real path, the query and the client's address are not recorded.
  */
 export function startRequestSpan(tracer: Tracer, route: string, req: ApiRequest): Span {

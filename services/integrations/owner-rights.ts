@@ -4,7 +4,7 @@
  */
 import type { Db } from "mongodb";
 import type { Call } from "#backbone";
-import { findLostBuildings } from "#shared/access/lost-rights";
+import { findNoLongerManagedBuildings } from "#shared/access/lost-rights";
 import type { Actor } from "#shared/actor";
 import type { EndpointDoc, Principal } from "./model.ts";
 import { findKey } from "./repository.ts";
@@ -31,7 +31,7 @@ async function findLostRight(
   { userId, keyId }: Principal,
   buildingIds: readonly string[],
 ): Promise<DisabledBecause | undefined> {
-  const lostBuildingIds = await findLostBuildings(
+  const lostBuildingIds = await findNoLongerManagedBuildings(
     call,
     { userId, buildingId: null },
     buildingIds,

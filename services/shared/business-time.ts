@@ -28,7 +28,7 @@ export const BusinessHoursSchema = Type.Object(
 export type BusinessHours = Static<typeof BusinessHoursSchema>;
 
 /** One period of opening hours within a day, such as from `08:00` to `12:00`. */
-export interface OpenSpan {
+export interface OpeningHours {
   from: string;
   to: string;
 }
@@ -45,7 +45,7 @@ export interface Calendar {
   /**
    * The opening hours of exceptional dates, such as holidays, by date (YYYY-MM-DD). An empty list means closed all day.
    */
-  special?: Readonly<Record<string, readonly OpenSpan[]>> | undefined;
+  special?: Readonly<Record<string, readonly OpeningHours[]>> | undefined;
 }
 
 export const DEFAULT_HOURS: BusinessHours = {
@@ -58,7 +58,7 @@ export const DEFAULT_HOURS: BusinessHours = {
 function getOpeningHours(
   date: Date,
   { hours, week = [hours], special = {} }: Calendar,
-): readonly OpenSpan[] {
+): readonly OpeningHours[] {
   const weekday = date.getUTCDay() || 7;
   return (
     special[date.toISOString().slice(0, 10)] ??
@@ -95,7 +95,7 @@ function* iterateOpenPeriods(from: Date, calendar: Calendar): Generator<OpenPeri
 const periodCache = new Map<string, OpenPeriod>();
 const MAX_CACHED_PERIODS = 10_000;
 
-function toOpenPeriod(date: Date, timeZone: string, hours: OpenSpan): OpenPeriod {
+function toOpenPeriod(date: Date, timeZone: string, hours: OpeningHours): OpenPeriod {
   const key = `${timeZone} ${hours.from} ${hours.to} ${date.getTime()}`;
   const cachedPeriod = periodCache.get(key);
   if (cachedPeriod) return cachedPeriod;
@@ -112,8 +112,8 @@ function toOpenPeriod(date: Date, timeZone: string, hours: OpenSpan): OpenPeriod
 }
 
 /**
- * Returns the start of the day that is `days` days after `day`. `startOf` is needed where daylight saving time skips
- * midnight (Cairo, Santiago): such a day starts at 01:00, and luxon would keep that hour for the following days.
+ * Returns the start of the day that is `days` days after `day`. In some zones (Cairo, Santiago), daylight saving time
+ * skips midnight, so `day` may start at 01:00. `plus` would keep that hour, so `startOf` resets it.
  */
 export const startOfDayAfter = (day: DateTime, days: number): DateTime =>
   day.plus({ days }).startOf("day");
@@ -131,7 +131,7 @@ export function toTimestamp(day: DateTime, time: string): number {
  * Returns the time at which `ms` milliseconds of business time have passed since `from`. For example, with hours from
  * 08:00 to 18:00, two hours after Monday 17:00 is Tuesday 09:00. Returns `from` if `ms` is 0.
  */
-export function addOpenTime(from: Date, ms: number, calendar: Calendar): Date {
+export function addBusinessTime(from: Date, ms: number, calendar: Calendar): Date {
   let remainingMs = ms;
   if (remainingMs <= 0) return from;
   for (const { start, end } of iterateOpenPeriods(from, calendar)) {
@@ -142,7 +142,7 @@ export function addOpenTime(from: Date, ms: number, calendar: Calendar): Date {
 }
 
 /** Returns the business time between `from` and `to` in milliseconds, or 0 if `to` is not later than `from`. */
-export function openTimeBetween(from: Date, to: Date, calendar: Calendar): number {
+export function businessTimeBetween(from: Date, to: Date, calendar: Calendar): number {
   let sum = 0;
   for (const { start, end } of iterateOpenPeriods(from, calendar)) {
     if (start >= to.getTime()) break;

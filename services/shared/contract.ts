@@ -77,8 +77,9 @@ export interface RestDef {
     /** Makes the route also accept the file inside a form (`multipart/form-data`). */
     readonly form?: true;
     /**
-     * Makes the route also accept a body that is not UTF-8 text. The parameter named by `field` receives the body in
-     * base64, and the parameter named by `charset` receives the charset of the `Content-Type` header.
+     * Makes the route also accept a body that is not UTF-8 text, such as an .xlsx file. Both properties name parameters
+     * of the action. The `field` parameter receives the body in base64, and the `charset` parameter receives the
+     * charset from the `Content-Type` header.
      */
     readonly otherBytes?: { readonly field: string; readonly charset: string };
   };
@@ -111,8 +112,8 @@ export interface RestDef {
    */
   readonly shownOnce?: true;
   /**
-   * Marks a response with a secret that a repeated request must receive too. The response is stored encrypted, with a
-   * key that is derived from the request's `Idempotency-Key`.
+   * Marks a response that contains a secret, but must still be sent again if the client repeats its `Idempotency-Key`.
+   * The response is therefore stored encrypted, with an encryption key that is derived from that header.
    */
   readonly sealed?: true;
   /**
@@ -228,8 +229,9 @@ declare module "#backbone/contracts" {
     /** The metrics that only this domain reports. */
     readonly metrics?: MetricTable;
     /**
-     * Set it to `false` to promise that the domain's transaction callbacks never modify `params`, so that `params` need
-     * not be restored before a retry. The domain's service tests check this promise.
+     * By default, an action's `params` are restored to their original values before a transaction is retried. Set this
+     * to `false` to skip that work, if the domain's transaction callbacks never modify `params`. The domain's service
+     * tests then check that they don't.
      */
     readonly restoreInput?: boolean;
   }

@@ -68,8 +68,8 @@ export const Country = Type.String({
 export const TaxId = line(30);
 
 /**
- * The name of a person, unit or building. The service that owns the object returns it in this form to the services that
- * store copies of names.
+ * The schema of the name of a person, unit or building. Other services keep copies of these names, and fetch a missing
+ * name in this form from the service that owns the object.
  */
 export const NameSchema = Type.Object({
   id: Id,

@@ -23,7 +23,7 @@ interface Logo {
 }
 
 /**
- * The maximum size of the portal's logo. It is small because the logo is part of what the portal loads for its first
+ * The maximum size of the portal's logo. It is small, because the logo adds to the loading time of the portal's first
  * page.
  */
 export const MAX_LOGO_BYTES = 6_000;
@@ -31,8 +31,8 @@ export const MAX_LOGO_BYTES = 6_000;
 const firmCache = new WeakMap<Env, Promise<Firm>>();
 
 /**
- * Returns the firm's details, and reads the logo file only at the first call. Only the services that show the logo call
- * this when they start, so other nodes don't need the file.
+ * Returns the details of the firm that runs this installation. The logo file is read at the first call only. Only the
+ * services that show the logo call this function, so nodes without them don't need the file.
  * @throws SettingsError if the logo can't be read
  */
 export function loadFirm(env: Env): Promise<Firm> {

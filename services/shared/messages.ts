@@ -32,8 +32,8 @@ export function messages(locale: string | undefined): Messages {
 
 function compile(message: Message, language: Language): unknown {
   if (typeof message === "string") return message;
-  // Every placeholder defaults to an empty string, because a notification that an earlier release has stored may lack
-  // one of the values.
+  // Every placeholder defaults to an empty string. A notification that an earlier release has stored may lack the value
+  // for a newer placeholder, and formatting would then throw.
   const emptyValues = mapValues(Object.fromEntries(findPlaceholders(message)), () => "");
   let format: IntlMessageFormat | undefined;
   return (values: Record<string, string>) => {

@@ -1,7 +1,7 @@
 /**
- * Formats amounts of money with the number of decimal places that ISO 4217 defines. `Intl` uses a different number for
- * some currencies. For example, 12,500 forints are stored as 1,250,000 minor units, which Intl's number of places (0)
- * would turn into 1,250,000 forints.
+ * Formats amounts of money. Amounts are stored in minor units, with the number of decimal places that ISO 4217 defines.
+ * `Intl` assumes another number for some currencies, so its default is never used. For example, ISO gives the forint 2
+ * places and Intl gives it 0, so 1,250,000 minor units would be shown as 1,250,000 instead of 12,500 forints.
  */
 import { getCurrencyDigits } from "./formats/currency.ts";
 

@@ -1,7 +1,7 @@
 /**
  * Lists the reasons that the system gives for a change of status, and translates them. Documents and events store the
- * English sentence in the same field as reasons that people have typed. A stored reason is recognised by its exact
- * text, so these sentences must never change.
+ * English sentence, in the same field that holds reasons typed by people. A system reason is recognised for translation
+ * by its exact text, so these sentences must never change.
  */
 import { typedKeys } from "#backbone/basics";
 import { type Messages, messages } from "./messages.ts";

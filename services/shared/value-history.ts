@@ -6,7 +6,8 @@ export interface Change<T> {
   /** The time at which the change was entered, in ISO 8601. */
   at: string;
   /**
-   * The first day on which the new value applies. It is null if the user gave no day, and the day of `at` is then used.
+   * The first day on which the new value applies. If the user gave no day, it is null, and the value applies from the
+   * day on which the change was entered (`at`).
    */
   from: string | null;
   value: T;
@@ -28,10 +29,10 @@ const getEffectiveDay = ({ at, from }: Change<unknown>): string =>
   from ?? at.slice(0, 10);
 
 /**
- * Returns the history with one more change. The change applies from its own day on, so earlier days keep their values.
- *
- * A change that was entered without a `from` day can be backdated by sending the same value again with a `from` day.
- * This works only for the most recently entered change.
+ * Returns a copy of the history with the change added. The new value applies from the change's effective day on, so
+ * earlier days keep their values.
+ * If the most recently entered change has no `from` day, it can be backdated: a change with the same value and an
+ * earlier `from` day replaces it.
  */
 export function withChange<T>(
   { first, changes }: History<T>,

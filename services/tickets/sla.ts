@@ -4,7 +4,11 @@
  */
 
 import { HOUR_MS } from "#backbone/basics";
-import { addOpenTime, type Calendar, openTimeBetween } from "#shared/business-time";
+import {
+  addBusinessTime,
+  businessTimeBetween,
+  type Calendar,
+} from "#shared/business-time";
 
 export type Priority = "low" | "normal" | "high" | "urgent";
 export const CLOCKS = ["first_response", "solution"] as const;
@@ -41,7 +45,7 @@ export function startSla(
   targets = DEFAULT_TARGET_HOURS,
 ): Sla {
   const startClock = (name: ClockName): SlaClock => ({
-    dueAt: addOpenTime(now, targets[priority][name] * HOUR_MS, calendar),
+    dueAt: addBusinessTime(now, targets[priority][name] * HOUR_MS, calendar),
     leftMs: null,
     metAt: null,
     breachedAt: null,
@@ -66,7 +70,7 @@ export const markTargetMet = (
 export const pauseClock = (clock: SlaClock, calendar: Calendar, now: Date): SlaClock =>
   clock.leftMs !== null
     ? clock
-    : { ...clock, leftMs: openTimeBetween(now, clock.dueAt, calendar) };
+    : { ...clock, leftMs: businessTimeBetween(now, clock.dueAt, calendar) };
 
 /**
  * Returns the stopped clock of a deadline restarted with its remaining time. A clock whose deadline is marked as met
@@ -81,7 +85,7 @@ export function resumeClock(
   if (clock.leftMs === null || (clock.metAt && !resumeIfMet)) return clock;
   return {
     ...clock,
-    dueAt: addOpenTime(now, clock.leftMs, calendar),
+    dueAt: addBusinessTime(now, clock.leftMs, calendar),
     leftMs: null,
     metAt: null,
   };
@@ -102,15 +106,15 @@ export function reprioritise(
   const shiftClock = (name: ClockName): SlaClock => {
     const clock = sla[name];
     if (clock.metAt) return clock;
-    const overdueMs = openTimeBetween(clock.dueAt, now, calendar);
+    const overdueMs = businessTimeBetween(clock.dueAt, now, calendar);
     const remainingMs =
-      clock.leftMs ?? openTimeBetween(now, clock.dueAt, calendar) - overdueMs;
+      clock.leftMs ?? businessTimeBetween(now, clock.dueAt, calendar) - overdueMs;
     const newRemainingMs = Math.max(
       0,
       remainingMs + (targets[to][name] - targets[from][name]) * HOUR_MS,
     );
     return clock.leftMs === null
-      ? { ...clock, dueAt: addOpenTime(now, newRemainingMs, calendar) }
+      ? { ...clock, dueAt: addBusinessTime(now, newRemainingMs, calendar) }
       : { ...clock, leftMs: newRemainingMs };
   };
   return {
@@ -150,10 +154,10 @@ export function recalculate(
       (after.targets[priority][name] - before.targets[priority][name]) * HOUR_MS;
     const remainingMs = Math.max(
       0,
-      (clock.leftMs ?? openTimeBetween(now, clock.dueAt, before.calendar)) + extraMs,
+      (clock.leftMs ?? businessTimeBetween(now, clock.dueAt, before.calendar)) + extraMs,
     );
     if (clock.leftMs !== null) return { ...clock, leftMs: remainingMs };
-    return { ...clock, dueAt: addOpenTime(now, remainingMs, after.calendar) };
+    return { ...clock, dueAt: addBusinessTime(now, remainingMs, after.calendar) };
   };
   return {
     first_response: recalculateClock("first_response"),

@@ -1,7 +1,7 @@
 /** Converts an uploaded statement file into transfer documents. This code runs in a worker thread. */
 import { excerpt } from "#backbone/basics";
 import { findCurrencyProblem } from "#shared/formats/currency";
-import { type PackedList, pack } from "#shared/workers/packed";
+import { type PackedList, packList } from "#shared/workers/packed";
 import { isPlausibleDay } from "../basics/plausible-days.ts";
 import { matchesIban } from "./account.ts";
 import { listBankDays, mergeBankDays } from "./chain.ts";
@@ -161,14 +161,14 @@ export async function transfersInFile(
   const [from, to] = [days[0], days.at(-1)];
   const balanceChecks = ownStatements.map(isBalanced).filter((result) => result !== null);
   return {
-    transfers: await pack(
+    transfers: await packList(
       buildTransfers(markHeldCredits(credits, reversals), form, statementInfo),
     ),
     ...table,
     debits: debits.length,
     bankDays,
     ...(from && to && { from, to }),
-    outgoing: await pack(buildTransfers(markHeldDebits(debits), form, statementInfo)),
+    outgoing: await packList(buildTransfers(markHeldDebits(debits), form, statementInfo)),
     reading: {
       pending: pendingEntries.length,
       reversedCredits: reversals.length,

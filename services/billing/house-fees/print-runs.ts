@@ -6,7 +6,7 @@ import { Readable } from "node:stream";
 import { CHUNK_SIZE, NotFoundError } from "#backbone/basics";
 import type { ActionContext } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { pack } from "#shared/workers/packed";
+import { packList } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { loadOrCreateSettings } from "../invoices/load-settings.ts";
 import type { InvoiceDoc } from "../invoices/model.ts";
@@ -68,7 +68,7 @@ export async function printRuns(
   }
   if (invoicesToPrint.length === 0)
     throw new NotFoundError("An issued invoice that needs printing");
-  const file = await render(await pack(invoicesToPrint), buildings, title);
+  const file = await render(await packList(invoicesToPrint), buildings, title);
   sendFile({ name: `${title}.pdf`, type: "application/pdf", bytes: file.length });
   return Readable.from([file]);
 }

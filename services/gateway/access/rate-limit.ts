@@ -1,7 +1,7 @@
 /**
- * Limits the requests per key and minute across all gateways. Each gateway counts in memory, and adds its counts to
- * shared counters in MongoDB once a second. Several gateways together can therefore exceed a limit for up to a second.
- * While MongoDB is down, each gateway uses only its own counts.
+ * Limits the requests per minute and key (such as an IP address or a user) across all gateways. Each gateway counts in
+ * memory, and adds its counts to shared counters in MongoDB once a second. Several gateways together can therefore
+ * exceed a limit for up to a second. While MongoDB is down, each gateway uses only its own counts.
  */
 import type { Collection } from "mongodb";
 import type { Logger } from "#backbone";
@@ -21,7 +21,10 @@ export interface CounterDoc {
 
 interface Counter {
   window: number;
-  /** The count of all gateways as last read from MongoDB. It includes what this gateway had written by then. */
+  /**
+   * The request count of all gateways, as last read from MongoDB. It includes the requests that this gateway had
+   * already written.
+   */
   sharedCount: number;
   /** The requests that this gateway has counted, but not yet written to MongoDB. */
   localCount: number;
@@ -68,15 +71,15 @@ export class RateLimiter {
   countRequest(key: string, limit: number): void {
     if (limit === 0) return;
     const now = this.#now();
-    const window = Math.floor(now / WINDOW_MS);
+    const currentMinute = Math.floor(now / WINDOW_MS);
     let counter = this.#counters.get(key);
-    if (counter?.window !== window) {
-      counter = { window, sharedCount: 0, localCount: 0 };
+    if (counter?.window !== currentMinute) {
+      counter = { window: currentMinute, sharedCount: 0, localCount: 0 };
       this.#counters.set(key, counter);
     }
     counter.localCount += 1;
     if (counter.sharedCount + counter.localCount <= limit) return;
-    const retryAfter = Math.ceil(((window + 1) * WINDOW_MS - now) / 1000);
+    const retryAfter = Math.ceil(((currentMinute + 1) * WINDOW_MS - now) / 1000);
     throw new RateLimitedError(`Too many requests. Try again in ${retryAfter} s.`, {
       retryAfter,
     });
@@ -97,19 +100,19 @@ export class RateLimiter {
   }
 
   async #flush(): Promise<void> {
-    const window = Math.floor(this.#now() / WINDOW_MS);
+    const currentMinute = Math.floor(this.#now() / WINDOW_MS);
     const changedCounters: { id: string; counter: Counter; count: number }[] = [];
     for (const [key, counter] of this.#counters) {
-      if (counter.window !== window) this.#counters.delete(key);
+      if (counter.window !== currentMinute) this.#counters.delete(key);
       else if (counter.localCount > 0)
         changedCounters.push({
-          id: `${key}@${window}`,
+          id: `${key}@${currentMinute}`,
           counter,
           count: counter.localCount,
         });
     }
     if (changedCounters.length === 0) return;
-    const expiresAt = new Date((window + 2) * WINDOW_MS);
+    const expiresAt = new Date((currentMinute + 2) * WINDOW_MS);
     await this.#collection.bulkWrite(
       changedCounters.map(({ id, count }) => ({
         updateOne: {

@@ -49,7 +49,8 @@ export function moveTokenToCookie(
       path: `${API_PREFIX}/auth/refresh`,
       httpOnly: true,
       sameSite: "strict",
-      // Behind a proxy the gateway can't see whether the browser uses HTTPS, so the `Origin` header decides.
+      // The cookie is `Secure` unless the `Origin` header shows a plain HTTP page. The header is used because, behind a
+      // proxy, the gateway can't see whether the browser uses HTTPS.
       secure: !req.headers.origin?.startsWith("http:"),
     }),
   );

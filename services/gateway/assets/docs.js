@@ -1,6 +1,6 @@
 /**
- * Returns the routes whose method, path, summary or id contain all words of the search phrase. It replaces Swagger UI's
- * own filter, which searches only the names of services.
+ * Returns the services with only those routes whose method, path, summary or id contain all words of the search phrase.
+ * It replaces Swagger UI's own operations filter (`opsFilter`), which searches only the names of services.
  */
 function opsFilter(services, phrase) {
   const words = phrase.toLowerCase().split(" ");

@@ -1,6 +1,6 @@
 /**
- * Inserts the management firm's name and logo into the portal's static files, so that the portal needs no API call to
- * show them.
+ * Inserts the name and logo of the property management firm into the static files of the portal (the web app), so that
+ * the portal needs no API call to show them.
  */
 import type { Firm } from "#shared/firm";
 import { escapeHtml } from "#shared/text/html";

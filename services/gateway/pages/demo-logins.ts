@@ -20,8 +20,8 @@ const PROXY_HEADER = /^(x-forwarded-|(forwarded|via|x-real-ip)$)/;
 const isFromThisMachine = ({ socket, headers }: Request): boolean =>
   LOOPBACK.test(socket.remoteAddress ?? "") &&
   LOOPBACK.test(URL.parse(`http://${headers.host}`)?.hostname ?? "") &&
-  // Detects nginx, which adds no proxy header by default, but does not pass on the `Connection: keep-alive` that
-  // browsers send.
+  // Requiring `Connection: keep-alive` rejects requests that come through a local nginx. Browsers send this header, but
+  // nginx by default drops it and adds no proxy header.
   headers.connection?.toLowerCase() === "keep-alive" &&
   !Object.keys(headers).some((name) => PROXY_HEADER.test(name));
 

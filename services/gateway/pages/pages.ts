@@ -34,9 +34,9 @@ const CSS_TYPE = "text/css; charset=utf-8";
 const SCRIPT_TYPE = "text/javascript; charset=utf-8";
 
 /**
- * Returns whether the load balancer should keep sending requests to this node, which it should unless the node can
- * serve nothing. If MongoDB is `stalled` (reachable, but confirming no writes), the node counts as serving, because the
- * other nodes have the same problem.
+ * Returns whether the load balancer should keep sending requests to this node. It should not if the node is stopping or
+ * unavailable. The exception is a `stalled` MongoDB (reachable, but confirming no writes) while at least one service is
+ * up, because switching to another node would not help then.
  */
 const isServing = ({ status, dependencies: { mongodb, services } }: Health): boolean =>
   status === "unavailable"
@@ -44,7 +44,10 @@ const isServing = ({ status, dependencies: { mongodb, services } }: Health): boo
       Object.values(services).some(({ state }) => state === "up")
     : status !== "stopping";
 
-/** Returns the health report without who paused something and why, because only operators may see that. */
+/**
+ * Returns a copy of the health report for the public endpoint. Where an operator has paused work, the copy leaves out
+ * who did so and why, because only operators may see that.
+ */
 const toPublicHealth = (health: Health): Health => ({
   ...health,
   problems: health.problems.map((problem) =>
@@ -64,8 +67,8 @@ export function buildPages({ broker, isStopping }: PagesOptions): Map<string, Pa
       "/health/ready",
       async (req, res) => {
         const health = await checkHealth(broker, isStopping());
-        // A node that is still starting reports "unavailable", because it may not have discovered the nodes that it
-        // must call.
+        // A node that is still starting reports "unavailable", because it may not yet know the other nodes whose
+        // services it must call.
         if (!isReady(broker) && health.status !== "stopping")
           health.status = "unavailable";
         sendJson(

@@ -102,7 +102,7 @@ function buildContentSecurityPolicy({
   STRIPE_SECRET_KEY,
   STRIPE_PUBLISHABLE_KEY,
 }: Env): string {
-  // Either key shows that Stripe is in use, because a gateway on a different node than billing may have only the
+  // Both keys are checked, because a gateway that runs apart from the billing service may be configured with only the
   // publishable key.
   const hasStripe = STRIPE_SECRET_KEY || STRIPE_PUBLISHABLE_KEY;
   const stripeSources = (...hosts: string[]): string =>

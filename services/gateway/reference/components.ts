@@ -9,7 +9,7 @@ import { type Json, type JsonObject, plainSchema } from "./json-schema.ts";
 const REF_PREFIX = "#/components/schemas/";
 
 export interface Components {
-  /** The schemas by name. Where one contains another, it has a `$ref`. */
+  /** The named schemas, by name. A named schema that is nested in another schema is replaced by a `$ref`. */
   readonly schemas: JsonObject;
   /** Returns the schema with every named schema in it replaced by a `$ref`. */
   withRefs(schema: TSchema | JsonObject): JsonObject;
@@ -18,8 +18,8 @@ export interface Components {
 type ContractSchemas = Pick<Contract, "service" | "schemas">;
 
 /**
- * Builds the components from the contracts' named schemas. A use of a schema is recognised by its content, because it
- * may be a copy of the named object.
+ * Builds the components from the contracts' named schemas. Where a route uses a named schema, it is recognised by
+ * comparing the JSON, because the route may hold a copy instead of the same object.
  * @throws Error if two contracts declare a schema with the same name
  */
 export function buildComponents(contracts: readonly ContractSchemas[]): Components {

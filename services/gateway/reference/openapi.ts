@@ -3,10 +3,10 @@ import type { Access, Contract } from "#shared/contract";
 import {
   API_PREFIX,
   buildRoutes,
-  honoursIfMatch,
   isVersioned,
   type Route,
   supportsIdempotencyKey,
+  supportsIfMatch,
 } from "../routes.ts";
 import { buildComponents, type Components } from "./components.ts";
 import { buildExample } from "./example.ts";
@@ -130,7 +130,7 @@ function buildParameters(route: Route): Json[] {
   const headers = ["RequestId"];
   if (route.eventStream === "changes") headers.push("LastEventId");
   if (sendsNotModified(route)) headers.push("IfNoneMatch");
-  if (honoursIfMatch(route)) headers.push("IfMatch");
+  if (supportsIfMatch(route)) headers.push("IfMatch");
   if (supportsIdempotencyKey(route)) headers.push("IdempotencyKey");
   if (def.rest?.session) headers.push("RefreshTokenIn");
   const sharedHeaders = headers.map(
@@ -182,8 +182,8 @@ function buildRequestBody(
     ),
     required: requiredInBody.length > 0 ? requiredInBody : undefined,
   });
-  // A JSON body that is read as text is signed by its sender, such as a payment provider. The sender defines its
-  // content, so any object is allowed.
+  // A route reads a JSON body as raw text in order to verify the sender's signature, as for a payment provider's
+  // webhook. The sender defines the content of such a body, so the schema allows any object.
   if (textBody?.types.includes(JSON_TYPE))
     return {
       required: true,

@@ -28,8 +28,8 @@ const { bodyParser } = ApiGateway as unknown as {
 export type ReadBody = (req: IncomingMessage, res: ServerResponse) => Promise<unknown>;
 
 /**
- * Returns true if the headers announce a body. A chunked body may still turn out to be empty, because proxies send such
- * requests.
+ * Returns true if the headers announce a body. The body may still turn out to be empty, because some proxies use
+ * chunked encoding even for a request without content.
  */
 const hasBody = ({ headers }: IncomingMessage): boolean =>
   headers["transfer-encoding"] !== undefined ||

@@ -29,8 +29,8 @@ interface JsonNode {
 }
 
 /**
- * Returns the direct children of an object or array. A child whose key is not allowed is returned as an error
- * (`fault`), so that its value is not checked.
+ * Returns the direct children of an object or array. For a child whose key is not allowed, the list has an entry with
+ * the error message (`fault`) instead, and that child's value is not checked.
  */
 const listChildren = ({
   value,
@@ -39,9 +39,9 @@ const listChildren = ({
 }: JsonNode): (JsonNode | { path: string; fault: string })[] =>
   Object.entries(isObject(value) ? value : {}).map(([key, child]) => {
     const childPath = `${path}/${toPointerSegment(key)}`;
-    const fault = Array.isArray(value) ? undefined : findKeyError(key);
-    return fault
-      ? { path: childPath, fault }
+    const keyError = Array.isArray(value) ? undefined : findKeyError(key);
+    return keyError
+      ? { path: childPath, fault: keyError }
       : { value: child, path: childPath, depth: depth + 1 };
   });
 
@@ -65,9 +65,9 @@ export function assertSafeJson(root: unknown): void {
   // Uses an explicit stack instead of recursion, because deeply nested input could overflow the call stack.
   const stack: JsonNode[] = [{ value: root, path: "", depth: 1 }];
   for (let node = stack.pop(); node && errors.length < MAX_ERRORS; node = stack.pop()) {
-    const fault = findValueError(node);
-    if (fault) {
-      errors.push({ path: node.path, message: fault });
+    const valueError = findValueError(node);
+    if (valueError) {
+      errors.push({ path: node.path, message: valueError });
       continue;
     }
     for (const child of listChildren(node))

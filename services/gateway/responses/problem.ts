@@ -18,7 +18,7 @@ export interface Problem {
   /** The id of the request's trace. It is set only if tracing is enabled. */
   traceId?: string;
   errors?: FieldError[];
-  /** With status 409: the steps that are permitted in the resource's current status. */
+  /** With status 409: the state transitions that are allowed (legal) from the resource's current status. */
   legal?: string[];
   /** With status 409: the resource's current version. */
   current?: number;
@@ -31,7 +31,7 @@ export interface Problem {
 export interface ProblemResponse {
   problem: Problem;
   headers: Record<string, string>;
-  /** True if the error is an internal one (status 500), which the caller must log. */
+  /** True for an internal error (status 500). The code that sends the response must then log the error. */
   unexpected: boolean;
 }
 

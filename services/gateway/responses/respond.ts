@@ -107,10 +107,10 @@ export async function sendStream(
   req: IncomingMessage,
   res: ServerResponse,
   stream: Readable,
-  { type, name, bytes, etag, part, omitted, shared = false }: FileInfo,
+  { type, name, bytes, etag, part, omitted, shared: isEmbeddable = false }: FileInfo,
 ): Promise<void> {
   res.setHeader("Content-Security-Policy", "default-src 'none'; sandbox");
-  if (shared) {
+  if (isEmbeddable) {
     res.setHeader("Cross-Origin-Resource-Policy", "cross-origin");
     res.setHeader("Cache-Control", "private, max-age=600");
   }
@@ -139,8 +139,8 @@ export async function sendStream(
     stream.destroy();
     return void res.end();
   }
-  // The gateway, the compression and the pipeline together add eleven listeners. Raising the limit of ten avoids Node's
-  // false warning of a leak.
+  // The gateway, the compression middleware and `pipeline` together add eleven listeners to the response. Raising
+  // Node's limit of ten avoids a false warning about a leak.
   res.setMaxListeners(20);
   await pipeline(stream, res);
 }

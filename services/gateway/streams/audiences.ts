@@ -1,6 +1,6 @@
 /**
- * Indexes the open streams by the audiences that their users belong to, such as `user:<id>`. An event's recipients can
- * then be found without checking every stream.
+ * Indexes the open streams of server-sent events by the audience keys of their users, such as `user:<id>` or
+ * `staff:<building id>`. An event's recipients can then be found without checking every stream.
  */
 import { type Audience, getAudienceAccess, isInAudience } from "#shared/access/audience";
 import type { OpenStream } from "./open-stream.ts";

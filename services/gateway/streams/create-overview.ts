@@ -15,16 +15,19 @@ import { OverviewHub, type OverviewStreamPart } from "./overview-hub.ts";
 import { SharedSampler } from "./shared-sampler.ts";
 
 /**
- * The interval for health, metrics and the flow of events. The nodes store their counts for the charts at the same
- * interval.
+ * How often the Overview's health, metrics and event throughput are read. It matches the interval at which each node
+ * stores its counters for the charts.
  */
 const SAMPLE_INTERVAL_MS = 5_000;
-/** The detailed parts are read less often, because they query every service or queue and cost ten times as much. */
+/**
+ * How often the Overview's detailed parts, such as queues and dead letters, are read. They are read less often, because
+ * they query every service or queue and cost ten times as much.
+ */
 const DETAILS_INTERVAL_MS = 10_000;
 
 /**
- * The identity with which the figures are read. All viewers get the same figures, so it has the lowest role that may
- * see the Overview.
+ * The user on whose behalf the figures of the console's Overview page are read. All viewers share the same figures, so
+ * this user has only `observer`, the lowest role that may see the page.
  */
 const OBSERVER_ACTOR: Actor = {
   userId: "overview",
@@ -92,8 +95,8 @@ async function fetchOverviewPart(
 }
 
 /**
- * Runs `work` with a new request id and outside any trace. The first viewer's request starts the sampling, but the
- * sampling outlives that request, so it must not appear in that request's trace or log.
+ * Runs `work` with a new request id and outside any trace. The periodic reading of the Overview is started by the first
+ * viewer's request, but continues after that request ends. It must therefore not appear in that request's trace or log.
  */
 function runAsNewRequest<T>(work: (requestId: string) => T): T {
   const requestId = newId();

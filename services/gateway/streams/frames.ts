@@ -22,7 +22,8 @@ export const sampleFrame = (
 ): string => formatFrame({ event: part, data: JSON.stringify(sample) });
 
 /**
- * Returns the first frame, which tells the client that the stream is open and starts at the position `id`.
+ * Returns the first frame of a stream, which tells the client that the stream is open.
+ * @param id the position in the log of changes at which the stream starts
  * @param retryMs how long the client should wait before it reconnects
  */
 export const readyFrame = (id: string, retryMs: number): string =>
@@ -36,5 +37,8 @@ export type EndReason = "signed_out" | "token_expired" | "restart" | "unavailabl
 export const endFrame = (reason: EndReason, retryMs: number): string =>
   formatFrame({ retry: String(retryMs), event: "end", data: JSON.stringify({ reason }) });
 
-/** A heartbeat shows proxies that the connection is alive, and tells clients their current position. */
+/**
+ * Returns a heartbeat frame. It shows proxies that the connection is alive, and tells the client its current position
+ * (`id`) in the log of changes.
+ */
 export const heartbeatFrame = (id: string): string => formatFrame({ id });

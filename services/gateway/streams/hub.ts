@@ -25,9 +25,9 @@ import { OpenStream, type StreamOptions } from "./open-stream.ts";
 const READ_DELAY_MS = 10;
 
 export interface HubOptions {
-  /** Reads the log's entries after a position, for all users. */
+  /** Reads the entries after a position from the log of changes, for all users. */
   readSince(params: ParamsOf<"stream.since">): Promise<ResultOf<"stream.since">>;
-  /** Reads the entries that one user has missed since a position. */
+  /** Reads the entries of the log of changes that one user may see and has missed since a position. */
   readMissed(
     params: ParamsOf<"stream.missed">,
     actor: Actor,
@@ -41,9 +41,12 @@ export class StreamHub {
   readonly #options: HubOptions;
   readonly #streams = new Set<OpenStream>();
   readonly #audiences = new StreamsByAudience();
-  /** The log position up to which all entries have been dispatched. It is undefined while no stream is open. */
+  /**
+   * The position in the log of changes up to which all entries have been sent to the streams. It is undefined while no
+   * stream is open.
+   */
   #position: string | undefined;
-  #reading: Promise<void> | undefined;
+  #pendingRead: Promise<void> | undefined;
   #hasNewEntries = false;
   #isStopping = false;
   #timer: NodeJS.Timeout | undefined;
@@ -58,8 +61,9 @@ export class StreamHub {
 
   /**
    * Adds a stream, which receives events until either side closes its connection.
-   * @param after the position at which the client wants to resume, or undefined to start with new events
-   * @param startPosition the current log position, as returned by `admit`
+   * @param after the position in the log of changes at which the client wants to resume, or undefined to start with new
+   * events
+   * @param startPosition the current position in the log, as returned by `prepareOpen`
    */
   open(
     options: Omit<StreamOptions, "position">,
@@ -92,8 +96,8 @@ export class StreamHub {
   }
 
   /**
-   * Checks that the user may open another stream. Open it without an `await` in between, or another request may take
-   * the last slot.
+   * Checks that the user may open another stream. The caller must then open the stream without any `await`, or a
+   * concurrent request could open a stream first and the limit would be exceeded.
    * @throws TooManyStreamsError if the user has too many open streams
    */
   assertBelowStreamLimit(userId: string): void {
@@ -101,16 +105,19 @@ export class StreamHub {
       throw new TooManyStreamsError(MAX_STREAMS_PER_USER);
   }
 
-  /** Reads and dispatches new entries. Call it whenever the log may have grown. */
+  /**
+   * Reads new entries from the log of changes, and sends them to the open streams. Call it whenever the log may have
+   * grown.
+   */
   wake(): void {
     if (this.#streams.size === 0) return;
     this.#hasNewEntries = true;
-    this.#reading ??= this.#readNewEntries()
+    this.#pendingRead ??= this.#readNewEntries()
       .catch((error: unknown) =>
         this.#options.logger.debug(`Streams wait: ${messageOfError(error)}`),
       )
       .finally(() => {
-        this.#reading = undefined;
+        this.#pendingRead = undefined;
         if (this.#hasNewEntries) this.wake();
       });
   }
@@ -150,8 +157,9 @@ export class StreamHub {
       });
       if (isMore) this.#hasNewEntries = true;
       for (const item of items) this.#dispatch(item);
-      // Advances the hub's position, unless all streams have closed. A stream that was opened during the read gets no
-      // entry twice, because `#dispatch` skips the entries up to the stream's own position.
+      // Advances the hub's position in the log, unless all streams have closed. A stream that was opened during the
+      // read may already be further ahead. It gets no duplicates, because `#dispatch` skips the entries up to that
+      // stream's own position.
       if (this.#streams.size > 0) this.#position = position;
     }
   }
@@ -175,8 +183,8 @@ export class StreamHub {
   }
 
   /**
-   * Sends a stream the entries that it has missed, until it has reached the hub's position and can receive live
-   * entries.
+   * Sends a stream the log entries that it has missed, page by page. Once the stream has reached the hub's position in
+   * the log, it is marked as live and gets new entries as they arrive.
    */
   async #catchUp(stream: OpenStream): Promise<void> {
     try {
@@ -214,8 +222,9 @@ export class StreamHub {
   }
 
   /**
-   * Checks a user's permissions now, and again shortly afterwards. The iam service learns of a new residency from the
-   * same event as this hub, so the first check may still return the old permissions.
+   * Checks a user's permissions now, and again shortly afterwards. When a user moves in, this hub and the iam service
+   * (which supplies the permissions) receive that event independently. The first check may therefore still return the
+   * old permissions.
    */
   #recheckAccessTwice(userId: string): void {
     this.recheckUser(userId);
@@ -230,8 +239,8 @@ export class StreamHub {
       if (stream.expiresAt <= wallClockNow) stream.end("token_expired", randomRetryMs());
       else if (stream.nextCheckAt <= now) void this.#recheckAccess(stream);
     }
-    // Reading on every tick also retries a read that has failed. Until a read succeeds, the streams get only
-    // heartbeats.
+    // Reads the log on every tick, which also retries a read that has failed. Until a read succeeds, the streams get
+    // only heartbeats.
     this.wake();
   }
 }

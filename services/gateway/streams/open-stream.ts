@@ -31,7 +31,7 @@ export class OpenStream {
   readonly expiresAt: number;
   readonly topics: readonly Topic[] | undefined;
   actor: Actor;
-  /** The log position up to which the client has been sent all its events. */
+  /** The position in the log of changes up to which this client has been sent all its events. */
   position: string;
   /** True if the stream receives new entries as they arrive. False while it is still catching up on missed ones. */
   isLive = false;
@@ -55,8 +55,8 @@ export class OpenStream {
   }
 
   /**
-   * True while the socket's buffer is full because the client reads slowly. New entries are not queued for the client
-   * then, but are read from the log again later.
+   * True while the socket's buffer is full because the client reads slowly. New events are not queued for the client
+   * during that time. They are read again from the log of changes once the buffer has drained.
    */
   get isFull(): boolean {
     return this.#isFull;
@@ -80,7 +80,8 @@ export class OpenStream {
 
   /**
    * Sends a heartbeat if one is due, and disconnects a client that has stopped reading. It is called once a second.
-   * @param position the log position that all streams have reached unless they are still catching up
+   * @param position the current position in the log of changes. The heartbeat reports it, unless this stream is still
+   * catching up on missed events.
    */
   keepAlive(now: number, position: string): void {
     const idleMs = now - this.#lastWriteAt;

@@ -21,7 +21,10 @@ import type { SharedSampler } from "./shared-sampler.ts";
 export type OverviewStreamPart = OverviewPart | "health";
 
 export interface OverviewOptions<P extends string> {
-  /** One sampler per part of the Overview. Each sample is a ready-made frame of server-sent events. */
+  /**
+   * One sampler for each part of the console's Overview page. A sampler reads its part at intervals, and formats the
+   * result as a server-sent event.
+   */
   samplers: Record<P, SharedSampler>;
   /**
    * Checks that the token's user may still see the Overview.
@@ -55,10 +58,13 @@ export class OverviewHub<P extends string = OverviewStreamPart> {
       throw new TooManyStreamsError(MAX_STREAMS_PER_USER);
   }
 
-  /** Sends the samples of the given parts to the client, until either side closes the connection. */
+  /**
+   * Sends the client the current figures (samples) for the given parts of the Overview page, until either side closes
+   * the connection.
+   */
   open(client: StreamClient, parts: readonly P[]): void {
-    // The stream needs no position to resume from, because each sample replaces the previous one. A slow client just
-    // misses some.
+    // The stream needs no position to resume from, because each new sample of the figures replaces the previous sample.
+    // A slow client just misses some samples.
     const stream = new OpenStream({ ...client, topics: undefined, position: "" });
     const send = (frame: string): void => {
       if (!stream.isFull) stream.write(frame, () => {});

@@ -23,8 +23,8 @@ export function createStreamOutput(
   res: ServerResponse,
 ): StreamOutput {
   res.flushHeaders();
-  // If the response ends by closing the connection, as with the HTTP/1.0 that some proxies use, Node must manage it.
-  // The ordinary response object is then used.
+  // Some proxies use HTTP/1.0, where a response ends by closing the connection. Node must manage such a connection
+  // itself, so the ordinary response object is returned instead of the raw socket.
   if (!res.chunkedEncoding || !res.shouldKeepAlive) return res as StreamOutput;
   // Makes Node and the gateway treat the response as complete, so that they release it. This is safe, because the
   // client sends no further request until it has received the last chunk.

@@ -3,7 +3,7 @@
  * account.
  */
 
-import { canFindAnywhere } from "#shared/access/rights";
+import { canLookUpInAnyBuilding } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import type { PictureDoc } from "#shared/files/inline-pictures";
 import { declareCollection } from "#shared/mongo/collection";
@@ -17,4 +17,7 @@ export const canSeeAvatar = (
   user: Pick<UserDoc, "_id" | "residencies" | "roles">,
 ): boolean =>
   user._id === actor.userId ||
-  canFindAnywhere(actor, { roles: user.roles, memberships: listMemberships(user) });
+  canLookUpInAnyBuilding(actor, {
+    roles: user.roles,
+    memberships: listMemberships(user),
+  });

@@ -1,5 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
+import {
+  findNoLongerManagedBuildings,
+  revokesManagerRights,
+} from "#shared/access/lost-rights";
 import { findDisableReason } from "../owner-rights.ts";
 import { disableEndpoint, endpoints, keys } from "../repository.ts";
 
@@ -14,7 +17,7 @@ export const onRoleChanged = {
       if (!revokesManagerRights(payload)) return;
       const { userId: ownerId } = payload;
       const ownKeys = await keys(tx).find({ ownerId }).toArray();
-      const lostBuildingIds = await findLostBuildings(
+      const lostBuildingIds = await findNoLongerManagedBuildings(
         call,
         payload,
         ownKeys.flatMap((key) => key.buildingIds),

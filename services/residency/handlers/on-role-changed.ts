@@ -1,5 +1,8 @@
 import type { HandlersOf } from "#backbone";
-import { findLostBuildings, revokesManagerRights } from "#shared/access/lost-rights";
+import {
+  findNoLongerManagedBuildings,
+  revokesManagerRights,
+} from "#shared/access/lost-rights";
 import { revokeCodesAndInvitations } from "../contacts/revoke-admissions.ts";
 
 export const onRoleChanged = {
@@ -10,7 +13,7 @@ export const onRoleChanged = {
       await revokeCodesAndInvitations(tx, {
         userId,
         actorId,
-        filterLostBuildings: (ids) => findLostBuildings(call, payload, ids),
+        filterLostBuildings: (ids) => findNoLongerManagedBuildings(call, payload, ids),
       });
     },
     batch: false,

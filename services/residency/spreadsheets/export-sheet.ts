@@ -2,8 +2,8 @@
  * Builds the CSV export of a building's units and people. It runs in a worker thread, because sorting thousands of
  * names would block the event loop.
  */
-import { sheetOf } from "#shared/text/spreadsheet";
-import { type PackedList, unpack } from "#shared/workers/packed";
+import { formatCsv } from "#shared/text/spreadsheet";
+import { type PackedList, unpackList } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { ResidencyDoc, UnitDoc } from "../model.ts";
 import { type BuildingData, buildExportRows } from "./export-rows.ts";
@@ -20,10 +20,10 @@ export async function buildExportCsv(
   acceptLanguage: string | undefined,
 ): Promise<string> {
   const rows = buildExportRows({
-    units: await unpack(units),
-    listed: await unpack(listed),
-    residents: await unpack(residents),
+    units: await unpackList(units),
+    listed: await unpackList(listed),
+    residents: await unpackList(residents),
     accounts,
   });
-  return sheetOf(rows, columns, acceptLanguage);
+  return formatCsv(rows, columns, acceptLanguage);
 }

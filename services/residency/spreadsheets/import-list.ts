@@ -8,7 +8,7 @@ import { CHUNK_SIZE, inChunks } from "#backbone/basics";
 import type { Registry } from "#backbone/contracts";
 import type { Actor } from "#shared/actor";
 import { isInstalled } from "#shared/installation/optional-services";
-import { pack, unpack } from "#shared/workers/packed";
+import { packList, unpackList } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import { buildOfferJob } from "../contacts/offers.ts";
@@ -127,9 +127,9 @@ async function loadPackedBuilding(
   return {
     buildingId,
     timeZone,
-    units: await pack(await loadAll<UnitDoc>(UNITS)),
-    people: await pack(await loadAll<ContactDoc>(CONTACTS)),
-    joined: await pack(
+    units: await packList(await loadAll<UnitDoc>(UNITS)),
+    people: await packList(await loadAll<ContactDoc>(CONTACTS)),
+    joined: await packList(
       joinedResidencies.map((residency) => ({
         ...residency,
         account: accounts.get(residency.userId),
@@ -180,7 +180,10 @@ async function writeChanges<D extends { _id: string }>(
   newDocFields: Partial<D> = {},
 ): Promise<{ added: D[]; changed: D[] }> {
   const collection = tx.collection<D>(name);
-  const [added, changed] = [await unpack(changes.added), await unpack(changes.changed)];
+  const [added, changed] = [
+    await unpackList(changes.added),
+    await unpackList(changes.changed),
+  ];
   for await (const batch of inChunks(added))
     await collection.insertMany(batch.map((doc) => ({ ...doc, ...newDocFields })));
   for await (const batch of inChunks(changed))

@@ -9,7 +9,7 @@ import { findCountryByTimeZone } from "#shared/tables/conventions";
 import { createFinding, toLeftOut } from "#shared/tables/findings";
 import { TABLE_LIMITS } from "#shared/tables/limits";
 import type { LeftOut, TableOptions, TableReport } from "#shared/tables/schemas";
-import { type PackedList, pack, unpack } from "#shared/workers/packed";
+import { type PackedList, packList, unpackList } from "#shared/workers/packed";
 import type { ContactDoc } from "../contacts/contacts.ts";
 import type { UnitDoc } from "../model.ts";
 import { type Changes, type ListPlan, type PlanOptions, planList } from "./list-plan.ts";
@@ -96,9 +96,9 @@ export async function planImport(
     rows,
     {
       buildingId,
-      units: await unpack(units),
-      people: await unpack(people),
-      joined: await unpack(joined),
+      units: await unpackList(units),
+      people: await unpackList(people),
+      joined: await unpackList(joined),
     },
     {
       ...rules,
@@ -143,8 +143,8 @@ const packChanges = async <D>({
   changed,
   unchanged,
 }: Changes<D>): Promise<PackedChanges<D>> => ({
-  added: await pack(added),
-  changed: await pack(changed),
+  added: await packList(added),
+  changed: await packList(changed),
   counts: { added: added.length, changed: changed.length, unchanged },
 });
 

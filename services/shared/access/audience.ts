@@ -7,7 +7,10 @@ import { type Actor, buildingsOf, isAdmin, staffBuildingsOf } from "#shared/acto
 export interface Audience {
   /** The keys of the people who may see the event: `user:<id>`, `staff:<building id>` or `admin`. */
   audience: string[];
-  /** The id of a building. If it is set, a person also needs current access to that building to see the event. */
+  /**
+   * The id of the building to which the event is restricted, or null. If it is set, a person in `audience` sees the
+   * event only while they have access to that building.
+   */
   within: string | null;
 }
 
@@ -29,7 +32,9 @@ export const getAudienceAccess = (actor: Actor): AudienceAccess => ({
 
 export const isInAudience = (
   { keys, buildings }: AudienceAccess,
-  { audience, within }: Audience,
+  { audience, within: requiredBuildingId }: Audience,
 ) =>
   audience.some((key) => keys.includes(key)) &&
-  (within === null || buildings === "all" || buildings.includes(within));
+  (requiredBuildingId === null ||
+    buildings === "all" ||
+    buildings.includes(requiredBuildingId));

@@ -24,7 +24,8 @@ export async function loadHomesOfPeople(
 }
 
 /**
- * Returns the caller's homes. A home is included only if `actor.memberships` lists its unit too.
+ * Returns the units in which the caller lives, each with the time since which they have lived there. Units that are not
+ * in the caller's `actor.memberships` are left out.
  * @throws an error with status 503 if the residency service is unavailable
  */
 export async function loadHomes(call: Call, actor: Actor): Promise<Home[]> {
@@ -44,10 +45,15 @@ export const loadHomesOrEmpty = (call: Call, actor: Actor): Promise<Home[]> =>
     isAppError(error) && error.status === 503 ? [] : Promise.reject(error),
   );
 
-/** Returns whether one of the `homes` is among the given units, and was already the person's home at `time`. */
+/**
+ * Returns whether the person already lived in one of the units (`unitIds`) at `time`.
+ * @param homes the units in which the person lives now
+ */
 export const hasLivedIn = (
   homes: readonly Home[],
   unitIds: readonly string[],
   time: Date,
 ): boolean =>
-  homes.some(({ unitId, since }) => since <= time && unitIds.includes(unitId));
+  homes.some(
+    ({ unitId, since: movedInAt }) => movedInAt <= time && unitIds.includes(unitId),
+  );

@@ -19,7 +19,7 @@ export const revokesManagerRights = ({ change, role }: RoleChange): boolean =>
  * Returns the ids among `buildingIds` that the person can't manage after the role change. It asks the iam service for
  * the current roles, because the person may manage a building through another role, or may have got the role back.
  */
-export async function findLostBuildings(
+export async function findNoLongerManagedBuildings(
   call: Call,
   { userId, buildingId: changedBuildingId }: Pick<RoleChange, "userId" | "buildingId">,
   buildingIds: Iterable<string>,

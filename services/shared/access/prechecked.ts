@@ -1,7 +1,7 @@
 /**
- * Maps a parameters object that the gateway has already checked to the name of its action. The gateway checks
- * permission and parameters before it reads an upload, so an action in the same process can skip both checks. A call
- * from another node arrives as a new object, so it is always checked.
+ * Records the `params` objects that the gateway has already checked, each with its action's name. The gateway checks
+ * the caller's permission and validates the parameters, so an action in the same process can skip both checks. A call
+ * from another node arrives with a new `params` object, so it is always checked.
  */
 const precheckedActions = new WeakMap<object, string>();
 

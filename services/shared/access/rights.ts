@@ -46,8 +46,8 @@ export type Right = keyof typeof RIGHTS;
 export const isKey = (actor: Pick<Caller, "keyId">): boolean => actor.keyId !== undefined;
 
 /**
- * Returns whether the caller is the user with this id, and may therefore access that user's own data. It returns false
- * for an API key, because a key doesn't get its owner's personal rights.
+ * Returns whether the caller is the user with this id, and may therefore access that user's own data. It always returns
+ * false for a request with an API key, because a key doesn't get the personal rights of the user who created it.
  */
 export const isPerson = (actor: Caller, userId: string | null | undefined): boolean =>
   !isKey(actor) && actor.userId === userId;
@@ -102,7 +102,7 @@ export function listBuildings(person: AccessProfile, right: Right): string[] {
  * Returns whether `person` may look up `otherPerson` in a building and see their name. Residents and staff can find
  * everybody who has access to the building. A tradesperson can find only the staff and managers.
  */
-export const canFind = (
+export const canLookUp = (
   person: AccessProfile,
   otherPerson: AccessProfile,
   buildingId: string,
@@ -111,15 +111,15 @@ export const canFind = (
     ? can(otherPerson, "visit", buildingId)
     : can(person, "visit", buildingId) && can(otherPerson, "desk", buildingId);
 
-export const canFindAnywhere = (
+export const canLookUpInAnyBuilding = (
   person: AccessProfile,
   otherPerson: AccessProfile,
 ): boolean =>
-  listBuildings(otherPerson, "visit").some((id) => canFind(person, otherPerson, id));
+  listBuildings(otherPerson, "visit").some((id) => canLookUp(person, otherPerson, id));
 
 /**
- * Returns whether the caller is the tradesperson of this job, and may therefore see the data that the job needs. This
- * access ends when the job is closed, or when the tradesperson loses access to the building.
+ * Returns whether the caller is the tradesperson who was hired for this marketplace job, and may therefore see the data
+ * that the work needs. This access ends when the job is closed, or when the tradesperson loses access to the building.
  */
 export const worksOnJob = (
   actor: Caller,
@@ -141,13 +141,18 @@ export interface Order {
 }
 
 /**
- * Returns whether the caller may act as the customer of an order. For a private order, only the user who placed it may.
- * For a building's order, the managers may, and so may the caretaker who placed it, as long as they are on the staff.
+ * Returns whether the caller may act as the customer of a marketplace order. For a private order, only the user who
+ * placed it may do so. For an order on behalf of a building, the building's managers may. A caretaker who placed the
+ * building's order may too, as long as they are on the staff.
  */
 export function actsForCustomer(actor: Caller, order: Order): boolean {
-  const hasPlaced = isPerson(actor, order.customerId);
-  if (!order.forBuilding) return hasPlaced;
-  return can(actor, hasPlaced && order.byCaretaker ? "desk" : "manage", order.buildingId);
+  const placedOrder = isPerson(actor, order.customerId);
+  if (!order.forBuilding) return placedOrder;
+  return can(
+    actor,
+    placedOrder && order.byCaretaker ? "desk" : "manage",
+    order.buildingId,
+  );
 }
 
 /**

@@ -9,8 +9,8 @@
  */
 
 /**
- * Phrases that belong to several concepts. A matching phrase hides the shorter entries within it, so "kommt Gas" must
- * be listed under both `gas` and `leak`.
+ * Phrases for escaping gas, which are listed under both `gas` and `leak`. Only the longest entry matches, so "kommt
+ * Gas" (gas is coming out) would otherwise lose one of these two concepts.
  */
 const ESCAPING_GAS = "kommt_gas. йде_газ. іде_газ. виходить_газ. газ_виходить";
 const ANYONE_CAN_ENTER = `anyone_can_walk anyone_can_enter anybody_can_walk anybody_can_enter jeder_kann_ins jeder_kann_rein jeder_kommt_rein jeder_kommt_ins
@@ -185,7 +185,8 @@ const STATES = {
     "hurt. bleeding blood. wounded verletzt blutet blutung blut. кров. кровю крові. кровотеч закривавл поранен травмован blutüberströmt injur",
   collapse:
     "collapsed motionless lifeless choking. unresponsive zusammengebrochen kollabiert umgekippt liegt_hilflos hilflose_person hilflos_am hilflos_auf hilflos_im",
-  // These words always mean that a person has fallen. Ambiguous verbs such as "fell" are resolved in `senses.ts`.
+  // Words that always mean that a person has fallen. A verb such as "fell" may also be about an object, so `senses.ts`
+  // decides its meaning from the context.
   fallen:
     "hingefallen hingestürzt gestürzte_person person_gestürzt treppensturz treppe_hinunter_gestürzt treppe_runter_gefallen treppe_runtergefallen treppe_gestürzt",
   lying: "lying lies. liegt лежить",
@@ -233,8 +234,8 @@ const CIRCUMSTANCES = {
 };
 
 /**
- * Concepts for what a thing or person should be able to do. Near a negation, such a concept becomes a different
- * concept, so "the door doesn't close" gives `not-close` instead of `close`.
+ * Concepts (groups of words with one meaning) for what a thing or person should be able to do. Near a negation, the
+ * concept's name gets the prefix `not-`. So "the door doesn't close" gives `not-close` instead of `close`.
  */
 export const ACTION_CONCEPTS = {
   close: `lock. locks. latch close closing shut. shuts. shutting locking locked latching secure click catch. schließ *schließen *sperren zusperr absperr verriegel *schnapp *rastet einrast zumach zuzieh zu. ins_schloss
@@ -254,8 +255,8 @@ const ELECTRICS = "socket wire power meter appliance heater";
 const INDOORS = "room cellar way floor ceiling";
 
 /**
- * Words with several meanings. Each row gives its entries the named concept, but only if one of the concepts in the
- * third column (`partners`) occurs nearby. For example, "live" means `shock` only near `wire` or `socket`.
+ * Words with several meanings. In each row, the words (`entries`) stand for the `concept` only if one of the `partners`
+ * concepts occurs nearby. For example, "live" means an electric `shock` only near `wire` or `socket`.
  */
 export const AMBIGUOUS_ENTRIES: readonly [
   concept: string,
@@ -351,8 +352,8 @@ export const AMBIGUOUS_ENTRIES: readonly [
 ];
 
 /**
- * Words and phrases that contain an entry of a concept, but have nothing to do with that concept. The longest match
- * wins, so listing "eggplant" here keeps it from matching "egg".
+ * Harmless words and phrases that happen to contain a word of the danger vocabulary. The longest match wins, so listing
+ * "eggplant" here keeps it from matching "egg" (as in the smell of rotten eggs).
  */
 export const UNRELATED_ENTRIES = `flamenco *flammat *flammab cease_fire fire_away eggplant eggshell watermelon water_fountain a_pool_table spray_paint wireless lighter flashlight
   gateway rendering ledger fall_asleep fell_asleep trip_and_fall slip_and_fall fall_hazard last_fall. this_fall. the_fall. *flutter floodgate personal personnel ambulance_service
@@ -365,8 +366,8 @@ export const UNRELATED_ENTRIES = `flamenco *flammat *flammab cease_fire fire_awa
   *versteck *besteck *angebote *verbote roboter persönlich branntwein spritze. spritzen_liegen hochwasserschutz almost_hit nearly_hit opfer_fallen schließlich friendly_fire gefällt затопт похилого водител водиц вентиляц поручи вибухов`;
 
 /**
- * Concepts that are listed under THINGS but don't count as harmless objects. Merely naming such a substance can report
- * a problem, as in "Wasser im Keller" (water in the cellar).
+ * The concepts in THINGS that are substances. Naming an object, such as a lamp, is harmless, but merely naming a
+ * substance can report a problem, as in "Wasser im Keller" (water in the cellar). So they don't count as objects.
  */
 const SUBSTANCES = ["gas", "burnt", "water", "sewage"];
 export const isObjectConcept = (concept: string): boolean =>

@@ -9,8 +9,9 @@ const findNegations = createPhraseFinder(`
   kein*/nicht/nich/net/nie/ohne/weder/niemand/nichts
   не/немає/нема/без/жодн*/ні/ніхто/нічого/неможливо`);
 /**
- * Finds the words that a negation can deny. A denial extends over consecutive words from this list, as in "no sign of
- * fire". Water, power and heating are not listed, because "no water" reports a problem.
+ * Finds the words that count as denied if they directly follow a negation. The denial continues as long as the next
+ * word is in this list, so "no sign of fire" denies "sign", "of" and "fire". Water, power and heating are not listed,
+ * because "no water" reports a problem.
  */
 const findDeniableWords = createPhraseFinder(`
   gas/fire/flames/smoke/smell*/leak*/flood*/spark*/burning/burnt/burst/trapped/danger*/any/a/an/the/more/longer/of/like/sign/signs/or/nor/is/one/on/visible
@@ -22,9 +23,10 @@ const findTrailingDenials = createPhraseFinder(`
   немає/нема/відсутн*/зник . | не відчува*/виявлен*/пахне/чути`);
 
 /**
- * Finds phrases such as "in case of", which introduce an event that is only imagined. That event is treated as denied.
+ * Finds phrases such as "in case of", which introduce a hypothetical event. In "in case of fire", the fire is then
+ * treated as absent, as it is in "no fire".
  */
-const findSuppositions = createPhraseFinder(`
+const findHypotheticalMarkers = createPhraseFinder(`
   in case of | in the event of | im falle eines/einer/von
   у/в/на разі/випадку/випадок/случае | призвести до | привести к`);
 const findHypotheticalEvents = createPhraseFinder(`
@@ -38,8 +40,9 @@ const MAX_NEGATION_DISTANCE = 3;
 
 export interface Denials {
   /**
-   * The positions of the words for things that the text says are not there. Examples are "no smell of gas or smoke" and
-   * "запаху газу немає", but not "not sure, gas smell".
+   * The positions of the words for things that the text says are not there. Examples are "gas" and "smoke" in "no smell
+   * of gas or smoke", and "газу" in "запаху газу немає" (there is no smell of gas). In "not sure, gas smell", nothing
+   * is absent.
    */
   absent: ReadonlySet<number>;
   /** The positions of the words that are near a negation in the same clause. */
@@ -73,7 +76,7 @@ export function findDenials(words: readonly Word[]): Denials {
   return {
     absent: new Set([
       ...negations.flatMap((position) => collectPositions(position, 1, isDeniable)),
-      ...findSuppositions(words).flatMap(({ last }) =>
+      ...findHypotheticalMarkers(words).flatMap(({ last }) =>
         collectPositions(last, 1, (position) => eventPositions.has(position)),
       ),
       ...findTrailingDenials(words).flatMap(({ first }) =>

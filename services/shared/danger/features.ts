@@ -11,12 +11,14 @@ import { DANGER_PATTERNS, DECISIVE_PATTERNS, DOUBT_CONCEPTS } from "./patterns.t
 import { disambiguateMentions } from "./senses.ts";
 
 /**
- * A report as the classifier sees it. In `words`, names are replaced by a placeholder, and denied words by empty
- * strings.
+ * A resident's report, prepared for the danger classifier. In `words`, names of people and streets are replaced by a
+ * placeholder. Denied words, such as "gas" in "no gas", are replaced by empty strings.
  */
 export interface AnalyzedText {
   words: readonly string[];
-  /** For each word's position, the mentions of concepts that begin at that word. */
+  /**
+   * For each word's position, the concepts (meanings such as `gas` or `leak`) that are mentioned starting at that word.
+   */
   mentionsByWord: readonly Mention[][];
   /** The positions of the words that are near a negation. */
   negated: ReadonlySet<number>;
@@ -25,8 +27,8 @@ export interface AnalyzedText {
 export type Features = Map<string, number>;
 
 /**
- * Two concepts form a pair feature if they are at most 14 words apart. The pair has double strength if they are at most
- * 4 words apart.
+ * The classifier uses two concepts, such as `gas` and `smell`, as a combined feature if they are at most 14 words
+ * apart. That feature has double strength if they are at most 4 words apart.
  */
 const [MAX_PAIR_DISTANCE, CLOSE_PAIR_DISTANCE] = [14, 4];
 const NGRAM_LENGTH = 4;
@@ -38,10 +40,16 @@ const NGRAM_STRENGTH = 0.25;
 const PAIR_STRENGTH = 0.6;
 
 const PATTERN_STRENGTH = 1.5;
-/** Limits how far apart the concepts of a danger pattern may be: 18 words for two concepts, 36 for three. */
+/**
+ * A danger pattern is a combination of concepts, such as `gas` with `smell`. This limits how far apart its concepts may
+ * be: 18 words for two concepts, 36 for three.
+ */
 const PATTERN_WORDS_PER_CONCEPT = 18;
 
-/** Limits how far apart the concepts of a decisive pattern may be: 3 words for two concepts, 6 for three. */
+/**
+ * A decisive pattern is a combination of concepts that counts as a danger regardless of the classifier's score. This
+ * limits how far apart its concepts may be: 3 words for two concepts, 6 for three.
+ */
 const DECISIVE_WORDS_PER_CONCEPT = 3;
 
 const parseSlots = (pattern: string): string[][] =>
@@ -56,8 +64,8 @@ const PARSED_PATTERNS = Object.entries(DANGER_PATTERNS).flatMap(([kind, patterns
 );
 
 /**
- * Returns whether each slot of a pattern can be filled with a different one of the concepts. A slot is a list of
- * alternative concepts.
+ * Returns whether the concepts satisfy a pattern. Each slot of the pattern lists alternatives, and must be matched by a
+ * different concept. For example, `gas` and `smell` fill the slots `[["gas", "sulphur"], ["smell"]]`.
  */
 const fillsSlots = (
   slots: readonly string[][],
@@ -102,14 +110,16 @@ export const getMentions = (
 ): Mention[] => mentionsByWord.slice(first, last + 1).flat();
 
 /**
- * Concepts that only describe an uncomfortable room, as in "the hall is very hot". They count as harmless only if the
- * text has no other concept, because "the heater is very hot" may report a danger.
+ * The concepts of a text that only describes an uncomfortable room, as in "the hall is very hot" (`way` stands for
+ * halls and stairs, and `much` for words such as "very"). They count as harmless only if the text has no other concept,
+ * because "the heater is very hot" may report a danger.
  */
 const DISCOMFORT_CONCEPTS = new Set(["room", "way", "hot", "smell", "much"]);
 
 /**
- * Returns the text reduced to its words for objects and places, as a harmless baseline to compare the full text with. A
- * text that only describes an uncomfortable room keeps the words of all its concepts.
+ * Returns a copy of the analysed text that keeps only the words for objects and places, such as "socket" or "cellar".
+ * The classifier scores this copy as a harmless baseline, and compares the full text with it. A text that only
+ * describes an uncomfortable room ("the hall is hot") is harmless as a whole, so it keeps all its concept words.
  */
 export function keepOnlyObjects(analysis: AnalyzedText): AnalyzedText {
   const isDiscomfort = analysis.mentionsByWord
@@ -203,8 +213,9 @@ const buildPairFeatures = (mentions: readonly Mention[]): Feature[] =>
   );
 
 /**
- * Returns the features for the danger patterns in a text. Each pattern's kind of danger is also paired with every
- * concept in the text, so that the classifier can learn exceptions, such as smoke from a cigarette.
+ * Returns the classifier's features for the danger patterns (combinations of concepts) in a text, or the feature `calm`
+ * if it has no pattern. Each pattern's kind of danger is also paired with every concept in the text, as in
+ * `!fire+tobacco`. The classifier can then learn exceptions, such as smoke from a cigarette.
  */
 function buildPatternFeatures(
   mentions: readonly Mention[],

@@ -29,8 +29,8 @@ export const toReportedDanger = ({ kind, isSure }: DetectedDanger): Danger =>
   isSure ? kind : "other";
 
 /**
- * The dangers that are published in a separate event. They can't use `ticket.danger_reported`, because its consumers
- * accept only dangers that concern the building, such as gas or fire.
+ * The dangers that are published in their own event instead of `ticket.danger_reported`. The consumers of
+ * `ticket.danger_reported` accept only dangers that concern the building, such as gas or fire.
  */
 export const EMERGENCIES = ["violence", "medical", "other"] as const;
 export const isEmergency = (danger: Danger): danger is (typeof EMERGENCIES)[number] =>

@@ -8,7 +8,10 @@ import { AMBIGUOUS_ENTRIES, CONCEPTS, UNRELATED_ENTRIES } from "./concepts.ts";
 import { REAL_WORDS } from "./real-words.ts";
 
 interface Meaning {
-  /** The name of the concept. It is empty for a word that is listed only to keep a shorter entry from matching. */
+  /**
+   * The name of the concept that the word stands for, such as `gas`. It is empty for a harmless word such as
+   * "eggplant", which is listed only so that "egg" doesn't match within it.
+   */
   concept: string;
   /** If set, the word has this meaning only if one of these concepts occurs nearby. */
   requiredConcepts?: readonly string[] | undefined;
@@ -26,7 +29,10 @@ const UMLAUTS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue"
 export const listUmlautSpellings = (entry: string): Set<string> =>
   new Set([entry, entry.replace(/[äöü]/g, (letter) => UMLAUTS[letter] ?? letter)]);
 
-/** Entries are indexed by this number of their first letters. */
+/**
+ * The vocabulary's entries are indexed by their first two letters, so that only a few entries must be compared with
+ * each word.
+ */
 const INDEX_KEY_LENGTH = 2;
 /**
  * The minimum length of a stem for which an added, missing or swapped letter is tolerated. A shorter stem with such a
@@ -38,8 +44,8 @@ const MAX_PHRASE_WORDS = 3;
 export const MAX_WORD_LENGTH = 40;
 
 /**
- * The minimum number of letters before a stem inside a compound word. Fewer letters are accepted only if they match
- * PREFIX, as the verb prefix "ab" does.
+ * A stem inside a compound word matches only if at least this many letters come before it, as "rohr" does in
+ * "Wasserrohr". Fewer letters are accepted only if they match PREFIX, such as the German verb prefix "ab".
  */
 const MIN_COMPOUND_PART_LENGTH = 3;
 const PREFIX = /^(?:ab|an|be|er|ge|um|un|zu|ol|wc|tv|co)?$/;
@@ -137,7 +143,10 @@ function findMisspelling(word: string, { stem, isWholeWord }: Entry): string | u
   return ending && word.slice(0, offset) + ending;
 }
 
-/** Returns the entries of which an unknown word could be a misspelling, each with the misspelt part of the word. */
+/**
+ * Returns the vocabulary entries that an unknown word may be a misspelling of. `typedText` is the part of the word that
+ * resembles the entry.
+ */
 export const findCorrections = (word: string): { entry: Entry; typedText: string }[] =>
   getCandidateEntries(word, 0).flatMap((entry) => {
     const typedText = entry.concept && findMisspelling(word, entry);

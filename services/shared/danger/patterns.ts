@@ -1,7 +1,8 @@
 /**
- * Lists the danger patterns, which are combinations of concepts that may mean a danger. For example, `gas/sulphur
- * smell` is gas or sulphur together with a smell. A pattern is only evidence: the classifier learns how much it counts,
- * and what speaks against it. With patterns, one training example teaches all combinations on the same line.
+ * Lists the danger patterns, which are combinations of concepts (word meanings) that may indicate a danger. A space
+ * means "and", and a slash means "or", so `gas/sulphur smell` is gas or sulphur together with a smell. A pattern is
+ * only evidence: the classifier learns a weight for it. A training example for one alternative (`gas smell`) therefore
+ * also teaches the others (`sulphur smell`).
  */
 import type { DANGERS } from "./kinds.ts";
 
@@ -105,8 +106,8 @@ export const DECISIVE_PATTERNS: readonly string[] = [
   "drip/leak/gush ceiling",
 ];
 /**
- * Concepts that cast doubt on a decisive pattern, such as a past or hypothetical event, or tobacco. In a sentence with
- * one of them, the classifier's score decides as usual.
+ * Concepts that suggest a harmless reading, such as a past or hypothetical (`supposed`) event, or tobacco. In a
+ * sentence with one of these concepts, DECISIVE_PATTERNS are ignored, and the classifier's score decides.
  */
 export const DOUBT_CONCEPTS: readonly string[] =
   "past supposed tobacco food paper street surface".split(" ");

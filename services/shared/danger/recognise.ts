@@ -58,30 +58,33 @@ export interface ReportClassification {
 }
 
 /**
- * The minimum total probability of all dangers at which a text with a danger pattern counts as a danger. It is low,
- * because a missed danger costs more than a false alarm.
+ * A text that contains a danger pattern (such as gas together with a smell) counts as a danger if the probabilities of
+ * all kinds of danger add up to at least this value. The value is low, because a missed danger costs more than a false
+ * alarm.
  */
 export const MIN_DANGER_PROBABILITY = 0.2;
 /**
- * The minimum probability that a single kind of danger needs if the text has no danger pattern. The total is not used
- * then, because unknown words add a little to every kind.
+ * If a text has no danger pattern (such as gas together with a smell), one single kind of danger must reach this
+ * probability. The sum over all kinds is not used then, because unknown words add a little probability to every kind.
  */
 const MIN_KIND_PROBABILITY = 0.11;
 /**
- * Without a danger pattern, a danger's odds must also be this many times its odds for the text's objects and places
- * alone. So merely naming a socket or a lift causes no alarm.
+ * A text without a danger pattern is also scored with only its words for objects and places. The full text's odds of a
+ * danger must be at least this many times the odds of that reduced text. So merely naming a socket or a lift causes no
+ * alarm.
  */
 const MIN_ODDS_RATIO = 4;
 /**
- * Replaces MIN_DANGER_PROBABILITY for a text of several passages. It is higher, because each passage is another chance
- * of a false alarm.
+ * Is used instead of MIN_DANGER_PROBABILITY for a long text, which is classified in several passages. It is higher,
+ * because each passage is another chance of a false alarm.
  */
 const MIN_LONG_TEXT_PROBABILITY = 0.5;
 /** The minimum probability at which a single sentence counts as a danger, however harmless the text around it is. */
 const MIN_SENTENCE_PROBABILITY = 0.75;
 /**
- * The kind of a danger counts as certain if it has at least this share of the probability of all dangers, and the text
- * contains a danger pattern of that kind.
+ * A recognised danger's kind, such as gas or fire, counts as certain if it has at least this share of the summed
+ * probability of all kinds. The text must also contain a danger pattern of that kind, such as gas together with a
+ * smell.
  */
 const MIN_SURE_SHARE = 0.8;
 /**
@@ -210,8 +213,8 @@ export function classifyReportWith(weights: Weights, text: string): ReportClassi
         sureDangers.add(bestIndex);
     }
   };
-  // A long text is checked only where it has a danger pattern, because among many words some always resemble the words
-  // of a danger.
+  // In a long text, only the passages with a danger pattern (such as gas together with a smell) are classified. Among
+  // many words, some always resemble a danger by chance, and would cause false alarms.
   const hasPattern = (span: Span): boolean => hasDangerPattern(analysis, span);
   detectDangers(
     splitIntoPassages(words.length).filter(

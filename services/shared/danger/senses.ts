@@ -5,8 +5,9 @@ import type { Mention } from "./lexicon.ts";
 import { NAME_PLACEHOLDER } from "./names.ts";
 
 /**
- * How many words before and after an ambiguous word are searched for a concept that settles its meaning (7), and for
- * the subject of a verb such as "brennt" (20).
+ * The number of words that are searched on each side of an ambiguous word. CONTEXT_DISTANCE applies when looking for
+ * another word that settles its meaning. SUBJECT_DISTANCE applies when looking for the subject of a verb such as
+ * "brennt" (burns).
  */
 const [CONTEXT_DISTANCE, SUBJECT_DISTANCE] = [7, 20];
 
@@ -21,7 +22,7 @@ const findBurnVerbs = createPhraseFinder(
  * Finds phrases that say that a lamp doesn't light, such as "brennt seit Montag nicht" (hasn't lit since Monday). It
  * must not match fires, such as "es brennt wir kommen nicht raus" or "brennt nicht weit von hier".
  */
-const findUnlit = createPhraseFinder(`
+const findUnlitLampPhrases = createPhraseFinder(`
   brennt/brennen nicht . | brennt/brennen nicht mehr/richtig/seit
   brennt/brennen seit/immer/schon/noch/wieder/leider/nachts/abends/auch .. nicht .
   brennt/brennen seit/schon/leider/nachts/abends/auch .. nicht mehr .`);
@@ -38,11 +39,13 @@ const findNonSubjectMarkers = createPhraseFinder(`
  * Finds the impersonal "es brennt" (there is a fire), which reports a fire even if a lamp is mentioned just before it
  * without a comma.
  */
-const findImpersonal = createPhraseFinder("brennt/brannte es | es brennt/brannte");
+const findImpersonalFirePhrases = createPhraseFinder(
+  "brennt/brannte es | es brennt/brannte",
+);
 /**
- * Words for times of day and durations. A clause that begins with "brennt" and such a word is about a lamp that was
- * mentioned before, as in "Flurlicht. Brennt Tag und Nacht" (hall light. Is on day and night). A Ukrainian clause must
- * have no further words, because the thing that burns may follow the verb.
+ * Words for times of day and durations. A clause such as "Brennt Tag und Nacht" (is on day and night) has no subject,
+ * so it refers to a lamp that was mentioned before, and reports no fire. In Ukrainian the subject may follow the verb,
+ * so there the clause must end with the phrase.
  */
 const TIME_WORDS_DE =
   "tag/tags*/nacht/nachts/dauer*/ständig/durchgehend/ununterbrochen/dunkeln/uhr";
@@ -51,8 +54,9 @@ const findBurningTimes = createPhraseFinder(`
   brennt/brennen .. ${TIME_WORDS_DE} | sie/es/er brennt/brennen .. ${TIME_WORDS_DE}
   горить/горят* .. ${TIME_WORDS_UK} . | вона/воно/він/вони горить/горят* .. ${TIME_WORDS_UK} . | ${TIME_WORDS_UK} горить/горят* .`);
 /**
- * Finds the words for lamps. A German compound must end in such a word, because its last part says what it is. So a
- * burning "Lampenschirm" (lampshade) is a fire.
+ * Finds the words for lamps. A German compound counts only if it ends in such a word, because the last part of a
+ * compound names the thing. So "Flurlampe" (hall lamp) is a lamp, but "Lampenschirm" (lampshade) is not, and a burning
+ * lampshade is a fire.
  */
 const findLamps = createPhraseFinder(`
   *licht/*lichter/*lampe/*lampen/*leuchte/*leuchten/*laterne/*laternen/*birne/*birnen/*beleuchtung/*röhre/*röhren/*strahler/*lämpchen/led
@@ -88,10 +92,11 @@ const FIRST_PERSON = new Set(["i", "ive", "ich", "bin", "я"]);
 /** Pronouns that can also refer to things in German and Ukrainian, so they need further evidence to count as a person. */
 const THIRD_PERSON = new Set(["er", "sie", "він", "вона"]);
 /**
- * Finds words after which a person is not somebody who has fallen. The person then only owns the thing that falls ("dem
- * Kind"), or the fall is hypothetical ("before someone fell").
+ * Finds words which show that the person named next has not fallen. After "dem", the person only drops something, as in
+ * "dem Kind ist der Ball runtergefallen". After "before" or "if", the fall is hypothetical, as in "before someone
+ * fell".
  */
-const findBystanderMarkers = createPhraseFinder(`
+const findNotFallenMarkers = createPhraseFinder(`
   dem/einem/meinem/unserem/meiner/unserer/beim/vom/у/в/на/до/біля/від
   if/before/wenn/falls/bevor/якщо/поки/щоб`);
 /**
@@ -101,15 +106,15 @@ const findBystanderMarkers = createPhraseFinder(`
 const NOT_A_FALL = /f(?:ä|ae)llen$/i;
 
 const COSTS = "*kosten/*preis/*preise/miete/mieten/costs/prices/rent/rents/bills";
-const FITTINGS =
+const JAMMABLE_OBJECTS =
   "*gurt/*dichtung/*matte/*kabel/*schnur/*band/*schlauch/*schlüssel/*laden/*vorhang/jalousie/markise/zeitung/wäsche";
 const PLACE_PREPOSITIONS =
   "in/im/an/am/unter/unterm/hinter/zwischen/durch/von/vom/bei/beim/mit";
 const ARTICLES = "der/die/das/dem/den";
 /**
- * Phrases in which a verb stands for another concept than usual. For example, "the costs have exploded" is about
- * paperwork and not about a fire. Within a matching phrase, the concepts in `verbs` are replaced by `concept`. If
- * several idioms match, the last wins.
+ * Phrases in which a verb has another meaning (concept) than usual. For example, "the costs have exploded" is about
+ * paperwork and not about a fire. Within a phrase that `find` matches, the concepts listed in `verbs` are replaced by
+ * `concept`. If several idioms match, the last wins.
  */
 const IDIOMS = [
   {
@@ -132,15 +137,15 @@ const IDIOMS = [
     verbs: ["pinned"],
     concept: "stuck",
     find: createPhraseFinder(`
-      ${FITTINGS} ist eingeklemmt | ist der/die/das ${FITTINGS} eingeklemmt
-      die/das/den ${FITTINGS} eingeklemmt`),
+      ${JAMMABLE_OBJECTS} ist eingeklemmt | ist der/die/das ${JAMMABLE_OBJECTS} eingeklemmt
+      die/das/den ${JAMMABLE_OBJECTS} eingeklemmt`),
   },
   {
     verbs: ["pinned"],
     concept: "pinned",
     find: createPhraseFinder(`
-      ${PLACE_PREPOSITIONS} ${ARTICLES} ${FITTINGS} eingeklemmt | ${PLACE_PREPOSITIONS} ${ARTICLES} ${FITTINGS} ist eingeklemmt
-      ${PLACE_PREPOSITIONS} ${FITTINGS} ist eingeklemmt`),
+      ${PLACE_PREPOSITIONS} ${ARTICLES} ${JAMMABLE_OBJECTS} eingeklemmt | ${PLACE_PREPOSITIONS} ${ARTICLES} ${JAMMABLE_OBJECTS} ist eingeklemmt
+      ${PLACE_PREPOSITIONS} ${JAMMABLE_OBJECTS} ist eingeklemmt`),
   },
 ];
 
@@ -167,17 +172,17 @@ function findLampVerbs(
   const verbs = findBurnVerbs(words).map(({ first }) => first);
   if (verbs.length === 0) return new Set();
   const clauses = numberClauses(words);
-  const unlitVerbs = new Set(findUnlit(words).map(({ first }) => first));
+  const unlitVerbs = new Set(findUnlitLampPhrases(words).map(({ first }) => first));
   const negatedVerbs = new Set(findNegatedBurning(words).map(({ first }) => first));
   const nonSubjects = new Set(findNonSubjectMarkers(words).map(({ last }) => last + 1));
   const impersonalWords = new Set(
-    findImpersonal(words).flatMap(({ first, last }) => [first, last]),
+    findImpersonalFirePhrases(words).flatMap(({ first, last }) => [first, last]),
   );
   const lamps = new Set(findLamps(words).map(({ first }) => first));
   const timePhrases = findBurningTimes(words).filter(
     ({ first }) => !words[first - 1]?.normalized,
   );
-  const timedVerbs = new Set(timePhrases.flatMap(({ first }) => [first, first + 1]));
+  const verbsWithTime = new Set(timePhrases.flatMap(({ first }) => [first, first + 1]));
   const hasCryForHelp = findCriesForHelp(words).length > 0;
   const isAboutLamp = (verb: number): boolean => {
     const nearbyMentions = findNearby(verb, SUBJECT_DISTANCE);
@@ -192,7 +197,7 @@ function findLampVerbs(
       ({ concept, first }) =>
         first === verb || concept === "lamp" || !isObjectConcept(concept),
     );
-    if (timedVerbs.has(verb) && hasNoSubject)
+    if (verbsWithTime.has(verb) && hasNoSubject)
       return (
         nearbyMentions.some(({ first }) => lamps.has(first) && !nonSubjects.has(first)) &&
         !nearbyMentions.some(
@@ -240,14 +245,16 @@ function findFallenPeople(
 ): number[] {
   const falls = findFalls(words);
   if (falls.length === 0) return [];
-  const bystanders = new Set(findBystanderMarkers(words).map(({ last }) => last + 1));
+  const notFallenPositions = new Set(
+    findNotFallenMarkers(words).map(({ last }) => last + 1),
+  );
   const isPerson = (position: number): boolean =>
     findNearby(position, 1).some(
       ({ concept, last }) => concept === "person" && last === position,
     );
   const isSubject = (position: number): boolean => {
     const word = words[position]?.normalized ?? "";
-    if (bystanders.has(position)) return false;
+    if (notFallenPositions.has(position)) return false;
     if (!THIRD_PERSON.has(word))
       return word === NAME_PLACEHOLDER || FIRST_PERSON.has(word) || isPerson(position);
     return (
@@ -288,7 +295,7 @@ export function disambiguateMentions(
     position <= 2 &&
     !words[position - 1]?.normalized &&
     (!words[position + 1]?.normalized || findNearby(position + 1, 0).length > 0);
-  const isMistaken = ({ concept, first }: Mention): boolean =>
+  const isFalseMatch = ({ concept, first }: Mention): boolean =>
     words[first]?.normalized === "brand"
       ? !fireWords.has(first) && !isTitle(first)
       : concept === "fall" && NOT_A_FALL.test(words[first]?.original ?? "");
@@ -304,7 +311,7 @@ export function disambiguateMentions(
       : mention;
   };
   return mentions
-    .filter((mention) => !isMistaken(mention))
+    .filter((mention) => !isFalseMatch(mention))
     .map((mention) =>
       smokingVerbs.has(mention.first) ? { ...mention, concept: "smoke" } : mention,
     )

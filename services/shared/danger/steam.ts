@@ -7,31 +7,31 @@ import { createPhraseFinder, type Span, type Word } from "../text/phrase-finder.
 import { type AnalyzedText, getMentions } from "./features.ts";
 import { DOUBT_CONCEPTS } from "./patterns.ts";
 
-const ESCAPES =
+const ESCAPE_VERBS =
   "pouring/pours/gushing/spraying/sprays/shooting/spurting/escaping/escapes/leaking/leaks/streaming";
-const ESCAPES_DE = "strömt/spritzt/schießt/quillt/tritt/entweicht";
-const ESCAPES_UK = "бє/бьет/хлище/хлещет/ллється/свище";
+const ESCAPE_VERBS_DE = "strömt/spritzt/schießt/quillt/tritt/entweicht";
+const ESCAPE_VERBS_UK = "бє/бьет/хлище/хлещет/ллється/свище";
 const STEAM_DE = "dampf/wasserdampf/dampfschwaden/dampfwolke*";
 /**
  * Ukrainian verbs for steam that escapes or rises. "Пара" (steam) also means a pair, so the phrases below combine it
  * with such a verb.
  */
-const RISES_UK = `${ESCAPES_UK}/валить/валит/йде/іде/идет/виходить/піднімається`;
+const STEAM_VERBS_UK = `${ESCAPE_VERBS_UK}/валить/валит/йде/іде/идет/виходить/піднімається`;
 
 const findSteam = createPhraseFinder(`
-  steam .. ${ESCAPES}/rising/rises/billowing/hissing | steam .. coming/comes .. from/out/through
+  steam .. ${ESCAPE_VERBS}/rising/rises/billowing/hissing | steam .. coming/comes .. from/out/through
   steam from/everywhere | steam in the/our
-  ${ESCAPES}/blowing/hissing steam | hot/scalding steam | full/filled/filling/clouds/cloud/lot/lots of/with steam
-  ${ESCAPES_DE}/kommt/steigt/dringt/zischt .. ${STEAM_DE} | ${STEAM_DE} ${ESCAPES_DE}/kommt/steigt/dringt/aus/im
+  ${ESCAPE_VERBS}/blowing/hissing steam | hot/scalding steam | full/filled/filling/clouds/cloud/lot/lots of/with steam
+  ${ESCAPE_VERBS_DE}/kommt/steigt/dringt/zischt .. ${STEAM_DE} | ${STEAM_DE} ${ESCAPE_VERBS_DE}/kommt/steigt/dringt/aus/im
   heißer/dichter/voller/voll/überall ${STEAM_DE} | dampfschwaden/dampfwolke* | dampft
-  ${RISES_UK} пара/пар | ${RISES_UK} густа/густий/сильна/біла пара/пар | пара/пар ${RISES_UK}
+  ${STEAM_VERBS_UK} пара/пар | ${STEAM_VERBS_UK} густа/густий/сильна/біла пара/пар | пара/пар ${STEAM_VERBS_UK}
   гаряча/гарячий/горячий пара/пар | повно/повний/багато/клуби пари
-  hot/boiling/scalding water .. ${ESCAPES} | hot/boiling/scalding water .. running/flowing out
-  ${ESCAPES} hot/boiling/scalding water
-  heißes/kochendes wasser ${ESCAPES_DE} | heißes/kochendes wasser läuft/fließt aus
-  ${ESCAPES_DE} .. heißes/kochendes wasser | läuft/fließt heißes/kochendes wasser
-  ${ESCAPES_UK}/тече/витікає окріп/кипяток | окріп/кипяток ${ESCAPES_UK}/тече/витікає
-  ${ESCAPES_UK}/витікає гаряча вода | гаряча вода ${ESCAPES_UK}/витікає`);
+  hot/boiling/scalding water .. ${ESCAPE_VERBS} | hot/boiling/scalding water .. running/flowing out
+  ${ESCAPE_VERBS} hot/boiling/scalding water
+  heißes/kochendes wasser ${ESCAPE_VERBS_DE} | heißes/kochendes wasser läuft/fließt aus
+  ${ESCAPE_VERBS_DE} .. heißes/kochendes wasser | läuft/fließt heißes/kochendes wasser
+  ${ESCAPE_VERBS_UK}/тече/витікає окріп/кипяток | окріп/кипяток ${ESCAPE_VERBS_UK}/тече/витікає
+  ${ESCAPE_VERBS_UK}/витікає гаряча вода | гаряча вода ${ESCAPE_VERBS_UK}/витікає`);
 
 /**
  * Finds places where steam is normal, such as a chimney, a sauna or a kettle. A sentence that names such a place is not

@@ -11,7 +11,10 @@ export const names = declareCollection<NameDoc>(NAMES);
 export interface NameDoc {
   /** The id of the person, unit or building. */
   _id: string;
-  /** The name. It is null if the person has deleted their account, or if the owning service doesn't know the id. */
+  /**
+   * The name. It is null if the person has deleted their account, or if the service that owns the object doesn't know
+   * this id.
+   */
   name: string | null;
   /** The version that the person, unit or building had when it got this name. */
   version: number;

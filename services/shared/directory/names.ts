@@ -1,7 +1,8 @@
 /**
- * Loads the names of people, units and buildings for a whole page of results at once, from the service's own copies. A
- * copy is missing if the object is older than the service's copies, or if its event is delayed. Such a name is
- * requested once from the service that owns the object, and is then stored.
+ * Loads the names of people, units and buildings for a whole page of results at once. Each service keeps its own copies
+ * of these names, which events keep up to date. A copy is missing if the object was created before the service began to
+ * keep copies, or if its event is delayed. A missing name is requested once from the service that owns the object, and
+ * is then stored.
  */
 
 import type { Db } from "mongodb";

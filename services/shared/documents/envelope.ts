@@ -20,8 +20,8 @@ export interface Sender {
 
 /**
  * Splits a postal address into lines. An address without line breaks is split at its commas.
- * @param buildingAddress if `address` is this address followed by a flat's name, the flat becomes the first line, so
- * that the town stays in the last line
+ * @param buildingAddress the building's own address. If `address` is the building's address followed by a flat's name,
+ * the flat is moved to the first line, so that the town stays in the last line.
  */
 export function splitAddress(
   address: string,

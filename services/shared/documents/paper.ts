@@ -5,7 +5,7 @@
 import type { Font } from "fontkit";
 import PDFDocument from "pdfkit";
 import { loadFonts } from "./fonts.ts";
-import { type Run, splitIntoRuns } from "./runs.ts";
+import { splitIntoRuns, type TextRun } from "./runs.ts";
 
 type TextOptions = PDFKit.Mixins.TextOptions;
 type Bounds = ReturnType<PDFKit.PDFDocument["boundsOfString"]>;
@@ -96,7 +96,7 @@ export class Paper extends PDFDocument {
     });
   }
 
-  #mapRuns<T>(line: string, callback: (run: Run) => T): T[] {
+  #mapRuns<T>(line: string, callback: (run: TextRun) => T): T[] {
     const documentFont = this._fontSource;
     const results = splitIntoRuns(line, documentFont).map((run) => {
       this.font(run.font);
@@ -107,10 +107,10 @@ export class Paper extends PDFDocument {
   }
 
   /**
-   * Returns the width of a run of text, rounded up to 1/64 of a point. Such fractions add up without floating-point
-   * error, so a table column never ends up slightly too narrow for its text.
+   * Returns the width of a run of text (a piece in one font and direction), rounded up to 1/64 of a point. Multiples of
+   * 1/64 add up without floating-point error, so a table column never ends up slightly too narrow for its text.
    */
-  #measureRun({ text }: Run, options?: TextOptions): number {
+  #measureRun({ text }: TextRun, options?: TextOptions): number {
     return Math.ceil(super.widthOfString(text, options) * 64) / 64;
   }
 }

@@ -35,8 +35,8 @@ const isSameSize = (a: number, b: number): boolean => Math.abs(a - b) < 0.08 * a
  * end, so that they don't interrupt a sentence.
  */
 export function joinParagraphs(pages: readonly (readonly Line[])[]): string {
-  const { body, marginalLines } = separateMarginalLines(pages);
-  return [...joinLines(body), ...new Set(joinLines(marginalLines))].join("\n");
+  const { body, marginalLines: headerFooterLines } = separateHeadersAndFooters(pages);
+  return [...joinLines(body), ...new Set(joinLines(headerFooterLines))].join("\n");
 }
 
 /** Returns the value with the highest total weight, such as the font size that most characters have. */
@@ -49,7 +49,7 @@ function findDominantValue(
   return [...sums].sort((a, b) => b[1] - a[1] || a[0] - b[0])[0]?.[0] ?? 0;
 }
 
-function separateMarginalLines(pages: readonly (readonly Line[])[]) {
+function separateHeadersAndFooters(pages: readonly (readonly Line[])[]) {
   const allLines = pages.flat();
   if (pages.length < 2) return { body: allLines, marginalLines: [] };
   const size = findDominantValue(
@@ -68,22 +68,22 @@ function separateMarginalLines(pages: readonly (readonly Line[])[]) {
     edgeLines,
     ({ text, y }) => `${Math.round(y)} ${text.replace(/\d+/g, "0")}`,
   );
-  const marginalLines = new Set([
+  const headerFooterLines = new Set([
     ...[...similarLines.values()].filter(({ length }) => length > 1).flat(),
     ...edgeLines.filter(({ text }) => /^[-– ]{0,2}\d{1,3}[-– ]{0,2}$/.test(text)),
   ]);
   for (const page of pages) {
     const isBodyText = (line: Line): boolean =>
-      line.size > 0.92 * size && !marginalLines.has(line);
+      line.size > 0.92 * size && !headerFooterLines.has(line);
     const [first, last] = [page.findIndex(isBodyText), page.findLastIndex(isBodyText)];
     for (const line of first < 0
       ? []
       : [...page.slice(0, first), ...page.slice(last + 1)])
-      marginalLines.add(line);
+      headerFooterLines.add(line);
   }
   return {
-    body: allLines.filter((line) => !marginalLines.has(line)),
-    marginalLines: allLines.filter((line) => marginalLines.has(line)),
+    body: allLines.filter((line) => !headerFooterLines.has(line)),
+    marginalLines: allLines.filter((line) => headerFooterLines.has(line)),
   };
 }
 
@@ -91,7 +91,7 @@ function separateMarginalLines(pages: readonly (readonly Line[])[]) {
  * Estimates the line spacing within paragraphs, as a multiple of the font size. It takes the 20th percentile of the
  * distances between lines, which is the smallest spacing that occurs often.
  */
-function measureLeading(lines: readonly Line[]): number {
+function measureLineSpacing(lines: readonly Line[]): number {
   const distances = lines
     .slice(1)
     .map((line, index) => (line.y - (lines[index] as Line).y) / line.size)
@@ -101,7 +101,7 @@ function measureLeading(lines: readonly Line[]): number {
 }
 
 function joinLines(lines: readonly Line[]): string[] {
-  const leading = measureLeading(lines);
+  const lineSpacing = measureLineSpacing(lines);
   const paragraphs: string[] = [];
   /**
    * The left edge of the line that introduced the current list with a colon. Lines that are indented further count as
@@ -112,7 +112,7 @@ function joinLines(lines: readonly Line[]): string[] {
     const previous = lines[index - 1];
     const isIndented =
       line.left > (listIntroLeft ?? Number.POSITIVE_INFINITY) + line.size / 2;
-    const wraps = previous && isWrapped(lines[index - 2], previous, line, leading);
+    const wraps = previous && isWrapped(lines[index - 2], previous, line, lineSpacing);
     const isFirstItem = isIndented && previous?.text.endsWith(":");
     if (
       previous &&
@@ -139,10 +139,11 @@ function isWrapped(
   previous: Line | undefined,
   line: Line,
   next: Line,
-  leading: number,
+  lineSpacing: number,
 ): boolean {
   const isBelow = (upper: Line, lower: Line): boolean =>
-    lower.y > upper.y && lower.y - upper.y < 1.2 * Math.max(leading, 1.3) * lower.size;
+    lower.y > upper.y &&
+    lower.y - upper.y < 1.2 * Math.max(lineSpacing, 1.3) * lower.size;
   const isNewColumn = next.y < line.y;
   if (!isBelow(line, next) && !isNewColumn) return false;
   const margin = Math.max(

@@ -7,7 +7,7 @@ import type { Font } from "fontkit";
 import { requirePackage } from "#shared/flow/lazy";
 import { findFallbackFont, hasGlyphs } from "./fallback-fonts.ts";
 
-export interface Run {
+export interface TextRun {
   text: string;
   font: Font;
 }
@@ -22,7 +22,8 @@ const graphemeSegmenter = new Intl.Segmenter(undefined, { granularity: "grapheme
 
 /**
  * Matches characters next to which a line may break: spaces, Chinese, Japanese and Korean characters, and emoji. Each
- * becomes a separate run, so that a line's width is exactly the sum of the widths that were measured for wrapping.
+ * such character is measured and printed as a separate piece (run). pdfkit measures the words separately for wrapping,
+ * so the printed line then has exactly the width that pdfkit calculated.
  */
 const BREAKABLE_CHARACTER =
   /^[\s\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Hangul}\p{Extended_Pictographic}]/u;
@@ -61,7 +62,7 @@ function toPrintableRun(
   character: string,
   documentFont: Font,
   fallbackFonts: Set<Font>,
-): Run {
+): TextRun {
   const font = chooseFont(character.replace(INVISIBLE, ""), documentFont, fallbackFonts);
   return font
     ? { text: character, font }
@@ -73,7 +74,7 @@ function toPrintableRun(
  * right, so Hebrew and Arabic runs are reordered.
  * @param documentFont the font for all characters that it has glyphs for
  */
-export function splitIntoRuns(line: string, documentFont: Font): Run[] {
+export function splitIntoRuns(line: string, documentFont: Font): TextRun[] {
   const fallbackFonts = new Set<Font>();
   const parts = Array.from(
     graphemeSegmenter.segment(line.normalize("NFC")),
@@ -82,7 +83,7 @@ export function splitIntoRuns(line: string, documentFont: Font): Run[] {
   const text = parts.map((part) => part.text).join("");
   const directions = bidi.getEmbeddingLevels(text);
   const order = bidi.getReorderedIndices(text, directions);
-  const runs: (Run & { level: number; visualIndex: number })[] = [];
+  const runs: (TextRun & { level: number; visualIndex: number })[] = [];
   let start = 0;
   for (const { text, font } of parts) {
     const level = directions.levels[start] ?? 0;

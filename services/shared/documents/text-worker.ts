@@ -14,7 +14,7 @@ const { content, maxLength } = workerData as { content: Uint8Array; maxLength: n
  */
 const MIN_CELL_GAP = 1.8;
 
-interface Run {
+interface TextItem {
   str: string;
   width: number;
   transform: number[];
@@ -25,7 +25,7 @@ interface Run {
  * Converts a piece of text from pdf.js to a line. Positions are measured along the text's own direction, so that a
  * rotated page is read like any other page.
  */
-function toLine({ str: text, width, transform }: Run): Line {
+function toLine({ str: text, width, transform }: TextItem): Line {
   const [a = 1, b = 0, c = 0, d = 1, x = 0, y = 0] = transform;
   const angle = Math.atan2(b, a);
   const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
@@ -34,18 +34,18 @@ function toLine({ str: text, width, transform }: Run): Line {
   return { text, left, right: left + width, y: x * sin - y * cos, size, hasCells: false };
 }
 
-function groupRuns(runs: readonly Run[]): Line[] {
+function groupIntoLines(items: readonly TextItem[]): Line[] {
   const lines: Line[] = [];
   let line: Line | undefined;
   /**
-   * The length of the longest run in the current line. That run sets the line's font size and vertical position, so
-   * that a superscript or a bullet doesn't set them.
+   * The length of the longest text item in the current line. That item sets the line's font size and vertical position,
+   * so that a superscript or a bullet doesn't set them.
    */
-  let longestRunLength = 0;
-  for (const run of runs) {
-    const part = toLine(run);
-    if (run.str.trim() === "") {
-      if (line) line.text += run.str;
+  let longestItemLength = 0;
+  for (const item of items) {
+    const part = toLine(item);
+    if (item.str.trim() === "") {
+      if (line) line.text += item.str;
     } else if (line && Math.abs(part.y - line.y) < Math.max(line.size, part.size) * 0.8) {
       // A wide gap marks the line as a table row. A gap after at most five characters doesn't count, because it
       // probably follows the number of a list item.
@@ -54,15 +54,15 @@ function groupRuns(runs: readonly Run[]): Line[] {
       line.text += part.text;
       line.left = Math.min(line.left, part.left);
       line.right = Math.max(line.right, part.right);
-      if (part.text.length > longestRunLength)
+      if (part.text.length > longestItemLength)
         Object.assign(line, { y: part.y, size: part.size });
-      longestRunLength = Math.max(longestRunLength, part.text.length);
+      longestItemLength = Math.max(longestItemLength, part.text.length);
     } else {
       line = part;
-      longestRunLength = part.text.length;
+      longestItemLength = part.text.length;
       lines.push(line);
     }
-    if (run.hasEOL) line = undefined;
+    if (item.hasEOL) line = undefined;
   }
   return lines;
 }
@@ -77,7 +77,7 @@ for (
   const page = await pdf.getPage(pageNumber);
   const { items } = await page.getTextContent();
   const lines: Line[] = [];
-  for (const line of groupRuns(items.filter((item) => "str" in item))) {
+  for (const line of groupIntoLines(items.filter((item) => "str" in item))) {
     if (remainingLength <= 0) break;
     lines.push({ ...line, text: line.text.trim().slice(0, remainingLength) });
     remainingLength -= line.text.length + 1;

@@ -39,8 +39,8 @@ export interface CallMeta {
    */
   idempotency?: { action: string; key: string };
   /**
-   * Takes the place of `idempotency` if the response contains a secret. It is a separate field so that nodes of earlier
-   * releases ignore the key, because they would store the secret with the response.
+   * Is used instead of `idempotency` if the response contains a secret. Nodes of earlier releases would store that
+   * secret with the response. They don't know this separate field, so they ignore the key and store nothing.
    */
   idempotencyOfSecret?: { action: string; key: string };
   /** Tells the gateway that the result is the stored response of an earlier request with the same idempotency key. */
@@ -55,7 +55,7 @@ export function buildActionSchema(
   def: ActionDef,
   implementation: AnyImplementation,
 ): ActionSchema {
-  const project = def.rest?.download
+  const removeUndeclaredFields = def.rest?.download
     ? (value: unknown) => value
     : compileProjection(def.result);
   const run = async (
@@ -64,12 +64,13 @@ export function buildActionSchema(
   ): Promise<unknown> => {
     const context = createActionContext(self, service, ctx);
     const command = buildIdempotentCommand(`${service}.${name}`, def, ctx);
-    // `project` removes all fields from the result that the contract does not declare.
-    if (!command) return project(await implementation.run(context as never));
+    // Without an idempotency key, the action simply runs. Its result keeps only the fields that the contract declares.
+    if (!command)
+      return removeUndeclaredFields(await implementation.run(context as never));
     const { answer, isRepeated } = await runOnce(
       context.store,
       command,
-      project,
+      removeUndeclaredFields,
       (store) => implementation.run({ ...context, store } as never),
       ctx,
     );

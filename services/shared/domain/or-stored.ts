@@ -1,7 +1,8 @@
 /**
- * Lets an update send back a stored value that is invalid under the field's current format. Forms send back every field
- * that they have loaded, and a stored value may be older than the format. For a field that is declared with
- * `allowStoredValue`, the validator skips the format. The action checks it instead, because it knows the stored value.
+ * Lets an update send back a stored value that the field's current format would reject. Forms send back every field
+ * that they have loaded, including values that were stored before the format became stricter. The request validator
+ * therefore skips the format of a field that is declared with `allowStoredValue`. The action checks the format instead,
+ * and only if the value has changed.
  */
 import Type, { type TObject, type TSchema, type TString } from "typebox";
 import { compileCheck, compileDecode, invalidInput } from "#backbone/contracts";

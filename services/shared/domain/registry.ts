@@ -1,6 +1,6 @@
 /**
- * Creates the registry of the application's contracts. The tenant of an event is the building in its field
- * `buildingId`.
+ * Creates the registry of the application's contracts. The event library groups events by tenant (customer). Here, the
+ * tenant is the building that an event names in its field `buildingId`.
  */
 import { type Registry, createRegistry as registryOf } from "#backbone/contracts";
 import type { Contract } from "#shared/contract";

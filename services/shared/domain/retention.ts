@@ -1,7 +1,7 @@
 /**
- * Reports which data of a service is deleted automatically. The relay deletes published events, and TTL indexes delete
- * everything else. The periods of the TTL indexes are read from the database, because they can differ from the settings
- * until all nodes have restarted.
+ * Reports which data of a service is deleted automatically. The relay (the outbox publisher) deletes published events,
+ * and TTL indexes delete everything else. The periods of the TTL indexes are read from the database, because they can
+ * differ from the settings until all nodes have restarted.
  */
 import type { Collection, Db, Document } from "mongodb";
 import { DAY_MS, DAY_S, earlier } from "#backbone/basics";
@@ -24,8 +24,8 @@ import type { Expiring } from "#shared/contract";
 import type { RetentionQuery, RetentionReport } from "#shared/operations/retention";
 
 /**
- * The retention rules of the collections that every service's database has. A domain declares the rules for its own
- * collections in `processing.expires` of its contract.
+ * The retention rules of the collections that the event library (the backbone) creates in every service's database. A
+ * domain declares the rules for its own collections in `processing.expires` of its contract.
  */
 export const BACKBONE_RETENTION: Readonly<Record<string, Expiring>> = {
   [OUTBOX]: { what: "published events", setting: "OUTBOX_RETENTION_DAYS" },
@@ -50,8 +50,8 @@ export const BACKBONE_RETENTION: Readonly<Record<string, Expiring>> = {
 };
 
 /**
- * The retention rule of the collection of locks. It is listed separately, because that collection exists only in
- * databases in which a transaction has locked a key.
+ * The retention rule for the collection in which `tx.lock` records its locks. The rule is kept apart from
+ * BACKBONE_RETENTION, because this collection exists only in databases where a transaction has taken a lock.
  */
 const LOCKS_RETENTION = { [LOCKS]: { what: "hashes of locked keys", period: "1 hour" } };
 
@@ -63,9 +63,9 @@ interface ExpiringCollection {
   seconds: number;
   /**
    * Counts the collection's documents. The result's field `goes` is the number of documents that would be deleted.
-   * @param before documents with an earlier timestamp than this count as deleted
+   * @param cutoff documents with an earlier timestamp than this would be deleted
    */
-  count: (before: Date) => Promise<Counts>;
+  count: (cutoff: Date) => Promise<Counts>;
 }
 
 export interface RetentionScope {
@@ -113,10 +113,10 @@ export async function readRetention(
 }
 
 function describeOutbox(db: Db, days: number): ExpiringCollection {
-  const count = async (before: Date): Promise<Counts> => {
+  const count = async (cutoff: Date): Promise<Counts> => {
     const [documents, { count: expiringCount, oldestAt }] = await Promise.all([
       db.collection(OUTBOX).estimatedDocumentCount(),
-      countPublishedBefore(db, before),
+      countPublishedBefore(db, cutoff),
     ]);
     return { documents, oldestAt: oldestAt?.toISOString() ?? null, goes: expiringCount };
   };
@@ -146,8 +146,8 @@ async function loadTtlCollections(db: Db): Promise<ExpiringCollection[]> {
           }) => {
             const [field] = Object.keys(key);
             if (seconds === undefined || !field) return [];
-            const count = (before: Date) =>
-              countExpiring(collection, field, indexFilter, before);
+            const count = (cutoff: Date) =>
+              countExpiring(collection, field, indexFilter, cutoff);
             return [{ name, seconds, count }];
           },
         );
@@ -157,14 +157,15 @@ async function loadTtlCollections(db: Db): Promise<ExpiringCollection[]> {
 }
 
 /**
- * Returns the size of a collection, its oldest timestamp, and the number of documents from before `before` (`goes`).
+ * Returns the size of a collection, its oldest timestamp, and in `goes` the number of documents that are older than
+ * `cutoff` and would be deleted.
  * @param indexFilter the partial filter of the TTL index, which selects the documents that can expire
  */
 async function countExpiring(
   collection: Collection,
   field: string,
   indexFilter: Document,
-  before: Date,
+  cutoff: Date,
 ): Promise<Counts> {
   const [documents, oldest, expiringCount] = await Promise.all([
     collection.estimatedDocumentCount(),
@@ -173,7 +174,7 @@ async function countExpiring(
       { sort: { [field]: 1 }, projection: { [field]: 1 } },
     ),
     collection.countDocuments(
-      { ...indexFilter, [field]: { $lt: before } },
+      { ...indexFilter, [field]: { $lt: cutoff } },
       WITHOUT_DEADLINE,
     ),
   ]);

@@ -5,8 +5,8 @@ import { createFileToken, loadFileSecret } from "./links.ts";
 export type CoverSize = "small" | "tiny";
 
 /**
- * A MongoDB filter for files that are pictures. It checks for the size of a thumbnail (`smallBytes`), because only
- * files that could be read as pictures have a thumbnail.
+ * A MongoDB filter for files that are pictures. It matches the files that have a thumbnail, whose size is stored in
+ * `smallBytes`, because only readable pictures get a thumbnail.
  */
 export const PICTURE_FILTER = { smallBytes: { $exists: true } } as const;
 

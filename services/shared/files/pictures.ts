@@ -28,7 +28,8 @@ export const MAX_CONVERSION_SECONDS = 30;
 /** Pictures with more pixels than this are converted one at a time, because each pixel may need 4 bytes of memory. */
 export const LARGE_PICTURE_PIXELS = 25_000_000;
 
-// Conversions are only queued, and don't use the worker pool, because libvips has its own threads and time limit.
+// These queues limit how many conversions run at once: two normal pictures and one large picture. The worker pool is
+// not needed, because libvips (sharp's image library) has its own threads and time limit.
 const [normalQueue, largePictureQueue] = [createBoundedQueue(2), createBoundedQueue(1)];
 
 /**

@@ -23,8 +23,8 @@ export interface ServeOptions {
 }
 
 /**
- * The size and quality of the `tiny` picture for list rows. It has twice the displayed size, so the low quality is not
- * noticeable.
+ * The size and quality of the `tiny` picture that is shown in list rows. The picture has twice the displayed size, so
+ * its low quality is not noticeable.
  */
 const TINY_BOX = { width: 112, height: 112, quality: 55 };
 

@@ -1,12 +1,12 @@
 /**
- * Options for event handlers that access data only through `tx`. They make an event wait (linger) briefly, so that
- * several events are handled in one transaction. This is much cheaper than a transaction for each event, and the events
- * that the batch publishes also reach the next consumer together.
+ * Options that batch events, for handlers that access data only through `tx` (`pure`). An event waits (lingers) briefly
+ * for further events, so that they are all handled in one transaction. This is much cheaper than a transaction for each
+ * event. The events that the batch publishes then also reach their own consumers together.
  */
 
 /**
- * Waits up to 250 ms to batch events. Use it if a user will look for the handler's result, but only after their next
- * tap.
+ * Makes an event handler wait up to 250 ms to batch events. Use it if a user needs the handler's result soon but not at
+ * once, for example on the next screen that they open.
  */
 export const SHORT_LINGER = { lingerMs: 250, pure: true } as const;
 /** Waits up to 500 ms to batch events. Use it if no user is waiting for the handler's result. */

@@ -29,8 +29,9 @@ export function omittedServicesMiddleware(
           );
       });
     },
-    // Removes the queues of omitted services that have never run. The REPL of release 1.3.0 registered all contracts,
-    // so such queues may exist and keep filling up.
+    // Removes the queues of omitted services that have never run. The command-line console (REPL) of release 1.3.0
+    // declared the queues of all services, even omitted ones. Nobody consumes those queues, so they would keep filling
+    // up.
     async started(broker: ServiceBroker) {
       const { declarations, settings } = broker.backbone;
       if (!declarations.hasServices || !settings.hasAmqp) return;
@@ -47,8 +48,8 @@ export function omittedServicesMiddleware(
           ),
         );
       await tryToRemove();
-      // A node that has just stopped still counts as running for eight lease periods, which can prevent the removal. So
-      // the removal is tried again after nine periods.
+      // A service's queues are not removed while a node that declares that service seems to be running. A node that has
+      // just stopped still seems to run for 8 × `leaseMs`, so the removal is tried once more after 9 × `leaseMs`.
       retryTimer = setTimeout(tryToRemove, 9 * settings.relay.leaseMs).unref();
     },
     stopping: () => clearTimeout(retryTimer),

@@ -15,8 +15,8 @@ export const isInstalled = (registry: Registry, service: OptionalService): boole
   !registry.omitted.some((contract) => contract.service === service);
 
 /**
- * Checks that the billing service is installed. Call it before work that reaches billing through an event, because
- * publishing the event would succeed even without billing.
+ * Checks that the billing service is installed. Call it before publishing an event that billing must handle, because
+ * publishing would succeed even if no billing service ever received the event.
  * @param feature the subject of the error message, such as "A booking with a price"
  * @throws ServiceNotInstalledError
  */

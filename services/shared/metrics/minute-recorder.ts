@@ -64,18 +64,21 @@ export class MinuteRecorder {
     const until = new Date(
       Math.round(this.#clock().getTime() / FLUSH_INTERVAL_MS) * FLUSH_INTERVAL_MS,
     );
-    const reading = await takeSnapshot(this.#metrics, this.#requests);
-    const { took, ...counts } = subtractCounts(this.#previousCounts, reading);
-    this.#previousCounts = reading;
+    const snapshot = await takeSnapshot(this.#metrics, this.#requests);
+    const { took: durationBuckets, ...counts } = subtractCounts(
+      this.#previousCounts,
+      snapshot,
+    );
+    this.#previousCounts = snapshot;
     const minute = new Date(Math.floor((until.getTime() - 1) / MINUTE_MS) * MINUTE_MS);
     await this.#minutes.updateOne(
       { _id: minute },
       {
-        $inc: { ...counts, ...toDottedFields("took", took) },
+        $inc: { ...counts, ...toDottedFields("took", durationBuckets) },
         $max: {
           until,
-          lagSeconds: reading.lagSeconds,
-          ...toDottedFields("queued", reading.queued),
+          lagSeconds: snapshot.lagSeconds,
+          ...toDottedFields("queued", snapshot.queued),
         },
       },
       { upsert: true, writeConcern: { w: 1 } },

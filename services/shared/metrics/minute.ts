@@ -38,7 +38,7 @@ export interface MinuteDoc
     Partial<Pick<MetricsSnapshot, "took" | "queued">> {
   /** The start of the minute. */
   _id: Date;
-  /** The time up to which the document includes data so far. */
+  /** The end of the period that this document covers so far. It advances as nodes add their counts during the minute. */
   until: Date;
 }
 
@@ -48,7 +48,7 @@ export interface Sample {
   metricName?: string;
 }
 
-/** Tells which samples of a histogram count as requests, and which of them as failed requests. */
+/** Selects which samples of a Prometheus histogram count as requests, and which of those count as failed requests. */
 export interface RequestSelector {
   /** The name of the histogram that records the requests' durations in seconds. */
   histogram: MetricName;

@@ -21,8 +21,8 @@ export interface MetricsServerOptions extends MetricsAddress {
   isReady?: () => boolean;
   logger: Pick<Logger, "info" | "warn">;
   /**
-   * Is called if listening fails for another reason than a port in use. The address is then misconfigured, so a retry
-   * would not help.
+   * Is called if the server can't listen for any reason except a port in use. The address is then misconfigured, so a
+   * retry would not help.
    */
   onFatal: (message: string) => void;
 }

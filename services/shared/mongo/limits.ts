@@ -14,8 +14,8 @@ export interface Limit<T extends Doc> {
 }
 
 /**
- * Returns whether the transaction may insert one more document without exceeding the limit. It first locks the owner,
- * so that two concurrent transactions can't both take the last free place.
+ * Returns whether the transaction may insert one more document without exceeding the limit. It first takes a lock on
+ * the owner (`per`), so that two concurrent transactions can't both add the last allowed document.
  */
 export async function canAddWithinLimit<T extends Doc>(
   tx: Pick<Tx, "collection" | "lock">,

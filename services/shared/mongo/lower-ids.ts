@@ -12,9 +12,9 @@ interface RoleState {
 }
 
 /**
- * Merges two records of the same role, of which one is stored under an upper-case id and one under the lower-case id.
- * If the lower-case record says that the user holds the role, the role stays, even if the upper-case record was revoked
- * later. Otherwise the record with the higher version decides.
+ * Merges two records that say whether a user holds the same role (`held`). One record is stored under an upper-case id,
+ * and the other under the lower-case id. The user keeps the role if the lower-case record grants it. Otherwise they
+ * hold it only if the upper-case record grants it and has the higher version.
  */
 export const mergeRoleStates = (
   upperCaseCopy: RoleState,

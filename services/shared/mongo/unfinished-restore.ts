@@ -12,7 +12,7 @@ export interface UnfinishedRestore {
   /** The names of all services to restore. `done` lists the services whose restore has finished. */
   services: string[];
   done: string[];
-  /** The ids of the people who have left, which means that they deleted their account after the backup was taken. */
+  /** The ids of the users who deleted their account after the backup was taken. */
   left: string[];
   /**
    * The invoice and ticket numbers that were issued before the restore. It is absent if release 1.0.0 started the
@@ -32,15 +32,16 @@ export interface UnfinishedRestore {
  */
 export interface IssuedNumbers {
   /**
-   * Whether the replaced databases were already in use when the backup was taken. If so, their counters include all
-   * numbers that were issued after the backup.
+   * True if the databases that the restore replaces continue the backup's history, because they were already in use
+   * when the backup was taken. Their counters then include all numbers that were issued after the backup.
    */
   followBackup: boolean;
   /** The counters of invoice and ticket numbers, by the name of the service. */
   counters: Record<string, { _id: string; value: number }[]>;
   /**
-   * For each invoice prefix, the buildings in the order in which they began to use it. This order must be kept, because
-   * a building's position is part of its payment references.
+   * For each prefix of invoice numbers, the buildings that share it, in the order in which they began to use it. The
+   * restore must keep this order, because a building's index in the list is part of the references that payers quote in
+   * bank transfers.
    */
   prefixes: { _id: string; buildingIds: string[] }[];
 }

@@ -90,8 +90,8 @@ export function backboneMiddlewares(options: NodeOptions): Middleware[] {
       backbone.startChecks.push(() =>
         assertNoUnfinishedRestore(backbone.client, env.DB_PREFIX),
       );
-      // Sharded collections are rejected at the start, because the domains rely on unique `_id` values to prevent
-      // duplicate invoice numbers, bookings and payments.
+      // The node refuses to start with sharded collections. The domains rely on unique `_id` values to prevent
+      // duplicate invoice numbers, bookings and payments, and MongoDB doesn't guarantee that across shards.
       for (const { service } of backbone.registry.contracts)
         backbone.startChecks.push(() => backbone.refuseSharded(service));
       minuteRecorder = new MinuteRecorder(
@@ -134,8 +134,8 @@ export function backboneOptions({ env, registry, clock }: NodeOptions): Backbone
     // contract opts out, because a domain that was written for an earlier release may rely on it.
     restoreInput: contracts.some(({ restoreInput }) => restoreInput !== false),
     retention: getRetentionSettings(env),
-    // The library's built-in relay is off, because the service in `services/relay` runs the relay on the nodes that
-    // have it.
+    // The library's built-in relay (which publishes outbox events to RabbitMQ) is turned off, because this application
+    // runs the relay as a service of its own, in `services/relay`.
     relay: false,
     relayOptions: {
       leaseMs: env.RELAY_LEASE_MS,

@@ -33,8 +33,8 @@ const PLACEHOLDER = "[redacted]";
  * bearer tokens, and passwords in URLs.
  */
 const SECRET_PATTERNS: readonly [RegExp, (match: string, part?: string) => string][] = [
-  // The pattern also matches a string that only begins like a JWT, which is left unchanged. Otherwise the search would
-  // restart at every `ey` within such a string, and take quadratic time.
+  // The last two parts of the JWT are optional in this pattern, and a match without them is left unchanged. If they
+  // were required, the search would restart at every `ey` within a long string, and take quadratic time.
   [/\bey[\w-]{8,}(\.[\w-]{8,}\.[\w-]*)?/g, (match, rest) => (rest ? PLACEHOLDER : match)],
   [/\bBearer\s+[\w.~+/=-]{8,}/gi, () => `Bearer ${PLACEHOLDER}`],
   [/(:\/\/[^\s:/@]*):[^\s@/]+@/g, (_, user) => `${user}:${PLACEHOLDER}@`],

@@ -1,10 +1,9 @@
 /**
- * Kills the process if its event loop is blocked for too long. A handler with an endless loop blocks the whole process,
- * including its timers, and later every other process that receives the same event. A separate thread detects this and
- * kills the process. The supervisor then restarts it, and RabbitMQ counts one failed delivery of the event.
- *
- * The thread counts its own checks instead of measuring time, so that a suspended process (SIGSTOP, a sleeping laptop)
- * is not considered blocked.
+ * Kills the process if its event loop is blocked for too long. An event handler with an endless loop blocks the whole
+ * process, including its timers, so a separate thread must detect this. The supervisor then restarts the process.
+ * RabbitMQ counts one failed delivery of the event, which keeps the event from blocking one process after another for
+ * ever. The thread counts its own checks instead of measuring time, so that a suspended process (SIGSTOP, a sleeping
+ * laptop) is not considered blocked.
  */
 import { Worker } from "node:worker_threads";
 import type { Middleware } from "moleculer";

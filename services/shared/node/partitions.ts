@@ -19,9 +19,9 @@ const NOT_FOUND = 404;
 
 /**
  * Returns the URL of a RabbitMQ host to switch to, if the current host is cut off from the majority of its cluster.
- * Returns undefined if the current host is in the majority, or if no host is. In the latter case the node stays,
- * because it can still call the other nodes on its own host.
- * @param urls the URLs of all hosts, of which the first names the TLS files
+ * Returns undefined if the current host is in the majority. It also returns undefined if no host is, because this
+ * Moleculer node can then at least call the other nodes on the same host.
+ * @param urls the URLs of all hosts. The TLS files that the first URL names are used for every host.
  * @param exchange an unused exchange name that the RabbitMQ user may configure, for the probe
  */
 export async function findMajorityHost(

@@ -1,8 +1,8 @@
 /**
- * Reports a node as ready only when the other nodes know its services, and keeps a stopping node serving until the
- * other nodes know that it is leaving. Moleculer alone guarantees neither. It announces services up to a second after
- * they start, and rejects calls 0.1 s after withdrawing them. So the node asks the other nodes for their lists of
- * services.
+ * Makes starting and stopping a node safe for its callers. A starting node reports ready only when the other nodes know
+ * its services. A stopping node keeps serving until the other nodes know that it is leaving. Moleculer alone guarantees
+ * neither: it announces services up to a second after they start, and rejects calls 0.1 s after withdrawing them. So
+ * this node polls the other nodes' lists of services.
  */
 import { setTimeout as delay } from "node:timers/promises";
 import { type Context, Errors, type Middleware, type ServiceBroker } from "moleculer";
@@ -148,9 +148,10 @@ async function announceAndWait(
 }
 
 /**
- * Returns whether another node's list of services is up to date. A stopping node can't be asked for its list, but may
- * still make calls if it runs a gateway. It is pinged instead, because its reply shows that it has processed the
- * earlier packets.
+ * Returns whether another node has received this node's latest announcement, which `isUpToDate` decides from that
+ * node's list of services. A node that is stopping no longer serves its list, but may still make calls if it runs a
+ * gateway. Such a node is pinged instead, because its reply shows that it has processed the announcement, which was
+ * sent before the ping.
  */
 async function checkNode(
   broker: ServiceBroker,

@@ -66,8 +66,7 @@ const QUEUE_IN_USE_CODES = new Set<unknown>([405, 406]);
 export const createTransporter = (env: Env): AtMostOnceTransporter =>
   new AtMostOnceTransporter({
     url: parseAmqpUrls(env.TRANSPORTER_URL).map(withHeartbeat),
-    // Moleculer's default prefetch of 1 allowed only 2 calls per second in a measurement, compared with 6,800 with this
-    // value.
+    // With Moleculer's default prefetch of 1, we measured only 2 calls per second. With 1,000, we measured 6,800.
     prefetch: 1_000,
     socketOptions: {
       noDelay: true,
@@ -106,10 +105,13 @@ export class AtMostOnceTransporter extends AmqpTransporter {
   override init(...args: unknown[]): void {
     super.init(...args);
     if (this.opts.url.length > 1)
-      this.broker.localBus.on("$node.disconnected", () => void this.#leaveMinority());
+      this.broker.localBus.on(
+        "$node.disconnected",
+        () => void this.#switchToMajorityHost(),
+      );
   }
 
-  async #leaveMinority(): Promise<void> {
+  async #switchToMajorityHost(): Promise<void> {
     const { connection, opts } = this;
     if (!connection || this.#isProbing) return;
     this.#isProbing = true;
@@ -261,10 +263,10 @@ export class AtMostOnceTransporter extends AmqpTransporter {
 }
 
 /**
- * Returns the options of a node's queues for this version of RabbitMQ. RabbitMQ 4.3 rejects queues that are neither
- * durable nor exclusive. Also, when a RabbitMQ host is down, a node must be able to recreate its queues on another
- * host. In our measurements, the metadata store Mnesia allows that only for exclusive queues, and Khepri (the default
- * since 4.2) only for durable queues.
+ * Returns the options of a node's queues for this version of RabbitMQ. The queues must be either durable or exclusive,
+ * because RabbitMQ 4.3 rejects all others. When a RabbitMQ host is down, a node must also be able to recreate its
+ * queues on another host. In our tests, RabbitMQ's metadata store Khepri (the default since 4.2) allows that only for
+ * durable queues, and the older store Mnesia only for exclusive queues.
  */
 export function buildQueueOptions(version: string): Options.AssertQueue {
   const [major = 0, minor = 0] = version.split(".").map(Number);

@@ -25,7 +25,7 @@ export interface WatchdogOptions {
 /** The exit code of a process that ends because its transporter has stopped working. */
 export const WATCHDOG_EXIT_CODE = 70;
 const CONNECT_TIMEOUT_MS = 2_000;
-/** How often the watchdog checks for silence within `limitMs`. */
+/** The number of times within `limitMs` that the watchdog checks how long no packet has arrived. */
 const CHECKS_PER_LIMIT = 15;
 const PINGS_PER_LIMIT = 5;
 /**
@@ -97,10 +97,11 @@ class Watchdog {
   #timer: NodeJS.Timeout | undefined;
   #silenceStartedAt = 0;
   /**
-   * The transporter's `connectionCount` when the current silence began, or 0 if it was disconnected then. It becomes
-   * Infinity once a newer connection has restarted the timer, so that this happens only once per silence.
+   * The transporter's `connectionCount` when the current silence (a period without received packets) began, or 0 if it
+   * was disconnected then. A higher count means a new connection, which restarts the silence timer. This field then
+   * becomes Infinity, so that further connections don't restart the timer again.
    */
-  #connectionAtSilence = 0;
+  #connectionCountAtSilence = 0;
   #lastCheckAt = 0;
   #checkCount = 0;
   #isProbing = false;
@@ -123,7 +124,7 @@ class Watchdog {
   resetSilence(): void {
     this.#silenceStartedAt = performance.now();
     const { connected, connectionCount } = this.#transporter;
-    this.#connectionAtSilence = connected ? connectionCount : 0;
+    this.#connectionCountAtSilence = connected ? connectionCount : 0;
   }
   stop(): void {
     clearInterval(this.#timer);
@@ -142,11 +143,11 @@ class Watchdog {
     if (wasSuspended || this.#isBlocked || this.#transporter.waitsForQueues)
       this.resetSilence();
     const { connected, connectionCount } = this.#transporter;
-    // A new connection restarts the timer, but only once per silence. Otherwise a series of connections that all fail
-    // would keep the process alive for ever.
-    if (connected && connectionCount > this.#connectionAtSilence) {
+    // A new connection restarts the timer that measures the silence (the time without received packets), but only once
+    // until a packet arrives. Otherwise a series of connections that all fail would keep the process alive for ever.
+    if (connected && connectionCount > this.#connectionCountAtSilence) {
       this.#silenceStartedAt = now;
-      this.#connectionAtSilence = Number.POSITIVE_INFINITY;
+      this.#connectionCountAtSilence = Number.POSITIVE_INFINITY;
     }
     if (connected) {
       if (this.#checkCount++ % (CHECKS_PER_LIMIT / PINGS_PER_LIMIT) === 0)

@@ -1,6 +1,6 @@
 /**
- * The parameter and result schemas of the library's dead-letter actions, extended by the id of the building that each
- * dead letter belongs to.
+ * The parameter and result schemas of the event library's actions for dead letters (events that a consumer has failed
+ * to handle). The results are extended by the id of the building that each event belongs to.
  */
 import Type, { type Static } from "typebox";
 import {

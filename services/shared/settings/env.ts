@@ -70,8 +70,8 @@ const SHARED_SETTINGS: DomainSettings = {
 };
 
 /**
- * Returns one table with the shared settings, followed by the settings of each domain. A domain's first setting is
- * marked with `begins`, so that it starts a new group in .env.example.
+ * Returns one table with the shared settings, followed by the settings of each domain. A domain's first setting gets
+ * the flag `begins`, which starts a new group in the generated .env.example.
  * @throws Error if a setting's name is declared twice
  */
 export function mergeSettings(domains: readonly Domain[]): SettingTable {
@@ -101,8 +101,8 @@ export function readSettings(
     variables,
     Object.keys(table),
   );
-  // Stops here if a `NAME_FILE` setting has a problem, because the setting NAME would otherwise also be reported as
-  // missing.
+  // A setting can be given as the path of a file, in `NAME_FILE`. If that file has a problem, the check stops here,
+  // because the setting NAME would otherwise also be reported as missing.
   if (fileProblems.length > 0) throw new SettingsError(fileProblems);
   const problems: string[] = [];
   const values = Object.entries(table).map(([name, { read }]) => {

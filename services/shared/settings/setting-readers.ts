@@ -10,8 +10,8 @@ export interface SettingInput {
   /** Whether the setting is set, but contains only spaces. Some parsers reject such a value. */
   isBlank: boolean;
   /**
-   * Reports the value as invalid. `reason` completes the sentence "NAME must be …", and must not include the value,
-   * which may be a secret.
+   * Reports the value as invalid, without throwing. `reason` completes the sentence "NAME must be …". It must not
+   * include the value, which may be a secret.
    */
   refuse: (reason: string) => void;
 }

@@ -228,8 +228,9 @@ export const SETTINGS = {
     help: "Relay: lease of the active relay, maximum of unconfirmed messages, interval of the safety sweep.",
   },
   RELAY_WINDOW: {
-    // Twice this maximum must stay below MAX_CANDIDATES in mixins/relay/sweep.ts. Otherwise the relay's search for
-    // unpublished rows might find only rows that are already being published.
+    // RELAY_WINDOW is the number of outbox events that may await RabbitMQ's confirmation at once. Twice its maximum
+    // must stay below MAX_CANDIDATES (mixins/relay/sweep.ts), the number of unpublished events that the relay reads at
+    // once. Otherwise the relay might read only events that it is already publishing.
     read: integer(1_000, 1, 10_000),
   },
   RELAY_SWEEP_MS: {

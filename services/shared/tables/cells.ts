@@ -60,8 +60,9 @@ function resolveConvention<T>(
 }
 
 /**
- * Returns the country's decimal mark, or undefined if the CSV delimiter suggests that the file is from another country.
- * Spreadsheet programs use semicolons where the decimal mark is a comma, and commas elsewhere.
+ * Returns the decimal mark of the user's country, or undefined if the CSV delimiter doesn't fit that mark. Spreadsheet
+ * programs separate cells with semicolons in countries with a decimal comma, and with commas elsewhere. So a
+ * comma-separated file in Germany probably comes from another country.
  */
 function getDefaultDecimalMark({
   country,
@@ -79,7 +80,7 @@ function createNumberReader(
   column: readonly Cell[],
   options: CellOptions,
   isUnit: (unit: string) => boolean,
-  fault: Finding,
+  invalidNumberError: Finding,
 ): CellReader<string> {
   const numberTexts = column.flatMap(({ text, number }) =>
     number ? [] : (parseNumberText(text) ?? []),
@@ -90,12 +91,12 @@ function createNumberReader(
   return ({ text, number }) => {
     const numberText = parseNumberText(number ?? text);
     if (!numberText || (numberText.unit !== "" && !isUnit(numberText.unit)))
-      return { fault };
+      return { fault: invalidNumberError };
     const cellMark = number
       ? "point"
       : (options.decimalMark ?? detectDecimalMark(numberText) ?? columnMark);
     const value = toDecimal(numberText, cellMark ?? "point");
-    if (value === undefined) return { fault };
+    if (value === undefined) return { fault: invalidNumberError };
     return cellMark || value === toDecimal(numberText, "comma")
       ? { value }
       : {
@@ -129,23 +130,23 @@ const createDecimalReader: CellReaderFactory<string> = (column, options) => {
 
 function toIntegerReader(
   read: CellReader<string>,
-  places: number,
-  fault: Finding,
+  decimalPlaces: number,
+  scalingError: Finding,
 ): CellReader<number> {
   return (cell) => {
     const result = read(cell);
     if (!("value" in result)) return result;
-    const value = scaleToInteger(result.value, places);
-    return value === undefined ? { fault } : { value };
+    const value = scaleToInteger(result.value, decimalPlaces);
+    return value === undefined ? { fault: scalingError } : { value };
   };
 }
 
 const createIntegerReader: CellReaderFactory<number> = (column, options) => {
-  const fault = createFinding("NUMBER_NOT_WHOLE", "must be a whole number");
+  const notWholeError = createFinding("NUMBER_NOT_WHOLE", "must be a whole number");
   return toIntegerReader(
-    createNumberReader(column, options, () => false, fault),
+    createNumberReader(column, options, () => false, notWholeError),
     0,
-    fault,
+    notWholeError,
   );
 };
 
@@ -166,15 +167,15 @@ const createAmountReader: CellReaderFactory<number> = (column, options) => {
   );
   const isUnit = (unit: string): boolean =>
     currencyNames.includes(unit.replace(/\.$/, ""));
-  const places = getCurrencyDigits(currency);
-  const fault = createFinding(
+  const decimalPlaces = getCurrencyDigits(currency);
+  const invalidAmountError = createFinding(
     "AMOUNT_INVALID",
-    `must be an amount in ${currency}, with at most ${places} decimal places`,
+    `must be an amount in ${currency}, with at most ${decimalPlaces} decimal places`,
   );
   const read = toIntegerReader(
-    createNumberReader(column, options, isUnit, fault),
-    places,
-    fault,
+    createNumberReader(column, options, isUnit, invalidAmountError),
+    decimalPlaces,
+    invalidAmountError,
   );
   return (cell) =>
     cell.merged

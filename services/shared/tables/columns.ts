@@ -27,8 +27,8 @@ export interface ColumnDef {
    */
   headings: string;
   /**
-   * Headings that are used only if the file has none of `headings`. If the file has several of these, the user must
-   * choose the column.
+   * Headings that are used only if the file has no column with one of the main `headings`. If several columns match
+   * these fallback headings, the user must choose the column.
    */
   fallbackHeadings?: string;
   /**
@@ -38,18 +38,18 @@ export interface ColumnDef {
   vagueHeadings?: string;
   isPlausible?(text: string): boolean;
   /**
-   * Returns whether a cell can't belong to this field. A column is not read as this field if that is true for most of
-   * its cells, even if its heading matches.
+   * Returns whether a cell's text can't be a value of this field. If it returns true for most cells of a column, that
+   * column is not read as this field, even if its heading matches.
    */
   isImplausible?(text: string, heading: string): boolean;
   /**
-   * Marks a field that the import can do without, so that it causes no errors. An invalid cell is skipped, and the
-   * field is not read if its column is ambiguous.
+   * Marks a field that the import can do without, so its problems never fail the import. An invalid cell is skipped,
+   * and the field is left out if several columns could hold it.
    */
   dispensable?: true;
   /**
-   * Makes a lone dash a value (a minus sign) instead of an empty cell. It has no effect if any cell of the column
-   * contains letters.
+   * By default, a cell with only a dash counts as empty. This option keeps the dash as a value (a minus sign), unless
+   * some cell of the column contains letters.
    */
   keepsDash?: true;
   /**
@@ -66,11 +66,14 @@ export interface ColumnDef {
    * them.
    */
   supersededBy?: readonly string[];
-  /** The names of other fields that take precedence if the user has explicitly assigned a column to one of them. */
+  /**
+   * The names of other fields that take precedence, but only if the user has explicitly assigned (mapped) a column to
+   * one of them. This field is then not read.
+   */
   supersededByMapped?: readonly string[];
   /**
-   * The name of another field. If no column is found for this field, but two columns are found for the other field,
-   * this field takes the first of the two.
+   * The name of another field, for files that use the same heading twice. If this field has no column, but the other
+   * field has several, this field takes over the first of those columns.
    */
   firstDuplicateOf?: string;
 }

@@ -38,7 +38,7 @@ export const toColumnIndex = (letters: string): number =>
   [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1;
 
 /** Returns the error that asks the user to provide or correct an import option, such as `encoding`. */
-export const createOptionError = (option: string, fault: Finding): AppError =>
-  new InvalidInputError(`The input is invalid: /${option} ${fault.message}.`, {
-    errors: [{ path: `/${option}`, ...fault }],
+export const createOptionError = (option: string, finding: Finding): AppError =>
+  new InvalidInputError(`The input is invalid: /${option} ${finding.message}.`, {
+    errors: [{ path: `/${option}`, ...finding }],
   });

@@ -26,7 +26,10 @@ export interface Header extends Line {
    * headings.
    */
   mappedFields: Set<string>;
-  /** The amount fields whose column has the field's own name as its heading, such as `Amount`, and not a synonym. */
+  /**
+   * The amount fields whose column heading is exactly the field's name, such as `Amount` for the field `amount`, and
+   * not just a synonym.
+   */
   exactlyNamedFields: Set<string>;
   layout: Layout;
   /** Whether an earlier file was imported with the same headings and the same mapping of columns. */
@@ -98,8 +101,8 @@ interface Heading {
 }
 
 /**
- * Returns whether a heading is the own name of an amount field, optionally with the table's currency. In a table in
- * euros, `Amount (EUR)` counts, but `Amount (VAT)` doesn't.
+ * Returns whether the field holds amounts, and the heading is exactly the field's name, optionally with the table's
+ * currency. For the field `amount` in a table in euros, `Amount (EUR)` counts, but `Amount (VAT)` doesn't.
  */
 const isFieldName = ({ name, type }: Field, heading: string, currency = ""): boolean =>
   type === "amount" &&
@@ -115,16 +118,17 @@ function matchesHeading(
   const hasKey = (listRank: number, word: string): boolean =>
     keysByRank[listRank]?.has(word) === true;
   if (rank === 0) return hasKey(0, key);
-  // For text and phone fields, a remark in the heading is not ignored. It may say that the column is about somebody
-  // else, as in `Name (owner)`.
+  // A remark at the end of a heading is normally ignored, by comparing the heading's `stem`. For text and phone fields
+  // the whole heading must match, because the remark may say that the column is about somebody else, as in `Name
+  // (owner)`.
   const comparedKey = type === "text" || type === "phone" ? key : stem;
   const word = allowsMultiple ? comparedKey.replace(/\d\d?$/, "") : comparedKey;
   return hasKey(rank, word) || (rank === 1 && hasKey(0, word));
 }
 
 /**
- * Assigns the columns to the field. Returns false if another column takes precedence, and then records why these
- * columns are skipped.
+ * Assigns the matching columns of the file to the field. Returns false if another column is already read as this field
+ * or as a field that supersedes it. The reason for skipping the matching columns is then recorded in the header.
  */
 function assignColumns(
   header: Header,
@@ -242,8 +246,8 @@ export class HeaderFinder {
         candidates.toSorted((a, b) => b.columnsByField.size - a.columnsByField.size)[0] ??
         this.#readAsHeader({ line: 1, cells: [] }, [])
       );
-    // A title above the table can look like a header, such as "Wohnung" or "Einheit: alle". So a line with at most two
-    // cells gives way to a later line with more cells and more recognised fields.
+    // A title above the table can look like a header, such as "Wohnung" (flat). So if the first candidate has at most
+    // two cells, a later line is preferred if it has more cells and more recognised fields.
     const isBetter = (candidate: Header): boolean =>
       candidate.columnsByField.size > firstHeader.columnsByField.size &&
       listFilledCells(candidate).length > listFilledCells(firstHeader).length;

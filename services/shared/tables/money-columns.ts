@@ -1,8 +1,7 @@
 /**
- * Keeps an import from taking its amounts from the wrong column. A column is trusted if the user has mapped it, if its
- * heading is the field's own name, or if the same layout was imported before. If only a synonym matched and another
- * column holds amounts too, the user must choose. Such other columns are recognised by their cells, not by their
- * headings.
+ * Keeps an import from taking its amounts from the wrong column. An amount column is trusted if the user has chosen it,
+ * if its heading is exactly the field's name, or if a file with the same headings was imported before. Otherwise the
+ * file is searched for further columns whose cells look like money. If there are any, the user must choose the column.
  */
 import { excerpt } from "#backbone/basics";
 import { isBlankMarker } from "./cells.ts";
@@ -36,8 +35,8 @@ const MAX_DIGITS = 13;
  */
 const MAX_SMALL_COUNT = 12;
 /**
- * Whole numbers that exceed the largest amount by more than this factor are taken to be ids. The factor is above 12, so
- * that a yearly total next to monthly amounts still counts as money.
+ * A column of whole numbers is taken to hold ids, and not money, if all its numbers exceed the file's largest amount by
+ * more than this factor. The factor is above 12, so that a yearly total next to monthly amounts still counts as money.
  */
 const MAX_AMOUNT_RATIO = 20;
 
@@ -94,8 +93,8 @@ function areIdsOrCounts(
   return (
     numbers.every(({ magnitude }) => magnitude <= MAX_SMALL_COUNT) ||
     increaseBy(1) ||
-    // The same number in every row is probably a year or an account number. But if it is at most twice the largest
-    // amount, and not a year, it may be an advance that everybody has paid.
+    // A column with the same number in every row counts as an identifier if that number looks like a year, or is more
+    // than twice the largest amount. Otherwise it may be money, such as an advance that everybody has paid.
     (increaseBy(0) &&
       ((firstValue > 2000 && firstValue < 2100) || firstValue > 2 * largestAmount)) ||
     (amounts.some(({ looksLikeMoney }) => looksLikeMoney) &&
@@ -104,8 +103,8 @@ function areIdsOrCounts(
 }
 
 /**
- * Returns the indexes of the columns that look like money, but are neither read nor explicitly ignored. Returns an
- * empty list if the amount column is already certain.
+ * Returns the indexes of the columns that look like money, but that the import neither reads nor was told to ignore.
+ * Returns an empty list if the amount column is certain, for example because the user has chosen it.
  */
 export function findUnreadMoneyColumns(
   {
@@ -117,12 +116,12 @@ export function findUnreadMoneyColumns(
     isKnownLayout,
   }: Header,
   data: readonly Line[],
-  { names, provenBy = "", needsCents }: MoneyRule,
+  { names, provenBy: verifiedBy = "", needsCents }: MoneyRule,
 ): number[] {
   const isDecided =
     isKnownLayout ||
     names.some((name) => mappedFields.has(name) || exactlyNamedFields.has(name));
-  if (isDecided || columnsByField.has(provenBy)) return [];
+  if (isDecided || columnsByField.has(verifiedBy)) return [];
   const readColumns = new Set([...columnsByField.values()].flat());
   const amountColumns = names.flatMap((name) => columnsByField.get(name) ?? []);
   const amounts = amountColumns.flatMap((columnIndex) =>

@@ -30,9 +30,9 @@ const MINUS = /[-\u2010-\u2015\u2212]/g;
 const EXPONENT = /^([-+]?)(\d)(?:([.,])(\d+))?e([-+]?\d\d?)$/i;
 
 /**
- * Converts scientific notation to plain digits. Numbers such as `1.23E+03` and `1.23457E+11` are marked as rounded,
- * because spreadsheet programs shorten numbers in that way. `2.5E+3` counts as exact, because it comes from a program
- * that only drops trailing zeros.
+ * Converts scientific notation to plain digits. A number such as `1.23E+03` or `1.23457E+11` is marked as rounded,
+ * because spreadsheet programs shorten numbers in that way and digits may be lost. A number with a single decimal, such
+ * as `2.5E+3`, counts as exact, because programs write that form only when the remaining digits are zeros.
  */
 function expandExponent(text: string): NumberText {
   const [, sign, firstDigit = "", mark = ".", fractionDigits = "", exponent] =
@@ -113,12 +113,12 @@ export function toDecimal(
  * decimal comma, but `1.234` could have either, and gives undefined.
  */
 export function detectDecimalMark(numberText: NumberText): DecimalMark | undefined {
-  const [comma, pointIndex] = [
+  const [valueWithComma, valueWithPoint] = [
     toDecimal(numberText, "comma"),
     toDecimal(numberText, "point"),
   ];
-  if ((comma === undefined) === (pointIndex === undefined)) return undefined;
-  return comma === undefined ? "point" : "comma";
+  if ((valueWithComma === undefined) === (valueWithPoint === undefined)) return undefined;
+  return valueWithComma === undefined ? "point" : "comma";
 }
 
 export const countDecimalPlaces = (decimal: string): number =>

@@ -45,15 +45,15 @@ export async function openTable(
       throw new TooMuchWorkError(`${maxLines.toLocaleString("en")} lines`);
   };
   const bytes = Buffer.from(file);
-  const magic = bytes.toString("hex", 0, 4);
-  if (magic === ZIP_SIGNATURE) {
+  const signature = bytes.toString("hex", 0, 4);
+  if (signature === ZIP_SIGNATURE) {
     const table = await openWorkbook(bytes, finder, sheet);
     checkLength(table.lines.length);
     return table;
   }
-  if (UNSUPPORTED_FORMATS[magic])
+  if (UNSUPPORTED_FORMATS[signature])
     throw new MalformedBodyError(
-      `The file is ${UNSUPPORTED_FORMATS[magic]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
+      `The file is ${UNSUPPORTED_FORMATS[signature]}. Save the table as .xlsx or "CSV UTF-8" and send it again.`,
     );
   const decoded = decode(bytes, encoding, country);
   checkLength(countLines(decoded.text));

@@ -42,8 +42,8 @@ export interface TableDef<C extends Columns> {
   /** The currency of the amounts. It is required if any field has the type `amount`. */
   currency?: string;
   /**
-   * Names the fields with amounts, so that the user must choose if the file has further columns of money. Set it for
-   * every table with amounts.
+   * Names the fields that hold amounts. If the file has further columns that look like money, the user must then say
+   * which column to import. Set it for every table with amounts.
    */
   money?: MoneyRule;
   /**
@@ -66,8 +66,8 @@ export interface Row<C extends Columns> {
   values: { -readonly [K in keyof C]?: CellValues[C[K]["type"]] };
   faults?: Partial<Record<keyof C, Finding>>;
   /**
-   * The number of cells that the row has beyond the header's last column. If that column's field has `joinsValues`,
-   * these cells are appended to its value.
+   * The number of cells that the row has beyond the header's last column. If the last column's field has the option
+   * `joinsValues`, the texts of these cells are appended to that field's value.
    */
   extraCells?: number;
 }
@@ -182,11 +182,11 @@ function parseRows<C extends Columns>(
     columnIndexes.map((columnIndex) => {
       const column = lines.flatMap(({ cells }) => cells[columnIndex] ?? []);
       const { type = "text", keepsDash } = columns[name] ?? {};
-      const hasSigns = keepsDash && !column.some(({ text }) => /\p{L}/u.test(text));
+      const dashIsValue = keepsDash && !column.some(({ text }) => /\p{L}/u.test(text));
       return {
         name,
         at: columnIndex,
-        hasSigns,
+        hasSigns: dashIsValue,
         read: createCellReader(type, column, cellOptions),
       };
     }),
@@ -208,11 +208,11 @@ function parseRows<C extends Columns>(
   };
   return lines.map(({ line, cells }) => {
     const row: Row<Columns> = { line, values: {} };
-    for (const { name, at: columnIndex, hasSigns, read } of readers) {
+    for (const { name, at: columnIndex, hasSigns: dashIsValue, read } of readers) {
       const cell = cells[columnIndex];
       const reason =
         cell &&
-        (hasSigns || !isBlankMarker(cell)) &&
+        (dashIsValue || !isBlankMarker(cell)) &&
         addToRow(row, name, read(cell), columns[name]);
       if (reason)
         leftOut.push(
@@ -322,8 +322,9 @@ function throwIfErrors(
 }
 
 /**
- * Returns the report with all possible amount columns marked as not chosen. An app sends the report's mapping back as
- * the user's choice, so a guessed amount column must not be preselected.
+ * Returns a copy of the report in which every column that may hold the amounts is marked as not chosen. An app
+ * preselects the report's columns and sends them back as the user's choice, so a mere guess would otherwise count as
+ * confirmed.
  */
 const clearAmountGuess = (
   report: TableReport,

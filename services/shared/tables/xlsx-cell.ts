@@ -23,7 +23,7 @@ const MAX_TYPED_DECIMALS = 6;
 const FORMAT_OPTIONS = { throws: false, nbsp: false };
 
 export function convertCell(rawCell: RawCell, is1904: boolean): Cell | undefined {
-  const { type, value = "", isFormula, pattern } = rawCell;
+  const { type, value = "", isFormula, pattern: numberFormat } = rawCell;
   const text = trimInvisible(unescapeText(value));
   if (isFormula && text === "" && type !== "str")
     return {
@@ -43,7 +43,7 @@ export function convertCell(rawCell: RawCell, is1904: boolean): Cell | undefined
   if (type === "b") return { text: text === "1" ? "TRUE" : "FALSE" };
   const number = Number(text);
   return type === "n" && Number.isFinite(number)
-    ? convertNumberCell(number, pattern, is1904)
+    ? convertNumberCell(number, numberFormat, is1904)
     : { text };
 }
 
@@ -53,9 +53,9 @@ const unescapeText = (text: string): string =>
     String.fromCharCode(Number.parseInt(code, 16)),
   );
 
-function convertNumberCell(value: number, pattern: string, is1904: boolean): Cell {
-  const { type, isDate, isPercent, maxDecimals } = getFormatInfo(pattern);
-  if (isDate && getFormatDateInfo(pattern).type !== "time") {
+function convertNumberCell(value: number, numberFormat: string, is1904: boolean): Cell {
+  const { type, isDate, isPercent, maxDecimals } = getFormatInfo(numberFormat);
+  if (isDate && getFormatDateInfo(numberFormat).type !== "time") {
     const day = format(
       "yyyy-mm-dd",
       value + (is1904 ? MAC_EPOCH_OFFSET_DAYS : 0),
@@ -77,7 +77,7 @@ function convertNumberCell(value: number, pattern: string, is1904: boolean): Cel
   const usesDisplayFormat = type === "number" || isPercent || isDate;
   return {
     text: usesDisplayFormat
-      ? trimInvisible(format(pattern, value, FORMAT_OPTIONS))
+      ? trimInvisible(format(numberFormat, value, FORMAT_OPTIONS))
       : number,
     number,
   };

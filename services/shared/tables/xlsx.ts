@@ -123,14 +123,14 @@ async function readSharedStrings(scan: ScanPart, path: string): Promise<string[]
 
 async function readNumberFormats(scan: ScanPart, path: string): Promise<string[]> {
   const customFormats = new Map<string | undefined, string | undefined>();
-  const patterns: string[] = [];
+  const numberFormats: string[] = [];
   let isInCellStyles = false;
   await scan(path, {
     open(tag, { numFmtId = "0", formatCode }) {
       if (tag === "numFmt") customFormats.set(numFmtId, formatCode);
       if (tag === "cellXfs") isInCellStyles = true;
       if (tag === "xf" && isInCellStyles)
-        patterns.push(
+        numberFormats.push(
           customFormats.get(numFmtId) || getFormatFromId(Number(numFmtId)) || "General",
         );
     },
@@ -138,7 +138,7 @@ async function readNumberFormats(scan: ScanPart, path: string): Promise<string[]
       if (tag === "cellXfs") isInCellStyles = false;
     },
   });
-  return patterns;
+  return numberFormats;
 }
 
 /** Parses a cell address. For example, `B3` has the column index 1 and the line number 3. */

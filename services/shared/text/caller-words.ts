@@ -1,4 +1,7 @@
-/** Extracts search words from a name, street and flat that staff have typed as a caller gave them on the phone. */
+/**
+ * Extracts search words from the name, street and flat number that a resident gives on the phone, as a member of staff
+ * has typed them.
+ */
 import { fold } from "./fold.ts";
 
 /**

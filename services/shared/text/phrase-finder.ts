@@ -58,8 +58,11 @@ const CLAUSE_END = ".";
 const INDEX_KEY_LENGTH = 2;
 
 type WordTest = (word: string) => boolean;
-interface Step {
-  /** Tests whether a word matches this step of the phrase. It is undefined if the step requires the end of a clause. */
+interface WordMatcher {
+  /**
+   * Tests whether a word of the text matches this part of the phrase. It is undefined if the phrase requires the end of
+   * a clause here.
+   */
   matches: WordTest | undefined;
   /** The maximum number of other words that may come before the matching word. */
   maxSkippedWords: number;
@@ -67,8 +70,8 @@ interface Step {
 
 const UMLAUT_SPELLINGS: Readonly<Record<string, string>> = { ä: "ae", ö: "oe", ü: "ue" };
 /**
- * Returns the words that a slot such as `tür/tor` allows. It adds the spellings without umlauts, such as `tuer`, which
- * people type on keyboards that lack them.
+ * Returns the alternative words in one part (slot) of a phrase, such as `tür` and `tor` for `tür/tor`. It adds the
+ * spellings without umlauts, such as `tuer`, which people type on keyboards that lack them.
  */
 const listAlternatives = (slot: string): string[] => [
   ...new Set(
@@ -92,8 +95,11 @@ function compileWordTest(form: string, normalize: WordNormalizer): WordTest {
   return form.endsWith("*") ? (word) => word.startsWith(part) : (word) => word === part;
 }
 
-function compileSteps(slots: readonly string[], normalize: WordNormalizer): Step[] {
-  return slots.flatMap((slot, position): Step[] => {
+function compileMatchers(
+  slots: readonly string[],
+  normalize: WordNormalizer,
+): WordMatcher[] {
+  return slots.flatMap((slot, position): WordMatcher[] => {
     if (slot === GAP) return [];
     if (slot === CLAUSE_END) return [{ matches: undefined, maxSkippedWords: 0 }];
     const forms = listAlternatives(slot);
@@ -118,19 +124,19 @@ function compileSteps(slots: readonly string[], normalize: WordNormalizer): Step
 function buildPhraseIndex(
   list: string,
   normalize: WordNormalizer,
-): Map<string, Step[][]> {
-  const index = new Map<string, Step[][]>();
+): Map<string, WordMatcher[][]> {
+  const index = new Map<string, WordMatcher[][]>();
   for (const phrase of list.split(/[|\n]/)) {
     const slots = phrase.split(" ").filter((slot) => slot !== "");
     if (slots[0] === undefined) continue;
-    const steps = compileSteps(slots, normalize);
+    const matchers = compileMatchers(slots, normalize);
     const keys = listAlternatives(slots[0]).map((form) =>
       form.startsWith("*")
         ? ""
         : normalize(form.replaceAll("*", "")).slice(0, INDEX_KEY_LENGTH),
     );
     for (const key of keys.includes("") ? [""] : new Set(keys))
-      index.set(key, [...(index.get(key) ?? []), steps]);
+      index.set(key, [...(index.get(key) ?? []), matchers]);
   }
   return index;
 }
@@ -142,23 +148,23 @@ interface MatchContext {
 const NO_MATCH = -1;
 
 /**
- * Matches the steps from `stepIndex` on against the words from the position `from` on. Returns the position of the last
- * matched word, or NO_MATCH.
+ * Matches the rest of a phrase, starting at `matcherIndex`, against the text's words, starting at the position `from`.
+ * Returns the position of the last matched word, or NO_MATCH.
  */
 function findMatchEnd(
-  steps: readonly Step[],
-  stepIndex: number,
+  matchers: readonly WordMatcher[],
+  matcherIndex: number,
   text: MatchContext,
   from: number,
 ): number {
-  const step = steps[stepIndex];
-  if (!step) return from - 1;
-  if (!step.matches) return text.words[from]?.normalized ? NO_MATCH : from - 1;
-  for (let position = from; position <= from + step.maxSkippedWords; position++) {
+  const matcher = matchers[matcherIndex];
+  if (!matcher) return from - 1;
+  if (!matcher.matches) return text.words[from]?.normalized ? NO_MATCH : from - 1;
+  for (let position = from; position <= from + matcher.maxSkippedWords; position++) {
     const word = text.words[position]?.normalized;
     if (!word) break;
-    const end = step.matches(word)
-      ? findMatchEnd(steps, stepIndex + 1, text, position + 1)
+    const end = matcher.matches(word)
+      ? findMatchEnd(matchers, matcherIndex + 1, text, position + 1)
       : NO_MATCH;
     if (end !== NO_MATCH || text.negations.has(word)) return end;
   }
@@ -176,7 +182,8 @@ export function createPhraseFinder(
   const negations = new Set(NEGATIONS.split(/\s+/).map(normalize));
   const index = buildPhraseIndex(list, normalize);
   const wildcardPhrases = index.get("") ?? [];
-  // Plain loops are used for speed, because dozens of finders run over every word of every report.
+  // Plain loops are used for speed, because dozens of these finders run over every word of every report that a resident
+  // sends.
   return (words) => {
     const text = { words, negations };
     const spans: Span[] = [];
@@ -195,12 +202,13 @@ export function createPhraseFinder(
 }
 
 function findLongestMatchEnd(
-  phrases: readonly Step[][],
+  phrases: readonly WordMatcher[][],
   text: MatchContext,
   first: number,
 ): number {
   let last = NO_MATCH;
-  for (const steps of phrases) last = Math.max(last, findMatchEnd(steps, 0, text, first));
+  for (const matchers of phrases)
+    last = Math.max(last, findMatchEnd(matchers, 0, text, first));
   return last;
 }
 

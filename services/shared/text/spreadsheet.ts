@@ -39,8 +39,8 @@ export const formatCsvNumber = (decimal: string, acceptLanguage = ""): string =>
   hasDecimalComma(acceptLanguage) ? decimal.replace(".", ",") : decimal;
 
 /**
- * Converts amounts from minor units to a form such as `90.00`, because people read these files and transfer the amounts
- * by hand.
+ * Converts amounts from minor units to decimal strings, such as 9000 cents to `90.00`. People read these CSV files and
+ * copy the amounts by hand, so minor units would mislead them.
  */
 export const formatCsvAmounts = (
   currency: string,
@@ -68,7 +68,7 @@ const buildCsvOptions = (
  * Returns the rows as a CSV file with a header line. Cells that look like formulas are escaped, and a byte order mark
  * tells spreadsheet programs that the file is UTF-8.
  */
-export const sheetOf = (
+export const formatCsv = (
   rows: readonly object[],
   columns: readonly string[],
   acceptLanguage = "",
@@ -89,15 +89,15 @@ const ROWS_PER_CHUNK = 100;
  * Returns thousands of items as a CSV file with a header line. It works in chunks, so that other requests are served in
  * between.
  */
-export async function longSheetOf<T>(
+export async function formatLargeCsv<T>(
   items: readonly T[],
   columns: readonly string[],
   toRow: (item: T) => object,
   acceptLanguage = "",
 ): Promise<string> {
   const options = buildCsvOptions(columns, acceptLanguage);
-  let sheet = sheetOf([], columns, acceptLanguage);
+  let csv = formatCsv([], columns, acceptLanguage);
   for await (const chunk of inChunks(items, ROWS_PER_CHUNK))
-    sheet += stringify(chunk.map(toRow), options);
-  return sheet;
+    csv += stringify(chunk.map(toRow), options);
+  return csv;
 }

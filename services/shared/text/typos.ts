@@ -47,8 +47,9 @@ export const getMinSharedTrigrams = (word: string): number =>
   Math.max(1, toTrigrams(word).length - 3 * getMaxTypos(word));
 
 /**
- * Returns every variant of a short word with two adjacent letters swapped. These are looked up directly, because a swap
- * changes four trigrams, which may be all that a short word has.
+ * Returns every variant of a short word with two adjacent letters swapped, such as `laek` for `leak`. The search looks
+ * these variants up directly. It could not find them by shared trigrams (groups of three letters), because one swap can
+ * change all trigrams of a short word.
  */
 export function listLetterSwaps(word: string): string[] {
   if (getMaxTypos(word) !== 1) return [];

@@ -60,8 +60,9 @@ export interface QueryWord {
   word: string;
   variants: string[];
   /**
-   * For a pair of characters from a script without spaces, such as Chinese: the offset at which its run of characters
-   * starts in the query. Pairs from the same run have the same value.
+   * Is set only for scripts without spaces, such as Chinese, in which each pair of adjacent characters counts as a
+   * word. It is the offset in the query of the unbroken run of characters that contains this pair, so pairs from the
+   * same run have the same value.
    */
   run?: number;
 }

@@ -35,8 +35,8 @@ function tracingMiddleware(env: Env): Middleware {
       await tracer?.stop();
     },
     /**
-     * Sends the active span along with each call as its parent. It replaces the `traceparent` that arrived with the
-     * request, because the active span is the more direct parent.
+     * Sends the active span's `traceparent` along with each call, so that the called action's span becomes its child.
+     * This replaces the `traceparent` that arrived with the request, because the active span is the more direct parent.
      */
     call(next: Call): Call {
       return (action, params, options) => {

@@ -10,13 +10,13 @@ import { inChunks } from "#backbone/basics";
  */
 export type PackedList<T> = Uint8Array[] & { readonly items?: T };
 
-export async function pack<T>(items: readonly T[]): Promise<PackedList<T>> {
+export async function packList<T>(items: readonly T[]): Promise<PackedList<T>> {
   const chunks: PackedList<T> = [];
   for await (const chunk of inChunks(items)) chunks.push(serialize(chunk));
   return chunks;
 }
 
-export async function unpack<T>(chunks: PackedList<T>): Promise<T[]> {
+export async function unpackList<T>(chunks: PackedList<T>): Promise<T[]> {
   const items: T[] = [];
   for await (const [bytes] of inChunks(chunks, 1))
     items.push(...deserialize(bytes as Uint8Array));

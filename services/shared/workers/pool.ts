@@ -28,8 +28,8 @@ export type PoolLimits = typeof POOL_LIMITS;
 const IDLE_TIMEOUT_MS = 60_000;
 const CHECK_INTERVAL_MS = 50;
 /**
- * How far V8's own heap limit for a thread lies above `maxMb`. The margin is large, because V8 may end the whole
- * process when a thread reaches V8's limit.
+ * V8's own heap limit for a thread is set this far above our limit `maxMb`. The margin is large so that our check stops
+ * the thread first, because V8 may end the whole process when its own limit is reached.
  */
 const HEADROOM_MB = 512;
 
@@ -63,9 +63,9 @@ export function createWorkerPool(limits: PoolLimits): WorkerRunner {
     async (...parameters) => {
       const outcome = await queue(() => run({ module: module.href, name, parameters }));
       if ("value" in outcome) return restoreBuffer(outcome.value) as never;
-      const { refusal } = outcome;
-      const { message, status, code, data } = refusal;
-      throw new RemoteAppError(refusal.name, message, status, code, data);
+      const { refusal: appError } = outcome;
+      const { message, status, code, data } = appError;
+      throw new RemoteAppError(appError.name, message, status, code, data);
     };
 }
 
@@ -105,8 +105,8 @@ async function runWithLimits(
 ): Promise<Outcome> {
   const abortController = new AbortController();
   const createMemoryError = (): Error => new TooMuchWorkError(`${maxMb} MB of memory`);
-  // The duration is measured by counting the checks instead of reading the clock, so that time in which the process was
-  // suspended doesn't count.
+  // The task's duration is measured by counting the timer's ticks instead of reading the clock, so that time in which
+  // the process was suspended doesn't count.
   let checkCount = 0;
   const timer = setInterval(async () => {
     if (++checkCount * CHECK_INTERVAL_MS >= maxMs)

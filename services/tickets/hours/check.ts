@@ -1,14 +1,14 @@
 /** Checks the rules for a building's service hours that the schema can't express. */
-import type { OpenSpan } from "#shared/business-time";
+import type { OpeningHours } from "#shared/business-time";
 import { HolidaysUnknownError, HoursWrongError } from "../errors.ts";
 import { findUnknownRegionField } from "./holidays.ts";
 import type { ServiceSettings } from "./schemas.ts";
 
 /** Returns true if each period ends after it begins, and does not begin before the previous period has ended. */
-const isInOrder = (spans: readonly OpenSpan[]): boolean =>
+const isInOrder = (spans: readonly OpeningHours[]): boolean =>
   spans.every(
     ({ from, to }, index) =>
-      from < to && (index === 0 || (spans[index - 1] as OpenSpan).to <= from),
+      from < to && (index === 0 || (spans[index - 1] as OpeningHours).to <= from),
   );
 
 /**

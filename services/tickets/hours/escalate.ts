@@ -5,7 +5,7 @@
 
 import type { NewJob, Tx } from "#backbone";
 import { HOUR_MS } from "#backbone/basics";
-import { addOpenTime } from "#shared/business-time";
+import { addBusinessTime } from "#shared/business-time";
 import { pickReporterAndTitle } from "../events.ts";
 import type { TicketDoc } from "../model.ts";
 import type { ClockName } from "../sla.ts";
@@ -40,7 +40,7 @@ export const buildEscalationJobs = (
     kind: ESCALATE_JOB_KIND,
     key: `${ticketId}/${clock}/${dueAt.getTime()}/${level}`,
     data: { ticketId, clock, dueAt, to },
-    dueAt: addOpenTime(dueAt, afterHours * HOUR_MS + 1, calendar),
+    dueAt: addBusinessTime(dueAt, afterHours * HOUR_MS + 1, calendar),
   }));
 };
 

@@ -2,7 +2,7 @@
 import { DateTime } from "luxon";
 import type { Db } from "mongodb";
 import { DAY_MS } from "#backbone/basics";
-import type { BusinessHours, Calendar, OpenSpan } from "#shared/business-time";
+import type { BusinessHours, Calendar, OpeningHours } from "#shared/business-time";
 import { declareCollection } from "#shared/mongo/collection";
 import { DEFAULT_TARGET_HOURS, type ServiceLevel } from "../sla.ts";
 import type { Holiday } from "./holiday-calendars.ts";
@@ -41,7 +41,7 @@ const CALENDAR_DAYS_AHEAD = 400;
 const toIsoDate = (timeMs: number): string => new Date(timeMs).toISOString().slice(0, 10);
 
 interface SpecialDay extends Holiday {
-  hours: readonly OpenSpan[];
+  hours: readonly OpeningHours[];
 }
 
 /**

@@ -14,8 +14,8 @@ import { createProductWorld, type Person } from "#harness/product";
 import { contracts } from "../../../services/contracts.ts";
 import {
   buildRoutes,
-  honoursIfMatch,
   type Route,
+  supportsIfMatch,
 } from "../../../services/gateway/routes.ts";
 import { buildClient, documentedCalls } from "../../support/fixtures/client.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
@@ -178,7 +178,7 @@ describe("authorization matrix", () => {
 
     // The next tests use an authorized caller to check the HTTP features that the OpenAPI document lists for the route.
     const allowed = ACTORS.find((actor) => getOutcome(actor) === "ok");
-    if (allowed && honoursIfMatch(route))
+    if (allowed && supportsIfMatch(route))
       it(`returns 412 when ${allowed} sends If-Match with a wrong version`, async () => {
         const { status, problem } = await send(
           route,

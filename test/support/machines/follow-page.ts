@@ -10,7 +10,7 @@ import { MongoClient } from "mongodb";
 import { Rest } from "#harness/product";
 import { BIN_DIR, ROOT } from "../../../cli/installation/folders.ts";
 import { fetchReadiness } from "../../../cli/supervisor/readiness.ts";
-import { say, seconds } from "../../../cli/terminal/say.ts";
+import { formatElapsed, say } from "../../../cli/terminal/say.ts";
 import { Network, ROUTER_ADDRESS } from "../../../proof/faults/partitions/network.ts";
 import { Host, mountEtc } from "./host.ts";
 import { preparePackages } from "./packages.ts";
@@ -45,7 +45,8 @@ function takeBlock(words: string, tarball = "present.tgz"): string {
     .replace(/<([a-z-]+password)>/g, (_, name) => makePassword(name));
 }
 
-const announce = (step: string): void => say(`three machines, ${seconds(0)}: ${step}`);
+const announce = (step: string): void =>
+  say(`three machines, ${formatElapsed(0)}: ${step}`);
 
 const waitUntilHealthy = ({ name, url }: Host) =>
   until(`the health of ${name}`, async () => {

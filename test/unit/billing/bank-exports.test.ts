@@ -1,6 +1,6 @@
 /** Tests importing bank exports in CSV and .xlsx: known layouts, ambiguous columns and saved column mappings. */
 import { describe, expect, it } from "@jest/globals";
-import { unpack } from "#shared/workers/packed";
+import { unpackList } from "#shared/workers/packed";
 import { transfersInFile } from "../../../services/billing/bank-files/import-file.ts";
 import { readStatements } from "../../../services/billing/bank-files/read.ts";
 import type { ExportSettings } from "../../../services/billing/bank-files/table/read-export.ts";
@@ -25,7 +25,7 @@ async function importFile(file: File, own = IBAN, currency = "EUR") {
   const { transfers, ...rest } = await transfersInFile(toBuffer(file), own, statement, {
     currency,
   });
-  return { ...rest, transfers: await unpack(transfers) };
+  return { ...rest, transfers: await unpackList(transfers) };
 }
 const readTransferKeys = async (file: File): Promise<string[]> =>
   (await importFile(file)).transfers.map(({ key }) => key);

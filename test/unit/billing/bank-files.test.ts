@@ -1,7 +1,7 @@
 /** Tests reading CAMT and MT940 files: bank dialects, accounts, ZIP archives and overlapping statements. */
 import { createHash } from "node:crypto";
 import { describe, expect, it } from "@jest/globals";
-import { unpack } from "#shared/workers/packed";
+import { unpackList } from "#shared/workers/packed";
 import { matchesIban } from "../../../services/billing/bank-files/account.ts";
 import {
   MAX_ARCHIVE_FILES,
@@ -31,7 +31,7 @@ async function read(file: string | Buffer) {
     IBAN,
     statementFields,
   );
-  return { ...rest, transfers: await unpack(transfers) };
+  return { ...rest, transfers: await unpackList(transfers) };
 }
 const readAmounts = async (file: string | Buffer): Promise<number[]> =>
   (await read(file)).transfers.map(({ amount }) => amount / 100);

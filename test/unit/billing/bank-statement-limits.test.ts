@@ -1,7 +1,7 @@
 /** Tests the size limits for bank statements. */
 import { describe, expect, it } from "@jest/globals";
 import { newId } from "#backbone/basics";
-import { unpack } from "#shared/workers/packed";
+import { unpackList } from "#shared/workers/packed";
 import {
   MAX_PAYER_LENGTH,
   MAX_PAYMENT_TEXT_LENGTH,
@@ -31,7 +31,7 @@ describe("bank statement limits", () => {
       const file = (length: number) =>
         camt([{ amount: "1.00", [field]: "a".repeat(length) }]);
       const { transfers } = await read(file(limit));
-      expect(await unpack(transfers)).toMatchObject([{ [field]: "a".repeat(limit) }]);
+      expect(await unpackList(transfers)).toMatchObject([{ [field]: "a".repeat(limit) }]);
       await expect(read(file(limit + 1))).rejects.toMatchObject(tooLargeError(limit));
     },
   );

@@ -4,7 +4,7 @@ import { describe, expect, it } from "@jest/globals";
 import { extractText } from "unpdf";
 import { buildIssuedInvoice, buildLine, NOW } from "#harness/invoice";
 import { requirePackage } from "#shared/flow/lazy";
-import { pack } from "#shared/workers/packed";
+import { packList } from "#shared/workers/packed";
 import {
   applyPayment,
   type InvoiceDoc,
@@ -124,6 +124,6 @@ it("a combined PDF of several invoices has the same pages as their separate PDFs
     invoices.map(async (invoice) => extractPages(await renderPdf({ invoice, timeZone }))),
   );
   expect(
-    await extractPages(await renderLetters(await pack(invoices), timeZone, "Run")),
+    await extractPages(await renderLetters(await packList(invoices), timeZone, "Run")),
   ).toEqual(separatePages.flat());
 });

@@ -5,7 +5,7 @@ import { type AddressInfo, connect, type Socket } from "node:net";
 import { setTimeout as delay } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { afterEach, describe, expect, it } from "@jest/globals";
-import { drain, InFlight } from "../../../services/gateway/drain.ts";
+import { drain, InFlightRequests } from "../../../services/gateway/drain.ts";
 
 const REQUEST = "GET / HTTP/1.1\r\nHost: x\r\n\r\n";
 const LONG_MS = 10_000;
@@ -16,8 +16,8 @@ afterEach(async () => {
 
 async function serve(
   respond: (res: ServerResponse) => void,
-): Promise<{ server: Server; inFlight: InFlight; port: number }> {
-  const inFlight = new InFlight();
+): Promise<{ server: Server; inFlight: InFlightRequests; port: number }> {
+  const inFlight = new InFlightRequests();
   const server = createServer((_, res) => {
     inFlight.add(res);
     respond(res);

@@ -1,7 +1,7 @@
 /** Tests reading a resident list from a spreadsheet, and exporting one. */
 
 import { describe, expect, it } from "@jest/globals";
-import { sheetOf } from "#shared/text/spreadsheet";
+import { formatCsv } from "#shared/text/spreadsheet";
 import { buildJoinRequest } from "../../../services/residency/model.ts";
 import { buildExportRows } from "../../../services/residency/spreadsheets/export-rows.ts";
 import { COLUMNS } from "../../../services/residency/spreadsheets/list-rows.ts";
@@ -146,7 +146,7 @@ describe("exporting a resident list", () => {
     "reimporting an export in the language %s changes nothing",
     async (language) => {
       const rows = buildExportRows({ units, listed, residents: [], accounts: new Map() });
-      const importedRows = await readRows(sheetOf(rows, COLUMNS, language));
+      const importedRows = await readRows(formatCsv(rows, COLUMNS, language));
       const {
         units: unitChanges,
         people,

@@ -2,10 +2,10 @@
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
 import {
-  addOpenTime,
+  addBusinessTime,
+  businessTimeBetween,
   type Calendar,
   DEFAULT_HOURS,
-  openTimeBetween,
 } from "#shared/business-time";
 
 const HOUR = 3_600_000;
@@ -78,15 +78,15 @@ describe("business hours", () => {
     ],
     ["no time at all, in the night", "2026-03-02T23:00", 0, berlin, "2026-03-02T23:00"],
   ])("adds and measures business hours: %s", (_, from, hours, calendar, to) => {
-    expect(addOpenTime(utc(from), hours * HOUR, calendar).toISOString()).toBe(
+    expect(addBusinessTime(utc(from), hours * HOUR, calendar).toISOString()).toBe(
       utc(to).toISOString(),
     );
-    expect(openTimeBetween(utc(from), utc(to), calendar)).toBe(hours * HOUR);
+    expect(businessTimeBetween(utc(from), utc(to), calendar)).toBe(hours * HOUR);
   });
 
   it("returns 0 if the end is before the start", () => {
     expect(
-      openTimeBetween(utc("2026-03-03T10:00"), utc("2026-03-02T10:00"), berlin),
+      businessTimeBetween(utc("2026-03-03T10:00"), utc("2026-03-02T10:00"), berlin),
     ).toBe(0);
   });
 
@@ -105,10 +105,10 @@ describe("business hours", () => {
         duration,
         calendars,
         (from, first, second, calendar) => {
-          const middle = addOpenTime(from, first, calendar);
-          const end = addOpenTime(middle, second, calendar);
-          expect(openTimeBetween(from, middle, calendar)).toBe(first);
-          expect(openTimeBetween(from, end, calendar)).toBe(first + second);
+          const middle = addBusinessTime(from, first, calendar);
+          const end = addBusinessTime(middle, second, calendar);
+          expect(businessTimeBetween(from, middle, calendar)).toBe(first);
+          expect(businessTimeBetween(from, end, calendar)).toBe(first + second);
         },
       ),
       { numRuns: 300 },

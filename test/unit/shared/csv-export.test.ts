@@ -1,6 +1,6 @@
 /** Tests the locale-specific formatting of CSV exports. */
 import { describe, expect, it } from "@jest/globals";
-import { formatCsvAmounts, formatCsvNumber, sheetOf } from "#shared/text/spreadsheet";
+import { formatCsv, formatCsvAmounts, formatCsvNumber } from "#shared/text/spreadsheet";
 
 describe("CSV export", () => {
   const rows = [{ name: "Їжак; Ärger", sum: "=1+1" }];
@@ -15,7 +15,9 @@ describe("CSV export", () => {
   ])(
     'for the languages %j, separates columns with "%s" and writes amounts as %s',
     (acceptLanguage, delimiter, sum) => {
-      const [header, row] = sheetOf(rows, ["name", "sum"], acceptLanguage).split("\r\n");
+      const [header, row] = formatCsv(rows, ["name", "sum"], acceptLanguage).split(
+        "\r\n",
+      );
       expect(header).toBe(`\uFEFFname${delimiter}sum`);
       expect(row).toContain("'=1+1");
       expect(formatCsvNumber("12.50", acceptLanguage)).toBe(sum);

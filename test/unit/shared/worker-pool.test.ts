@@ -2,7 +2,7 @@
 import { threadId } from "node:worker_threads";
 import { describe, expect, it } from "@jest/globals";
 import { CHUNK_SIZE, inChunks } from "#backbone/basics";
-import { pack, unpack } from "#shared/workers/packed";
+import { packList, unpackList } from "#shared/workers/packed";
 import { createWorkerPool, POOL_LIMITS } from "#shared/workers/pool";
 import type * as tasks from "../../support/heavy-tasks.ts";
 
@@ -69,7 +69,7 @@ describe("long lists", () => {
   }));
 
   it("a list is unchanged after packing and unpacking", async () => {
-    expect(await unpack(structuredClone(await pack(items)))).toEqual(items);
+    expect(await unpackList(structuredClone(await packList(items)))).toEqual(items);
   });
 
   it("inChunks yields to the event loop between chunks", async () => {

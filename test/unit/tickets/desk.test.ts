@@ -1,7 +1,7 @@
 /** Tests the ticket desk: round-robin assignment, stand-ins, SLA clocks, duplicates and totals. */
 import { describe, expect, it } from "@jest/globals";
 import fc from "fast-check";
-import { type Calendar, DEFAULT_HOURS, openTimeBetween } from "#shared/business-time";
+import { businessTimeBetween, type Calendar, DEFAULT_HOURS } from "#shared/business-time";
 import { summariseGroups } from "../../../services/tickets/desk/totals.ts";
 import { buildEscalationJobs } from "../../../services/tickets/hours/escalate.ts";
 import { applyServiceLevel } from "../../../services/tickets/hours/recalculate.ts";
@@ -113,8 +113,8 @@ describe("SLA clocks after a change of business hours", () => {
           { calendar: withHoliday, targets: DEFAULT_TARGET_HOURS },
           now,
         ) as TicketDoc;
-        const remainingMs = openTimeBetween(now, before.sla.solution.dueAt, calendar);
-        expect(openTimeBetween(now, after.sla.solution.dueAt, withHoliday)).toBe(
+        const remainingMs = businessTimeBetween(now, before.sla.solution.dueAt, calendar);
+        expect(businessTimeBetween(now, after.sla.solution.dueAt, withHoliday)).toBe(
           remainingMs,
         );
         expect(after.version).toBe(before.version + 1);

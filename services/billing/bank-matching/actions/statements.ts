@@ -10,7 +10,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { readAll } from "#shared/files/stream";
 import { findPage } from "#shared/mongo/find-page";
-import { unpack } from "#shared/workers/packed";
+import { unpackList } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { IbanMissingError } from "../../bank-files/errors.ts";
 import type { transfersInFile } from "../../bank-files/import-file.ts";
@@ -73,8 +73,8 @@ export const importStatement = implement("billing.importStatement", async (conte
     statementInfo,
     tableSettings,
   );
-  const credits = await unpack(transfers);
-  const allTransfers = credits.concat(await unpack(outgoing));
+  const credits = await unpackList(transfers);
+  const allTransfers = credits.concat(await unpackList(outgoing));
   const storeImport = async (tx: Tx<"billing">) => {
     const file = {
       ...statementInfo,

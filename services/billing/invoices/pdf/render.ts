@@ -4,7 +4,7 @@ import { drawAddressWindow, splitAddress } from "#shared/documents/envelope";
 import { createPdf, drawPdf, type Pdf } from "#shared/documents/pdf";
 import { drawQr } from "#shared/documents/qr";
 import { formatCurrency } from "#shared/money";
-import { type PackedList, unpack } from "#shared/workers/packed";
+import { type PackedList, unpackList } from "#shared/workers/packed";
 import { formatInGroups } from "../../basics/reference.ts";
 import { computeOutstanding, type InvoiceDoc } from "../model.ts";
 import { buildEpcPayload } from "./epc.ts";
@@ -74,7 +74,7 @@ export async function renderLetters(
   buildings: Readonly<Record<string, { timeZone: string; address: string }>>,
   title: string,
 ): Promise<Buffer> {
-  const invoices = await unpack(packedInvoices);
+  const invoices = await unpackList(packedInvoices);
   const { locale: language } = invoiceWords(invoices[0]?.language ?? "en");
   return drawPdf({ title, language, margin: MARGIN, bufferPages: true }, (doc) => {
     for (const invoice of invoices) {

@@ -4,7 +4,7 @@ import { CHUNK_SIZE } from "#backbone/basics";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
-import { formatCsvAmounts, longSheetOf } from "#shared/text/spreadsheet";
+import { formatCsvAmounts, formatLargeCsv } from "#shared/text/spreadsheet";
 import { inWorker } from "#shared/workers/pool";
 import {
   type EarningDoc,
@@ -88,7 +88,7 @@ export const exportEarnings = implement(
       return { ...view, ...formatCsvAmounts(currency, sums, acceptLanguage) };
     };
     return {
-      csv: await longSheetOf(ownEarnings, COLUMNS, toRow, acceptLanguage),
+      csv: await formatLargeCsv(ownEarnings, COLUMNS, toRow, acceptLanguage),
       ...(omittedCount > 0 && { omitted: omittedCount }),
     };
   },

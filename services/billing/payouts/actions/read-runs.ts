@@ -5,7 +5,7 @@ import { type Actor, isManagerOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { formatCsvAmounts, sheetOf } from "#shared/text/spreadsheet";
+import { formatCsv, formatCsvAmounts } from "#shared/text/spreadsheet";
 import type { ProviderTransferDoc } from "../../connected-accounts/model.ts";
 import { providerTransfers } from "../../connected-accounts/repository.ts";
 import { toLocalDay } from "../../ledger/calendar.ts";
@@ -97,6 +97,6 @@ export const getPayoutRunCsv = implement(
       ...formatCsvAmounts(currency, { amount }, acceptLanguage),
       currency,
     }));
-    return { csv: sheetOf(rows, columns, acceptLanguage) };
+    return { csv: formatCsv(rows, columns, acceptLanguage) };
   },
 );

@@ -1,7 +1,7 @@
 import { CHUNK_SIZE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
 import { readSnapshot } from "#shared/mongo/read-snapshot";
-import { formatCsvNumber, longSheetOf } from "#shared/text/spreadsheet";
+import { formatCsvNumber, formatLargeCsv } from "#shared/text/spreadsheet";
 import { PeriodBackwardsError } from "../../invoices/errors.ts";
 import { loadOrCreateSettings } from "../../invoices/load-settings.ts";
 import { checkManages } from "../../invoices/repository.ts";
@@ -68,7 +68,9 @@ export const exportJournal = implement(
         credit,
       };
     };
-    return { csv: await longSheetOf(journalPostings, COLUMNS, buildRow, acceptLanguage) };
+    return {
+      csv: await formatLargeCsv(journalPostings, COLUMNS, buildRow, acceptLanguage),
+    };
   },
 );
 

@@ -1,7 +1,7 @@
 import type { Db } from "mongodb";
 import { newId } from "#backbone/basics";
 import { isDuplicateKey } from "#backbone/support";
-import { canFind } from "#shared/access/rights";
+import { canLookUp } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { MessageBlockedError, OwnSelfError, PersonUnknownError } from "../../errors.ts";
@@ -61,7 +61,7 @@ async function checkParticipants(
   ]);
   const unknownIndex = otherIds.findIndex((otherId) => {
     const person = people.get(otherId);
-    return !person || !canFind(actor, toAccessProfile(person), buildingId);
+    return !person || !canLookUp(actor, toAccessProfile(person), buildingId);
   });
   if (unknownIndex >= 0) throw new PersonUnknownError(unknownIndex);
   if (blockedIds.size > 0) throw new MessageBlockedError();

@@ -2,7 +2,7 @@
 
 import type { Db } from "mongodb";
 import { NotFoundError, UUID } from "#backbone/basics";
-import { canFindAnywhere } from "#shared/access/rights";
+import { canLookUpInAnyBuilding } from "#shared/access/rights";
 import type { Actor } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
 import { findPage } from "#shared/mongo/find-page";
@@ -22,7 +22,9 @@ async function loadVisiblePeople(
 ): Promise<PeopleById> {
   const people = await loadPeopleById(db, ids);
   return new Map(
-    [...people].filter(([, person]) => canFindAnywhere(actor, toAccessProfile(person))),
+    [...people].filter(([, person]) =>
+      canLookUpInAnyBuilding(actor, toAccessProfile(person)),
+    ),
   );
 }
 

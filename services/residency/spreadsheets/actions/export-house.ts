@@ -1,6 +1,6 @@
 import { CHUNK_SIZE } from "#backbone/basics";
 import { implement } from "#shared/domain/implement";
-import { pack } from "#shared/workers/packed";
+import { packList } from "#shared/workers/packed";
 import { inWorker } from "#shared/workers/pool";
 import { contacts, findManagedBuilding, residencies, units } from "../../repository.ts";
 import { loadAccounts } from "../../residencies/claimants.ts";
@@ -30,9 +30,9 @@ export const exportHouse = implement(
       residents.map(({ userId }) => userId),
     );
     const buildingData = {
-      units: await pack(unitDocs),
-      listed: await pack(contactDocs),
-      residents: await pack(residents),
+      units: await packList(unitDocs),
+      listed: await packList(contactDocs),
+      residents: await packList(residents),
       accounts,
     };
     return { csv: await buildCsvInWorker(buildingData, COLUMNS, acceptLanguage) };

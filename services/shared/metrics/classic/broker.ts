@@ -1,6 +1,6 @@
 /** Defines the metrics about the state of a Moleculer broker and its service registry. */
 import { ServiceBroker } from "moleculer";
-import { type Family, gauge, info } from "./family.ts";
+import { gauge, info, type MetricFamily } from "./family.ts";
 
 type RegistryEntry = {
   name: string;
@@ -9,7 +9,7 @@ type RegistryEntry = {
   endpoints?: unknown[];
 };
 
-export function brokerFamilies(broker: ServiceBroker): Family[] {
+export function brokerFamilies(broker: ServiceBroker): MetricFamily[] {
   const { registry } = broker;
   const nodes = () => registry.getNodeList({});
   const withEndpoints = { withEndpoints: true };
@@ -69,7 +69,10 @@ export function brokerFamilies(broker: ServiceBroker): Family[] {
   ];
 }
 
-const buildRegistryFamilies = (kind: string, list: () => RegistryEntry[]): Family[] => [
+const buildRegistryFamilies = (
+  kind: string,
+  list: () => RegistryEntry[],
+): MetricFamily[] => [
   gauge(`moleculer_registry_${kind}s_total`, `Known ${kind}s.`, () => list().length),
   {
     name: `moleculer_registry_${kind}_endpoints_total`,

@@ -1,7 +1,7 @@
 /** Counts and times the calls of Moleculer actions and event handlers. */
 import type { Context } from "moleculer";
 import { DurationHistogram } from "./durations.ts";
-import { type Family, type Labels, type Sample, withRate } from "./family.ts";
+import { type Labels, type MetricFamily, type Sample, withRate } from "./family.ts";
 
 export type Handler = (ctx: Context) => Promise<unknown>;
 
@@ -19,7 +19,7 @@ export class LabelledCounter {
     else this.#samples.set(key, { labels, value: amount });
   }
 
-  family(name: string, help: string): Family {
+  family(name: string, help: string): MetricFamily {
     return withRate({ name, help, read: () => [...this.#samples.values()] });
   }
 }
@@ -56,7 +56,7 @@ export class CallMetrics {
    * @param prefix the start of the metrics' names, such as `moleculer_request`
    * @param description the start of the help texts, such as `Calls of actions`
    */
-  families(prefix: string, description: string): Family[] {
+  families(prefix: string, description: string): MetricFamily[] {
     const listSeries = (): Series[] => [...this.#series.values()];
     const createReader = (field: "total" | "active") => () =>
       listSeries().map((series) => ({ labels: series.labels, value: series[field] }));
@@ -92,8 +92,9 @@ export class CallMetrics {
   }
 
   /**
-   * Returns the series for these labels, and creates it if needed. Moleculer wraps a remote action once for each node,
-   * and again when a node reconnects, so several wrappers must share one series.
+   * Returns the time series (the counters) for these labels, and creates it if needed. The series is looked up here
+   * because several wrappers must share it: Moleculer wraps a remote action once for each node, and again when a node
+   * reconnects.
    */
   #getSeries(labels: Labels): Series {
     const key = JSON.stringify(labels);

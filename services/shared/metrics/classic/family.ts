@@ -11,7 +11,7 @@ export interface Sample {
   /** A suffix that is appended to the metric family's name, such as `_bucket`. */
   suffix?: string;
 }
-export interface Family {
+export interface MetricFamily {
   name: string;
   help: string;
   /** All name suffixes that the samples of this family can have. */
@@ -19,7 +19,7 @@ export interface Family {
   read(): Sample[] | Promise<Sample[]>;
 }
 
-export const gauge = (name: string, help: string, read: () => number): Family => ({
+export const gauge = (name: string, help: string, read: () => number): MetricFamily => ({
   name,
   help,
   read: () => [{ value: read() }],
@@ -30,7 +30,7 @@ export const info = (
   name: string,
   help: string,
   read: () => string | number,
-): Family => ({
+): MetricFamily => ({
   name,
   help,
   read: () => [{ value: 1, labels: { value: read() } }],
@@ -45,10 +45,10 @@ const MIN_RATE_INTERVAL_MS = 5_000;
  * @param countSuffix the suffix of the samples whose increase is measured, such as `_count`
  */
 export function withRate(
-  family: Family,
+  family: MetricFamily,
   countSuffix?: string,
   now = () => performance.now(),
-): Family {
+): MetricFamily {
   let lastUpdatedAt = now();
   let previousCounts = new Map<string, { value: number; rate: number }>();
   const toKey = ({ labels }: Sample): string => JSON.stringify(labels ?? {});
@@ -84,7 +84,7 @@ export function withRate(
  */
 export function addFamily(
   registry: Registry,
-  family: Family,
+  family: MetricFamily,
   commonLabels: Labels,
 ): void {
   // prom-client collects all metrics of a scrape at the same time, so the metrics of one family share a single call of

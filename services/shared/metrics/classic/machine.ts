@@ -4,7 +4,7 @@
  */
 import os from "node:os";
 import { getHeapSpaceStatistics, getHeapStatistics } from "node:v8";
-import { type Family, gauge, info } from "./family.ts";
+import { gauge, info, type MetricFamily } from "./family.ts";
 
 const MEMORY_FIELDS = {
   heap_size_total: "heapTotal",
@@ -30,7 +30,7 @@ const HEAP_FIELDS = {
   zap_garbage: "does_zap_garbage",
 } as const;
 
-export const processFamilies = (): Family[] => [
+export const processFamilies = (): MetricFamily[] => [
   info("process_pid", "Id of the process.", () => process.pid),
   info("process_ppid", "Id of its parent.", () => process.ppid),
   info("process_versions_node", "Version of Node.js.", () => process.versions.node),
@@ -65,7 +65,7 @@ export const processFamilies = (): Family[] => [
   ),
 ];
 
-export function osFamilies(): Family[] {
+export function osFamilies(): MetricFamily[] {
   const cpus = cacheForOneSecond(os.cpus);
   const sumCpuTime = (mode: keyof os.CpuInfo["times"]): number =>
     cpus().reduce((sum, { times }) => sum + times[mode], 0);
@@ -73,7 +73,7 @@ export function osFamilies(): Family[] {
     name: string,
     help: string,
     getValue: (cpu: os.CpuInfo) => number,
-  ): Family => ({
+  ): MetricFamily => ({
     name,
     help,
     read: () => cpus().map((cpu, index) => ({ labels: { index }, value: getValue(cpu) })),

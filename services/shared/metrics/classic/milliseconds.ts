@@ -4,7 +4,7 @@
  */
 import type { Histogram, Registry } from "prom-client";
 import type { PrometheusMetrics } from "#shared/metrics/prometheus";
-import type { Family, Labels, Sample } from "./family.ts";
+import type { Labels, MetricFamily, Sample } from "./family.ts";
 
 const listSourceHistograms = (metrics: PrometheusMetrics): string[] =>
   Object.entries(metrics.table).flatMap(([name, { alsoInMilliseconds }]) =>
@@ -14,7 +14,7 @@ const listSourceHistograms = (metrics: PrometheusMetrics): string[] =>
 export const millisecondFamilies = (
   metrics: PrometheusMetrics,
   registry: Registry,
-): Family[] =>
+): MetricFamily[] =>
   listSourceHistograms(metrics).map((source) => ({
     name: source.replace(/seconds$/, "time"),
     help: `${source} in milliseconds.`,

@@ -1,7 +1,7 @@
 /** Counts the traffic of a Moleculer broker: action calls, Moleculer's own events, and the transporter's packets. */
 import { type Context, Errors } from "moleculer";
 import { CallMetrics, type Handler, LabelledCounter } from "./calls.ts";
-import { type Family, gauge, withRate } from "./family.ts";
+import { gauge, type MetricFamily, withRate } from "./family.ts";
 
 interface Endpoint {
   name: string;
@@ -79,7 +79,7 @@ export class TrafficMetrics {
     };
   }
 
-  families(): Family[] {
+  families(): MetricFamily[] {
     const levels = () =>
       this.#callsByDepth.flatMap((value, level) => [{ labels: { level }, value }]);
     return [

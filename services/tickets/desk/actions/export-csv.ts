@@ -1,7 +1,7 @@
 import { NotFoundError } from "#backbone/basics";
 import { isStaffOf } from "#shared/actor";
 import { implement } from "#shared/domain/implement";
-import { longSheetOf } from "#shared/text/spreadsheet";
+import { formatLargeCsv } from "#shared/text/spreadsheet";
 import type { TicketDoc } from "../../model.ts";
 import { loadTicketNames } from "../../names.ts";
 import { viewTicket } from "../../views.ts";
@@ -51,7 +51,7 @@ export const exportCsv = implement("tickets.exportCsv", async (context) => {
     ...viewTicket(ticket, names),
     mergedInto: ticket.mergedInto?.number ?? null,
   });
-  const csv = await longSheetOf(items, COLUMNS, toRow, params.acceptLanguage);
+  const csv = await formatLargeCsv(items, COLUMNS, toRow, params.acceptLanguage);
   if (nextCursor === null) return { csv };
   const { total } = await computeTotals(store.db, query, now);
   return { csv, omitted: Math.max(1, total - items.length) };
