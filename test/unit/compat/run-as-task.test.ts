@@ -4,7 +4,7 @@ import { expect, it } from "@jest/globals";
 
 // Imports a separate copy of the module, because brokers from other test files may use the shared one.
 const { runAsTask, unwatchRunningCode, watchRunningCode } = await import(
-  "../../mixins/compat/restore-input/run-as-task.ts?own"
+  "../../../mixins/compat/restore-input/run-as-task.ts?own"
 );
 
 it("the hook stays enabled until its last user unregisters, and a new task enables it again", async () => {
