@@ -146,7 +146,7 @@ async function attemptDelivery(
     repeated: attempts > 1,
     since: firstDueAt,
   });
-  const { dead: invalidAddresses, retryableError, receipt: providerMessageId } = result;
+  const { invalidAddresses, retryableError, providerMessageId } = result;
   if (retryableError !== undefined) {
     if (invalidAddresses.length > 0)
       await tools.store.inTransaction(disableAddresses(invalidAddresses, doc));
@@ -168,7 +168,7 @@ async function attemptDelivery(
 /** Returns `sent` if at least one of the recipient's addresses has received the message, and otherwise `failed`. */
 function toOutcome({
   reachedCount,
-  dead: invalidAddresses,
+  invalidAddresses,
   rejectionCode,
 }: SendResult): Outcome {
   if (reachedCount > 0) return { status: "sent" };

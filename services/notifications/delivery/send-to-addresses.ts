@@ -31,9 +31,9 @@ export interface SendResult {
   /** The number of addresses that have received the message, in this attempt or an earlier one. */
   reachedCount: number;
   /** The provider's id of the message. It is set if the provider has only queued the message. */
-  receipt?: ProviderMessageId;
+  providerMessageId?: ProviderMessageId;
   /** The addresses that turned out to be invalid. */
-  dead: InvalidAddress[];
+  invalidAddresses: InvalidAddress[];
   /** The error's code, if the provider has rejected the message permanently. */
   rejectionCode?: string;
   /** The error of a temporary failure. If it is set, the message should be retried. */
@@ -50,7 +50,10 @@ export async function sendToAll(
   const channel = doc.channel as ExternalChannel;
   const targets = await findTargets(tools.store.db, channel, person);
   const reachedAddresses = new Set(doc.reached);
-  const result: SendResult = { reachedCount: reachedAddresses.size, dead: [] };
+  const result: SendResult = {
+    reachedCount: reachedAddresses.size,
+    invalidAddresses: [],
+  };
   const pendingTargets = targets.filter(({ to }) => !reachedAddresses.has(to));
   const sendTo = async ({ subscriptionId, ...address }: Target): Promise<void> => {
     try {
@@ -61,7 +64,8 @@ export async function sendToAll(
             ...draft,
             address,
           });
-          if (typeof providerMessageId === "string") result.receipt = providerMessageId;
+          if (typeof providerMessageId === "string")
+            result.providerMessageId = providerMessageId;
         }),
       );
       result.reachedCount += 1;
@@ -78,7 +82,10 @@ export async function sendToAll(
         reason: getErrorCode(error),
       };
       if (error instanceof AddressDeadError)
-        result.dead.push({ ...failedAddress, ...(subscriptionId && { subscriptionId }) });
+        result.invalidAddresses.push({
+          ...failedAddress,
+          ...(subscriptionId && { subscriptionId }),
+        });
       else if (error instanceof RefusedError) result.rejectionCode = getErrorCode(error);
       else result.retryableError = error;
       tools.logger.warn(

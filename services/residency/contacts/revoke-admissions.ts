@@ -14,7 +14,7 @@ export interface LostManagerRole {
   userId: string;
   actorId: string;
   /** Returns those of the given buildings that the user no longer manages. */
-  filterLostBuildings(buildingIds: string[]): Promise<string[]>;
+  filterNoLongerManaged(buildingIds: string[]): Promise<string[]>;
 }
 
 export async function revokeCodesAndInvitations(
@@ -27,7 +27,7 @@ export async function revokeCodesAndInvitations(
 
 async function revokeCodes(
   tx: ResidencyTx,
-  { userId, actorId, filterLostBuildings: filterNoLongerManaged }: LostManagerRole,
+  { userId, actorId, filterNoLongerManaged }: LostManagerRole,
 ) {
   const usableCodes = await codes(tx)
     .find({
@@ -57,7 +57,7 @@ async function revokeCodes(
 
 async function revokeContactApprovals(
   tx: ResidencyTx,
-  { userId, actorId, filterLostBuildings: filterNoLongerManaged }: LostManagerRole,
+  { userId, actorId, filterNoLongerManaged }: LostManagerRole,
 ) {
   const [approvedByUserFilter, invitedFilter] = [
     { vouchedBy: userId },

@@ -13,7 +13,7 @@ export const onRoleChanged = {
       await revokeCodesAndInvitations(tx, {
         userId,
         actorId,
-        filterLostBuildings: (ids) => findNoLongerManagedBuildings(call, payload, ids),
+        filterNoLongerManaged: (ids) => findNoLongerManagedBuildings(call, payload, ids),
       });
     },
     batch: false,

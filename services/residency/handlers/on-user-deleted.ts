@@ -14,7 +14,7 @@ export const onUserDeleted = {
     await revokeCodesAndInvitations(tx, {
       userId,
       actorId: userId,
-      filterLostBuildings: async (buildingIds) => [...new Set(buildingIds)],
+      filterNoLongerManaged: async (buildingIds) => [...new Set(buildingIds)],
     });
     await codes(tx).updateMany({ createdBy: userId }, { $unset: { createdBy: "" } });
     await eraseOrAwaitName(tx, userId);

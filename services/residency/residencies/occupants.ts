@@ -136,7 +136,7 @@ export function mergeOccupants(
   residents: readonly ResidencyDoc[],
   contacts: readonly ContactDoc[],
   accounts: ReadonlyMap<string, Account>,
-): { people: Occupant[]; paired: { _id: string; contactId: string }[] } {
+): { people: Occupant[]; newMatches: { _id: string; contactId: string }[] } {
   const contactsByUnit = Map.groupBy(contacts, ({ unitId }) => unitId);
   const matchedContacts = new Set<ContactDoc>();
   const newMatches: { _id: string; contactId: string }[] = [];
@@ -190,5 +190,5 @@ export function mergeOccupants(
   const people = [...withAccount, ...withoutAccount]
     .toSorted((a, b) => (toSortKey(a) < toSortKey(b) ? -1 : 1))
     .map(({ occupant }) => occupant);
-  return { people, paired: newMatches };
+  return { people, newMatches };
 }

@@ -37,7 +37,7 @@ export const occupancy = implement(
       call,
       residents.map(({ userId }) => userId),
     );
-    const { people, paired: newMatches } = mergeOccupants(
+    const { people, newMatches } = mergeOccupants(
       residents,
       [...contactDocs, ...retiredContacts],
       accounts,
