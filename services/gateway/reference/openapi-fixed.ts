@@ -99,7 +99,7 @@ export const PROBLEM_SCHEMA: JsonObject = {
       type: "array",
       items: { type: "string" },
       description:
-        "With status 409: the steps that are permitted in the resource's current status.",
+        "With status 409: the transitions that are permitted from the resource's current status.",
     },
     current: {
       type: "integer",
