@@ -111,7 +111,7 @@ it("an operator can settle a failed refund manually and cancel an open payment, 
   ]);
 });
 
-it("duplicate, concurrent, early and out-of-order webhooks confirm each booking without duplicate events", async () => {
+it("duplicate, concurrent, early and out-of-order webhooks confirm each booking with exactly one event", async () => {
   const [twice, first, held] = [await book(), await book(), await book()];
   await till.payFor(ann, twice.id, CARD.twice);
   await till.payFor(ann, first.id, CARD.toldFirst);
@@ -133,13 +133,14 @@ it("duplicate, concurrent, early and out-of-order webhooks confirm each booking 
   expect(new Set(statuses)).toEqual(new Set([200]));
   for (const booking of [twice, first, held]) {
     await house.becomes(`/bookings/${booking.id}`, "confirmed");
+    await world.settled();
     const { items } = (
       await rest.as(house.admin).get("/ops/events?eventType=payment.succeeded&limit=100")
     ).body;
     const payment = await till.paymentOf(ann, booking.id);
     expect(
       items.filter(({ aggregateId }: Body) => aggregateId === payment.id).length,
-    ).toBeLessThan(2);
+    ).toBe(1);
   }
 });
 

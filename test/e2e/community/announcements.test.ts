@@ -79,7 +79,7 @@ describe("announcements", () => {
       `the e-mail ${subject}`,
     );
 
-  it("a scheduled announcement is hidden until its time, and then appears in the feed and is e-mailed", async () => {
+  it("a scheduled announcement is hidden and notifies nobody until its time, and is then shown and e-mailed", async () => {
     const post = await announce("Chimney sweep", { publishAt: inMs(2 * HOUR) });
     expect(post).toMatchObject({ status: "hidden", publishAt: expect.any(String) });
     expect((await rest.as(ann).get(`/posts/${post.id}`)).status).toBe(404);
@@ -95,6 +95,14 @@ describe("announcements", () => {
         .code,
     ).toBe("NOT_PUBLISHED");
     await announce("Written later");
+    await wait(16_000);
+    await waitForMail(ann, "Written later");
+    for (const resident of [ann, bob]) {
+      const inbox = JSON.stringify((await rest.as(resident).get("/notifications")).body);
+      expect(inbox).toContain("Written later");
+      expect(inbox).not.toContain("Chimney sweep");
+      expect(await mails(resident, "Chimney sweep")).toEqual([]);
+    }
     await wait(2 * HOUR + 1_000);
     await waitForInFeed(ann, "Chimney sweep at nine");
     expect((await feed(ann))[0]).toBe("Chimney sweep at nine");

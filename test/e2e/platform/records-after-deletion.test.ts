@@ -409,12 +409,14 @@ describe("orders placed for a building", () => {
     expect(await mailsTo(gone)).not.toContain("Chimney");
   });
 
-  it("a tradesperson who is removed from the staff list is no longer admitted to the building", async () => {
+  it("a tradesperson who is removed from the staff list is no longer admitted, and gets no more orders", async () => {
     const pete = await newWorker("Pete", "provider");
     const request = { userId: pete.id, title: "Gate", description: "It sticks." };
     const { providerId } = await post(`${building}/quotes`, request);
     await callOk(manager, "DELETE", `${building}/staff/${pete.id}`);
     expect((await read(`/providers/${providerId}`, admin)).admittedIds).toEqual([]);
+    const rejected = await rest.as(manager).post(`${building}/quotes`, request);
+    expect(rejected.body.code).toBe("PROVIDER_NOT_ADMITTED");
   });
 });
 

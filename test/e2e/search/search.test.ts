@@ -160,7 +160,7 @@ describe("search", () => {
       });
   });
 
-  it("ticket comments are neither searchable nor stored in the search database", async () => {
+  it("ticket comments and direct messages are neither searchable nor stored in the search database", async () => {
     const path = `/tickets/${ids["Dark stairs"]}/comments`;
     for (const visibility of ["internal", "public"])
       await rest.ok(
@@ -169,6 +169,17 @@ describe("search", () => {
           .as(home.manager)
           .post(path, { body: "Xylophone behind the wall", visibility }),
       );
+    const asAnn = rest.as(people.ann as Person);
+    const { body: conversation } = await rest.ok(
+      201,
+      asAnn.post("/conversations", { participantIds: [people.bob?.id] }),
+    );
+    await rest.ok(
+      201,
+      asAnn.post(`/conversations/${conversation.id}/messages`, {
+        body: "Xylophone for sale",
+      }),
+    );
     await post("Afterwards", home.manager, { body: "Something to wait for." });
     await rest.settled();
     expect(await titles(home.manager, "q=afterwards")).toHaveLength(1);

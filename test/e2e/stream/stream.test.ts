@@ -10,6 +10,7 @@ import { startNode } from "#harness/node-process";
 import { createProductWorld, type Person } from "#harness/product";
 import { waitFor } from "#harness/waits";
 import { createTransporter } from "#shared/node/transporter";
+import { formatPosition } from "../../../services/stream/repository.ts";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const stops: (() => void)[] = [];
@@ -145,12 +146,18 @@ describe("event stream", () => {
     ]);
   });
 
-  it("an unknown Last-Event-ID produces a gap event, and a malformed one gets 422", async () => {
+  it("a Last-Event-ID that is unknown or no longer kept produces a gap event, and a malformed one gets 422", async () => {
     const listener = await listen(all.ann, { lastId: "999999999999999" });
     const gap = await listener.hears(({ event }) => event === "gap");
     expect(Number(gap.id)).toBeLessThan(999_999_999_999_999);
     const id = await report(all.ann);
     await listener.hears(({ data }) => data.subject?.id === id);
+    // Deletes the entry after the gap's position, as MongoDB does when the entry expires.
+    const db = world.client.db(`${world.env.DB_PREFIX}_stream`);
+    await db.collection("entries").deleteOne({ _id: formatPosition(Number(gap.id) + 1) });
+    const lateListener = await listen(all.ann, { lastId: gap.id });
+    const laterGap = await lateListener.hears(({ event }) => event === "gap");
+    expect(Number(laterGap.id)).toBeGreaterThan(Number(gap.id));
     const refused = await rest
       .as(all.ann)
       .get("/stream", { "last-event-id": "ticket-5" });

@@ -5,6 +5,7 @@ import { DAY_MS } from "#backbone/basics";
 import { Subscription } from "#backbone/operations";
 import { withFailCommand } from "#harness/fail-point";
 import { measureWithRetries, waitFor } from "#harness/waits";
+import { closeConsumerChannels } from "../../support/close-consumer-channels.ts";
 import { envelope, setUpConsumer } from "../../support/fixtures/consumer.ts";
 
 const {
@@ -262,7 +263,7 @@ describe("event consumer", () => {
     expect(consumer().counts.deadLettered).toBe(deadLettered);
   });
 
-  it("resumes consuming after its queue was deleted", async () => {
+  it("resumes consuming after its queue was deleted, and after RabbitMQ has closed its channel", async () => {
     await channel.deleteQueue("search.q");
     const event = envelope(8);
     await waitFor(
@@ -272,5 +273,11 @@ describe("event consumer", () => {
       },
       { message: describeWithState("an effect after the queue came back") },
     );
+    const [earlier, later] = [envelope(8), envelope(8)];
+    await closeConsumerChannels(2, earlier.eventId, () => publish(earlier));
+    publish(later);
+    await waitFor(() => effects().findOne({ _id: later.eventId }), {
+      message: describeWithState("an effect after the channel was closed"),
+    });
   });
 });

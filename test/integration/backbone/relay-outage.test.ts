@@ -1,7 +1,7 @@
 /** Tests the relay while RabbitMQ is unreachable. */
 
 import { setTimeout as delay } from "node:timers/promises";
-import { describe, it } from "@jest/globals";
+import { describe, it, jest } from "@jest/globals";
 import { listUnpublishedIds } from "#harness/outbox";
 import { TcpProxy } from "#harness/proxy";
 import { waitFor } from "#harness/waits";
@@ -35,10 +35,15 @@ describe("relay during a RabbitMQ outage", () => {
     await waitFor(isAllPublished, { message: "120 marks" });
   });
 
-  it("the relay recovers and publishes all events after a connection has silently dropped all traffic", async () => {
+  it("the relay gives up a silent channel at the confirm deadline, and publishes all events once traffic flows", async () => {
+    const warn = jest.spyOn(lab.broker.getLocalService("relay").logger, "warn");
     proxy.swallow();
     const ids = await many(10, lab.create);
-    await delay(6_000);
+    await waitFor(
+      () =>
+        warn.mock.calls.some(([line]) => /re-opened: no confirm for \d+ ms/.test(line)),
+      { message: "the relay to give up its channel" },
+    );
     proxy.restore();
     await waitFor(async () => (await lab.effects(ids)) === 10, {
       message: "ten effects",

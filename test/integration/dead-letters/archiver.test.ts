@@ -9,6 +9,7 @@ import { callManagementApi } from "#harness/servers";
 import { waitFor } from "#harness/waits";
 import { MOVE_AFTER_DELIVERIES } from "../../../mixins/dead-letters/archiver.ts";
 import { checkErasedInTransaction } from "../../../mixins/outbox/erased-people.ts";
+import { closeConsumerChannels } from "../../support/close-consumer-channels.ts";
 import { setUpArchive } from "../../support/fixtures/archive.ts";
 import { type DeadLetterDetails, envelope } from "./lab.ts";
 
@@ -65,7 +66,7 @@ describe("dead-letter archiver", () => {
     expect(lab.archiver.counts.outages ?? 0).toBe(outages + 1);
   });
 
-  it("subscribes again after its queue was deleted", async () => {
+  it("subscribes again after its queue was deleted, and after RabbitMQ has closed its channel", async () => {
     const channel = await lab.broker.backbone.connection.createChannel();
     await channel.deleteQueue("lab.dlq");
     await waitFor(async () => (await countConsumers("lab.dlq")) === 1, {
@@ -75,6 +76,10 @@ describe("dead-letter archiver", () => {
     await lab.put("lab.dlq", body);
     await lab.letter(`lab:${body.eventId}`);
     await channel.close();
+    const [earlier, later] = [envelope({ size: 10 }), envelope({ size: 10 })];
+    await closeConsumerChannels(1, earlier.eventId, () => lab.put("lab.dlq", earlier));
+    await lab.put("lab.dlq", later);
+    await lab.letter(`lab:${later.eventId}`);
   });
 });
 

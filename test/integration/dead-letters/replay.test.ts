@@ -133,7 +133,7 @@ describe("replaying a dead letter", () => {
     expect(await lab.effects(eventId)).toBe(1);
   });
 
-  it("a redelivered copy of a discarded event is dropped as a duplicate", async () => {
+  it("a redelivered copy of a discarded event is dropped, but a replay after a restore takes effect", async () => {
     const { id, eventId } = await lab.dead();
     const [letter] = (await lab.letters()).filter(({ _id }) => _id === id);
     await lab.ask("ops.discardDeadLetter", { id, reason: "Refunded." }, "dan");
@@ -143,6 +143,10 @@ describe("replaying a dead letter", () => {
     await lab.world.settled();
     expect(counts.duplicates).toBeGreaterThan(before);
     expect(await lab.effects(eventId)).toBe(0);
+    await lab.ask("ops.restoreDeadLetter", { id }, "dan");
+    await replay(lab, id);
+    await waitUntilResolved(lab, id);
+    expect(await lab.effects(eventId)).toBe(1);
   });
 
   it("a replay with newEventId takes effect only under the new id", async () => {

@@ -61,7 +61,7 @@ describe("e-mail delivery", () => {
     });
   });
 
-  it("quiet hours that begin after an e-mail was queued postpone it until they end", async () => {
+  it("quiet hours that begin after an e-mail was queued postpone it until they end, without using an attempt", async () => {
     const person = await someone();
     smtp.onRecipient = (to) =>
       to === person.email ? { code: 451, text: "4.3.0 Try again later" } : undefined;
@@ -84,6 +84,8 @@ describe("e-mail delivery", () => {
     );
     smtp.onRecipient = () => undefined;
     expect(job.dueAt.toISOString().slice(11, 16)).toBe(to);
+    const smtpAttempts = smtp.asked.filter((address) => address === person.email).length;
+    expect(job).toMatchObject({ attempts: smtpAttempts, failures: smtpAttempts });
     await ask(person, "putPreferences", { quietHours: null });
     await db()
       .collection<JobDoc>(JOBS)

@@ -90,6 +90,14 @@ describe("REPL commands", () => {
     expect(await type("dlq list --status discarded")).toBe("No dead letters.");
   });
 
+  it("the dry run of a bulk replay counts the rejected dead letters by reason", async () => {
+    const text = await type("dlq replay --consumer lab --confirm 2 --dry-run");
+    expect(text).toMatch(/so far +1 of 2 would be sent again, 1 refused, 0 left/);
+    expect(text).toMatch(
+      /Refused, for example because\n1 +DEAD_LETTER_NOT_REPLAYABLE +\S/,
+    );
+  });
+
   it("an operator can discard, restore, dry-run, edit and replay a dead letter, and the audit names them", async () => {
     expect(await type(`dlq discard ${known.second}`)).toContain("needs --reason");
     expect(await type(`dlq discard ${known.second} --reason 'by mistake'`)).toMatch(

@@ -170,7 +170,7 @@ it("keeps the line breaks of a payer's address, and trims spaces and empty lines
   expect(changed.address).toBe("Weg 1\n10115 Berlin");
 });
 
-it("lists four payer accounts with only two queries for postings", async () => {
+it("lists payer accounts with two queries for postings, whether there are four accounts or twelve", async () => {
   const { id, asManager, charge } = await billing.openHouse();
   for (const name of ["Ann", "Bob", "Cem", "Dan"]) await charge(100, name);
   // As after an upgrade, some accounts list in `earlier` the invoices that an earlier release posted to another ledger
@@ -181,14 +181,21 @@ it("lists four payer accounts with only two queries for postings", async () => {
       { buildingId: id, name: { $in: ["Ann", "Bob"] } },
       { $set: { earlier: [newId()] } },
     );
-  await billing.db.command({ profile: 2 });
-  const { items } = await asManager("billing.listPayerAccounts", { id }).finally(() =>
-    billing.db.command({ profile: 0 }),
-  );
-  expect(items.map(({ balances }) => balances[0]?.balance)).toEqual([100, 100, 100, 100]);
-  expect(
-    await billing.db.collection("system.profile").countDocuments({ ns: /postings$/ }),
-  ).toBe(2);
+  async function expectListWithTwoQueries(accountCount: number) {
+    await billing.db.command({ profile: 2 });
+    const { items } = await asManager("billing.listPayerAccounts", { id }).finally(() =>
+      billing.db.command({ profile: 0 }),
+    );
+    expect(items.map(({ balances }) => balances[0]?.balance)).toEqual(
+      Array(accountCount).fill(100),
+    );
+    const profile = billing.db.collection("system.profile");
+    expect(await profile.countDocuments({ ns: /postings$/ })).toBe(2);
+    await profile.drop();
+  }
+  await expectListWithTwoQueries(4);
+  for (let n = 5; n <= 12; n++) await charge(100, `Payer ${n}`);
+  await expectListWithTwoQueries(12);
 });
 
 it("a job bill shows the payee's bank account only while the bill is open", async () => {

@@ -1,6 +1,6 @@
 /** Tests that a start that can't succeed exits with a clear message, and that a start waits for servers that are down. */
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { createServer, type Server } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -167,19 +167,23 @@ describe("startup errors", () => {
     isLinux && process.getuid?.() === 0 ? undefined : "a tmpfs needs root on Linux",
   );
 
-  itWithMount("exits when the disk has too little free space", async () => {
-    const dir = mkdtempSync(join(tmpdir(), "full-disk-"));
-    const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", dir]);
-    if (mounted.status !== 0)
-      throw new Error(`This test needs a small tmpfs (root): ${mounted.stderr}`);
-    afterTest(() => spawnSync("umount", [dir]));
-    const started = start(serverUrls(), dir);
-    expect(await started.exited()).toBe(1);
-    expect(started.output()).toMatch(
-      /The disk is full: \d+ MB are free in .*, but 300 MB are needed; remedy: free some space/,
-    );
-    spawnSync("umount", [dir]);
-  });
+  itWithMount(
+    "exits when the disk has too little free space, and writes only its lock files there",
+    async () => {
+      const dir = mkdtempSync(join(tmpdir(), "full-disk-"));
+      const mounted = spawnSync("mount", ["-t", "tmpfs", "-o", "size=16m", "tmpfs", dir]);
+      if (mounted.status !== 0)
+        throw new Error(`This test needs a small tmpfs (root): ${mounted.stderr}`);
+      afterTest(() => spawnSync("umount", [dir]));
+      const started = start(serverUrls(), dir);
+      expect(await started.exited()).toBe(1);
+      expect(started.output()).toMatch(
+        /The disk is full: \d+ MB are free in .*, but 300 MB are needed; remedy: free some space/,
+      );
+      expect(readdirSync(dir).sort()).toEqual(["supervisor.id", "supervisor.pid"]);
+      spawnSync("umount", [dir]);
+    },
+  );
 });
 
 describe("a start while a server is down", () => {

@@ -18,8 +18,9 @@ const fakeConnection = (createChannel: () => Promise<unknown>, connected = true)
   ({ connected, createChannel }) as object as Connection;
 
 describe("queueDepths", () => {
-  it("reports every queue, and continues on a new channel after a missing queue", async () => {
-    const channels = [channel(), channel()];
+  it("reports every queue, continues on a new channel after a missing queue, and closes that channel", async () => {
+    const secondChannel = channel();
+    const channels = [channel(), secondChannel];
     const depths = await queueDepths(
       fakeConnection(async () => channels.shift()),
       ["a.q", "gone.q", "b.q"],
@@ -30,6 +31,7 @@ describe("queueDepths", () => {
       { name: "b.q", messages: 2, consumers: 1 },
     ]);
     expect(channels).toEqual([]);
+    expect(secondChannel.close.mock.callCount()).toBe(1);
   });
 
   it("fails immediately with 503 while RabbitMQ is disconnected, without opening a channel", async () => {

@@ -6,16 +6,19 @@ import { JobPool } from "../../../mixins/jobs/pool.ts";
 
 /**
  * Starts a pool with two lanes. The ids pushed to `due` are its due jobs, and `asked` records its database operations.
+ * `polledLanes` has the lanes of each poll.
  */
 function startPool() {
   const due = { urgent: [] as string[], bulk: [] as string[] };
   const asked: ("poll" | "claim")[] = [];
+  const polledLanes: (readonly string[])[] = [];
   const done: string[] = [];
   const pool = new JobPool(
     { concurrency: 2, lanes: { urgent: 1, bulk: 1 } },
     {
       findDue: async (lanes) => {
         asked.push("poll");
+        polledLanes.push(lanes);
         return due.urgent.length + due.bulk.length > 0 ? lanes : [];
       },
       claim: async (lane: keyof typeof due, maxCount) => {
@@ -28,15 +31,16 @@ function startPool() {
     },
   );
   pool.start();
-  return { pool, due, asked, done };
+  return { pool, due, asked, polledLanes, done };
 }
 
 describe("JobPool", () => {
-  it("an idle pool only polls, and tries to claim no job", async () => {
-    const { pool, asked } = startPool();
+  it("an idle pool polls all its lanes with one read, and tries to claim no job", async () => {
+    const { pool, asked, polledLanes } = startPool();
     await waitFor(() => asked.length >= 2, { message: "the second poll" });
     await pool.stop();
     expect(asked).not.toContain("claim");
+    expect(polledLanes).toEqual(asked.map(() => ["urgent", "bulk"]));
   });
 
   it("runs a due timer in one lane while new jobs keep arriving in another", async () => {

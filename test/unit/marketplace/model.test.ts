@@ -201,18 +201,43 @@ describe("marketplace jobs", () => {
     );
   });
 
-  it("allows only transitions of the state machine, and none for another building's manager", () => {
+  it("customer, provider and manager may each take only their own steps, and another building's manager none", () => {
     const statuses = Object.keys(jobStates.steps) as JobStatus[];
     const people = { olga: someone("olga"), pat: someone("pat"), mara, nick };
+    const allowedSteps = { olga: [], pat: [], mara: [], nick: [] };
     for (const from of statuses)
       for (const to of statuses)
-        for (const actor of Object.values(people)) {
+        for (const [name, actor] of Object.entries(people)) {
           const job: JobDoc = { ...booked, status: from, completedAt: start };
           const code = codeOf(() => transition(job, { to, reason: "So." }, actor, start));
           if (code === "") expect(jobStates.steps[from]).toContain(to);
           else expect(code).toBe("JOB_STEP_ILLEGAL");
           if (actor === nick) expect(code).toBe("JOB_STEP_ILLEGAL");
+          if (code === "") allowedSteps[name].push(`${from} to ${to}`);
         }
+    expect(allowedSteps.olga.sort()).toEqual([
+      "booked to cancelled",
+      "changes_requested to disputed",
+      "completed to disputed",
+      "delivered to changes_requested",
+      "delivered to completed",
+      "delivered to disputed",
+      "in_progress to disputed",
+      "payment_pending to cancelled",
+    ]);
+    expect(allowedSteps.pat.sort()).toEqual([
+      "booked to cancelled",
+      "booked to delivered",
+      "booked to in_progress",
+      "changes_requested to delivered",
+      "in_progress to cancelled",
+      "in_progress to delivered",
+      "payment_pending to cancelled",
+    ]);
+    expect(allowedSteps.mara.sort()).toEqual([
+      "disputed to cancelled",
+      "disputed to completed",
+    ]);
   });
 
   it("a job can't be disputed after the dispute period has ended", () => {

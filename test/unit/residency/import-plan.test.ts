@@ -201,7 +201,7 @@ describe("importing a resident list", () => {
     expect(resolveUnit("Gasse 3")).toBe("is not a unit of this building");
   });
 
-  it("importing any list a second time adds nothing", () => {
+  it("importing any list a second time adds and changes nothing", () => {
     const text = fc.constantFrom(
       "",
       "A1",
@@ -230,6 +230,8 @@ describe("importing a resident list", () => {
         const secondPlan = plan(rows, house(first.units.added, first.people.added));
         expect(secondPlan.units.added).toEqual([]);
         expect(secondPlan.people.added).toEqual([]);
+        expect(secondPlan.units.changed).toEqual([]);
+        expect(secondPlan.people.changed).toEqual([]);
         expect(secondPlan.replaced).toEqual([]);
         // A rejected row may get an additional error the second time, because a unit from a later row exists by then.
         expect(secondPlan.faults).toEqual(expect.arrayContaining(first.faults));

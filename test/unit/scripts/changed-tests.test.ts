@@ -26,7 +26,7 @@ it("a changed domain selects the tests that import or call it, and its part of t
 });
 
 it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"])(
-  "a change to %s selects the other domains' end-to-end tests and the whole authorization matrix",
+  "a change to %s selects all end-to-end tests and the whole authorization matrix",
   async (file) => {
     const { files, services } = await findAffectedTests(
       [file, "services/ai/model.ts"],
@@ -38,6 +38,8 @@ it.each(["mixins/outbox/join-or-begin.ts", "services/gateway/gateway.service.ts"
         "test/e2e/community/conversations.test.ts",
       ]),
     );
+    const unselectedFiles = allTestFiles.filter((test) => !files.includes(test));
+    expect(unselectedFiles.filter((test) => test.startsWith("test/e2e/"))).toEqual([]);
     expect(services).toBeUndefined();
   },
 );
