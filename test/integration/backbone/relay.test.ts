@@ -3,7 +3,7 @@
  */
 
 import { setTimeout as delay } from "node:timers/promises";
-import { describe, expect, it } from "@jest/globals";
+import { afterAll, describe, expect, it, jest } from "@jest/globals";
 import { newId } from "#backbone/basics";
 import { measureWithRetries, waitFor } from "#harness/waits";
 import { type OutboxRow, SET_BY_SERVER } from "../../../mixins/outbox/row.ts";
@@ -15,6 +15,8 @@ import { databaseOf, many, setUpRelay } from "../../support/fixtures/relay.ts";
 const LEASE_MS = 1_000;
 
 const { lab, isHolder, published } = await setUpRelay(LEASE_MS);
+const renewSpy = jest.spyOn(Lease.prototype, "renew");
+afterAll(() => renewSpy.mockRestore());
 
 describe("relay lease and unsendable rows", () => {
   const createLease = (holder: string): Lease =>
@@ -118,7 +120,8 @@ describe("relay lease and unsendable rows", () => {
       return renew.apply(this, args);
     };
     try {
-      await delay(100);
+      // A renewal that is already under way can still extend the lease, so it must end before the expiry is read.
+      await Promise.allSettled(renewSpy.mock.results.map(({ value }) => value));
       const leases = databaseOf(lab.world, "relay").collection("leases");
       const { expiresAt } = await leases.findOne();
       return await work((ms) => delay(Math.max(0, expiresAt - Date.now() + ms)));

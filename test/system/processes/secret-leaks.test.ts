@@ -2,12 +2,13 @@
  * Tests that secrets don't leak. Recognisable secrets (canaries) are sent in valid and invalid requests, and then
  * searched for in logs, responses and databases.
  */
-import { setTimeout as delay } from "node:timers/promises";
 import { describe, expect, it } from "@jest/globals";
-import { createWorld } from "#harness/cluster";
+import { createWorld, type World } from "#harness/cluster";
 import { listDatabases } from "#harness/databases";
 import { startNode } from "#harness/node-process";
+import { countUnpublished } from "#harness/outbox";
 import type { ApiResponse, Rest } from "#harness/product";
+import { waitFor } from "#harness/waits";
 import { setUp } from "../../support/fixtures/set-up.ts";
 
 const secrets: Record<string, string> = {
@@ -96,7 +97,18 @@ async function useSecrets(rest: Rest): Promise<void> {
     rest.as(ann).post("/auth/change-password", { ...change, currentPassword: next }),
   );
   await rest.ok(204, rest.as(ann).post("/auth/change-password", change));
-  await delay(1_000);
+}
+
+/** Returns true if all events are published, all queues are empty, and no background job is due or running. */
+async function isIdle(world: World, asAdmin: Rest): Promise<boolean> {
+  for (const db of await listDatabases(world.client, world.env.DB_PREFIX))
+    if ((await countUnpublished(db)) > 0) return false;
+  const list = async (path: string) =>
+    (await asAdmin.ok(200, asAdmin.get(path))).body.items;
+  return (
+    (await list("/ops/queues")).every(({ messages }) => !messages) &&
+    (await list("/ops/jobs")).every(({ due, running }) => due + running === 0)
+  );
 }
 
 const { world, node } = await setUp(async (defer) => {
@@ -110,6 +122,10 @@ const { world, node } = await setUp(async (defer) => {
   defer(() => node.stop());
   await node.ready();
   await useSecrets(node.rest);
+  const asAdmin = node.rest.as(await node.rest.login("admin@example.com", adminPassword));
+  await waitFor(() => isIdle(world, asAdmin), { message: "the node to be idle" });
+  // A queue's depth leaves out the events that are being handled. The node finishes these before it exits.
+  await node.stop();
   return { world, node };
 });
 

@@ -72,7 +72,8 @@ describe("BackgroundSlots", () => {
     expect([overdue, slots.taken]).toEqual([true, true]);
     const calls: boolean[] = [];
     slots.wait((isOverdue) => calls.push(isOverdue));
-    await delay(60);
+    // Two later waiters become overdue one after the other, so a second call would have happened by then.
+    for (let i = 0; i < 2; i++) await new Promise((resolve) => slots.wait(resolve));
     expect(calls).toEqual([true]);
   });
 });
