@@ -20,9 +20,9 @@ import { scheduleStayTimers } from "./timers.ts";
 export interface Approval {
   unit: UnitDoc;
   /** The user's stored request to join the unit, or null if there is none. */
-  old: ResidencyDoc | null;
+  existingResidency: ResidencyDoc | null;
   /** The residency to approve: the stored request, or else a new one that is not saved yet. */
-  requested: ResidencyDoc;
+  requestedResidency: ResidencyDoc;
   method: VerificationMethod;
   actorId: string;
   relation: Relation;
@@ -69,15 +69,8 @@ export async function approveAndSave(
   tx: Tx<"residency">,
   approval: Approval,
 ): Promise<ResidencyDoc> {
-  const {
-    unit,
-    old: existingResidency,
-    requested: requestedResidency,
-    method,
-    actorId,
-    relation,
-    stay,
-  } = approval;
+  const { unit, existingResidency, requestedResidency, method, actorId, relation, stay } =
+    approval;
   const { timeZone } = await lockUnitAndLoadBuilding(tx, unit._id);
   checkStay(stay, timeZone, tx.now);
   const status = hasBegun(stay, timeZone, tx.now) ? "verified" : "upcoming";

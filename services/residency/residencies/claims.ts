@@ -50,8 +50,10 @@ export async function joinByCode(
   { code, ...joinRequest }: JoinRequest & { code: string },
 ) {
   const { userId, unit } = joinRequest;
-  const { old: existingResidency, requested: requestedResidency } =
-    await prepareJoinRequest(tx, joinRequest);
+  const { existingResidency, requestedResidency } = await prepareJoinRequest(
+    tx,
+    joinRequest,
+  );
   if (existingResidency && existingResidency.status !== "pending")
     throw new AlreadyClaimedError();
   const codeDoc = await consumeCode(
@@ -80,8 +82,8 @@ export async function joinByCode(
     tx,
     await approveAndSave(tx, {
       unit,
-      old: existingResidency,
-      requested: requestedResidency,
+      existingResidency,
+      requestedResidency,
       ...decision,
     }),
   );
@@ -98,8 +100,10 @@ export async function joinByContactList(
   { email, ...joinRequest }: JoinRequest & { email: string | null },
 ) {
   const { userId, unit } = joinRequest;
-  const { old: existingResidency, requested: requestedResidency } =
-    await prepareJoinRequest(tx, joinRequest);
+  const { existingResidency, requestedResidency } = await prepareJoinRequest(
+    tx,
+    joinRequest,
+  );
   const contact = email === null ? null : await findContact(tx, unit, email, userId);
   // Repeating a pending request is allowed only if the user has been added to the contact list since, which then
   // verifies the request.
@@ -111,8 +115,8 @@ export async function joinByContactList(
     tx,
     await approveByContact(tx, {
       ...joinRequest,
-      old: existingResidency,
-      requested: requestedResidency,
+      existingResidency,
+      requestedResidency,
       contact,
     }),
   );
@@ -124,12 +128,12 @@ export async function approveByContact(
     userId,
     unit,
     relation,
-    old: existingResidency,
-    requested: requestedResidency,
+    existingResidency,
+    requestedResidency,
     contact,
   }: JoinRequest & {
-    old: ResidencyDoc | null;
-    requested: ResidencyDoc;
+    existingResidency: ResidencyDoc | null;
+    requestedResidency: ResidencyDoc;
     contact: ContactDoc;
   },
 ): Promise<ResidencyDoc> {
@@ -137,8 +141,8 @@ export async function approveByContact(
   const decision = { method: "contact", actorId: userId, stay: toStay(contact) } as const;
   return approveAndSave(tx, {
     unit,
-    old: existingResidency,
-    requested: requestedResidency,
+    existingResidency,
+    requestedResidency,
     ...decision,
     relation: relation ?? contact.relation ?? DEFAULT_RELATION,
   });
@@ -156,7 +160,7 @@ export async function prepareJoinRequest(
   const existingResidency = await residencies(tx).findOne({
     live: newRequest.live as string,
   });
-  return { old: existingResidency, requested: existingResidency ?? newRequest };
+  return { existingResidency, requestedResidency: existingResidency ?? newRequest };
 }
 
 async function savePendingRequest(

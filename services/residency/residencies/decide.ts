@@ -81,8 +81,8 @@ export const approveResidency = (caller: Caller, id: string, days: Partial<Stay>
       tx,
       await approveAndSave(tx, {
         unit,
-        old: residency,
-        requested: residency,
+        existingResidency: residency,
+        requestedResidency: residency,
         ...decision,
         stay: { from, to },
       }),

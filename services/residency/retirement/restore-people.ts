@@ -62,8 +62,8 @@ async function recreateResidency(
   };
   await approveAndSave(tx, {
     unit,
-    old: null,
-    requested: requestedResidency,
+    existingResidency: null,
+    requestedResidency,
     method,
     actorId,
     relation,

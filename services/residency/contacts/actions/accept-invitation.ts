@@ -33,8 +33,10 @@ export const acceptInvitation = implement(
         return { residency: null };
       const unit = await loadUnit(tx, contact.unitId);
       const joinRequest = { userId, unit, relation: contact.relation ?? undefined };
-      const { old: existingResidency, requested: requestedResidency } =
-        await prepareJoinRequest(tx, joinRequest);
+      const { existingResidency, requestedResidency } = await prepareJoinRequest(
+        tx,
+        joinRequest,
+      );
       const hasJoined =
         existingResidency !== null && existingResidency.status !== "pending";
       // A user who has already joined keeps their residency as it is. A former resident can't reuse the invitation,
@@ -43,8 +45,8 @@ export const acceptInvitation = implement(
         ? existingResidency
         : await approveByContact(tx, {
             ...joinRequest,
-            old: existingResidency,
-            requested: requestedResidency,
+            existingResidency,
+            requestedResidency,
             contact,
           });
       return { residency: await loadResidencyView(tx, residency) };

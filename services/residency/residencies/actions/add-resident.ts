@@ -21,8 +21,11 @@ export const addResident = implement(
       const anyResidency = await residencies(tx).findOne({ userId, buildingId });
       if (!anyResidency)
         throw new NotFoundError("A person with this userId in the building");
-      const { old: existingResidency, requested: requestedResidency } =
-        await prepareJoinRequest(tx, { userId, unit, relation });
+      const { existingResidency, requestedResidency } = await prepareJoinRequest(tx, {
+        userId,
+        unit,
+        relation,
+      });
       if (existingResidency?.isRestored && existingResidency.relation === relation)
         return loadResidencyView(tx, existingResidency);
       if (existingResidency && existingResidency.status !== "pending")
@@ -37,8 +40,8 @@ export const addResident = implement(
         tx,
         await approveAndSave(tx, {
           unit,
-          old: existingResidency,
-          requested: requestedResidency,
+          existingResidency,
+          requestedResidency,
           ...decision,
         }),
       );

@@ -28,7 +28,10 @@ export const moveResident = implement(
       checkCanMove(oldResidency, unit);
       const { userId, relation } = oldResidency;
       const joinRequest = await prepareJoinRequest(tx, { userId, unit, relation });
-      if (joinRequest.old && joinRequest.old.status !== "pending")
+      if (
+        joinRequest.existingResidency &&
+        joinRequest.existingResidency.status !== "pending"
+      )
         throw new AlreadyClaimedError();
       const actorId = actor.userId;
       const isImmediate = hasBegun(
