@@ -88,7 +88,7 @@ const InvitationSchema = Type.Object({
 
 export const internalActions = {
   ownersOf: action({
-    summary: "List the owners of a unit",
+    summary: "List the owners of a building's units",
     access: "internal",
     params: { buildingId: Id },
     result: Type.Object({ userIds: Type.Array(Id) }),
